@@ -44,11 +44,17 @@ for (const library of libraries) describe(library.name, () => {
     assert.equal(arrived(), 150);
   });
 
-  // Five rounds of 400 ms last longer than the timeout.
-  it('does not count the time in the queue while other calls complete', (t) => retryIfLate(2000, async () => {
-    const { chat } = await setUp(t, () => sleep(400, [200, {}]), 1800);
-    await Promise.all(times(5 * callsMax, () => chat.call('/any', {})));
-  }));
+  // Five rounds last longer than the timeout. A busy machine can need more than that for one round,
+  // so each further attempt doubles all times.
+  it('does not count the time in the queue while other calls complete', (t) => {
+    let nextMs = 400;
+    return retryIfLate(2000, async () => {
+      const roundMs = nextMs;
+      nextMs *= 2;
+      const { chat } = await setUp(t, () => sleep(roundMs, [200, {}]), 4.5 * roundMs);
+      await Promise.all(times(5 * callsMax, () => chat.call('/any', {})));
+    });
+  });
 
   it('fails the waiting calls too when the node does not respond, and works again afterwards', async (t) => {
     // On a busy machine, the calls can start so far apart that each one gets its turn.
