@@ -92,6 +92,13 @@ void add_replica_parts(inspection::node_parts& to, const local_replicas& from) {
   to.others = from.actors();
 }
 
+/// Shape: `to` has its `config`.
+void add_back_end_parts(inspection::node_parts& to, const back_end& from) {
+  to.skipped = from.skipped_commands();
+  to.test_push = from.push_test();
+  to.push_providers_on = push_providers_in(*to.config);
+}
+
 void add_service_parts(inspection::node_parts& to,
                        const actors::service_host& from) {
   to.services = from.reports();
@@ -224,13 +231,11 @@ inspection::node_parts node::impl::node_parts_of() {
   x.backups = [this] { return backup_status_->describe(); };
   if (port_->index)
     x.search = [this] { return *search_status_.load(); };
-  x.skipped = back_end_.skipped_commands();
-  x.test_push = back_end_.push_test();
-  x.push_providers_on = push_providers_in(*config_);
   x.actions = actions_;
   x.watching = watch_;
   x.check_input = [this](auto done) { gateway_->check_input(std::move(done)); };
   x.ask_status = status_function(*system_);
+  add_back_end_parts(x, back_end_);
   add_service_parts(x, *services_);
   add_replica_parts(x, *replicas_);
   add_file_parts(x, file_status_);

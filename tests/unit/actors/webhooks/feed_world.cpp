@@ -10,13 +10,17 @@ namespace {
 /// A loop whose timers only yield, and move its clock.
 class yielding_gate final : public loop_gate {
 public:
+  explicit yielding_gate(boost::asio::io_context& io) : io_(io) {
+    // nop
+  }
+
   clock::time_point now() const override {
     return now_;
   }
 
   std::unique_ptr<loop_timer> make_timer(clock::time_point deadline) override {
     now_ = deadline;
-    return std::make_unique<timer>();
+    return std::make_unique<timer>(io_);
   }
 
   void post(std::function<void()>) override {
@@ -33,16 +37,22 @@ public:
 
 private:
   struct timer final : loop_timer {
+    explicit timer(boost::asio::io_context& on) : io(on) {
+      // nop
+    }
+
     waiting<void> wait() override {
-      co_await boost::asio::post(co_await boost::asio::this_coro::executor,
-                                 boost::asio::use_awaitable);
+      return boost::asio::post(io, boost::asio::use_awaitable);
     }
 
     void cancel() override {
       // nop
     }
+
+    boost::asio::io_context& io;
   };
 
+  boost::asio::io_context& io_;
   clock::time_point now_;
 };
 
@@ -180,7 +190,7 @@ std::string feed_world::settle() {
   settle_goal goal{loop_gate::clock::time_point{std::chrono::seconds{1}}};
   for (const auto& [group, x] : logs)
     goal.applied[group] = x.entries.size();
-  settling wait{std::make_shared<yielding_gate>(), goal};
+  settling wait{std::make_shared<yielding_gate>(io_), goal};
   // What the feed does after the response must not count.
   auto taken_then = taken;
   const auto run = [&]() -> waiting<void> {
