@@ -29,6 +29,10 @@ read_frames counted_frames(const client_input::batch& x, const session& of,
           acks == 0 ? 0 : due.count(acks, of.load().out.frames)};
 }
 
+bool is_securing(const std::unique_ptr<client_handshake>& x) {
+  return x && x->reached() == client_handshake::stage::tls;
+}
+
 } // namespace
 
 client_session::client_session(std::shared_ptr<io_loop> loop, connection_id id,
@@ -78,10 +82,11 @@ void client_session::await(socket_poller::event what) {
 void client_session::on_ready(socket_poller::event what) {
   auto keep = self();
   if (what == socket_poller::readable)
-    return is_securing() ? loop_->logins().postpone_handshake(std::move(keep))
-                         : read_now();
+    return is_securing(handshake_)
+             ? loop_->logins().postpone_handshake(std::move(keep))
+             : read_now();
   write_armed_ = false;
-  if (is_securing())
+  if (is_securing(handshake_))
     return follow(handshake_->take({}));
   write();
   if (std::exchange(read_blocked_, false))
@@ -104,7 +109,7 @@ void client_session::on_readable() {
     return;
   if (handshake_ && handshake_->is_waiting())
     return;
-  if (is_securing())
+  if (is_securing(handshake_))
     return follow(handshake_->take({}));
   std::span buffer{loop_->read_buffer()};
   auto x = ending ? link_.stream.read_raw(buffer) : link_.stream.read(buffer);
@@ -359,7 +364,7 @@ void client_session::shut() {
   if (phase_ == phase::closed)
     return;
   auto keep = self();
-  if (is_securing())
+  if (is_securing(handshake_))
     loop_->stats().add(counter::tls_handshakes_failed);
   phase_ = phase::closed;
   loop_->logins().end_login(std::exchange(login_ticket_, 0));

@@ -113,10 +113,6 @@ private:
   void end_linger(std::int64_t now_ms);
   void time_out(std::string_view why);
 
-  bool is_securing() const {
-    return handshake_ && handshake_->reached() == client_handshake::stage::tls;
-  }
-
   client_session_ptr self() {
     return std::static_pointer_cast<client_session>(shared_from_this());
   }
