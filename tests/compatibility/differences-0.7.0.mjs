@@ -15,6 +15,8 @@ export default [
   pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
     'actors/http/api/openapi.json'),
   pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date', 'docs/reference/metrics.md'),
+  pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
+    'docs/reference/shell-commands.md'),
   { file: 'js_client/inbox.test.mjs', test: 'lets both users of a chat pin, unless one is blocked, and follows the message',
     reason: 'A blocked user could not remove a pin, not even that of an insult.',
     replace: [['assert.rejects(eve.unpin(sent[0])', 'assert.rejects(eve.pin(sent[0])']] },
