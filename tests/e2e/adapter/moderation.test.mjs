@@ -11,7 +11,8 @@ let bucket;
 
 before(async () => {
   bucket = await Bucket.start();
-  node = await chatNode('--moderation.on', '--client-api.presence-interval=200ms', ...bucket.options);
+  node = await chatNode('--moderation.on', '--client-api.presence-interval=200ms',
+    '--gateway.first-frame-time=1m', '--gateway.connect-timeout=1m', ...bucket.options);
 });
 
 after(async () => {

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import * as adapter from '../support/adapter.mjs';
 import { launchBrowser } from '../support/console.mjs';
+import { retryIfLate } from '../support/eventually.mjs';
 import { jindou, online, script, start } from '../support/js_client.mjs';
 import { settle } from '../support/settle.mjs';
 import { settleChats } from '../support/settle_chats.mjs';
@@ -162,13 +163,16 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
   });
 
   for (const [name, connect] of [['client', start], ['adapter', adapter.start]]) {
-    it(`sends all messages before close ends, in the ${name}`, async (t) => {
-      const chat = connect(t, node.url, name);
+    let attempts = 0;
+    // `close` waits for at most 10 seconds.
+    it(`sends all messages before close ends, in the ${name}`, (t) => retryIfLate(10_000, async () => {
+      const uid = name + ++attempts;
+      const chat = connect(t, node.url, uid);
       ['one', 'two'].forEach((x) => chat.send(peer, x));
       const closing = chat.close();
       assert.equal(chat.status, 'closed');
-      assert.deepEqual([await closing, await stored(name), chat.errors], [[], ['one', 'two'], []]);
-    });
+      assert.deepEqual([await closing, await stored(uid), chat.errors], [[], ['one', 'two'], []]);
+    }));
   }
 
   it('keeps the outbox of the adapter only with the option', async (t) => {

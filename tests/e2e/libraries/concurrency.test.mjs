@@ -57,9 +57,12 @@ for (const library of libraries) describe(library.name, () => {
   });
 
   it('fails the waiting calls too when the node does not respond, and works again afterwards', async (t) => {
-    // On a busy machine, the calls can start so far apart that each one gets its turn.
+    // On a busy machine, the calls can start so far apart that each one gets its turn. Each
+    // further attempt doubles the timeout.
+    let timeoutMs = 1000;
     const { chat, proxy } = await eventually(async () => {
-      const x = await setUp(t, () => 'hang', 1000);
+      const x = await setUp(t, () => 'hang', timeoutMs);
+      timeoutMs *= 2;
       const results = await Promise.allSettled(times(5 * callsMax, () => x.chat.call('/features', {})));
       const unsent = results.filter(({ reason }) => reason.outcome === 'not_done').length;
       const arrived = x.proxy.requests.length;

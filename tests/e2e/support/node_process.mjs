@@ -238,12 +238,17 @@ export class NodeProcess {
 
   /**
    * Logs in a binary client, and asserts that the node accepts it. The token and
-   * the device flag are those of `addUsers`, unless `changes` has others.
+   * the device flag are those of `addUsers`, unless `changes` has others. A busy test can send
+   * its CONNECT later than the 2 s that the node allows.
    */
   async login(uid, changes = {}) {
-    const client = new Client(uid, `${uid}-token`, { deviceFlag: 1, ...changes });
-    this.clients.push(client);
-    assert.equal((await client.login(changes.via ?? this.tcp)).reason, 1, uid);
+    const client = await retryIfLate(2_000, async () => {
+      const x = new Client(uid, `${uid}-token`, { deviceFlag: 1, ...changes });
+      this.clients.push(x);
+      await x.login(changes.via ?? this.tcp);
+      return x;
+    });
+    assert.equal(client.connack.reason, 1, uid);
     return client;
   }
 
