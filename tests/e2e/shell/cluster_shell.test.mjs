@@ -14,9 +14,9 @@ import { promisify } from 'node:util';
 
 import { Client } from '../support/client5.mjs';
 import { Cluster, freeAddresses } from '../support/cluster.mjs';
-import { binFolder, eventually } from '../support/node_process.mjs';
+import { binFolder, eventually, retryIfLate } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
-import { ask, run, start, toNode } from '../support/shell.mjs';
+import { ask, makeLeader, run, start, toNode } from '../support/shell.mjs';
 
 function shell() {
   const [ann, bob] = ['ann', 'bob'].map((x) =>
@@ -150,8 +150,15 @@ function shell() {
     assert.ok(['NodeSilent', 'NodeNotReady'].includes(problem.alert));
     assert.equal((await ask(c.node(2), 'chart users')).silent, '3');
     await assert.rejects(rows('transfer 1 3'), /node 3 is not connected/);
-    await c.node(1).stop();
-    assert.match(c.node(1).output, /leads-handed-over/);
+    // The node keeps its groups if the only other member is late with its heartbeats.
+    await retryIfLate(250, async () => {
+      if (!c.node(1).running) {
+        await c.node(1).run();
+        await makeLeader(c.node(1), 1);
+      }
+      await c.node(1).stop();
+      assert.match(c.node(1).output, /leads-handed-over/);
+    });
   });
 }
 
