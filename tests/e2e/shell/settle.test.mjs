@@ -7,7 +7,7 @@ import { BackEnd, logIn, nodeFor, say, textOf } from '../support/back_end.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { eventually } from '../support/eventually.mjs';
 import { remindersOn, textsIn } from '../support/reminders.mjs';
-import { settle, settleOnce } from '../support/settle.mjs';
+import { settle, settleNode, settleOnce } from '../support/settle.mjs';
 import { ask, run, shellAddress, toNode } from '../support/shell.mjs';
 
 /** A `settle` that returns too early then finds no request at all. */
@@ -24,11 +24,6 @@ const lagOf = (node, part) => eventually(async () => {
   assert.equal(res.settled, 'no');
   return res.lags === part && rowOf(res, part);
 }, `the lag of ${part}`);
-
-const settled = (node) => eventually(async () => {
-  const res = await settleOnce(node);
-  return res.settled === 'yes' && res;
-}, 'the node to settle');
 
 it('waits for each kind of webhook', async (t) => {
   const back = await BackEnd.start(t);
@@ -128,11 +123,11 @@ it('waits for a request in flight, but not for a back end that is down', async (
   await say(node, 'first');
   assert.match((await lagOf(node, 'webhooks')).waits_for, /msg\.(notify|offline)/);
   back.respond(200);
-  assert.equal(rowOf(await settled(node), 'webhooks').state, 'done');
+  assert.equal(rowOf(await settleNode(node), 'webhooks').state, 'done');
 
   back.down();
   await say(node, 'second');
-  const { state, waits_for: cause } = rowOf(await settled(node), 'webhooks');
+  const { state, waits_for: cause } = rowOf(await settleNode(node), 'webhooks');
   assert.deepEqual([state, cause.startsWith('a retry of ')], ['postponed', true]);
   await back.up();
   await settle(node, { timersOf: ['webhooks'] });
@@ -167,7 +162,7 @@ it('waits for a push that is due, and not for its delay', async (t) => {
   await settle(node);
   assert.deepEqual(back.taken('msg.push').map((x) => x.token), ['away']);
   await say(node, 'later', 'online', 1, redDot);
-  assert.equal(rowOf(await settled(node), 'push').state, 'postponed');
+  assert.equal(rowOf(await settleNode(node), 'push').state, 'postponed');
   assert.equal(back.taken('msg.push').length, 1);
 });
 
@@ -220,7 +215,7 @@ it('covers the other members, and names a group without a leader', async (t) => 
     assert.ok(back.taken('msg.notify').map(textOf).includes(round));
   }
   await three.kill();
-  assert.equal(rowOf(await settled(one), 'links').state, 'postponed');
+  assert.equal(rowOf(await settleNode(one), 'links').state, 'postponed');
   await two.kill();
   await eventually(async () => /^a leader of Raft group \d+$/.test((await lagOf(one, 'groups')).waits_for),
     'the end of a read lease');

@@ -15,8 +15,11 @@ export async function settleOnce(node, options = '') {
   return JSON.parse(got.out);
 }
 
-/** A busy machine can need longer than the command waits, and a burst of SENDs needs several rounds. */
-async function settleNode(node, timersOf) {
+/**
+ * Repeats the command until it succeeds, and returns that response. A busy machine can need longer
+ * than the command waits, and a burst of SENDs needs several rounds.
+ */
+export async function settleNode(node, timersOf = []) {
   let last;
   await eventually(async () => {
     last = await settleOnce(node);
@@ -25,6 +28,7 @@ async function settleNode(node, timersOf) {
   }, 'the node to settle').catch((cause) => {
     throw new Error(`not settled: ${JSON.stringify(last)}`, { cause });
   });
+  return last;
 }
 
 /** Leaves out the clients of other nodes and of proxies, which a test may have stopped. */
