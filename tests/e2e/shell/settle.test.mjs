@@ -217,6 +217,8 @@ it('covers the other members, and names a group without a leader', async (t) => 
   await three.kill();
   assert.equal(rowOf(await settleNode(one), 'links').state, 'postponed');
   await two.kill();
+  // A leader passes a read barrier alone until its read lease ends.
+  await eventually(async () => (await one.readiness()).status !== 200, 'the loss of the majority');
   await eventually(async () => /^a leader of Raft group \d+$/.test((await lagOf(one, 'groups')).waits_for),
     'the end of a read lease');
 });
