@@ -193,8 +193,8 @@ void add_signed_text(std::string& to, const send_frame& f) {
 }
 
 void add_signed_text(std::string& to, const recv_frame& f) {
-  concat(to, f.message_id, f.message_seq, f.client_msg_no, f.timestamp,
-         f.from_uid, f.channel_id, +f.channel_type, f.payload);
+  append_signed_prefix(to, f);
+  to += f.payload;
 }
 
 } // namespace
@@ -381,6 +381,11 @@ std::string signed_text(const recv_frame& f) {
   std::string text;
   add_signed_text(text, f);
   return text;
+}
+
+void append_signed_prefix(std::string& to, const recv_frame& f) {
+  concat(to, f.message_id, f.message_seq, f.client_msg_no, f.timestamp,
+         f.from_uid, f.channel_id, +f.channel_type);
 }
 
 } // namespace jindou::wire

@@ -89,4 +89,7 @@ private:
 std::string signed_text(const send_frame& f);
 std::string signed_text(const recv_frame& f);
 
+/// Appends the part of `signed_text` that comes before the payload.
+void append_signed_prefix(std::string& to, const recv_frame& f);
+
 } // namespace jindou::wire
