@@ -62,8 +62,9 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
   writer_.begin(batch.content);
   pushed_to_.clear();
   presence_.look(*options_.sessions, batch);
-  for (auto& one : presence_.online)
+  writer_.for_each(presence_.online, [&](const presence::device& one) {
     try_push(batch, one.to, *one.who, sum);
+  });
   charge_senders(*batch.content);
   presence_.online.clear(); // keeps no session alive
   // These events hold credit of the applier. If idle pushers kept enough of it,

@@ -4,10 +4,24 @@
 #include "actors/sessions/recv_memory.hpp"
 
 #include <algorithm>
-#include <array>
 #include <memory>
 
 namespace jindou::actors {
+
+namespace {
+
+/// `group_cipher` needs about ten times this much memory, and keeps it.
+constexpr std::size_t grouped_bytes_max = 64 << 10;
+
+/// In a one-to-one chat, the signed fields differ between the receivers.
+bool suits_group_cipher(const push_content& x) {
+  std::size_t bytes = 0;
+  for (const auto& item : x.items)
+    bytes += item.stored.record.size();
+  return x.channel.type != channel_type::person && bytes <= grouped_bytes_max;
+}
+
+} // namespace
 
 wire::recv_frame recv_for(const push_content& content, const push_item& item,
                           std::string_view receiver) {
@@ -37,10 +51,31 @@ wire::recv_frame recv_for(const push_content& content, const push_item& item,
 }
 
 void recv_writer::begin(std::shared_ptr<const push_content> content) {
+  grouped_.clear();
   if (content == content_)
     return;
   content_ = std::move(content);
   shared_.clear();
+}
+
+/// Returns how many of the `next` receivers come before the next call.
+std::size_t recv_writer::look_ahead(std::span<const presence::device> next) {
+  grouped_.clear();
+  if (!group_ || !suits_group_cipher(*content_))
+    return next.size();
+  std::size_t n = 0;
+  for (; n < next.size() && grouped_.size() < wire::group_cipher::receivers_max;
+       ++n)
+    if (next[n].who->encrypted)
+      grouped_.push_back(&next[n].who->keys);
+  if (grouped_.size() < 2) {
+    grouped_.clear();
+    return n;
+  }
+  group_->begin(grouped_);
+  for (const auto& item : content_->items)
+    group_->add(recv_for(*content_, item, {}));
+  return n;
 }
 
 const recv_block& recv_writer::write(std::string_view receiver,
@@ -76,11 +111,10 @@ void recv_writer::fill(recv_block& x, std::string_view receiver,
                        const session& to, const session_identity& who) {
   out_.clear();
   x.frames.clear();
-  if (who.encrypted)
-    cipher_.use(who.keys);
-  for (auto& item : content_->items)
-    if (item.origin == 0 || item.origin != to.id())
-      append(x, item, receiver, to.transport().websocket, who);
+  const auto& items = content_->items;
+  for (std::size_t i = 0; i < items.size(); ++i)
+    if (items[i].origin == 0 || items[i].origin != to.id())
+      append(x, i, receiver, to.transport().websocket, who);
   if (content_->event)
     append_event(x, to.transport().websocket, who);
   x.bytes = {};
@@ -95,20 +129,33 @@ void recv_writer::fill(recv_block& x, std::string_view receiver,
   x.bytes = {owner, owner.get(), out_.size()};
 }
 
-void recv_writer::append(recv_block& x, const push_item& item,
+wire::group_cipher::sealed recv_writer::seal(std::size_t index,
+                                             wire::recv_frame f,
+                                             const session_identity& who) {
+  if (const auto at = std::ranges::find(grouped_, &who.keys);
+      at != grouped_.end())
+    return group_->result(index,
+                          static_cast<std::size_t>(at - grouped_.begin()));
+  cipher_.use(who.keys);
+  payload_.clear();
+  cipher_.encrypt(as_bytes(f.payload), payload_);
+  f.payload = as_text(payload_);
+  msg_key_ = cipher_.sign(f);
+  return {f.payload, {msg_key_.data(), msg_key_.size()}};
+}
+
+void recv_writer::append(recv_block& x, std::size_t index,
                          std::string_view receiver, bool websocket,
                          const session_identity& who) {
+  const auto& item = content_->items[index];
   auto f = recv_for(*content_, item, receiver);
   if (who.without_streams)
     f.setting &= static_cast<std::uint8_t>(
       ~(wire::setting::stream | wire::setting::old_stream));
-  std::array<char, 32> key{};
   if (who.encrypted) {
-    payload_.clear();
-    cipher_.encrypt(as_bytes(f.payload), payload_);
-    f.payload = as_text(payload_);
-    key = cipher_.sign(f);
-    f.msg_key = {key.data(), key.size()};
+    const auto sealed = seal(index, f, who);
+    f.payload = sealed.payload;
+    f.msg_key = sealed.msg_key;
   }
   auto begin = out_.size();
   if (append_frame(who, websocket, f, out_) == errc::none)

@@ -1,14 +1,19 @@
 #pragma once
 
+#include "actors/pools/pusher/presence.hpp"
 #include "messages/basics/bytes.hpp"
 #include "messages/pools/push.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/wire/crypto.hpp"
 #include "messages/wire/frame.hpp"
+#include "messages/wire/group_cipher.hpp"
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -45,6 +50,17 @@ public:
   /// content that follow each other.
   void begin(std::shared_ptr<const push_content> content);
 
+  /// Calls `f` for each receiver in order. `write` is faster inside `f`,
+  /// because this encrypts for several receivers at once.
+  template <class F>
+  void for_each(std::span<const presence::device> rest, F f) {
+    while (!rest.empty()) {
+      const auto n = look_ahead(rest);
+      std::ranges::for_each(rest.first(n), f);
+      rest = rest.subspan(n);
+    }
+  }
+
   /// Writes all messages but those that came from `to`'s own connection.
   /// Lifetime: until the next call.
   const recv_block& write(std::string_view receiver, const session& to,
@@ -61,10 +77,13 @@ private:
     friend bool operator==(const dialect&, const dialect&) = default;
   };
 
+  std::size_t look_ahead(std::span<const presence::device> next);
   bool is_as_for_others(std::string_view receiver, const session& to) const;
   void fill(recv_block& x, std::string_view receiver, const session& to,
             const session_identity& who);
-  void append(recv_block& x, const push_item& item, std::string_view receiver,
+  wire::group_cipher::sealed seal(std::size_t index, wire::recv_frame f,
+                                  const session_identity& who);
+  void append(recv_block& x, std::size_t index, std::string_view receiver,
               bool websocket, const session_identity& who);
   void append_event(recv_block& x, bool websocket, const session_identity& who);
 
@@ -72,8 +91,13 @@ private:
   std::vector<std::pair<dialect, recv_block>> shared_;
   recv_block own_;
   wire::cipher cipher_;
+  /// Null if the processor cannot run it.
+  std::unique_ptr<wire::group_cipher> group_ = wire::group_cipher::make();
+  /// The keys whose results `group_` has, in its order.
+  std::vector<const wire::session_keys*> grouped_;
   byte_vector out_;
   byte_vector payload_;
+  std::array<char, 32> msg_key_{};
 };
 
 /// The fields of a RECV as `receiver` sees them, payload plain, not signed.

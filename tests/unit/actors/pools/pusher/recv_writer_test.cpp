@@ -107,6 +107,34 @@ TEST(recv_writer_test, encrypts_and_signs_for_each_receiver) {
   EXPECT_EQ(as_text(plain), "hello");
 }
 
+TEST(recv_writer_test, writes_the_same_for_many_receivers_at_once) {
+  test::counting_io io;
+  std::vector<presence::device> all;
+  for (char i = 1; i <= 23; ++i) {
+    auto who = reader(i % 2 == 0 ? 2 : 5, i % 4 != 0);
+    who.uid = {static_cast<char>('a' + i - 1)};
+    who.keys.key[3] = who.keys.iv[9] = i;
+    all.push_back({std::make_shared<test::recording_session>(i, io),
+                   std::make_shared<session_identity>(who)});
+  }
+  for (auto type : {channel_type::group, channel_type::person}) {
+    auto c = std::make_shared<push_content>(content_of("a", "b", type));
+    c->items.push_back(content_of("another", "b", type).items[0]);
+    c->items[0].origin = 3;
+    recv_writer aut;
+    recv_writer alone;
+    aut.begin(c);
+    alone.begin(c);
+    std::string order;
+    aut.for_each(all, [&](const presence::device& x) {
+      order += x.who->uid;
+      EXPECT_EQ(as_text(aut.write(x.who->uid, *x.to, *x.who).bytes.span()),
+                as_text(alone.write(x.who->uid, *x.to, *x.who).bytes.span()));
+    });
+    EXPECT_EQ(order, "abcdefghijklmnopqrstuvw");
+  }
+}
+
 TEST(recv_writer_test, remembers_only_what_is_stored) {
   test::counting_io io;
   test::recording_session to{1, io};
