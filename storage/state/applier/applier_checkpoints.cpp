@@ -184,13 +184,13 @@ void applier_checkpoints::plan_tick() {
   auto ticks
     = static_cast<int>(std::clamp<std::size_t>(replicas_.size(), 32, 64));
   auto soon = now + options_.config->storage.cut_age / ticks;
-  std::optional<clock_type::time_point> at;
+  auto at = checkpoints_.next(now);
+  if (auto step = compactions_.next(); step && !compaction_under_way_)
+    at = std::min(at.value_or(*step), *step);
+  if (at)
+    at = std::max(*at, soon);
   if (next_to_load_ < replicas_.size())
     at = now;
-  else if (checkpoints_.active() > 0)
-    at = soon;
-  if (auto step = compactions_.next(); step && !at && !compaction_under_way_)
-    at = std::max(*step, soon);
   if (!at || (next_tick_ && *next_tick_ <= *at))
     return;
   next_tick_ = *at;

@@ -79,6 +79,25 @@ cut_scheduler::due(time_point now,
   return {};
 }
 
+std::optional<cut_scheduler::time_point>
+cut_scheduler::next(time_point now) const {
+  if (active_ == 0)
+    return {};
+  const auto turn
+    = std::min(cut_age_, routine_age_ / static_cast<duration::rep>(active_));
+  auto oldest = time_point::max();
+  // The next turn of routine changes, or when the node counts as idle.
+  auto res = std::min(last_ ? *last_ + turn : now, last_change_ + cut_age_);
+  for (const auto& x : unsaved_) {
+    if (!x)
+      continue;
+    oldest = std::min(oldest, x->since);
+    if (const auto since = awaited_since(*x, now))
+      res = std::min(res, *since + cut_age_);
+  }
+  return std::max(std::min(res, oldest + routine_age_), oldest + cut_age_);
+}
+
 // -- fold_scheduler -----------------------------------------------------------
 
 fold_scheduler::fold_scheduler(std::size_t replicas, duration fold_age)

@@ -50,6 +50,10 @@ public:
   std::optional<std::size_t>
   due(time_point now, const std::function<bool(std::size_t)>& may) const;
 
+  /// Returns a time before which `due` has no answer, or nothing if there is
+  /// nothing to cut. A later change can bring it forward.
+  std::optional<time_point> next(time_point now) const;
+
   /// Replicas with something to cut.
   std::size_t active() const {
     return active_;

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <random>
 #include <utility>
 #include <vector>
 
@@ -132,6 +133,37 @@ TEST(cut_scheduler_test, passes_over_a_replica_with_a_cut_on_its_way) {
   aut.changed(1, t0 + 1ms);
   auto not_first = [](std::size_t i) { return i != 0; };
   EXPECT_EQ(aut.due(t0 + 1s, not_first), 1U);
+}
+
+TEST(cut_scheduler_test, needs_no_look_between_the_turns_of_routine_changes) {
+  cut_scheduler aut{2, 500ms, 20s};
+  EXPECT_EQ(aut.next(t0), std::nullopt);
+  aut.changed(0, t0, routine);
+  aut.changed(1, t0, routine);
+  EXPECT_EQ(aut.next(t0), t0 + 500ms);
+  aut.sealed(0, t0 + 500ms);
+  aut.changed(1, t0 + 600ms, routine);
+  EXPECT_EQ(aut.next(t0 + 600ms), t0 + 1s);
+}
+
+TEST(cut_scheduler_test, has_nothing_due_before_the_time_that_it_names) {
+  std::minstd_rand random{1};
+  for (const std::size_t replicas : {1, 3, 70}) {
+    cut_scheduler aut{replicas, 500ms, 3s};
+    std::optional<cut_scheduler::time_point> named;
+    for (cut_scheduler::duration now{}; now < 60s; now += 7ms) {
+      const auto i = due(aut, now);
+      ASSERT_TRUE(!i || (named && *named <= t0 + now));
+      const auto changes = random() % 1'000 < (now % 20s < 15s ? 400 : 5);
+      if (i)
+        aut.sealed(*i, t0 + now);
+      if (changes)
+        aut.changed(random() % replicas, t0 + now,
+                    {random() % 99 == 0, 1 << 16});
+      if (i || changes)
+        named = aut.next(t0 + now);
+    }
+  }
 }
 
 TEST(fold_scheduler_test, folds_what_has_waited_long_enough) {
