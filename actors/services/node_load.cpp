@@ -21,11 +21,13 @@ void node_load::note(std::uint64_t work, clock::time_point now) {
   start_ = is_complete ? sample{work, now} : start;
 }
 
+double node_load::level() const {
+  return std::clamp((rate_ - quiet_rate) / (busy_rate - quiet_rate), 0.0, 1.0);
+}
+
 std::chrono::milliseconds
 node_load::shorten(std::chrono::milliseconds full) const {
-  const auto load
-    = std::clamp((rate_ - quiet_rate) / (busy_rate - quiet_rate), 0.0, 1.0);
-  const auto share = std::lerp(0.125, 1.0, load);
+  const auto share = std::lerp(0.125, 1.0, level());
   return std::chrono::round<std::chrono::milliseconds>(full * share);
 }
 

@@ -12,8 +12,8 @@ namespace jindou::actors {
 /// since its start. Its processor time grows with this number.
 std::uint64_t work_done(const metrics& of);
 
-/// Shortens the waits that merge marks and receipts, while the node has time to
-/// spare. Pure.
+/// Says how busy the node is. The waits that merge marks and receipts are
+/// shorter while it has time to spare. Pure.
 class node_load {
 public:
   using clock = std::chrono::steady_clock;
@@ -27,6 +27,9 @@ public:
 
   /// Takes the current result of `work_done`.
   void note(std::uint64_t work, clock::time_point now);
+
+  /// Returns 0 up to `quiet_rate`, and 1 from `busy_rate` on.
+  double level() const;
 
   /// Returns the length that a wait has at the noted load.
   std::chrono::milliseconds shorten(std::chrono::milliseconds full) const;

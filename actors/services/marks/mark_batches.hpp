@@ -32,6 +32,18 @@ constexpr mark_pace pace_of_calls{std::chrono::milliseconds{2}, 8, 4};
 /// second.
 constexpr mark_pace pace_of_commands{std::chrono::milliseconds{16}, 4, 8};
 
+/// How the service for marks handles its next commands.
+struct mark_round {
+  /// The commands of this time share their queries.
+  std::chrono::milliseconds time;
+  mark_pace pace;
+};
+
+/// `load` is `node_load::level`, and `commands` have come in the last round. On
+/// a quiet node, each disk flush and each wake-up costs more than the marks. So
+/// it collects for longer, and then proposes all entries for one flush.
+mark_round mark_round_at(double load, std::size_t commands);
+
 /// Merges the marks of many requests into few log entries, and decides when
 /// they are proposed. An idle node proposes a mark at once. Pure.
 class mark_batches {
@@ -68,9 +80,8 @@ public:
   void add(group_id group, command::marks_put x, callback done,
            write_deadline deadline = no_write_deadline);
 
-  /// Replaces `mark_pace::pause_per_entry` for the next rounds.
-  void change_pause(std::chrono::milliseconds per_entry) {
-    pace_.pause_per_entry = per_entry;
+  void change_pace(mark_pace x) {
+    pace_ = x;
   }
 
   /// Returns the oldest entries. The round is empty if no mark waits.

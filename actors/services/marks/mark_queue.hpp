@@ -25,9 +25,8 @@ public:
   /// The marks of other groups may have been applied then.
   waiting<result<void>> store(node_call& call, marks_by_group all);
 
-  /// See `mark_batches::change_pause`.
-  void change_pause(std::chrono::milliseconds per_entry) {
-    batches_.change_pause(per_entry);
+  void change_pace(mark_pace x) {
+    batches_.change_pace(x);
   }
 
 private:

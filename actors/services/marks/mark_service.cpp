@@ -3,16 +3,12 @@
 #include "actors/services/marks/mark_steps.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <string>
 #include <utility>
 
 namespace jindou::actors {
 
 namespace {
-
-/// On a busy node, the commands of this time share their queries.
-constexpr std::chrono::milliseconds mark_round_time{32};
 
 /// The applier reads the facts of this many marks in about a millisecond.
 constexpr std::size_t marks_per_query = 64;
@@ -65,7 +61,8 @@ void mark_service::run_round() {
   if (!collects_)
     return;
   load_.note(work_done(*options_.stats), context_.now());
-  queue_->change_pause(load_.shorten(pace_of_commands.pause_per_entry));
+  const auto round = mark_round_at(load_.level(), collected_.size());
+  queue_->change_pace(round.pace);
   std::vector<mark_command> some;
   std::size_t marks = 0;
   for (auto& x : std::exchange(collected_, {})) {
@@ -77,7 +74,7 @@ void mark_service::run_round() {
     some.push_back(std::move(x));
   }
   context_.start(read_and_store(std::move(some)));
-  context_.gate()->post_after(mark_round_time, [this] { run_round(); });
+  context_.gate()->post_after(round.time, [this] { run_round(); });
 }
 
 waiting<void> mark_service::read_and_store(std::vector<mark_command> all) {

@@ -25,7 +25,7 @@ struct node_load_test : testing::Test {
   /// Returns the time in which each of 32 Raft groups gets one entry.
   std::int64_t cycle_of_commands() const {
     mark_batches all{pace_of_commands};
-    all.change_pause(load.shorten(pace_of_commands.pause_per_entry));
+    all.change_pace(mark_round_at(load.level(), 2).pace);
     for (group_id group = 0; group < 32; ++group)
       all.add(group, {.receipts = {1, command::receipt_mark{}}}, {});
     std::int64_t res = 0;
@@ -44,11 +44,21 @@ struct node_load_test : testing::Test {
 TEST_F(node_load_test, lets_waits_grow_with_the_load_up_to_their_full_length) {
   EXPECT_EQ(wait_after(0, 0), 125);
   EXPECT_EQ(wait_after(2'000, 2'000), 125);
-  EXPECT_EQ(cycle_of_commands(), 64);
+  EXPECT_EQ(cycle_of_commands(), 0);
   EXPECT_EQ(wait_after(3'500, 2'000), 781);
   EXPECT_EQ(wait_after(4'000, 2'000), 1'000);
   EXPECT_EQ(wait_after(90'000, 2'000), 1'000);
   EXPECT_EQ(cycle_of_commands(), 512);
+}
+
+TEST_F(node_load_test,
+       collects_marks_for_longer_only_if_they_can_share_a_flush) {
+  EXPECT_EQ(mark_round_at(0, 2).time.count(), 128);
+  EXPECT_EQ(mark_round_at(0, 2).pace.entries_per_round, 32U);
+  EXPECT_EQ(mark_round_at(0, 1).time.count(), 32);
+  EXPECT_EQ(mark_round_at(0.5, 9).time.count(), 80);
+  EXPECT_EQ(mark_round_at(1, 9).time.count(), 32);
+  EXPECT_EQ(mark_round_at(1, 9).pace.entries_per_round, 4U);
 }
 
 TEST_F(node_load_test, follows_a_burst_at_once_and_its_end_after_a_second) {
