@@ -1,7 +1,10 @@
 #include "actors/services/notices/notice_service.hpp"
 
+#include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/read_rule.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::actors {
@@ -16,6 +19,22 @@ constexpr std::size_t notices_at_once = 32;
 
 } // namespace
 
+bool may_concern(const session_table& online, const chat_change& x) {
+  if (!x.uid.empty())
+    return online.contains(x.uid);
+  const auto ends
+    = x.what == chat_change::kind::receipts && has_two_ends(x.channel)
+        ? split_channel_id(x.channel.id)
+        : std::nullopt;
+  if (!ends)
+    return online.session_count() != 0;
+  // Only the peer of the reader gets a receipt.
+  return std::ranges::any_of(x.raised, [&](const auto& one) {
+    return online.contains(one.now.uid == ends->first ? ends->second
+                                                      : ends->first);
+  });
+}
+
 /// The schedule has the same limit as the mailbox. A change takes about 200
 /// bytes.
 service_handle<notice_service> add_notice_service(service_host& to,
@@ -28,8 +47,7 @@ service_handle<notice_service> add_notice_service(service_host& to,
 void pass_changes(const service_handle<notice_service>& to,
                   const notice_ports& ports, std::vector<chat_change> all) {
   std::erase_if(all, [&ports](const chat_change& x) {
-    return x.uid.empty() ? ports.sessions->session_count() == 0
-                         : !ports.sessions->contains(x.uid);
+    return !may_concern(*ports.sessions, x);
   });
   const auto count = all.size();
   auto add = [some = std::move(all)](notice_service& x) mutable {

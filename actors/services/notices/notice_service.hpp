@@ -57,6 +57,9 @@ private:
 service_handle<notice_service> add_notice_service(service_host& to,
                                                   const notice_ports& ports);
 
+/// False if no user who is online here can get a notice of `x`.
+bool may_concern(const session_table& online, const chat_change& x);
+
 /// Passes those changes to the service that can have a receiver on this node.
 /// Any thread may call it.
 void pass_changes(const service_handle<notice_service>& to,

@@ -1,6 +1,8 @@
 #include "actors/pools/pusher/recv_writer.hpp"
 #include "actors/services/notices/notice_message.hpp"
 #include "actors/services/notices/notice_schedule.hpp"
+#include "actors/services/notices/notice_service.hpp"
+#include "tests/support/recording_session.hpp"
 
 #include <gtest/gtest.h>
 
@@ -63,6 +65,25 @@ TEST_F(notice_schedule_test, sends_the_first_at_once_and_merges_the_next) {
   EXPECT_EQ(take_all(2'000), "a");
   EXPECT_EQ(take_all(3'000), "");
   EXPECT_FALSE(schedule.next_time());
+}
+
+TEST(notice_filter_test, drops_a_receipt_of_a_chat_whose_sender_is_not_here) {
+  test::counting_io io;
+  session_table online;
+  auto ann = std::make_shared<test::recording_session>(1, io);
+  session_identity who;
+  who.uid = "ann";
+  ann->establish(who);
+  online.add(ann);
+  const auto read_by = [&online](const char* uid, const channel_key& in) {
+    return may_concern(online,
+                       {chat_change::kind::receipts, in, {}, {{{uid}}}});
+  };
+  EXPECT_TRUE(read_by("ben", {channel_type::person, "ann@ben"}));
+  EXPECT_TRUE(read_by("ben", {channel_type::person, "ben@ann"}));
+  EXPECT_TRUE(read_by("ben", {channel_type::group, "ben@cem"}));
+  EXPECT_FALSE(read_by("ann", {channel_type::person, "ann@ben"}));
+  EXPECT_FALSE(read_by("ben", {channel_type::person, "ben@cem"}));
 }
 
 TEST_F(notice_schedule_test, keeps_other_users_and_kinds_apart) {
