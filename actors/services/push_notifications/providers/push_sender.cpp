@@ -4,7 +4,6 @@
 #include "actors/basics/log.hpp"
 #include "actors/basics/net/public_addresses.hpp"
 #include "actors/basics/steady_ms.hpp"
-#include "actors/node_api/side_thread.hpp"
 #include "actors/services/push_notifications/providers/credentials.hpp"
 #include "actors/services/push_notifications/providers/http2_client.hpp"
 #include "actors/services/push_notifications/providers/push_bodies.hpp"
@@ -14,7 +13,11 @@
 #include "messages/metrics/metrics.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <random>
+#include <sched.h>
+#include <sys/syscall.h>
+#include <unistd.h>
 
 namespace jindou::actors::device_push::providers {
 
@@ -24,6 +27,25 @@ void report_sender_exception(const std::exception& e) {
   log().error("[push-http-exception] the thread that calls the push providers "
               "has caught an exception and continues: {}",
               e.what());
+}
+
+/// The calling thread then interrupts no other one. Its long time slice lets a
+/// thread that wakes up interrupt it, also on Linux 6.12 and later. It keeps
+/// its full share of the processor, because a smaller share would also apply
+/// against other programs. A failure costs only latency.
+void give_way_to_waking_threads() {
+  // The first version of Linux's `sched_attr`, which glibc 2.36 lacks.
+  struct {
+    std::uint32_t size = 48;
+    std::uint32_t policy = SCHED_BATCH;
+    std::uint64_t flags = 0;
+    std::int32_t nice = ::nice(0);
+    std::uint32_t priority = 0;
+    std::uint64_t slice_ns = 20'000'000;
+    std::uint64_t deadline = 0;
+    std::uint64_t period = 0;
+  } attributes;
+  ::syscall(SYS_sched_setattr, 0, &attributes, 0);
 }
 
 template <class Settings>
@@ -56,7 +78,7 @@ public:
       "push-http", [this] { return step(); }, report_sender_exception);
     // The encryption and the TLS handshakes for a large group can fill a core,
     // and must not delay SENDs.
-    loop_.entrance()(lower_priority_of_this_thread);
+    loop_.entrance()(give_way_to_waking_threads);
   }
 
   executor entrance() const {
