@@ -131,12 +131,13 @@ result<connection> connection::open(const connection_options& options) {
   return res;
 }
 
-result<void> connection::use_wal() {
-  // The page size counts only for a file that is being made. SQLite's own limit
-  // on the length of the log would swallow a failed look at that file.
-  auto done = run("PRAGMA page_size=8192;PRAGMA auto_vacuum=NONE;"
-                  "PRAGMA journal_mode=WAL;PRAGMA synchronous=FULL;"
-                  "PRAGMA journal_size_limit=-1;PRAGMA wal_autocheckpoint=0");
+result<void> connection::use_wal(std::uint32_t new_page_bytes) {
+  // SQLite's own limit on the length of the log would swallow a failed look at
+  // that file.
+  auto done = run("PRAGMA page_size=" + std::to_string(new_page_bytes)
+                  + ";PRAGMA auto_vacuum=NONE;"
+                    "PRAGMA journal_mode=WAL;PRAGMA synchronous=FULL;"
+                    "PRAGMA journal_size_limit=-1;PRAGMA wal_autocheckpoint=0");
   if (!done)
     return done;
   sqlite3_wal_hook(inner_->db, note_wal_pages, &inner_->wal_pages);
@@ -146,7 +147,15 @@ result<void> connection::use_wal() {
     return row.error();
   if (mode.text(0) != "wal")
     return error{fault::io, SQLITE_ERROR, 0, "no write-ahead log here"};
+  auto size = number("PRAGMA page_size");
+  if (!size)
+    return size.error();
+  inner_->page_bytes = static_cast<std::uint32_t>(*size);
   return {};
+}
+
+std::uint32_t connection::page_bytes() const {
+  return inner_->page_bytes;
 }
 
 result<void> connection::run(const std::string& sql) {

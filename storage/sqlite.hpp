@@ -68,8 +68,12 @@ public:
   static result<connection> open(const connection_options& options);
 
   /// Settings that may not touch a foreign file, so not part of `open`: WAL
-  /// mode, full synchronisation, no automatic checkpoint.
-  result<void> use_wal();
+  /// mode, full synchronisation, no automatic checkpoint. Only an empty file
+  /// gets `new_page_bytes`.
+  result<void> use_wal(std::uint32_t new_page_bytes = 8'192);
+
+  /// The page size of the file. It is known only after `use_wal`.
+  std::uint32_t page_bytes() const;
 
   /// Runs statements that give no rows.
   result<void> run(const std::string& sql);

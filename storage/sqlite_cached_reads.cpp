@@ -18,6 +18,18 @@ namespace {
 /// SQLite passes no context to the function with which it reads.
 thread_local cached_reads* reads_of_thread = nullptr;
 
+/// A scan finds one missing page in each attempt. Loading small pages together
+/// saves most of these attempts, because a table's pages often follow each
+/// other.
+file_range with_neighbours(const file_range& page) {
+  constexpr std::size_t loaded_bytes_min = 8'192;
+  const auto before = static_cast<std::size_t>(page.offset) % loaded_bytes_min;
+  if (page.size >= loaded_bytes_min)
+    return page;
+  return {page.descriptor, page.offset - static_cast<off_t>(before),
+          std::max(loaded_bytes_min, before + page.size)};
+}
+
 } // namespace
 
 ssize_t read_without_waiting(const file_range& x, void* to) {
@@ -88,8 +100,9 @@ ssize_t cached_reads::read_for_sqlite(int descriptor, void* to,
   if (res >= 0 || errno != EAGAIN)
     return res;
   self->step_missed_ = true;
-  if (std::ranges::find(self->missing_, page) == self->missing_.end())
-    self->missing_.push_back(page);
+  if (const auto wanted = with_neighbours(page);
+      std::ranges::find(self->missing_, wanted) == self->missing_.end())
+    self->missing_.push_back(wanted);
   errno = EAGAIN;
   return res;
 }

@@ -12,6 +12,7 @@ namespace jindou::storage {
 struct connection::inner {
   sqlite3* db = nullptr;
   std::uint32_t wal_pages = 0;
+  std::uint32_t page_bytes = 0;
   std::chrono::milliseconds patience{0};
   /// These statements are prepared at their first use, and then kept.
   sqlite3_stmt* begin_read = nullptr;

@@ -15,8 +15,8 @@ namespace jindou::storage {
 struct copy_order {
   /// Of the file to be made.
   std::string path;
-  std::atomic<std::uint32_t> pages_total{0};
-  std::atomic<std::uint32_t> pages_left{0};
+  std::atomic<std::uint64_t> bytes_total{0};
+  std::atomic<std::uint64_t> bytes_left{0};
   /// Whoever waits has no use for the copy any more.
   std::atomic<bool> given_up{false};
   /// Fulfilled once, by the log writer: the copy is there, not synchronised,

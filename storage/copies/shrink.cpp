@@ -3,6 +3,7 @@
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/retention/eraser.hpp"
+#include "storage/schema/page_size.hpp"
 #include "storage/schema/schema.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/start_rows.hpp"
@@ -34,6 +35,18 @@ result<void> erase_rest(connection& db) {
   return done;
 }
 
+/// Sets the page size of the copy that `VACUUM INTO` makes.
+result<void> choose_page_size(connection& db, std::int64_t format) {
+  const auto used
+    = db.number("SELECT (page_count - freelist_count) * page_size FROM "
+                "pragma_page_count, pragma_freelist_count, pragma_page_size");
+  if (!used)
+    return used.error();
+  return db.run("PRAGMA page_size="
+                + std::to_string(
+                  page_bytes_for(format, static_cast<std::uint64_t>(*used))));
+}
+
 /// Writes a compacted copy of the store `from` to the file `to`. It first
 /// empties the write-ahead log, because SQLite must never apply the old log to
 /// the new file.
@@ -50,6 +63,8 @@ result<void> write_compacted(const std::string& from, const std::string& to) {
     return emptied.error();
   if (emptied->log_frames > 0)
     return error{fault::locked, 0, 0, "another program is reading " + from};
+  if (auto done = choose_page_size(*db, *ours); !done)
+    return done;
   return statement{*db, "VACUUM INTO ?"}.bind(std::string_view{to}).run();
 }
 

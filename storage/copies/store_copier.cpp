@@ -7,7 +7,7 @@ namespace jindou::storage {
 namespace {
 
 /// With `store_copier::interval`, this gives at most 128 MiB/s.
-constexpr int pages_per_copy_step = 32;
+constexpr std::uint64_t bytes_per_copy_step = 256 << 10;
 
 } // namespace
 
@@ -27,13 +27,14 @@ bool store_copier::step(log_store& store, copy_queue& queue, time_point now) {
     cancel("the copy was given up");
   if (!copy_)
     return false;
-  auto done = copy_->step(pages_per_copy_step);
+  const auto page_bytes = store.page_bytes();
+  auto done = copy_->step(static_cast<int>(bytes_per_copy_step / page_bytes));
   if (!done || *done) {
     finish(done ? result<void>{} : done.error());
     return false;
   }
-  order_->pages_total = copy_->total();
-  order_->pages_left = copy_->left();
+  order_->bytes_total = copy_->total() * page_bytes;
+  order_->bytes_left = copy_->left() * page_bytes;
   next_step_ = now + interval;
   return true;
 }

@@ -183,7 +183,7 @@ result<void> log_store::inner::write(const write_batch& batch,
   for (auto& x : batch.quarantined)
     if (auto done = write_event(x); !done)
       return done;
-  return {};
+  return inserter.finish();
 }
 
 result<void> log_store::inner::write_cut(const state_change& cut) {
@@ -233,6 +233,9 @@ result<void> log_store::inner::write_job(const log_job& job,
 
 result<void> log_store::inner::drop_suffix(writable_replica& to,
                                            raft::log_index from) {
+  // The suffix can have rows of this flush.
+  if (auto done = inserter.finish(); !done)
+    return done;
   for (auto& x : to.runs.cut_from(from)) {
     row_drop_range gone{table::log, static_cast<std::int64_t>(x.first),
                         static_cast<std::int64_t>(x.last)};
@@ -251,15 +254,12 @@ result<void> log_store::inner::append(writable_replica& to,
   if (x.kind == record::kind::feature_level)
     if (auto done = upgrade(level_in(record).value_or(0)); !done)
       return done;
-  // The rep is ours alone, the shared record is everybody's: a copy gets it.
-  scratch.assign(record.begin(), record.end());
-  record::stamp_rep(scratch, to.rep);
   JINDOU_MUTANT_POINT(
     "drop-row", if (one_of(200, [] {})) {
       to.runs.append(next++);
       return {};
     });
-  if (auto done = insert.bind(next, byte_span{scratch}).run(); !done)
+  if (auto done = inserter.add(next, record, to.rep); !done)
     return done;
   to.runs.append(next++);
   return {};
@@ -333,6 +333,7 @@ void log_store::inner::committed(const write_batch& batch) {
 void log_store::inner::rolled_back() {
   for (auto& [group, x] : replicas)
     x.runs.rollback();
+  inserter.clear();
   next = next_before;
   upgrading_to = first_feature_level;
 }

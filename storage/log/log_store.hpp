@@ -79,6 +79,8 @@ public:
 
   std::uint32_t wal_pages() const;
 
+  std::uint64_t page_bytes() const;
+
   /// Marks the replica of a group as damaged, for this process and all later
   /// ones. What it still gets is written but never covered.
   /// Errors: as `flush`.

@@ -22,6 +22,10 @@ std::uint32_t log_store::wal_pages() const {
   return inner_->db.wal_pages();
 }
 
+std::uint64_t log_store::page_bytes() const {
+  return inner_->db.page_bytes();
+}
+
 std::uint64_t log_store::free_page_bytes() {
   const auto bytes
     = inner_->db.number("SELECT freelist_count * page_size FROM "

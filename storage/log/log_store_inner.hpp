@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/log/file_watch.hpp"
+#include "storage/log/log_inserter.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/log/tail_runs.hpp"
@@ -27,14 +28,14 @@ struct log_store::inner {
       : folder(std::move(where)),
         db(std::move(writer)),
         rows(db),
-        insert(db, "INSERT INTO log(pos, rec) VALUES(?, ?)"),
+        inserter(db),
         vote(db, "UPDATE replica SET term = ?, vote = ? WHERE rep = ?"),
         clean(db, "UPDATE store_meta SET value = ? WHERE name = 'clean_pos'"),
         forget(db, "DELETE FROM quarantine WHERE no <= ?"),
         snapshots(db),
         plan(static_cast<std::uint32_t>(x.config->storage.checkpoint_bytes
-                                        / 8'192),
-             x.long_log_pages) {
+                                        / db.page_bytes()),
+             x.long_log_bytes / db.page_bytes()) {
     // nop
   }
 
@@ -66,7 +67,7 @@ struct log_store::inner {
   data_folder folder;
   connection db;
   row_writer rows;
-  statement insert;
+  log_inserter inserter;
   statement vote;
   statement clean;
   statement forget;
@@ -77,7 +78,6 @@ struct log_store::inner {
   position next = 1;
   position next_before = 1;
   std::int64_t next_event = 1;
-  byte_vector scratch;
   /// The committed store format.
   std::int64_t format = schema::version;
   /// The highest level for which the open transaction has migrated the store.

@@ -375,7 +375,8 @@ void log_writer_state::checkpoint() {
     log().warn("[log-held] a long read of store.db blocks WAL checkpoints, and "
                "the write-ahead log has grown to {} MiB. Stop the reading "
                "program if disk space is low.",
-               options_.store->wal_pages() >> 7);
+               options_.store->wal_pages() * options_.store->page_bytes()
+                 >> 20);
 }
 
 } // namespace jindou::storage

@@ -9,6 +9,7 @@
 #include "storage/log/disk_space.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/schema/columns.hpp"
+#include "storage/schema/page_size.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/first_rows.hpp"
@@ -65,6 +66,15 @@ std::int64_t format_after_start(std::int64_t found, const store_options& x) {
     return schema::format_of_level(schema::level_of_format(found));
   return starts_blank(x) ? schema::format_of_level(second_feature_level)
                          : schema::version;
+}
+
+result<void> set_up_pages(connection& db, const store_options& x) {
+  const auto usual = page_bytes_for(format_after_start(0, x), 0);
+  auto done = db.use_wal(x.page_bytes != 0 ? x.page_bytes : usual);
+  if (!done || x.bytes_max == 0)
+    return done;
+  return db.run("PRAGMA max_page_count="
+                + std::to_string(x.bytes_max / db.page_bytes()));
 }
 
 result<void> make_store(connection& db, const store_options& x) {
@@ -251,13 +261,8 @@ result<connection> open_store(const std::string& path, const store_options& x,
     return found.error();
   if (*found == 0 && !is_new)
     return store_gone(path, x.sign);
-  if (auto done = db->use_wal(); !done)
+  if (auto done = set_up_pages(*db, x); !done)
     return done.error();
-  if (x.pages_max != 0)
-    if (auto done
-        = db->run("PRAGMA max_page_count=" + std::to_string(x.pages_max));
-        !done)
-      return done.error();
   if (auto done = empty_log(*db, report); !done)
     return done.error();
   report.created = *found == 0;

@@ -17,12 +17,14 @@ struct store_options {
   /// Name of a registered VFS; empty = the system's.
   std::string vfs;
   std::uint32_t reader_cache_kib = 8'192;
-  /// Pages at which a checkpoint waits for the readers that keep the log from
-  /// beginning anew: 64 MiB. Then at twice as many, and so on.
-  std::uint32_t long_log_pages = 8'192;
-  /// Pages of 8 KiB that the store may grow to, as if the disk were full then;
+  /// The size at which a checkpoint waits for the readers that keep the log
+  /// from beginning anew. Then at twice as much, and so on.
+  std::uint32_t long_log_bytes = 64 << 20;
+  /// The size that the store may grow to, as if the disk were full then;
   /// 0 = no bound but the disk.
-  std::uint32_t pages_max = 0;
+  std::uint32_t bytes_max = 0;
+  /// The page size of a store that is made now. With 0, its format decides.
+  std::uint32_t page_bytes = 0;
   /// The file which says that the store was made before, so that it is not made
   /// again when it is gone; empty = there is none. `start_store` finds it.
   std::string sign = {};

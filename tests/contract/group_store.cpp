@@ -21,7 +21,7 @@ store_options small_store(const std::string& dir, const std::string& vfs) {
   test::edit(res.config)->cluster.groups = group_life::groups;
   // So that crashes meet checkpoints, too, of both kinds.
   test::edit(res.config)->storage.checkpoint_bytes = 128 << 10;
-  res.long_log_pages = 64;
+  res.long_log_bytes = 512 << 10;
   return res;
 }
 

@@ -1,5 +1,7 @@
 #include "tests/contract/power_campaign.hpp"
 
+#include "storage/schema/page_size.hpp"
+
 namespace jindou::test {
 
 using namespace storage;
@@ -10,7 +12,7 @@ power_campaign::power_campaign(std::uint64_t seed)
       options_(small_store(folder_.path(), disk_.vfs())),
       life_(seed, group_life::width::wide),
       after_(life_) {
-  // nop
+  options_.page_bytes = seed % 2 == 0 ? small_page_bytes : large_page_bytes;
 }
 
 void power_campaign::run(int cuts) {

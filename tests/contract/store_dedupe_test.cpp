@@ -61,13 +61,14 @@ protected:
     }
   }
 
-  /// Opens the store anew with space for so many pages.
+  /// Opens the store anew with space for so many pages of 8 KiB.
   void leave_pages(std::uint32_t n) {
     auto db
       = storage::connection::open({.path = twin.folder.path() + "/store.db"});
-    auto pages = db->number("PRAGMA page_count");
-    ASSERT_TRUE(pages);
-    twin.options.pages_max = static_cast<std::uint32_t>(*pages) + n;
+    auto bytes = db->number("SELECT page_count * page_size FROM "
+                            "pragma_page_count, pragma_page_size");
+    ASSERT_TRUE(bytes);
+    twin.options.bytes_max = static_cast<std::uint32_t>(*bytes) + (n * 8'192);
     twin.open();
   }
 

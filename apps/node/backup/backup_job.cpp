@@ -18,7 +18,6 @@ namespace jindou::app {
 
 namespace {
 
-constexpr std::uint64_t page_bytes = 8'192;
 constexpr std::chrono::milliseconds copy_sync_interval{100};
 
 } // namespace
@@ -176,9 +175,9 @@ backup_job::sync_until_copied(storage::copy_order& order) {
   auto done = order.done.get_future();
   storage::result<void> synced;
   while (done.wait_for(copy_sync_interval) != std::future_status::ready) {
-    auto total = order.pages_total * page_bytes;
-    if (!show_and_go_on(backup_state::step::copying,
-                        total - order.pages_left * page_bytes, total))
+    const auto total = order.bytes_total.load();
+    if (!show_and_go_on(backup_state::step::copying, total - order.bytes_left,
+                        total))
       order.given_up = true;
     if (auto file = storage::plain_file::open(order.path,
                                               storage::plain_file::mode::read))

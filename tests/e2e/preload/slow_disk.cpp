@@ -19,9 +19,8 @@ namespace {
 
 using std::chrono::microseconds;
 
-/// The frames of the write-ahead log and the pages of other files have other
-/// sizes or offsets.
-constexpr off_t page_bytes = 8'192;
+/// One read brings a large page, or four small ones.
+constexpr off_t block_bytes = 8'192;
 
 constexpr std::int64_t in_memory = 1;
 
@@ -29,8 +28,11 @@ constexpr std::int64_t in_memory = 1;
 std::array<std::atomic<std::int64_t>, 1 << 22> arrivals;
 
 std::atomic<std::int64_t>* arrival_of(std::size_t size, off_t at) {
-  const auto page = static_cast<std::size_t>(at / page_bytes);
-  const auto is_page = size == page_bytes && at % page_bytes == 0;
+  const auto page = static_cast<std::size_t>(at / block_bytes);
+  // The frames of the write-ahead log and the pages of other files have other
+  // sizes or offsets.
+  const auto is_page
+    = (size == 2'048 || size == 8'192) && at % static_cast<off_t>(size) == 0;
   return is_page && page < arrivals.size() ? &arrivals.at(page) : nullptr;
 }
 

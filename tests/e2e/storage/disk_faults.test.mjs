@@ -10,8 +10,6 @@ import { test } from 'node:test';
 import { NodeProcess, binFolder, eventually } from '../support/node_process.mjs';
 import { StoreFile } from '../support/store_file.mjs';
 
-const pageBytes = 8192;
-
 const start = (...options) =>
   NodeProcess.start('--auth.token-auth-on=false', ...options);
 
@@ -274,7 +272,7 @@ test('a damaged row of a replica costs its group alone', () =>
 test('a damaged page ends the process when it is read', () =>
   withStore(async (node, file) => {
     const at = file.find(Buffer.from('needle-c-1'))[0];
-    file.write(at - at % pageBytes, [0xee]); // what kind of page it is
+    file.write(at - at % file.pageBytes, [0xee]); // what kind of page it is
     const run = node.run().then(() => read(node, 'c')).catch(() => undefined);
     await run;
     await node.ended;

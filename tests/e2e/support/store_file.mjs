@@ -8,6 +8,7 @@ export class StoreFile {
   constructor(folder) {
     this.path = join(folder, 'store.db');
     this.bytes = readFileSync(this.path);
+    this.pageBytes = this.bytes.readUInt16BE(16);
   }
 
   /** Returns all offsets at which `needle` occurs in the file. */

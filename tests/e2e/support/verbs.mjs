@@ -49,6 +49,6 @@ export function damage(dir, text, page = false) {
   const bytes = readFileSync(join(dir, 'store.db'));
   assert.ok(bytes.includes(text));
   for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text))
-    bytes.fill(0xff, page ? at - at % 8192 : at, at + 1);
+    bytes.fill(0xff, page ? at - at % bytes.readUInt16BE(16) : at, at + 1);
   writeFileSync(join(dir, 'store.db'), bytes);
 }

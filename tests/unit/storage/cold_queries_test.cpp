@@ -1,4 +1,5 @@
 #include "messages/metrics/counter.hpp"
+#include "storage/schema/page_size.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
 #include <cerrno>
@@ -47,7 +48,7 @@ protected:
     run({message("warm", "2")});
   }
 
-  /// Its subscribers take about 80 pages, and so do its messages.
+  /// Its subscribers take about 640 KiB, and so do its messages.
   void add_large_chat() {
     for (std::size_t i = 0; i < subscribers;) {
       command::members_add some{.channel = large, .uids = {}};
@@ -71,7 +72,8 @@ protected:
     for (; !loads.empty(); ++res) {
       for (const auto& x : std::exchange(loads, {})) {
         for (const auto& page : x->pages)
-          in_memory.insert(page.offset);
+          for (std::size_t i = 0; i < page.size; i += storage::small_page_bytes)
+            in_memory.insert(page.offset + static_cast<off_t>(i));
         caf::anon_send(aut, x);
       }
       settle();

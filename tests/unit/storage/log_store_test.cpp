@@ -257,7 +257,7 @@ TEST_F(log_store_test, moves_the_log_only_when_it_is_long_enough) {
 TEST_F(log_store_test, gives_back_a_log_that_a_reader_made_long) {
   ASSERT_TRUE(drv.store->close());
   test::edit(drv.options.config)->storage.checkpoint_bytes = 128 << 10;
-  drv.options.long_log_pages = 64;
+  drv.options.long_log_bytes = 512 << 10;
   drv.open();
   auto wal = folder / "store.db-wal";
   std::string large(400'000, 'x');
@@ -301,7 +301,7 @@ TEST_F(log_store_test, empties_the_write_ahead_log_at_the_end) {
 TEST_F(log_store_test, undoes_a_flush_for_which_there_is_no_space) {
   ASSERT_TRUE(drv.flush({drv.append(1, {"a", "b"})}));
   ASSERT_TRUE(drv.store->close());
-  drv.options.pages_max = 60;
+  drv.options.bytes_max = 480 << 10;
   drv.open();
   std::string large(900'000, 'x');
   auto job = drv.replace(1, 3, {"c", large});

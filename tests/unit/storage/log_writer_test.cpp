@@ -231,7 +231,7 @@ TEST_F(log_writer_test, refuses_a_job_that_is_not_the_next_of_its_group) {
 
 TEST_F(log_writer_test, answers_a_full_disk_and_takes_the_jobs_again) {
   stop();
-  drv.options.pages_max = 60;
+  drv.options.bytes_max = 480 << 10;
   start();
   auto large = drv.append(1, {std::string(900'000, 'x')});
   auto behind = order({drv.append(1, {"b"})});
@@ -257,7 +257,7 @@ TEST_F(log_writer_test, answers_a_full_disk_and_takes_the_jobs_again) {
 // attempt, and refuses what is new.
 TEST_F(log_writer_test, answers_a_foreign_lock_as_it_answers_a_full_disk) {
   stop();
-  drv.options.pages_max = 60;
+  drv.options.bytes_max = 480 << 10;
   start();
   auto large = order({drv.append(1, {std::string(900'000, 'x')})});
   auto other = connection::open({.path = folder / "store.db"});
@@ -279,7 +279,7 @@ TEST_F(log_writer_test, answers_a_foreign_lock_as_it_answers_a_full_disk) {
 
 TEST_F(log_writer_test, keeps_a_cut_for_which_there_is_no_space) {
   stop();
-  drv.options.pages_max = 60;
+  drv.options.bytes_max = 480 << 10;
   start();
   self->send(aut, order({drv.append(1, {"a"})}));
   settle();
@@ -411,7 +411,7 @@ TEST_F(log_writer_test, stayed_closed_when_nothing_was_left_to_be_written) {
   using namespace std::chrono_literals;
   stop();
   probe = 500ms;
-  drv.options.pages_max = 60;
+  drv.options.bytes_max = 480 << 10;
   start();
   self->send(aut, order({drv.append(1, {std::string(900'000, 'x')})}));
   settle();
@@ -449,7 +449,7 @@ TEST_F(log_writer_test, frees_the_reserve_when_a_write_finds_no_space) {
   using namespace std::chrono_literals;
   stop();
   probe = 500ms;
-  drv.options.pages_max = 60;
+  drv.options.bytes_max = 480 << 10;
   test::edit(drv.options.config)->storage.reserve_bytes = 1 << 20;
   start();
   auto reserve = folder / "reserve";

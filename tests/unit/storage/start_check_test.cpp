@@ -68,7 +68,7 @@ protected:
       file.seekg(at);
       return file.get();
     };
-    auto page = (root - 1) * 8'192;
+    auto page = (root - 1) * number("PRAGMA page_size");
     ASSERT_EQ(byte_at(page), 13) << "all rows in one leaf";
     auto place = page + 8 + 4 * 2; // of the fifth row
     auto row = page + byte_at(place) * 256 + byte_at(place + 1);

@@ -1,4 +1,5 @@
 #include "storage/copies/restore.hpp"
+#include "storage/schema/page_size.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -171,10 +172,10 @@ TEST_F(store_corrupt_test, finds_damaged_pages_of_the_log) {
   auto rec = row(4);
   auto at = bytes.find(std::string{as_text(byte_span{rec})});
   ASSERT_NE(at, std::string::npos);
-  auto page = at / 8'192 * 8'192;
+  auto page = at / small_page_bytes * small_page_bytes;
   file.clear();
   file.seekp(static_cast<std::streamoff>(page));
-  file << std::string(8'192, '\x5a');
+  file << std::string(small_page_bytes, '\x5a');
   file.close();
   start_report report;
   auto res = log_store::open(drv.options, report);

@@ -98,7 +98,7 @@ TEST_F(store_readers_test, waits_only_briefly_for_a_reader) {
     return res;
   };
   drv.options.vfs = disk.vfs();
-  drv.options.long_log_pages = 0;
+  drv.options.long_log_bytes = 0;
   test::edit(drv.options.config)->storage.checkpoint_bytes = 256 << 10;
   drv.open();
   auto dump = reader();

@@ -17,7 +17,7 @@ struct corrupt_rows_test : testing::Test, test::erasure_world {
     auto at = file("store.db").find(text);
     ASSERT_NE(at, std::string::npos);
     std::fstream{node.tables.path}
-      .seekp(static_cast<std::streamoff>(at - (at % 8'192)))
+      .seekp(static_cast<std::streamoff>(at - (at % small_page_bytes)))
       .put('\xee');
   }
 

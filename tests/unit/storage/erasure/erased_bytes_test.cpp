@@ -13,6 +13,13 @@ namespace jindou::storage {
 namespace {
 
 struct erased_bytes_test : testing::Test, test::erasure_world {
+  erased_bytes_test() = default;
+
+  explicit erased_bytes_test(std::uint32_t page_bytes)
+      : erasure_world(page_bytes) {
+    // nop
+  }
+
   void write(const state_change& x) {
     EXPECT_TRUE(node.drv.store->flush({nullptr, &x, {}, {}}));
   }
@@ -32,9 +39,20 @@ struct erased_bytes_test : testing::Test, test::erasure_world {
   }
 };
 
+struct erased_pages_test : erased_bytes_test,
+                           testing::WithParamInterface<std::uint32_t> {
+  erased_pages_test() : erased_bytes_test(GetParam()) {
+    // nop
+  }
+};
+
 } // namespace
 
-TEST_F(erased_bytes_test, leaves_no_copies_of_rows_that_moved_between_pages) {
+INSTANTIATE_TEST_SUITE_P(sizes, erased_pages_test,
+                         testing::Values(small_page_bytes, large_page_bytes));
+
+TEST_P(erased_pages_test, leaves_no_copies_of_rows_that_moved_between_pages) {
+  ASSERT_EQ(node.drv.store->page_bytes(), GetParam());
   std::minstd_rand random{1};
   state_change rows;
   state_change gone;

@@ -2,6 +2,7 @@
 
 #include "storage/retention/eraser.hpp"
 #include "storage/retention/group_retention.hpp"
+#include "storage/schema/page_size.hpp"
 #include "tests/unit/storage/member_store.hpp"
 
 #include <gtest/gtest.h>
@@ -14,7 +15,8 @@ namespace jindou::test {
 
 /// A leader with its store in real files, so that tests can search their bytes.
 struct erasure_world {
-  erasure_world() {
+  explicit erasure_world(std::uint32_t page_bytes = storage::small_page_bytes) {
+    node.drv.options.page_bytes = page_bytes;
     node.tables.damage = std::make_shared<storage::damage_list>();
     EXPECT_EQ(node.open(), "");
   }
