@@ -212,6 +212,8 @@ void add_chat(CLI::App& app, int& code) {
   cmd->add_option("--seed", o->seed, "Random seed of the load");
   cmd->add_flag("--without-large-groups", o->without_large_groups,
                 "Send no messages to the groups of 1,000 members");
+  cmd->add_flag("--only-one-to-one", o->only_one_to_one,
+                "Send only one-to-one messages, and make no other calls");
   cmd->add_option("--pid", o->pid, "Process id of the server")->required();
   cmd->add_option("--monitor", w->monitor,
                   "Address of the server's /metrics, to wait for its webhooks");

@@ -149,6 +149,9 @@ for figure in "${figures[@]}"; do
         report pools --rate "$rate" --data-dir "$work/pools" "${length[@]}"
       done
       ;;
+    pools-product)
+      report pools-product --rate "${RATE:-2000}" --data-dir "$work/pools" "${length[@]}"
+      ;;
     storage) report storage --data-dir "$work/storage" "${length[@]}" ;;
     history)
       start_node

@@ -7,7 +7,7 @@
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 # All combinations of these variants run in turn:
 #        OLD=folder (an earlier release) BUILDS="name=folder ..." (more builds of this one)
-#        STORES=new (or "old", or "old new")
+#        STORES=new (or "old", or "old new") SHRINK=1 (runs --shrink on the old store first)
 #        SLOW_READS=0 (microseconds for the first read of a page of the old store, or "2000 0")
 # The old store is made once for these variables, by OLD if that is set:
 #        REGISTERED=1000000 CHATS=40 ACTIVE=(the most USERS) CACHE=build/bench

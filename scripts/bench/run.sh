@@ -16,6 +16,7 @@ fanout-plain    figures.sh       The same group without encryption
 pools-user      figures.sh       The user pool alone
 pools           figures.sh       A whole node without sockets
 pools-pusher    figures.sh       The pusher pool alone
+pools-product   figures.sh       The applier under messages, marks and notices, without sockets
 isolation       figures.sh       Latency of normal users beside four disturbances
 idle-transports figures.sh       Memory per idle user over TCP, WebSocket, TLS and WSS
 everyday        figures.sh       Processor time and system calls per message
@@ -39,6 +40,7 @@ file-backups    file-backups.sh  A first and a second backup of small files, als
 files           files.sh         Downloads beside nginx, and SENDs beside 100 slow transfers
 group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,000 members
 instructions    instructions.sh  Instructions per message. Argument: --save
+light           light.sh         50 one-to-one messages per second with read marks
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
 product         product.sh       The chat load with the whole product, on a new or an old store
 push            push.sh          The chat load without push, with push and with a provider that hangs
@@ -47,6 +49,7 @@ retention       retention.sh     SENDs while old messages are removed. Arguments
 search          search.sh        Search and user erasure. Argument: number of messages
 soak            soak.sh          Memory over 30 minutes of ever-new users. Arguments: node options
 store           store.sh         Check and export of a large store. Argument: a backup
+targets         targets.sh       The three pools against their design targets, in 3 minutes
 webhooks        webhooks.sh      SENDs with no webhook receiver, a working one and a failing one
 overload        load.sh          Three times the capacity of a node, for 60 s
 endurance       load.sh          80 % of the capacity of a node, for ten minutes

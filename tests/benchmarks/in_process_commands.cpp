@@ -4,6 +4,7 @@
 #include "tests/benchmarks/actor_cost.hpp"
 #include "tests/benchmarks/isolation.hpp"
 #include "tests/benchmarks/pools.hpp"
+#include "tests/benchmarks/product_pools.hpp"
 #include "tests/benchmarks/push_pool.hpp"
 #include "tests/benchmarks/storage.hpp"
 #include "tests/benchmarks/user_pool.hpp"
@@ -48,6 +49,31 @@ void add_pools(CLI::App& app, int& code) {
   on_run(
     *cmd, w, code, [w, o] { return complete(*w, o->when); },
     [o](std::string& fault) { return run_pools(*o, fault); });
+}
+
+void add_product_pools(CLI::App& app, int& code) {
+  auto w = std::make_shared<words>();
+  auto o = std::make_shared<product_pools_options>();
+  auto* cmd = app.add_subcommand(
+    "pools-product",
+    "Measure the applier with messages, marks and notices, without sockets");
+  add_plan_options(*cmd, *w);
+  add_output_option(*cmd, *w);
+  cmd
+    ->add_option("--data-dir", o->data_dir,
+                 "Directory to create for the store. It must not exist")
+    ->capture_default_str();
+  cmd
+    ->add_option("--rate", o->rate,
+                 "Messages per second. Ten times as many users are online")
+    ->capture_default_str()
+    ->check(CLI::Range(10, 100'000));
+  on_run(
+    *cmd, w, code, [w, o] { return complete(*w, o->when); },
+    [o](std::string& fault) {
+      o->rate -= o->rate % 10; // The chat load needs whole hundreds of users.
+      return run_product_pools(*o, fault);
+    });
 }
 
 void add_isolation(CLI::App& app, int& code) {
@@ -208,6 +234,7 @@ void add_actor(CLI::App& app, int& code) {
 
 void add_in_process_commands(CLI::App& app, int& code) {
   add_pools(app, code);
+  add_product_pools(app, code);
   add_isolation(app, code);
   add_storage(app, code);
   add_user_pool(app, code);

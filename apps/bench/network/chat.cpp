@@ -241,7 +241,10 @@ private:
     const auto now = now_ns();
     while (due_ns_ <= now) {
       late_.add(static_cast<std::uint64_t>(now_ns() - due_ns_));
-      play(mix_.next(), due_ns_);
+      if (const auto e = mix_.next(); !options_.only_one_to_one)
+        play(e, due_ns_);
+      else if (e.what == chat_event::kind::message)
+        send(mix_.one_to_one(), due_ns_);
       due_ns_ += static_cast<std::int64_t>(
         1e9 * mix_.pause(static_cast<double>(rate_)));
     }

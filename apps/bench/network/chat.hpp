@@ -30,6 +30,8 @@ struct chat_options {
   std::uint64_t seed = 1;
   /// If true, the groups of 1,000 get no messages after the set-up.
   bool without_large_groups = false;
+  /// If true, all events after the set-up are stored one-to-one messages.
+  bool only_one_to_one = false;
   int pid = 0; // of the server
   /// The following three features need it.
   http_access client_api;

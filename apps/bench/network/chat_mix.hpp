@@ -80,6 +80,11 @@ public:
 
   chat_event next();
 
+  /// A stored message in one of the active one-to-one chats.
+  chat_event one_to_one() {
+    return in_room(chat_event::kind::message, active_chat());
+  }
+
   /// Seconds until the next event, at `rate` stored messages per second.
   double pause(double rate);
 

@@ -1,6 +1,7 @@
 // Helper for product.sh. It makes the old store unless the cache has it, and converts a copy for
 // each build. The release in OLD makes the store, so that all builds can open it.
 // usage: node scripts/bench/product/old_store.mjs WORK ACTIVE NAME=BUILD ...
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -50,6 +51,13 @@ async function settle(build, store, count) {
     for (let before = -1, steps = -2; steps !== before; await sleep(500))
       [before, steps] = [steps, await node.metric('jindou_fold_steps_total')];
   await stopNodes(nodes);
+  return nodes;
+}
+
+/** Gives the stopped nodes the page size of their build. */
+function shrink(nodes) {
+  for (const x of nodes)
+    execFileSync(x.program, [`--node.data-dir=${x.dataFolder}`, '--shrink'], { stdio: 'ignore' });
 }
 
 async function fill(build, store) {
@@ -94,5 +102,9 @@ const original = await cached(process.env.OLD || builds[0][1], Number(NODES));
 for (const [name, build] of builds) {
   const copy = join(work, `store.${name}`);
   copyStore(original, copy);
-  await step(`copy for the build ${name}`, () => settle(build, copy, Number(NODES)));
+  await step(`copy for the build ${name}`, async () => {
+    const nodes = await settle(build, copy, Number(NODES));
+    if (process.env.SHRINK)
+      shrink(nodes);
+  });
 }
