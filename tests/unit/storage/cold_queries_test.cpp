@@ -1,10 +1,9 @@
 #include "messages/metrics/counter.hpp"
-#include "storage/schema/page_size.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <fcntl.h>
-#include <set>
 #include <unistd.h>
 
 namespace jindou::test {
@@ -40,7 +39,7 @@ protected:
     x.config = config;
     x.read_cached = [this](const storage::file_range& page, void* to) {
       errno = EAGAIN;
-      return keeps_pages && in_memory.contains(page.offset)
+      return keeps_pages && is_in_memory(page)
                ? ::pread(page.descriptor, to, page.size, page.offset)
                : ssize_t{-1};
     };
@@ -62,6 +61,14 @@ protected:
     run(std::vector<command::any>(messages, one));
   }
 
+  bool is_in_memory(const storage::file_range& page) const {
+    return std::ranges::any_of(in_memory, [&page](const auto& x) {
+      return x.descriptor == page.descriptor && x.offset <= page.offset
+             && static_cast<std::size_t>(page.offset - x.offset) + page.size
+                  <= x.size;
+    });
+  }
+
   void load_pages(const read_pages_ptr& x) override {
     loads.push_back(x);
   }
@@ -71,9 +78,7 @@ protected:
     std::size_t res = 0;
     for (; !loads.empty(); ++res) {
       for (const auto& x : std::exchange(loads, {})) {
-        for (const auto& page : x->pages)
-          for (std::size_t i = 0; i < page.size; i += storage::small_page_bytes)
-            in_memory.insert(page.offset + static_cast<off_t>(i));
+        in_memory.insert(in_memory.end(), x->pages.begin(), x->pages.end());
         caf::anon_send(aut, x);
       }
       settle();
@@ -100,7 +105,7 @@ protected:
   /// False if the system drops each page again before the applier reads it.
   bool keeps_pages = true;
   std::vector<channel_key> keys;
-  std::set<off_t> in_memory;
+  std::vector<storage::file_range> in_memory;
   std::vector<read_pages_ptr> loads;
   std::vector<message_seq> sums;
   std::vector<std::uint64_t> applied_at_answer;
