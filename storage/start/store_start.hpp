@@ -17,8 +17,8 @@ struct store_options {
   /// Name of a registered VFS; empty = the system's.
   std::string vfs;
   std::uint32_t reader_cache_kib = 8'192;
-  /// The size at which a checkpoint waits for the readers that keep the log
-  /// from beginning anew. Then at twice as much, and so on.
+  /// The WAL size at which a checkpoint waits for readers that prevent a
+  /// restart of the WAL. It waits again each time the size has doubled.
   std::uint32_t long_log_bytes = 64 << 20;
   /// The size that the store may grow to, as if the disk were full then;
   /// 0 = no bound but the disk.

@@ -61,7 +61,7 @@ protected:
     }
   }
 
-  /// Opens the store anew with space for so many pages of 8 KiB.
+  /// Opens the store again, with space for `n` more pages of 8 KiB.
   void leave_pages(std::uint32_t n) {
     auto db
       = storage::connection::open({.path = twin.folder.path() + "/store.db"});
