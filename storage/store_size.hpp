@@ -7,6 +7,8 @@
 
 namespace jindou::storage {
 
+class connection;
+
 /// The disk space that a data directory uses.
 /// Units: bytes.
 struct store_size {
@@ -16,6 +18,9 @@ struct store_size {
   std::uint64_t wal = 0;
   std::uint64_t reserve = 0;
 };
+
+/// Returns `used` and `reusable` of an open store.
+result<store_size> size_of_pages(connection& db);
 
 /// Measures a data directory, also while a node uses it. It reads only one page
 /// of the store.

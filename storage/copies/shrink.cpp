@@ -7,6 +7,7 @@
 #include "storage/schema/schema.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/start_rows.hpp"
+#include "storage/store_size.hpp"
 
 #include <cerrno>
 #include <cstdio>
@@ -37,14 +38,11 @@ result<void> erase_rest(connection& db) {
 
 /// Sets the page size of the copy that `VACUUM INTO` makes.
 result<void> choose_page_size(connection& db, std::int64_t format) {
-  const auto used
-    = db.number("SELECT (page_count - freelist_count) * page_size FROM "
-                "pragma_page_count, pragma_freelist_count, pragma_page_size");
-  if (!used)
-    return used.error();
+  const auto size = size_of_pages(db);
+  if (!size)
+    return size.error();
   return db.run("PRAGMA page_size="
-                + std::to_string(
-                  page_bytes_for(format, static_cast<std::uint64_t>(*used))));
+                + std::to_string(page_bytes_for(format, size->used)));
 }
 
 /// Writes a compacted copy of the store `from` to the file `to`. It first
