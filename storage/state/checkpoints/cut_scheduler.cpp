@@ -53,6 +53,12 @@ bool cut_scheduler::is_spaced(duration space, time_point now) const {
   return !last_ || now - *last_ >= space;
 }
 
+/// The time between two state checkpoints of routine changes.
+/// Shape: a replica has unsaved changes.
+cut_scheduler::duration cut_scheduler::routine_turn() const {
+  return std::min(cut_age_, routine_age_ / static_cast<duration::rep>(active_));
+}
+
 std::optional<std::size_t>
 cut_scheduler::due(time_point now,
                    const std::function<bool(std::size_t)>& may) const {
@@ -74,7 +80,7 @@ cut_scheduler::due(time_point now,
       age >= 2 * cut_age_
       || (age >= cut_age_ && is_spaced(cut_age_ / active, now)))
     return awaited.second;
-  if (is_spaced(std::min(cut_age_, routine_age_ / active), now))
+  if (is_spaced(routine_turn(), now))
     return oldest.second;
   return {};
 }
@@ -83,11 +89,10 @@ std::optional<cut_scheduler::time_point>
 cut_scheduler::next(time_point now) const {
   if (active_ == 0)
     return {};
-  const auto turn
-    = std::min(cut_age_, routine_age_ / static_cast<duration::rep>(active_));
   auto oldest = time_point::max();
   // The next turn of routine changes, or when the node counts as idle.
-  auto res = std::min(last_ ? *last_ + turn : now, last_change_ + cut_age_);
+  auto res
+    = std::min(last_ ? *last_ + routine_turn() : now, last_change_ + cut_age_);
   for (const auto& x : unsaved_) {
     if (!x)
       continue;

@@ -70,6 +70,7 @@ private:
   std::optional<time_point> awaited_since(const unsaved& x,
                                           time_point now) const;
   bool is_spaced(duration space, time_point now) const;
+  duration routine_turn() const;
 
   duration cut_age_;
   duration routine_age_;
