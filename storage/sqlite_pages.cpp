@@ -1,10 +1,13 @@
 #include "storage/sqlite_pages.hpp"
 
+#include "storage/log.hpp"
+#include "storage/schema/page_size.hpp"
 #include "storage/sqlite.hpp"
 
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <atomic>
 #include <map>
 
 namespace jindou::storage {
@@ -68,6 +71,14 @@ void destroy_cache(sqlite3_pcache* cache) noexcept {
   builtin_cache.xDestroy(cache);
 }
 
+void warn_once_of_fragments() {
+  static std::atomic_flag is_logged;
+  if (!is_logged.test_and_set())
+    log().warn("[erasure-incomplete] store.db has so many pages that erased "
+               "data can leave fragments in it. Stop the node, and run "
+               "jindou-node --shrink.");
+}
+
 result<void> clear_pages(connection& db, const pinned_pages& all) {
   // A store has pointer map pages only if another program has turned on
   // auto-vacuum. Their first byte can look like the kind of a b-tree page.
@@ -78,6 +89,8 @@ result<void> clear_pages(connection& db, const pinned_pages& all) {
   auto count = size ? db.number("PRAGMA page_count") : size;
   if (!count)
     return count.error();
+  if (static_cast<std::uint64_t>(*count) >= erasable_pages_max)
+    warn_once_of_fragments();
   for (const auto& [page, cache] : all)
     clear_unused_bytes(
       {static_cast<std::byte*>(page->pBuf), static_cast<std::size_t>(*size)},
