@@ -20,6 +20,17 @@ waiting<result<std::vector<keyed::role_row>>> read_roles(node_call& call,
   co_return keyed::rows_as<keyed::role_row>(*std::move(found));
 }
 
+waiting<result<std::vector<keyed::observer_row>>>
+read_observers(node_call& call, channel_key group) {
+  using keyed::observer_row;
+  static_assert(observer_row::observers_max <= fetch_rows::rows_max);
+  auto query = keyed::query_rows(keyed::rows_with<observer_row>(group));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  co_return keyed::rows_as<observer_row>(*std::move(found));
+}
+
 waiting<result<std::vector<keyed::profile_row>>>
 read_profiles(node_call& call, std::vector<channel_key> channels) {
   using keyed::profile_row;

@@ -18,6 +18,10 @@ read_member_facts(node_call& call, channel_key channel, std::string uid);
 waiting<result<std::vector<keyed::role_row>>> read_roles(node_call& call,
                                                          channel_key group);
 
+/// Reads the observers of a group, sorted.
+waiting<result<std::vector<keyed::observer_row>>>
+read_observers(node_call& call, channel_key group);
+
 /// Returns the profiles in the order of `channels`. A missing one is empty.
 waiting<result<std::vector<keyed::profile_row>>>
 read_profiles(node_call& call, std::vector<channel_key> channels);

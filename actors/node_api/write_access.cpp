@@ -28,6 +28,8 @@ struct write_case {
     if (res != errc::none
         || !permission::asks_channel(who, channel.type, channel.id))
       return permission::by_channel(res, false);
+    if (of_channel.observer)
+      return permission::for_observer;
     const auto& lists = of_channel.lists;
     res = permission::of_group(
       {lists.denied, of_channel.subscribed, !lists.allows_some, lists.allowed});

@@ -23,6 +23,8 @@ enum class rejection_cause : std::uint8_t {
   channel_banned,
   /// With `errc::rate_limited`: the limit is that of the channel.
   channel_rate_limited,
+  /// With `errc::not_allowed`: the sender only observes the group.
+  observer,
 };
 
 /// Returns the word of docs/operate/support.md, or "" for `none`.
@@ -40,6 +42,8 @@ constexpr std::string_view to_string(rejection_cause x) {
     return "channel_banned";
   case rejection_cause::channel_rate_limited:
     return "channel_rate_limited";
+  case rejection_cause::observer:
+    return "observer_only";
   }
   return {};
 }

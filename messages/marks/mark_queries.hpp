@@ -27,7 +27,7 @@ struct mark_facts {
   std::optional<message_seq> read_to = {};
   /// True if the user has no conversation because of the deny list.
   bool denied = false;
-  /// The user's receipt. A large group has none.
+  /// The user's receipt. A large group has none, and an observer has none.
   std::optional<receipt> stored = {};
   /// True if the user has set `hide_read_marks`.
   bool hides_reading = false;

@@ -34,7 +34,7 @@ struct history_range {
   message_seq spare_from = 0;
   /// If true, the page also has the tombstones of deleted messages.
   bool with_deleted = false;
-  /// If true, the response has `last_reaction` and `last_mention`.
+  /// If true, the response has `last_reaction`, `last_mention` and `observes`.
   bool with_reaction_state = false;
 };
 
@@ -69,6 +69,8 @@ struct history {
   /// The last message of `own_of` above `own_above` if it has `keeps_unread`,
   /// or 0.
   message_seq own_kept_seq = 0;
+  /// `own_of` is an observer of the group.
+  bool observes = false;
 
   /// Returns the last message of `own_of` above `own_above`, of any kind, or 0.
   message_seq last_own_seq() const {

@@ -60,6 +60,8 @@ struct channel_view {
   bool has_roles = false;
   /// They are read together with the lists, also if there is no record.
   keyed::channel_rows rows = {};
+  /// None of them is among `subscribers`.
+  std::vector<std::string> observers = {};
 };
 
 /// What a user has of one channel: how far it has read.

@@ -13,6 +13,7 @@
 #include "messages/tables/kept_unread_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/line_run_row.hpp"
+#include "messages/tables/observer_row.hpp"
 #include "messages/tables/pending_change_row.hpp"
 #include "messages/tables/pin_tables.hpp"
 #include "messages/tables/privacy_tables.hpp"
@@ -64,7 +65,7 @@ using feature_tables = table_list<
   group_creator_row, kept_removal_row, invitation_rule_row, invitation_row,
   push_options_row, unheld_uses_row, line_run_row, pin_state_row, pin_row,
   inbox_mark_row, reminder_row, reminder_due_row, group_rules_row,
-  silence_by_user_row, kept_unread_row, draft_reply_row>;
+  silence_by_user_row, kept_unread_row, draft_reply_row, observer_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -18,7 +18,8 @@ constexpr std::uint32_t lost_conversations = 64;
 constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
   if (put == lost_conversations)
     return before | put;
-  return put | exists | (before & (lost_conversations | read_only | open));
+  return put | exists
+         | (before & (lost_conversations | read_only | open | observed));
 }
 
 } // namespace jindou::command::channel_flags

@@ -89,6 +89,7 @@ void erasure_part::count(const command::any& x,
   if (std::holds_alternative<command::messages_delete>(x))
     counts.messages += static_cast<unsigned>(std::popcount(outcome.changed));
   else if (std::holds_alternative<command::members_remove>(x)
+           || std::holds_alternative<command::observers_remove>(x)
            || std::holds_alternative<command::allowed_drop>(x))
     counts.memberships += outcome.changed;
   else if (const auto* purge = std::get_if<command::messages_hide>(&x))

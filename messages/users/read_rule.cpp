@@ -19,7 +19,8 @@ bool may_read(const channel_key& channel, std::string_view uid,
     auto ends = split_channel_id(id);
     return ends && (ends->first == uid || ends->second == uid);
   }
-  return facts.subscribed || visitor_in(channel.type, id) == uid
+  return facts.subscribed || facts.observer
+         || visitor_in(channel.type, id) == uid
          || (facts.addressed && is_for_listed_receivers(channel));
 }
 

@@ -20,11 +20,13 @@ struct reader_facts {
   /// channel has never had a list. It counts only for commands that were sent
   /// to a list of users, because the node does not store that list.
   bool addressed = false;
+  /// The user is an observer of the group now.
+  bool observer = false;
 };
 
 /// True if `uid` may read the channel, which has its stored id:
 /// - A one-to-one chat or an agent chat: one of its two ends.
-/// - Any other channel: a subscriber, or the visitor.
+/// - Any other channel: a subscriber, an observer, or the visitor.
 /// - A command channel: a user who may read its base channel, or to whom the
 ///   commands are addressed.
 /// Deny lists, bans and a disbanding restrict only sending.

@@ -152,7 +152,7 @@ errc may_join(const member_facts& x) {
   if (!x.is_open() || x.member_count == 0 || x.is_disbanded()
       || (x.flags & command::channel_flags::ban) != 0)
     return errc::not_subscribed;
-  return x.denied ? errc::denied : errc::none;
+  return x.denied || x.observer ? errc::denied : errc::none;
 }
 
 channel_key new_user_group(std::string_view owner,

@@ -32,6 +32,8 @@ struct member_facts {
   bool takes_roles = false;
   /// It has a value if the group has a `group_rules_row`.
   std::optional<keyed::chosen_rules> rules = {};
+  /// The user is an observer, and so not `subscribed`.
+  bool observer = false;
 
   /// False for a group with its own id until it gets a role or a setting.
   bool has_roles() const {
@@ -100,7 +102,7 @@ errc may_disband(const member_facts& x);
 
 /// Checks whether the user may join a channel. A member passes, for a retry.
 /// Errors: `not_subscribed` unless it is an open group that has members and is
-///         neither banned nor disbanded, and `denied`.
+///         neither banned nor disbanded, and `denied`, also for an observer.
 errc may_join(const member_facts& x);
 
 /// Returns the user group that `owner` creates with `request_id`. It has the

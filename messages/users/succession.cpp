@@ -17,6 +17,8 @@ member_departure::member_departure(std::span<const command::any> commands) {
     if (const auto* remove = std::get_if<command::members_remove>(&x);
         remove != nullptr && remove->list == subscriber)
       uids_.insert(remove->uids.begin(), remove->uids.end());
+    if (const auto* moved = std::get_if<command::observers_add>(&x))
+      uids_.insert(moved->uids.begin(), moved->uids.end());
   }
 }
 

@@ -217,9 +217,16 @@ command::any user_removal::removal_of(const keyed::description& from,
 bool user_removal::drop_rows_of(const keyed::description& of,
                                 removal_step& out) {
   auto drop = [&](const row_values& row) {
-    if (names_user(of, row, scan_.uid())) {
+    if (!names_user(of, row, scan_.uid()))
+      return !is_full(out);
+    ++out.rows;
+    // The actor of a group caches its observers.
+    if (of.id == keyed::observer_row::declared.id) {
+      const auto group = keyed::channel_in(row, 1);
+      out.changes.push_back(
+        {group, {command::observers_remove{group, {scan_.uid()}}}});
+    } else {
       out.commands.push_back(removal_of(of, row));
-      ++out.rows;
     }
     return !is_full(out);
   };

@@ -102,6 +102,8 @@ std::vector<command::any> some_commands() {
     c::role_put{made, "u1", "u2", keyed::member_role::administrator},
     c::group_settings{made, "u1", true, true},
     c::group_rules_put{made, {1, 32}},
+    c::observers_add{made, {"u3", "u5"}},
+    c::observers_remove{made, {"u5"}},
     c::group_join{made, "u4"},
     c::group_silence{made, "u1", "u4", true},
     c::group_disband{made, "u2"},

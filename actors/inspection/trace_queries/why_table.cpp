@@ -43,6 +43,9 @@ constexpr std::pair<rejection_cause, std::string_view> cause_sentences[]{
   {rejection_cause::read_only,
    "The group is read-only. Only its owner and administrators may write."},
   {rejection_cause::silenced, "The sender is silenced in this group."},
+  {rejection_cause::observer,
+   "The sender only observes this group. The back end can make the sender a "
+   "member."},
   {rejection_cause::muted, "A moderator has muted the sender."},
   {rejection_cause::channel_banned, "The channel is banned."},
   {rejection_cause::channel_rate_limited, "The channel exceeded a rate limit."},

@@ -27,6 +27,12 @@ bool has_lost_conversations(const channel_follower& of) {
   return (of.lists.flags() & command::channel_flags::lost_conversations) != 0;
 }
 
+/// Adds the cause to a rejection by the lists.
+ruling by_lists(errc verdict, const channel_lists& of, std::string_view uid) {
+  return of.is_observer(uid) ? permission::for_observer
+                             : permission::by_channel(verdict, of.has_roles());
+}
+
 /// In a read-only group, only the members with a role may write.
 step check_role(distribution& x, channel_follower& of, std::uint32_t flags) {
   if ((flags & command::channel_flags::read_only) == 0)
@@ -135,8 +141,7 @@ step channel_state::check_permission(distribution& x) {
   if (!sure && (who.system_account || to_system || verdict != errc::none))
     return self.follower_.reader.ask_accounts(came);
   if (verdict != errc::none)
-    return reject_batch(
-      x, permission::by_channel(verdict, self.follower_.lists.has_roles()));
+    return reject_batch(x, by_lists(verdict, self.follower_.lists, x.from_uid));
   return permission::asks_channel(who, key.type, key.id)
            ? check_role(x, self.follower_, flags)
            : step::next();

@@ -193,7 +193,7 @@ void channel_follower::pass_on(const push_content& content,
     services_->relay({key_, rest, receivers, receivers ? 0 : last_seq_});
   if (services_->report_unlogged)
     services_->report_unlogged(rest, receivers ? std::vector{receivers}
-                                               : lists.receivers(false));
+                                               : lists.participants());
 }
 
 void channel_follower::flush() {

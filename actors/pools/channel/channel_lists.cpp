@@ -25,6 +25,19 @@ void replace_list(subscriber_set& list, std::vector<std::string> uids,
     list.assign_in_place(std::move(uids));
 }
 
+/// Removes `uids` from a sorted list, and returns those that it had.
+std::vector<std::string> take_listed(std::vector<std::string>& from,
+                                     const std::vector<std::string>& uids) {
+  std::vector<std::string> res;
+  for (const auto& uid : uids)
+    if (const auto i = std::ranges::lower_bound(from, uid);
+        i != from.end() && *i == uid) {
+      res.push_back(uid);
+      from.erase(i);
+    }
+  return res;
+}
+
 } // namespace
 
 void channel_lists::assign(const channel_view& x, bool may_move) {
@@ -32,7 +45,10 @@ void channel_lists::assign(const channel_view& x, bool may_move) {
   flags_ = x.flags;
   has_roles_ = x.has_roles;
   assigned_version_ = x.list_version;
-  replace_list(subscribers_, x.subscribers, may_move);
+  observers_ = x.observers;
+  auto readers = x.subscribers;
+  readers.insert(readers.end(), observers_.begin(), observers_.end());
+  replace_list(subscribers_, std::move(readers), may_move);
   denied_.assign(x.denied);
   allowed_.assign(x.allowed);
   review_listeners();
@@ -43,6 +59,31 @@ subscriber_set& channel_lists::list_of(command::list which) {
   if (which == list::subscriber)
     return subscribers_;
   return which == list::deny ? denied_ : allowed_;
+}
+
+void channel_lists::clear(command::list which, bool may_move) {
+  replace_list(list_of(which),
+               which == command::list::subscriber ? observers_
+                                                  : std::vector<std::string>{},
+               may_move);
+}
+
+void channel_lists::edit_observers(const command::any& x) {
+  using namespace command;
+  if (const auto* more = std::get_if<observers_add>(&x)) {
+    subscribers_.add(more->uids);
+    observers_.insert(observers_.end(), more->uids.begin(), more->uids.end());
+    std::ranges::sort(observers_);
+    observers_.erase(std::ranges::unique(observers_).begin(), observers_.end());
+  } else if (const auto* fewer = std::get_if<observers_remove>(&x)) {
+    subscribers_.remove(take_listed(observers_, fewer->uids));
+  } else if (const auto* add = std::get_if<members_add>(&x);
+             add != nullptr && add->list == list::subscriber) {
+    take_listed(observers_, add->uids);
+  } else if (const auto* remove = std::get_if<members_remove>(&x);
+             remove != nullptr && remove->list == list::subscriber) {
+    take_listed(observers_, remove->uids);
+  }
 }
 
 /// Consecutive add commands for the same list are merged into one change,
@@ -62,6 +103,7 @@ void channel_lists::edit(std::span<const command::any> commands,
     auto* add = std::get_if<command::members_add>(&commands[i]);
     if (add == nullptr || add->reset || add->list != list)
       add_fresh();
+    edit_observers(commands[i]);
     if (const auto* drop = std::get_if<command::allowed_drop>(&commands[i]);
         drop != nullptr && results[i].changed != 0)
       allowed_.remove(std::vector{drop->uid});
@@ -71,7 +113,7 @@ void channel_lists::edit(std::span<const command::any> commands,
     }
     list = add->list;
     if (add->reset)
-      replace_list(list_of(list), {}, may_move);
+      clear(list, may_move);
     fresh.insert(fresh.end(), add->uids.begin(), add->uids.end());
   }
   add_fresh();
@@ -92,8 +134,8 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
     flags_ |= channel_flags::disband;
   else if (auto* remove = std::get_if<members_remove>(&x))
     list_of(remove->list).remove(remove->uids);
-  else if (auto* clear = std::get_if<members_clear>(&x))
-    replace_list(list_of(clear->list), {}, may_move);
+  else if (auto* all = std::get_if<members_clear>(&x))
+    clear(all->list, may_move);
 }
 
 void channel_lists::note_record() {
@@ -102,6 +144,8 @@ void channel_lists::note_record() {
 }
 
 errc channel_lists::ask_as_sender(std::string_view uid) const {
+  if (is_observer(uid))
+    return permission::for_observer.error;
   permission::group_facts facts;
   facts.denied = denied_.contains(uid);
   facts.subscribed = subscribers_.contains(uid);
@@ -184,6 +228,14 @@ std::vector<subscriber_set::part> channel_lists::receivers(bool may_move) {
   return parts;
 }
 
+std::vector<subscriber_set::part> channel_lists::participants() {
+  if (observers_.empty())
+    return receivers(false);
+  auto members = subscribers_;
+  members.remove(observers_);
+  return members.parts();
+}
+
 std::span<const listener_set::part> channel_lists::listeners(bool may_move) {
   if (!listeners_)
     return {};
@@ -191,9 +243,12 @@ std::span<const listener_set::part> channel_lists::listeners(bool may_move) {
 }
 
 std::string channel_lists::describe() const {
-  auto res = fmt::format("members {}\ndenied {}\nallowed {}\nlisteners {}\n",
-                         subscribers_.size(), denied_.size(), allowed_.size(),
-                         listeners_ ? listeners_->size() : 0);
+  auto res
+    = fmt::format("members {}\ndenied {}\nallowed {}\nlisteners {}\n",
+                  subscribers_.size() - observers_.size(), denied_.size(),
+                  allowed_.size(), listeners_ ? listeners_->size() : 0);
+  if (!observers_.empty())
+    res += fmt::format("observers {}\n", observers_.size());
   if (!rows.values.empty())
     res += fmt::format("cached_rows {}\n", rows.values.size());
   return res;

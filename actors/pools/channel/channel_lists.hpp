@@ -6,6 +6,7 @@
 #include "messages/pools/views.hpp"
 #include "messages/users/read_rule.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <span>
@@ -74,8 +75,14 @@ public:
     return assigned_version_;
   }
 
+  /// They include the observers. So a user who moves between the members and
+  /// the observers keeps the lane.
   const subscriber_set& subscribers() const {
     return subscribers_;
+  }
+
+  bool is_observer(std::string_view uid) const {
+    return std::ranges::binary_search(observers_, uid);
   }
 
   /// Returns `errc::none` if the lists allow `uid` to send, or else the reason
@@ -100,6 +107,9 @@ public:
   std::vector<subscriber_set::part> receivers(bool may_move);
   std::span<const listener_set::part> listeners(bool may_move);
 
+  /// Returns `receivers` without the observers.
+  std::vector<subscriber_set::part> participants();
+
   /// Returns the sizes of the lists for the shell, as one "name value" pair per
   /// line.
   std::string describe() const;
@@ -107,6 +117,8 @@ public:
 private:
   subscriber_set& list_of(command::list which);
   void edit_one(const command::any& x, bool may_move);
+  void clear(command::list which, bool may_move);
+  void edit_observers(const command::any& x);
   void review_listeners();
   errc ask_as_listener(std::string_view uid, std::uint32_t flags) const;
   bool is_receiver(std::string_view uid) const;
@@ -117,6 +129,8 @@ private:
   subscriber_set subscribers_;
   subscriber_set denied_;
   subscriber_set allowed_;
+  /// Sorted.
+  std::vector<std::string> observers_;
   /// The sessions that have subscribed to a data channel. Null until the first
   /// session subscribes.
   std::unique_ptr<listener_set> listeners_;

@@ -35,6 +35,14 @@ void note_removed(const command::members_remove& x, bool person, people& to) {
     append(to.forgiven, x.uids);
 }
 
+/// A member who becomes an observer keeps the conversation.
+void note_observers(const command::any& x, people& to) {
+  if (const auto* add = std::get_if<command::observers_add>(&x))
+    append(to.joined, add->uids);
+  else if (const auto* remove = std::get_if<command::observers_remove>(&x))
+    append(to.gone, remove->uids);
+}
+
 /// True if the commands only set the receivers for the next messages of a
 /// temporary channel. Such a request starts by replacing the subscriber list. A
 /// request that adds real subscribers starts by writing the channel's settings.
@@ -68,6 +76,8 @@ people people_of(const channel_key& channel,
         append(res.befriended, add->uids);
     } else if (auto* remove = std::get_if<command::members_remove>(&x)) {
       note_removed(*remove, person, res);
+    } else {
+      note_observers(x, res);
     }
   }
   return res;
@@ -127,7 +137,8 @@ bool has_new_members(const channel_key& channel,
   return channel.type != channel_type::live
          && std::ranges::any_of(commands, [](const command::any& x) {
               auto* add = std::get_if<command::members_add>(&x);
-              return add && add->list == command::list::subscriber;
+              return (add && add->list == command::list::subscriber)
+                     || std::holds_alternative<command::observers_add>(x);
             });
 }
 

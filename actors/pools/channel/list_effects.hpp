@@ -14,9 +14,9 @@
 /// are cleared or replaced. Reads skip such conversations (`may_read`). Pure.
 namespace jindou::actors {
 
-/// True if the commands add subscribers who get a conversation. The caller then
-/// needs the last sequence number, because earlier messages count as read for
-/// them.
+/// True if the commands add subscribers or observers who get a conversation.
+/// The caller then needs the last sequence number, because earlier messages
+/// count as read for them.
 bool has_new_members(const channel_key& channel,
                      std::span<const command::any> commands);
 

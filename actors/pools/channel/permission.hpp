@@ -29,6 +29,9 @@ ruling by_channel(errc verdict, bool has_roles);
 constexpr ruling in_read_only_group{errc::not_allowed,
                                     rejection_cause::read_only};
 
+/// The result for an observer.
+constexpr ruling for_observer{errc::not_allowed, rejection_cause::observer};
+
 /// What is known of a sender before any list is read.
 struct sender {
   std::string_view uid;

@@ -7,6 +7,7 @@
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/commands/group_commands.hpp"
 #include "messages/log/commands/inbox_commands.hpp"
+#include "messages/log/commands/observer_commands.hpp"
 #include "messages/log/commands/pending_commands.hpp"
 #include "messages/log/commands/privacy_commands.hpp"
 #include "messages/log/commands/push_commands.hpp"
@@ -103,6 +104,8 @@ enum class op : std::uint8_t {
   reminders_put = 65,
   group_rules_put = 66,
   draft_put = 67,
+  observers_add = 68,
+  observers_remove = 69,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -368,7 +371,7 @@ struct any
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
         removal_keep, invitations_charge, push_options_put, upload_refund,
         uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
-        draft_put> {
+        draft_put, observers_add, observers_remove> {
   using variant::variant;
 
   any() = default;

@@ -155,6 +155,8 @@ constexpr std::uint32_t open = 256;
 /// level 5.
 constexpr std::uint32_t muted_by_moderator = 512;
 constexpr std::uint32_t banned_by_moderator = 1'024;
+/// The group has observers. Without this flag, no code looks for one.
+constexpr std::uint32_t observed = 16'384;
 
 /// Returns the marks that belong to the bits of `flags`.
 constexpr std::uint32_t marks_of(std::uint32_t flags) {

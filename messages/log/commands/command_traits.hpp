@@ -113,6 +113,8 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::reminders_put, 6, notifies::nobody, erased::never},
   {op::group_rules_put, 6, notifies::nobody, erased::never},
   {op::draft_put, 6, notifies::nobody, erased::if_rejected},
+  {op::observers_add, 7, notifies::channel, erased::never},
+  {op::observers_remove, 7, notifies::channel, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -151,6 +153,8 @@ constexpr auto essential_ops = std::to_array<op>({
   op::channel_disband,
   op::group_add,
   op::group_remove,
+  op::observers_add,
+  op::observers_remove,
   op::role_put,
   op::group_silence,
   op::group_settings,

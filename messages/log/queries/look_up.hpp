@@ -141,6 +141,8 @@ struct fetch_access {
   /// True if the user has a conversation of the kind `command` with each.
   bool of_commands = false;
   reply_ptr<std::vector<errc>> answer;
+  /// If true, a group that the user only observes counts as not readable.
+  bool without_observed = false;
 };
 
 /// Which messages of a channel a user may read.

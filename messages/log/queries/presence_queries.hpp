@@ -26,6 +26,7 @@ struct presence_facts {
   /// The error of a Raft group that cannot be read.
   errc error = errc::none;
   bool watcher_may_read = false;
+  /// It is false for an observer, whom the chat must not reveal.
   bool user_may_read = false;
   /// The user has sent a stored message to the channel.
   bool has_written = false;

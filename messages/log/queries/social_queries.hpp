@@ -49,6 +49,7 @@ struct sender_facts {
   person_view lists = {};
   /// The sender is on the deny list of a group with roles.
   bool silenced = false;
+  bool observer = false;
 };
 
 /// Asks what decides whether `uid` may write in a channel. The deny list of the

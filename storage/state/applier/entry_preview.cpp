@@ -65,6 +65,10 @@ subscriber_change subscriber_change_of(state& of, const command::any& x,
     return {remove->channel,
             {},
             select_subscribers(of, remove->channel, remove->uids, true)};
+  if (const auto* moved = std::get_if<command::observers_add>(&x))
+    return {moved->channel,
+            {},
+            select_subscribers(of, moved->channel, moved->uids, true)};
   if (auto* clear = std::get_if<command::members_clear>(&x);
       clear != nullptr && clear->list == subscriber_list)
     return replacement_by(of, clear->channel, {}, old_max);

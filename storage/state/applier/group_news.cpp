@@ -4,6 +4,7 @@
 #include "storage/state/reads/catch_up_reads.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/repair_reads.hpp"
 
 #include <utility>
@@ -34,6 +35,11 @@ public:
       = read<bool>(data_owner::user(what_.uid), [&](state& of, auto after) {
           return has_changed_conversation(of, what_.uid, chat, after);
         });
+    // A former member can have kept the conversation.
+    if (!res.conversation)
+      res.conversation = read<bool>(owner, [&](state& of, auto after) {
+        return is_new_observer(of, chat, what_.uid, after);
+      });
     if (const auto peer = profile_channel_of(chat, what_.uid); peer != chat)
       res.profile
         = read<bool>(data_owner::channel(peer), [&](state& of, auto after) {

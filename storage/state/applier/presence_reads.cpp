@@ -4,27 +4,15 @@
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/users/erasure_job.hpp"
-#include "messages/users/read_rule.hpp"
 #include "storage/state/formats/rows.hpp"
+#include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <string>
-#include <string_view>
 
 namespace jindou::storage {
 
 namespace {
-
-result<bool> is_reader_of(const channel_row& in, std::string_view uid,
-                          state& of) {
-  if (!needs_reader_facts(in.key, uid))
-    return may_read(in.key, uid);
-  const auto subscribed
-    = of.rows().has<member_row>(in.chan_no, command::list::subscriber, uid);
-  if (!subscribed)
-    return subscribed.error();
-  return may_read(in.key, uid, {.subscribed = *subscribed});
-}
 
 result<void> add_facts_of_chat(const presence_question& x, state& of,
                                presence_facts& to) {
@@ -33,10 +21,10 @@ result<void> add_facts_of_chat(const presence_question& x, state& of,
     return found.error();
   if (*found == nullptr || is_command_channel(x.channel.id))
     return {};
-  const auto watcher = is_reader_of((*found)->row, x.watcher, of);
+  const auto watcher = is_reader(of, x.channel, *found, x.watcher);
   if (!watcher)
     return watcher.error();
-  const auto user = is_reader_of((*found)->row, x.uid, of);
+  const auto user = takes_part(of, x.channel, *found, x.uid);
   if (!user)
     return user.error();
   const auto sent = of.channels().last_of(**found, x.uid);

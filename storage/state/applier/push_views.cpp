@@ -104,7 +104,7 @@ result<void> add_membership_facts(const push_question& x, state& of,
     return found.error();
   if (*found == nullptr)
     return {};
-  const auto reader = is_reader(of, x.channel, *found, x.uid);
+  const auto reader = takes_part(of, x.channel, *found, x.uid);
   if (!reader)
     return reader.error();
   to.may_read = *reader;
@@ -207,7 +207,7 @@ result<std::optional<badge_chat>> listed_chat_of(state& of,
   const auto found = of.channels().find(x.channel.type, x.channel.id);
   if (!found)
     return found.error();
-  const auto reader = is_reader(of, x.channel, *found, uid);
+  const auto reader = takes_part(of, x.channel, *found, uid);
   if (!reader)
     return reader.error();
   if (!*reader)

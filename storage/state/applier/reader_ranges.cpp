@@ -4,12 +4,26 @@
 #include "messages/tables/join_row.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/formats/rows.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 
 namespace jindou::storage {
 
 namespace {
 
-/// `channel` is one whose readers must be subscribers.
+result<reader_range> range_of_observer(const fetch_reader_ranges& by,
+                                       const channel_row& in, state& of) {
+  const auto found = find_observer(of, in, by.uid);
+  if (!found)
+    return found.error();
+  const auto& x = *found;
+  if (!x)
+    return reader_range{errc::not_subscribed};
+  return by.with_joins
+           ? reader_range{errc::none, 0, x->after_seq, x->joined_at_ms}
+           : reader_range{};
+}
+
+/// `channel` is one whose readers must be subscribers or observers.
 result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
                                          const channel_key& channel,
                                          state& of) {
@@ -24,7 +38,7 @@ result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
   if (!member)
     return member.error();
   if (!may_read(channel, by.uid, {.subscribed = member->has_value()}))
-    return reader_range{errc::not_subscribed};
+    return range_of_observer(by, (*found)->row, of);
   if (!by.with_joins || of.mark().feature_level < third_feature_level)
     return reader_range{};
   const auto join = of.rows().find<keyed::join_row>((*found)->row.key, by.uid);

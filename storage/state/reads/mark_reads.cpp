@@ -7,6 +7,7 @@
 #include "messages/users/read_rule.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/own_messages.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 
 #include <algorithm>
@@ -148,6 +149,13 @@ receipts_by_sender(const fetch_receipt_senders& what, state& in, channel& of) {
 
 result<bool> is_reader(state& in, const channel_key& key, const channel* found,
                        const std::string& uid) {
+  const auto res = takes_part(in, key, found, uid);
+  return !res || *res || found == nullptr ? res
+                                          : is_observer(in, found->row, uid);
+}
+
+result<bool> takes_part(state& in, const channel_key& key, const channel* found,
+                        const std::string& uid) {
   if (found == nullptr || !needs_reader_facts(key, uid))
     return may_read(key, uid);
   const auto row = in.rows().find<member_row>(found->row.chan_no,
@@ -201,7 +209,10 @@ result<mark_facts> mark_facts_of(state& in, const chat_of_user& what,
   if (!denied)
     return denied.error();
   mark_facts res{true, of.row.chan_no, last_markable(of), read_to, *denied};
-  if (!has_receipts(key, &of, members_max))
+  const auto observes = is_observer(in, of.row, what.uid);
+  if (!observes)
+    return observes.error();
+  if (*observes || !has_receipts(key, &of, members_max))
     return res;
   auto stored = receipt_of(in, key, what.uid);
   if (!stored)

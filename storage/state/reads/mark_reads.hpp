@@ -16,6 +16,11 @@ namespace jindou::storage {
 result<bool> is_reader(state& in, const channel_key& key, const channel* found,
                        const std::string& uid);
 
+/// Like `is_reader`, but false for an observer. Only such a user has a receipt,
+/// and gets pushes and reminders.
+result<bool> takes_part(state& in, const channel_key& key, const channel* found,
+                        const std::string& uid);
+
 /// Returns the last message before the membership of a reader. It is 0 for a
 /// reader who needs no subscription.
 result<message_seq> joined_after(state& in, const channel_key& key,

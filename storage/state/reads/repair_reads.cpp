@@ -5,6 +5,7 @@
 #include "messages/tables/feature_rows.hpp"
 #include "messages/tables/group_tables.hpp"
 #include "messages/users/read_rule.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/rules/change_marks.hpp"
 #include "storage/state/rules/pending_changes.hpp"
 
@@ -183,10 +184,12 @@ private:
     const auto denied = is_shut_out(in);
     if (!denied || *denied)
       return denied ? result<bool>{false} : denied;
-    auto member = in.rows().has<member_row>(chan_no_, list::subscriber, x_.uid);
-    if (!member || x_.check == pending_check::subscriber_listed)
-      return member;
-    return may_read(x_.channel, x_.uid, {.subscribed = *member});
+    const auto place = place_of_reader(in, (*found)->row, x_.uid);
+    if (!place)
+      return place.error();
+    if (x_.check == pending_check::subscriber_listed)
+      return place->subscribed || place->observer;
+    return may_read(x_.channel, x_.uid, *place);
   }
 
   /// False if /import/conversations_remove may have removed the conversation.
@@ -223,7 +226,13 @@ private:
       if (const auto lost = was_never_removed(join->has_value());
           !lost || !*lost)
         return lost ? result<void>{} : lost.error();
-    put.read_to = join->value_or(keyed::join_row{}).after_seq;
+    const auto observer
+      = find_(channel_)->rows().find<keyed::observer_row>(x_.channel, x_.uid);
+    if (!observer)
+      return observer.error();
+    const auto& row = *observer;
+    put.read_to
+      = row ? row->after_seq : join->value_or(keyed::join_row{}).after_seq;
     const command::pending_put again{x_.channel, x_.uid,
                                      pending_check::unlisted};
     to.push_back({user_, {put, again}});

@@ -4,6 +4,7 @@
 #include "messages/users/read_rule.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 
 namespace jindou::storage {
 
@@ -35,7 +36,12 @@ result<bool> still_receives(const fetch_retries::message& x, state& in) {
   if (x.listens)
     if (auto may = may_listen(in, (*found)->row, x.uid); !may || *may)
       return may;
-  if (auto reads = is_reader(in, x.channel, *found, x.uid); !reads || !*reads)
+  const auto observer = find_observer(in, (*found)->row, x.uid);
+  if (!observer)
+    return observer.error();
+  if (const auto& row = *observer)
+    return x.seq > row->after_seq;
+  if (auto reads = takes_part(in, x.channel, *found, x.uid); !reads || !*reads)
     return reads;
   const auto joined = joined_after(in, x.channel, x.uid);
   if (!joined)

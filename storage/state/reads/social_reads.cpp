@@ -6,6 +6,7 @@
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "storage/state/formats/line_runs.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>
@@ -62,9 +63,9 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
   auto marked = in.rows().has<keyed::user_group_row>(channel);
   if (!marked)
     return marked.error();
-  auto member = in.rows().has<member_row>(row.chan_no, list::subscriber, uid);
-  if (!member)
-    return member.error();
+  const auto place = place_of_reader(in, row, uid);
+  if (!place)
+    return place.error();
   auto role = in.rows().find<keyed::role_row>(channel, uid);
   if (!role)
     return role.error();
@@ -76,8 +77,14 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
     return denied.error();
   return with_group_rules(
     in, channel, uid,
-    {row.flags, row.counts[static_cast<std::size_t>(list::subscriber)], *marked,
-     *member, role->value_or(keyed::role_row{}).role, *denied, denied_count});
+    {.flags = row.flags,
+     .member_count = row.counts[static_cast<std::size_t>(list::subscriber)],
+     .user_group = *marked,
+     .subscribed = place->subscribed,
+     .role = role->value_or(keyed::role_row{}).role,
+     .denied = *denied,
+     .denied_count = denied_count,
+     .observer = place->observer});
 }
 
 result<void> add_never_seen(state& in, std::string_view uid, user_view& to) {

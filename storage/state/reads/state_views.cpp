@@ -2,6 +2,7 @@
 
 #include "messages/users/revocation.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
@@ -117,6 +118,26 @@ result<void> add_jwt_facts(const fetch_user& what, replica_store& mine,
   return to.exists ? result<void>{} : add_never_seen(mine, what.uid, to);
 }
 
+result<void> add_lists_of_channel(state& of, const channel_row& row,
+                                  channel_view& to) {
+  std::vector<std::string>* lists[]
+    = {&to.subscribers, &to.denied, &to.allowed};
+  for (std::size_t i = 0; i < row.counts.size(); ++i) {
+    if (row.counts[i] == 0)
+      continue;
+    auto uids
+      = uids_on_list(of.rows(), row.chan_no, static_cast<command::list>(i));
+    if (!uids)
+      return uids.error();
+    *lists[i] = std::move(*uids);
+  }
+  auto observers = observers_of(of, row);
+  if (!observers)
+    return observers.error();
+  to.observers = *std::move(observers);
+  return {};
+}
+
 } // namespace
 
 result<user_view> view_of(const fetch_user& what, replica_store& mine) {
@@ -173,18 +194,8 @@ result<channel_view> view_of(const fetch_channel& what, state& of) {
   if (!marked)
     return marked.error();
   res.has_roles = *marked;
-  auto counts = row.counts;
-  std::vector<std::string>* lists[]
-    = {&res.subscribers, &res.denied, &res.allowed};
-  for (std::size_t i = 0; i < counts.size(); ++i) {
-    if (counts[i] == 0)
-      continue;
-    auto uids
-      = uids_on_list(of.rows(), res.chan_no, static_cast<command::list>(i));
-    if (!uids)
-      return uids.error();
-    *lists[i] = std::move(*uids);
-  }
+  if (auto done = add_lists_of_channel(of, row, res); !done)
+    return done.error();
   return res;
 }
 
@@ -230,15 +241,15 @@ result<sender_facts> view_of(const fetch_sender_facts& what, state& of) {
   auto lists = lists_about(what.uid, row, of);
   if (!lists)
     return lists.error();
-  auto subscribed = of.rows().has<member_row>(
-    row.chan_no, command::list::subscriber, what.uid);
-  if (!subscribed)
-    return subscribed.error();
+  const auto place = place_of_reader(of, row, what.uid);
+  if (!place)
+    return place.error();
   const auto silenced
     = lists->denied ? has_roles(of, what.channel) : result<bool>{false};
   if (!silenced)
     return silenced.error();
-  return sender_facts{row.flags, *subscribed, *lists, *silenced};
+  return sender_facts{row.flags, place->subscribed, *lists, *silenced,
+                      place->observer};
 }
 
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
@@ -289,11 +300,12 @@ result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
   if (*found == nullptr)
     return reader_facts{.addressed = by.of_commands};
   const auto& row = (*found)->row;
-  auto subscribed
-    = of.rows().has<member_row>(row.chan_no, command::list::subscriber, by.uid);
-  if (!subscribed)
-    return subscribed.error();
-  return reader_facts{*subscribed, by.of_commands && row.list_version == 0};
+  const auto place = place_of_reader(of, row, by.uid);
+  if (!place)
+    return place.error();
+  return reader_facts{place->subscribed,
+                      by.of_commands && row.list_version == 0,
+                      place->observer && !by.without_observed};
 }
 
 result<channel_end> end_of(const channel_key& key, state& of,
@@ -350,6 +362,10 @@ result<read_rows_ptr> resolve(const history_request_ptr& what, state& of,
       return row.error();
     what->so_far.last_reaction = row->number;
     what->so_far.last_mention = row->last_mention;
+    const auto observes = is_observer(of, from.row, what->range.own_of);
+    if (!observes)
+      return observes.error();
+    what->so_far.observes = *observes;
   }
   readable_seqs readable{of, from, lifetimes};
   auto seqs = seqs_in(what->range, from, readable);

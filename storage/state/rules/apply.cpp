@@ -13,6 +13,7 @@
 #include "storage/state/rules/history/apply_reactions.hpp"
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/state/rules/social/apply_observers.hpp"
 #include "storage/state/rules/social/apply_reports.hpp"
 #include "storage/state/rules/social/apply_social.hpp"
 #include "storage/state/rules/unread/apply_inbox_marks.hpp"
@@ -90,6 +91,8 @@ result<applied> applying::run(byte_span rec) {
       return plain_rules::apply(cmd, state_, head_, res_);
     else if constexpr (requires(pending_changes rules) { rules.on(cmd); })
       return pending_.on(cmd);
+    else if constexpr (applies<observer_rules, decltype(cmd)>)
+      return observer_rules{state_, head_, res_, *this}.on(cmd);
     else if constexpr (requires { social.on(cmd); })
       return social.on(cmd);
     else

@@ -5,6 +5,7 @@
 #include "messages/users/erased_chat.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/channel_status.hpp"
+#include "storage/state/rules/social/apply_observers.hpp"
 #include "storage/state/rules/social/join_positions.hpp"
 #include "storage/state/rules/social/membership_periods.hpp"
 #include "storage/state/rules/unread/apply_inbox_marks.hpp"
@@ -104,11 +105,10 @@ result<void> applying::on(const command::members_add& x) {
   if (x.channel.id.empty())
     return refuse(errc::invalid_argument);
   auto to = find_or_make(x.channel);
-  if (!to)
-    return to.error();
-  if (*to == nullptr)
-    return refuse(errc::unavailable);
+  if (!to || *to == nullptr)
+    return to ? refuse(errc::unavailable) : to.error();
   auto& ch = **to;
+  observer_rules observers{state_, head_, res_, *this};
   join_positions joins{state_, ch, x.list};
   membership_periods periods{state_, ch, x.list, head_.time};
   if (auto ok = x.reset ? periods.end_all(x.uids, x.reset_id) : done{}; !ok)
@@ -128,9 +128,9 @@ result<void> applying::on(const command::members_add& x) {
       return has.error();
     if (*has)
       continue;
-    if (auto ok = periods.begin(x, uid); !ok)
-      return ok;
-    if (auto ok = joins.add(x, uid, head_.time); !ok)
+    auto ok = periods.begin(x, uid);
+    ok = ok ? joins.add(x, uid, head_.time) : ok;
+    if (ok = ok ? observers.promote(ch, x.list, uid) : ok; !ok)
       return ok;
     state_.rows().put(member_row{{uid, head_.time}, ch.row.chan_no, x.list});
     pending_.added(x, uid);
@@ -169,6 +169,10 @@ result<void> applying::on(const command::members_remove& x) {
     ++res_.changed;
     removed.push_back(uid);
   }
+  observer_rules observers{state_, head_, res_, *this};
+  if (x.list == command::list::subscriber)
+    if (auto ok = observers.remove(ch, x.uids); !ok)
+      return ok;
   const auto closed = close_list_change(ch, x.list);
   return closed && x.list == command::list::subscriber && !removed.empty()
            ? marks_.removal(x.channel, std::move(removed))

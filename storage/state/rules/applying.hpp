@@ -26,6 +26,7 @@ public:
   }
 
 private:
+  friend class observer_rules;
   friend class social_rules;
 
   // Each returns a fault of the store; what else goes wrong is in `res_`.

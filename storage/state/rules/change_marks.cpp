@@ -115,6 +115,11 @@ void change_marks::listed(const channel_key& channel, command::list list,
     report(chat_change::kind::allowed, channel, uid);
 }
 
+void change_marks::observer(chat_change::kind what, const channel_key& group,
+                            const std::string& uid) {
+  report(what, group, uid);
+}
+
 void change_marks::bans(const channel_key& user) {
   report(chat_change::kind::bans, user, user.id);
 }

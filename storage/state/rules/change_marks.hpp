@@ -59,6 +59,11 @@ public:
   void listed(const channel_key& channel, command::list list,
               const std::string& uid);
 
+  /// For a user who has become an observer, or is none any more. It only makes
+  /// a notice, for that user.
+  void observer(chat_change::kind what, const channel_key& group,
+                const std::string& uid);
+
   /// For changed bans of a user. It only makes a notice, for that user.
   void bans(const channel_key& user);
 

@@ -143,6 +143,8 @@ std::vector<golden> goldens() {
     {group_silence{g1, "u", "v", true}, "01020200673101007501007601"},
     {group_settings{g1, "u", {}, true}, "010202006731010075000101"},
     {group_rules_put{g1, {1, 2}}, "0102020067310100000002000000"},
+    {observers_add{g1, {"u"}}, "0102020067310100010075"},
+    {observers_remove{g1, {"v"}}, "0102020067310100010076"},
     {group_disband{g1, "u"}, "010202006731010075"},
     {block_put{"u", "v", true, 2}, "010100750100760102000000"},
     {contacts_charge{"u", {"v"}, 2}, "01010075010001007602000000"},
@@ -242,7 +244,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 67U);
+  EXPECT_EQ(command::op_count, 69U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

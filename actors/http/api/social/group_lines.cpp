@@ -60,6 +60,11 @@ struct member_preview {
       remove(x.uids);
   }
 
+  /// Without the line of a removal, members would know that the user stays.
+  void operator()(const command::observers_add& x) {
+    remove(x.uids);
+  }
+
   void operator()(const auto& /*other command*/) {
   }
 

@@ -3,6 +3,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/log/commands/command_traits.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
 
@@ -27,6 +28,23 @@ bool may_affect_roles(const cut_row& mark, const record::head& head) {
   return mark.feature_level >= third_feature_level
          && command::traits_of(command::op{head.op}).notifies
               == command::notifies::channel;
+}
+
+/// Only the back end changes the observers. `errc::vetoed` reveals none,
+/// because whoever may change the members also sees them.
+/// Shape: the group exists.
+result<errc> check_no_observer(state& in, const channel_key& group,
+                               const std::vector<std::string>& uids) {
+  const auto found = in.channels().find(group.type, group.id);
+  if (!found)
+    return found.error();
+  const auto all = observers_of(in, (*found)->row);
+  if (!all)
+    return all.error();
+  const auto observes = [&all](const std::string& uid) {
+    return std::ranges::binary_search(*all, uid);
+  };
+  return std::ranges::any_of(uids, observes) ? errc::vetoed : errc::none;
 }
 
 } // namespace
@@ -133,6 +151,9 @@ result<void> social_rules::on(const command::group_add& x) {
     return facts.error();
   if (auto e = may_change_members(*facts); e != errc::none)
     return refuse(e);
+  if (const auto e = check_no_observer(state_, x.channel, x.uids);
+      !e || *e != errc::none)
+    return e ? refuse(*e) : e.error();
   auto fresh = select_members(x.channel, x.uids, false);
   if (!fresh)
     return fresh.error();
@@ -191,8 +212,9 @@ result<errc> social_rules::check_removal(const command::group_remove& x,
   auto is_protected = [&x](const role_row& one) {
     return one.uid != x.by && std::ranges::count(x.uids, one.uid) != 0;
   };
-  return std::ranges::any_of(*roles, is_protected) ? errc::not_allowed
-                                                   : errc::none;
+  return std::ranges::any_of(*roles, is_protected)
+           ? result<errc>{errc::not_allowed}
+           : check_no_observer(state_, x.channel, x.uids);
 }
 
 // -- flags --------------------------------------------------------------------

@@ -37,7 +37,7 @@ result<void> mark_rules::raise(const command::receipt_mark& x) {
   if (!found || *found == nullptr)
     return found ? result<void>{} : found.error();
   const auto& key = (*found)->row.key;
-  auto readable = is_reader(state_, key, *found, x.uid);
+  auto readable = takes_part(state_, key, *found, x.uid);
   if (!readable || !*readable)
     return readable ? result<void>{} : readable.error();
   auto old = receipt_of(state_, key, x.uid);

@@ -103,6 +103,7 @@ protected:
         keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::push_options_put{{"ben", "id"}, {true}}));
     source.run(source.make(command::push_claim{{"id", "ben"}}));
+    source.run(source.make(command::observers_add{group, {"dan"}}));
     source.run(source.make(command::reminders_put{{{"ben", group, 0, 5}}}));
     add_finished_stream(group);
     add_files(group);

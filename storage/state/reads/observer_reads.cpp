@@ -1,0 +1,71 @@
+#include "storage/state/reads/observer_reads.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+bool is_observed(const channel_row& x) {
+  return (x.flags & command::channel_flags::observed) != 0;
+}
+
+} // namespace
+
+result<std::optional<keyed::observer_row>>
+find_observer(state& in, const channel_row& of, std::string_view uid) {
+  if (!is_observed(of))
+    return std::optional<keyed::observer_row>{};
+  return in.rows().find<keyed::observer_row>(of.key, uid);
+}
+
+result<bool> is_observer(state& in, const channel_row& of,
+                         std::string_view uid) {
+  if (!is_observed(of))
+    return false;
+  return in.rows().has<keyed::observer_row>(of.key, uid);
+}
+
+result<std::vector<std::string>> observers_of(state& in,
+                                              const channel_row& of) {
+  std::vector<std::string> res;
+  if (!is_observed(of))
+    return res;
+  auto all = in.rows().list(rows_with<keyed::observer_row>(of.key));
+  if (!all)
+    return all.error();
+  res.reserve(all->size());
+  for (auto& x : *all)
+    res.push_back(std::move(x.uid));
+  return res;
+}
+
+result<reader_facts> place_of_reader(state& in, const channel_row& of,
+                                     std::string_view uid) {
+  const auto subscribed
+    = in.rows().has<member_row>(of.chan_no, command::list::subscriber, uid);
+  if (!subscribed)
+    return subscribed.error();
+  if (*subscribed)
+    return reader_facts{.subscribed = true};
+  const auto observer = is_observer(in, of, uid);
+  if (!observer)
+    return observer.error();
+  return reader_facts{.observer = *observer};
+}
+
+result<bool> is_new_observer(state& in, const channel_key& key,
+                             std::string_view uid, std::uint64_t after) {
+  if (key.type != channel_type::group)
+    return false;
+  const auto found = in.channels().find(key.type, key.id);
+  if (!found || *found == nullptr)
+    return found ? result<bool>{false} : found.error();
+  const auto row = find_observer(in, (*found)->row, uid);
+  if (!row)
+    return row.error();
+  const auto& x = *row;
+  return x && x->position > after;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,143 @@
+#include "storage/state/rules/social/apply_observers.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/tables/join_row.hpp"
+#include "storage/state/reads/observer_reads.hpp"
+#include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/social/membership_periods.hpp"
+
+#include <set>
+#include <utility>
+
+namespace jindou::storage {
+
+result<void> observer_rules::on(const command::observers_add& x) {
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || x.channel.type != channel_type::group
+      || is_command_channel(x.channel.id))
+    return refuse(errc::not_found);
+  auto& group = **found;
+  const auto old = observers_of(state_, group.row);
+  if (!old)
+    return old.error();
+  std::set<std::string> fresh{x.uids.begin(), x.uids.end()};
+  fresh.erase("");
+  for (const auto& uid : *old)
+    fresh.erase(uid);
+  if (old->size() + fresh.size() > keyed::observer_row::observers_max)
+    return refuse(errc::too_large);
+  std::vector<std::string> former_members;
+  for (const auto& uid : fresh) {
+    const auto was_member = add(group, uid);
+    if (!was_member)
+      return was_member.error();
+    if (*was_member)
+      former_members.push_back(uid);
+    // A former member can still have the conversation, and would get no notice.
+    marks_.observer(*was_member ? chat_change::kind::settings
+                                : chat_change::kind::listing,
+                    x.channel, uid);
+  }
+  const auto closed
+    = lists_.close_list_change(group, command::list::subscriber);
+  return closed && !former_members.empty()
+           ? marks_.removal(x.channel, std::move(former_members))
+           : closed;
+}
+
+/// Returns true if the user was a member. That membership period continues.
+result<bool> observer_rules::add(channel& to, const std::string& uid) {
+  constexpr auto list = command::list::subscriber;
+  auto& rows = state_.rows();
+  const auto& key = to.row.key;
+  const auto member = rows.find<member_row>(to.row.chan_no, list, uid);
+  const auto join = rows.find<keyed::join_row>(key, uid);
+  if (!member || !join)
+    return member ? join.error() : member.error();
+  keyed::join_row start{key, uid, to.head.last_seq, head_.time};
+  if (const auto& old = *member) {
+    start = join->value_or(keyed::join_row{key, uid, 0, old->since});
+    rows.drop<member_row>(to.row.chan_no, list, uid);
+    --to.row.counts[static_cast<std::size_t>(list)];
+  } else {
+    const command::members_add like_member{key, list, false, {}};
+    membership_periods periods{state_, to, list, head_.time};
+    if (const auto done = periods.begin(like_member, uid); !done)
+      return done.error();
+    lists_.pending_.added(like_member, uid);
+  }
+  if (join->has_value())
+    rows.drop<keyed::join_row>(key, uid);
+  rows.put(keyed::observer_row{key, uid, start.after_seq, start.joined_at_ms,
+                               head_.index});
+  to.row.flags |= command::channel_flags::observed;
+  ++res_.changed;
+  return member->has_value();
+}
+
+result<void> observer_rules::on(const command::observers_remove& x) {
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  if (auto done = remove(**found, x.uids); !done)
+    return done;
+  return lists_.close_list_change(**found, command::list::subscriber);
+}
+
+result<void> observer_rules::remove(channel& from,
+                                    std::span<const std::string> uids) {
+  const auto& key = from.row.key;
+  membership_periods periods{state_, from, command::list::subscriber,
+                             head_.time};
+  for (const auto& uid : uids) {
+    const auto found = find_observer(state_, from.row, uid);
+    if (!found)
+      return found.error();
+    const auto& row = *found;
+    if (!row)
+      continue;
+    auto done = periods.end({uid, row->joined_at_ms});
+    if (done)
+      done = drop_row(from, uid);
+    // The channel keeps no position of this removal. So the catch-up learns of
+    // it only if the conversation is deleted.
+    if (done)
+      done = lists_.pending_.on(
+        command::pending_put{key, uid, keyed::pending_check::unlisted});
+    if (!done)
+      return done;
+    marks_.observer(chat_change::kind::removal, key, uid);
+    ++res_.changed;
+  }
+  return {};
+}
+
+result<void> observer_rules::promote(channel& in, command::list list,
+                                     const std::string& uid) {
+  if (list != command::list::subscriber)
+    return {};
+  const auto found = find_observer(state_, in.row, uid);
+  if (!found)
+    return found.error();
+  const auto& row = *found;
+  if (!row)
+    return {};
+  state_.rows().put(
+    keyed::join_row{in.row.key, uid, row->after_seq, row->joined_at_ms});
+  marks_.observer(chat_change::kind::settings, in.row.key, uid);
+  return drop_row(in, uid);
+}
+
+result<void> observer_rules::drop_row(channel& from, const std::string& uid) {
+  state_.rows().drop<keyed::observer_row>(from.row.key, uid);
+  const auto more = state_.rows().has<keyed::observer_row>(from.row.key);
+  if (!more)
+    return more.error();
+  if (!*more)
+    from.row.flags &= ~command::channel_flags::observed;
+  return {};
+}
+
+} // namespace jindou::storage
