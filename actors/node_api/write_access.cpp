@@ -21,6 +21,16 @@ struct write_case {
   sender_facts of_person = {};
 
   ruling verdict(const permission::sender& who, bool allow_list_off) const {
+    const auto res = verdict_of_lists(who, allow_list_off);
+    const auto has_passed
+      = res == errc::none || res == permission::in_read_only_group;
+    return has_passed && permission::is_frozen_for(who, of_channel.flags)
+             ? ruling{errc::frozen}
+             : res;
+  }
+
+  ruling verdict_of_lists(const permission::sender& who,
+                          bool allow_list_off) const {
     auto res = permission::of_channel(channel.type, of_channel.flags);
     if (res == errc::none && !person.empty() && !who.system_account)
       res = permission::of_person(

@@ -45,6 +45,8 @@ std::string_view to_string(errc e) {
     return "request_reused";
   case errc::too_many_contacts:
     return "too_many_contacts";
+  case errc::frozen:
+    return "frozen";
   case errc::busy:
     return "busy";
   case errc::lost:

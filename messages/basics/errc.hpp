@@ -52,6 +52,8 @@ enum class errc : std::uint8_t {
   request_reused = 30,
   /// The user has reached `rates.new-contacts-per-day`.
   too_many_contacts,
+  /// The back end has frozen the group, so no user can change it.
+  frozen,
 
   // -- the pools
   // -----------------------------------------------------------------

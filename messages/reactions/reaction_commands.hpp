@@ -19,10 +19,13 @@ struct reaction_put {
   jindou::message_id message_id = 0;
   std::string uid;
   std::string emoji;
+  /// A user makes the change, which fails with `errc::frozen` in a frozen
+  /// group. It needs feature level 7.
+  bool by_user = false;
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.seq).number(x.message_id);
-    f.name(x.uid).name(x.emoji);
+    f.name(x.uid).name(x.emoji).trailing_flag(x.by_user);
   }
 
   bool operator==(const reaction_put&) const = default;

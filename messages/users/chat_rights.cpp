@@ -21,6 +21,8 @@ std::string_view verdict_of_rule(errc e) {
     return "channel_banned";
   case errc::disbanded:
     return "disbanded";
+  case errc::frozen:
+    return "frozen";
   case errc::denied:
     return "silenced";
   case errc::not_allowed:
@@ -112,7 +114,8 @@ std::vector<chat_right> rights_in_chat(const right_facts& x,
     {"send", send},
     {"react", write},
     {"edit", send},
-    {"recall", right_granted}, // Only the age of a message limits it.
+    // Otherwise only the age of a message limits it.
+    {"recall", x.member.is_frozen() ? "frozen" : right_granted},
     {"recall_any", manage},
     {"pin", x.channel.type == channel_type::person ? write : manage},
     {"mention_all", first_objection(send, mention)},

@@ -19,7 +19,8 @@ constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
   if (put == lost_conversations)
     return before | put;
   return put | exists
-         | (before & (lost_conversations | read_only | open | observed));
+         | (before
+            & (lost_conversations | read_only | open | frozen | observed));
 }
 
 } // namespace jindou::command::channel_flags

@@ -35,6 +35,8 @@ using keyed::member_role;
 errc need_roles(const member_facts& x) {
   if (!x.subscribed)
     return errc::not_subscribed;
+  if (x.is_frozen())
+    return errc::frozen;
   return x.has_roles() ? errc::none : errc::unsupported;
 }
 
@@ -152,6 +154,8 @@ errc may_join(const member_facts& x) {
   if (!x.is_open() || x.member_count == 0 || x.is_disbanded()
       || (x.flags & command::channel_flags::ban) != 0)
     return errc::not_subscribed;
+  if (x.is_frozen())
+    return errc::frozen;
   return x.denied || x.observer ? errc::denied : errc::none;
 }
 

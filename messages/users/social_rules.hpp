@@ -55,6 +55,10 @@ struct member_facts {
     return (flags & command::channel_flags::disband) != 0;
   }
 
+  bool is_frozen() const {
+    return (flags & command::channel_flags::frozen) != 0;
+  }
+
   bool is_open() const {
     return (flags & command::channel_flags::open) != 0;
   }
@@ -65,8 +69,9 @@ std::uint64_t members_max_of(const member_facts& x);
 
 /// Checks whether the user is the owner or an administrator, and can use that
 /// role: to recall the messages of others, silence, and set `read_only`.
-/// Errors: `not_subscribed`, `unsupported` if the channel has no roles,
-///         `banned`, `disbanded`, `not_allowed` for a plain member, `denied`.
+/// Errors: `not_subscribed`, `frozen`, `unsupported` if the channel has no
+///         roles, `banned`, `disbanded`, `not_allowed` for a plain member, and
+///         `denied`.
 errc may_manage(const member_facts& x);
 
 /// Check changes that also need a rule of the group.
@@ -76,7 +81,7 @@ errc may_change_profile(const member_facts& x);
 errc may_set_roles(const member_facts& x);
 
 /// Checks whether the user may leave a channel.
-/// Errors: `not_subscribed`, `unsupported` and `vetoed`, as above.
+/// Errors: `not_subscribed`, `frozen`, `unsupported` and `vetoed`, as above.
 errc may_leave(const member_facts& x);
 
 /// Checks whether the back end may change roles and settings.
@@ -102,7 +107,8 @@ errc may_disband(const member_facts& x);
 
 /// Checks whether the user may join a channel. A member passes, for a retry.
 /// Errors: `not_subscribed` unless it is an open group that has members and is
-///         neither banned nor disbanded, and `denied`, also for an observer.
+///         neither banned nor disbanded, `frozen`, and `denied`, also for an
+///         observer.
 errc may_join(const member_facts& x);
 
 /// Returns the user group that `owner` creates with `request_id`. It has the

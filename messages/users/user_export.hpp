@@ -42,6 +42,7 @@ struct exported_membership {
   channel_key channel;
   command::list list = command::list::subscriber;
   std::uint64_t since = 0;
+  bool frozen = false;
 };
 
 /// The `command::channel_flags` of the channel (uid, person).

@@ -47,6 +47,7 @@ constexpr reason reason_of(errc e) {
     return reason::send_ban;
   case errc::vetoed:
   case errc::too_many_contacts:
+  case errc::frozen:
   case errc::forbidden_payload:
   case errc::bad_name:
   case errc::forbidden_channel:

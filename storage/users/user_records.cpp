@@ -160,7 +160,8 @@ bool user_records::add_channel(user_scan& scan, user_channel& in) {
 void user_records::add_memberships(const user_channel& in) {
   const auto& row = in.stored.row;
   if (in.subscribed)
-    add(exported_membership{row.key, command::list::subscriber, *in.subscribed},
+    add(exported_membership{row.key, command::list::subscriber, *in.subscribed,
+                            (row.flags & command::channel_flags::frozen) != 0},
         row.key.id.size());
   if (in.allowed)
     add(exported_membership{row.key, command::list::allow, *in.allowed},

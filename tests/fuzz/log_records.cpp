@@ -104,6 +104,8 @@ std::vector<command::any> some_commands() {
     c::group_rules_put{made, {1, 32}},
     c::observers_add{made, {"u3", "u5"}},
     c::observers_remove{made, {"u5"}},
+    c::group_freeze{made, true},
+    c::group_freeze{made, false},
     c::group_join{made, "u4"},
     c::group_silence{made, "u1", "u4", true},
     c::group_disband{made, "u2"},

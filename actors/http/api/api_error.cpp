@@ -91,6 +91,11 @@ api_error not_allowed(std::string text) {
   return {403, "not_allowed", std::move(text)};
 }
 
+api_error channel_frozen() {
+  return with_cause({403, "channel_frozen", "the group is frozen"},
+                    to_string(errc::frozen));
+}
+
 api_error moderation_off() {
   return {403, "moderation_off", "this call needs the option moderation.on"};
 }
@@ -121,6 +126,8 @@ api_error needs_finalize(std::string_view action) {
 api_error error_of(errc e) {
   if (e == errc::needs_upgrade)
     return needs_finalize("this call");
+  if (e == errc::frozen)
+    return channel_frozen();
   if (e == errc::disk_full) // Back ends retry if `msg` begins like this.
     return with_cause(unavailable("unavailable: the disk is full"),
                       "disk_full");
@@ -137,6 +144,8 @@ api_error message_error_of(errc e) {
     return {404, "message_not_found", "the channel has no such message"};
   case errc::not_subscribed:
     return not_accessible();
+  case errc::frozen:
+    return channel_frozen();
   case errc::version_conflict:
     return {409, "version_conflict", "the message has another version"};
   case errc::request_reused:

@@ -75,6 +75,9 @@ api_error invalid_request(std::string text);
 api_error not_accessible();
 api_error not_allowed(std::string text);
 
+/// The response to a user who tries to change a frozen group.
+api_error channel_frozen();
+
 /// Returns the error with status 403 for a call that needs `moderation.on`.
 api_error moderation_off();
 

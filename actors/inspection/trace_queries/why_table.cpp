@@ -36,6 +36,7 @@ constexpr std::pair<errc, std::string_view> rejection_sentences[]{
   {errc::too_many_contacts,
    "The sender has reached rates.new-contacts-per-day."},
   {errc::disbanded, "The channel is disbanded."},
+  {errc::frozen, "The group is frozen. Only the back end may write."},
   {errc::disk_full, "The disk of the store was full."},
 };
 

@@ -33,9 +33,14 @@ ruling by_lists(errc verdict, const channel_lists& of, std::string_view uid) {
                              : permission::by_channel(verdict, of.has_roles());
 }
 
-/// In a read-only group, only the members with a role may write.
-step check_role(distribution& x, channel_follower& of, std::uint32_t flags) {
-  if ((flags & command::channel_flags::read_only) == 0)
+/// No user may write in a frozen group. In a read-only one, only the members
+/// with a role may.
+step check_group_settings(distribution& x, channel_follower& of,
+                          const permission::sender& who, std::uint32_t flags) {
+  if (permission::is_frozen_for(who, flags))
+    return step::stop(errc::frozen);
+  if ((flags & command::channel_flags::read_only) == 0
+      || !permission::asks_channel(who, of.key().type, of.key().id))
     return step::next();
   const auto res = of.need_role(x.from_uid, x.from->arrived_ns());
   return res.what == step::kind::stop && res.error == errc::not_allowed
@@ -142,9 +147,7 @@ step channel_state::check_permission(distribution& x) {
     return self.follower_.reader.ask_accounts(came);
   if (verdict != errc::none)
     return reject_batch(x, by_lists(verdict, self.follower_.lists, x.from_uid));
-  return permission::asks_channel(who, key.type, key.id)
-           ? check_role(x, self.follower_, flags)
-           : step::next();
+  return check_group_settings(x, self.follower_, who, flags);
 }
 
 /// The first message of two people and of a customer does, and every command,

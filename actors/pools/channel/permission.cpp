@@ -57,6 +57,10 @@ std::string_view other_end(std::string_view id, std::string_view uid) {
 
 } // namespace
 
+bool is_frozen_for(const sender& who, std::uint32_t flags) {
+  return (flags & command::channel_flags::frozen) != 0 && !who.system_device;
+}
+
 std::string_view person_to_ask(const sender& who, std::uint8_t type,
                                std::string_view id) {
   if (is_trusted(who))

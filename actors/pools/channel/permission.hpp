@@ -41,6 +41,11 @@ struct sender {
   bool system_account = false;
 };
 
+/// True if a frozen group rejects the sender, who has passed its lists. Unlike
+/// them, this stops a system account too: a replica knows only whether a
+/// message came over HTTP.
+bool is_frozen_for(const sender& who, std::uint32_t flags);
+
 /// Who gets the messages of this sender because his uid stands in the id of the
 /// channel: his own lists decide. Empty if there is nobody to ask. `id` is the
 /// stored id, with or without the command suffix.

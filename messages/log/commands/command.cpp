@@ -50,6 +50,10 @@ public:
     return trailing(x | (y ? (std::uint64_t{*y} + 1) << 32 : 0));
   }
 
+  writer& trailing_flag(bool x) {
+    return trailing(x ? 1U : 0U);
+  }
+
   writer& flag(bool x) {
     return number(static_cast<std::uint8_t>(x));
   }
@@ -211,6 +215,15 @@ public:
     x = static_cast<std::uint32_t>(both);
     if (both >> 32 != 0)
       y = static_cast<std::uint32_t>((both >> 32) - 1);
+    return *this;
+  }
+
+  body_reader& trailing_flag(bool& x) {
+    std::uint64_t found = 0;
+    trailing(found);
+    if (found > 1)
+      in_.refuse();
+    x = found != 0;
     return *this;
   }
 

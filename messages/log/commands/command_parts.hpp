@@ -155,6 +155,9 @@ constexpr std::uint32_t open = 256;
 /// level 5.
 constexpr std::uint32_t muted_by_moderator = 512;
 constexpr std::uint32_t banned_by_moderator = 1'024;
+/// No user can change anything in a group. Only `group_freeze` changes this
+/// flag.
+constexpr std::uint32_t frozen = 2'048;
 /// The group has observers. Without this flag, no code looks for one.
 constexpr std::uint32_t observed = 16'384;
 

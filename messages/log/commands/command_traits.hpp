@@ -115,6 +115,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::draft_put, 6, notifies::nobody, erased::if_rejected},
   {op::observers_add, 7, notifies::channel, erased::never},
   {op::observers_remove, 7, notifies::channel, erased::never},
+  {op::group_freeze, 7, notifies::channel, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -159,6 +160,7 @@ constexpr auto essential_ops = std::to_array<op>({
   op::group_silence,
   op::group_settings,
   op::group_rules_put,
+  op::group_freeze,
   op::group_disband,
   op::conversation_put,
   op::conversations_open,

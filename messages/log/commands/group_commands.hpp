@@ -77,6 +77,24 @@ struct group_rules_put {
   bool operator==(const group_rules_put&) const = default;
 };
 
+/// Freezes a group or lifts that, for the back end. A disbanded group takes it
+/// too, because its members could still recall messages. It needs feature level
+/// 7.
+/// Errors: `unsupported` unless the channel is a group that exists.
+struct group_freeze {
+  channel_key channel;
+  bool frozen = false;
+
+  /// Returns the `channel_flags` after this command.
+  std::uint32_t applied_to(std::uint32_t flags) const;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).flag(x.frozen);
+  }
+
+  bool operator==(const group_freeze&) const = default;
+};
+
 /// Disbands a group, for its owner.
 /// Errors: those of `may_disband`.
 struct group_disband {

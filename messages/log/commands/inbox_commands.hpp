@@ -10,8 +10,8 @@ namespace jindou::command {
 
 /// Pins a message, or removes its pin. The result is marked as `duplicate` if
 /// the pin was already as requested.
-/// Errors: `not_found` if the message is not readable, `disbanded`, and
-///         `too_large` if the channel has too many pins.
+/// Errors: `not_found` if the message is not readable, `disbanded`, `frozen`
+///         for a user, and `too_large` if the channel has too many pins.
 struct pin_put {
   channel_key channel;
   message_seq seq = 0;

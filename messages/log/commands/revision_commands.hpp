@@ -17,7 +17,8 @@ namespace jindou::command {
 /// Replaces the payload of a message. The result has the new version in
 /// `changed`. It is marked as `duplicate` if the request was applied before.
 /// Errors: `not_found` if the message is not readable, `version_conflict`,
-///         `request_reused`, and `too_large` if no version number is left.
+///         `request_reused`, `too_large` if no version number is left, and
+///         `frozen` unless the back end edits.
 struct message_edit {
   channel_key channel;
   message_seq seq = 0;
@@ -73,9 +74,13 @@ struct messages_delete {
 
   channel_key channel;
   std::vector<deleted_message> messages;
+  /// A user recalls them, which fails with `errc::frozen` in a frozen group. It
+  /// needs feature level 7.
+  bool by_user = false;
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).items(x.messages, messages_max);
+    f.trailing_flag(x.by_user);
   }
 
   bool operator==(const messages_delete&) const = default;

@@ -42,6 +42,11 @@ std::uint32_t group_settings::applied_to(std::uint32_t flags) const {
   return flags;
 }
 
+std::uint32_t group_freeze::applied_to(std::uint32_t flags) const {
+  return frozen ? flags | channel_flags::frozen
+                : flags & ~channel_flags::frozen;
+}
+
 std::span<const any> as_list_commands(std::span<const any> all,
                                       std::vector<any>& copy) {
   copy.clear();

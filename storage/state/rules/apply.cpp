@@ -36,12 +36,23 @@ bool has_command(const cut_row& mark, const record::head& head) {
          <= std::max(mark.feature_level, first_feature_level);
 }
 
+/// True if an older command has its field `by_user` of feature level 7.
+bool has_user_flag(const command::any& x) {
+  const auto* recall = std::get_if<command::messages_delete>(&x);
+  const auto* reaction = std::get_if<command::reaction_put>(&x);
+  return (recall != nullptr && recall->by_user)
+         || (reaction != nullptr && reaction->by_user);
+}
+
 /// Earlier releases cannot decode later commands, and all replicas must agree.
 jindou::result<command::any>
 decode_at_level(const cut_row& mark, const record::head& head, byte_span rec) {
   if (!has_command(mark, head))
     return errc::corrupt;
-  return command::decode(rec);
+  auto res = command::decode(rec);
+  if (res && mark.feature_level < seventh_feature_level && has_user_flag(*res))
+    return errc::corrupt;
+  return res;
 }
 
 template <class Rules, class Command>

@@ -21,4 +21,16 @@ result<void> note_status(state& in, raft::log_index index, const channel_row& x,
   return change_marks{in, index}.profile(x.key);
 }
 
+bool is_frozen(const channel_row& x) {
+  return (x.flags & command::channel_flags::frozen) != 0;
+}
+
+result<errc> check_not_frozen(state& in, const channel_key& channel) {
+  const auto found = in.channels().find(channel.type, channel.id);
+  if (!found)
+    return found.error();
+  return *found != nullptr && is_frozen((*found)->row) ? errc::frozen
+                                                       : errc::none;
+}
+
 } // namespace jindou::storage

@@ -12,4 +12,10 @@ namespace jindou::storage {
 result<void> note_status(state& in, raft::log_index index, const channel_row& x,
                          std::uint32_t before);
 
+bool is_frozen(const channel_row& x);
+
+/// Checks the change of a user, if the command's rule has not read the channel.
+/// Returns `errc::frozen` or `errc::none`.
+result<errc> check_not_frozen(state& in, const channel_key& channel);
+
 } // namespace jindou::storage

@@ -6,6 +6,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/write_rights.hpp"
+#include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/write_access.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
@@ -114,6 +115,16 @@ waiting<ruling> check_channel_rate(http_call& call,
   co_return ruling{outcomes.front().verdict, outcomes.front().cause};
 }
 
+/// The replicas check this again, but only from feature level 7 on.
+waiting<errc> check_recall_in(http_call& call, const channel_key& channel) {
+  if (channel.type != channel_type::group)
+    co_return errc::none;
+  const auto group = co_await read_member_facts(call, channel, {});
+  if (!group)
+    co_return group.error();
+  co_return group->is_frozen() ? errc::frozen : errc::none;
+}
+
 } // namespace
 
 waiting<result<void, api_error>> check_user_edit(http_call& call,
@@ -150,6 +161,9 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
 
 waiting<result<void, api_error>> restrict_to_user(http_call& call,
                                                   delete_request& request) {
+  if (const auto e = co_await check_recall_in(call, request.wanted.channel);
+      e != errc::none)
+    co_return message_error_of(e);
   const auto found = co_await find_visible(call, request.wanted);
   if (!found)
     co_return found.error() == errc::too_large

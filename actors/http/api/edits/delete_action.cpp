@@ -169,8 +169,11 @@ json_response delete_messages(http_call& call, delete_request request) {
   if (!commands)
     co_return commands.error();
   proposal_list all;
-  for (const auto& x : *commands)
+  for (auto& x : *commands) {
+    x.by_user = call.caller.is_user()
+                && call.options.node.has_level(seventh_feature_level);
     all.add(channel, x);
+  }
   // A retry that finds nothing waits too, because the first call may not have.
   call.note_change(data_owner::channel(channel));
   auto done = co_await call.propose_all(std::move(all));

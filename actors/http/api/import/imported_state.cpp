@@ -115,6 +115,7 @@ std::string channel_state_json(const channel_view& x) {
   flag("disband", bits::disband);
   flag("send_ban", bits::send_ban);
   flag("allow_stranger", bits::allow_stranger);
+  flag("frozen", bits::frozen);
   list("subscribers", x.subscribers);
   list("denylist", x.denied);
   list("allowlist", x.allowed);

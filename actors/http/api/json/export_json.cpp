@@ -50,11 +50,13 @@ struct export_line {
   }
 
   std::string operator()(const exported_membership& x) const {
-    return begin("membership")
-      .members_of(channel_json(x.channel).end())
+    auto res = begin("membership");
+    res.members_of(channel_json(x.channel).end())
       .text("list", name_of_list(x.list))
-      .text("created_at", time_text(x.since))
-      .end();
+      .text("created_at", time_text(x.since));
+    if (x.frozen)
+      res.number("frozen", 1);
+    return res.end();
   }
 
   std::string operator()(const exported_settings& x) const {

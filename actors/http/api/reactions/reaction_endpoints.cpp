@@ -74,6 +74,8 @@ json_response set_reaction(http_call& call, command::reaction_put x) {
   if (auto why = objection_to_words(call, x.emoji))
     co_return *std::move(why);
   x.seq = *seq;
+  x.by_user = call.caller.is_user()
+              && call.options.node.has_level(seventh_feature_level);
   const auto owner = data_owner::channel(x.channel);
   std::vector<command::any> one;
   one.emplace_back(std::move(x));

@@ -162,6 +162,8 @@ std::string description_json(const http_call& call, const logo_links& links,
     .number("mute", bit(x.settings.mute))
     .number("stick", bit(x.settings.stick))
     .text("draft", x.settings.draft);
+  if (x.facts.is_frozen())
+    res.number("frozen", 1);
   if (x.of.stored.type == channel_type::group)
     add_rules_and_roles(call, x, res);
   if (x.writing)

@@ -32,6 +32,15 @@ json_response silence_member(http_call& call, command::group_silence x) {
                                    x, "a group can silence at most 1000 users");
 }
 
+/// Until `upgrade finalize`, no group is frozen, so lifting it succeeds.
+json_response freeze_group(http_call& call, command::group_freeze x) {
+  const auto done
+    = co_await change_group(call, x.channel, event_type::channel_update, x);
+  if (done || (done.error() == errc::needs_upgrade && !x.frozen))
+    co_return ok_json();
+  co_return social_failure(call, done.error());
+}
+
 json_response put_group_settings(http_call& call,
                                  group_settings_request request) {
   auto& x = request.flags;
@@ -43,7 +52,13 @@ json_response put_group_settings(http_call& call,
   if (x.open.value_or(false) && call.options.config->client_api.closed_on)
     co_return not_allowed("no group can be open, because client-api.closed-on "
                           "is on");
-  if (request.rules != keyed::chosen_rules{}) {
+  const auto has_rules = request.rules != keyed::chosen_rules{};
+  if (request.frozen) {
+    auto done = co_await freeze_group(call, {x.channel, *request.frozen});
+    if (!done || (!has_rules && !x.read_only && !x.open))
+      co_return done;
+  }
+  if (has_rules) {
     auto done = co_await propose_change(
       call, data_owner::channel(x.channel),
       command::group_rules_put{x.channel, request.rules});

@@ -227,6 +227,9 @@ group_settings_request parse_group_settings(json_fields& x) {
       (*on ? res.rules.on : res.rules.off) |= static_cast<std::uint32_t>(rule);
   x.refuse_if(x.is_from_user() && res.rules != keyed::chosen_rules{},
               "only the back end can change the rules of a group");
+  res.frozen = read_setting(x, "frozen");
+  x.refuse_if(x.is_from_user() && res.frozen.has_value(),
+              "only the back end can set frozen");
   return res;
 }
 
@@ -284,6 +287,8 @@ api_error social_error_of(errc e, std::string_view limit) {
     return not_allowed("the group is banned");
   case errc::disbanded:
     return not_allowed("the group is disbanded");
+  case errc::frozen:
+    return channel_frozen();
   case errc::not_found:
     return {404, "member_not_found", "the user is not a member of the group"};
   case errc::invalid_argument:

@@ -62,6 +62,7 @@ struct group_settings_request {
   command::group_settings flags;
   /// The client API rejects their fields.
   keyed::chosen_rules rules = {};
+  std::optional<bool> frozen = {};
 };
 
 group_settings_request parse_group_settings(json_fields& x);

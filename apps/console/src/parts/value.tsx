@@ -80,6 +80,7 @@ const texts: Record<string, Show> = {
   ban: flag('yes'),
   send_ban: flag('yes'),
   read_only: flag('yes'),
+  frozen: flag('yes'),
   disband: flag('yes'),
   alive: flag('no'),
   can_stop: flag('no'),

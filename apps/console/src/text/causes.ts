@@ -39,6 +39,13 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
       '只有群主和管理员可以发言。他们可以在群设置中更改。',
     ],
   ],
+  frozen: [
+    ['Group is frozen', '群已冻结'],
+    [
+      'No user can change anything in this group. Only the back end can lift that.',
+      '任何用户都不能在该群内做任何更改。只有后端可以解除冻结。',
+    ],
+  ],
   not_a_member: [
     ['Sender is not a member', '发送者不是成员'],
     [

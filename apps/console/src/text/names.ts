@@ -93,6 +93,7 @@ export const names = {
   ban: ['Banned', '已封禁'],
   send_ban: ['Sending banned', '已全局禁言'],
   read_only: ['Read-only', '只读'],
+  frozen: ['Frozen', '已冻结'],
   allow_stranger: ['Allows strangers', '允许陌生人'],
   system: ['System account', '系统账号'],
   partner: ['With', '对方'],

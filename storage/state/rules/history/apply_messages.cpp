@@ -6,6 +6,7 @@
 #include "storage/state/formats/own_messages.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/files/file_holds.hpp"
 #include "storage/state/rules/history/apply_reactions.hpp"
 #include "storage/state/rules/history/apply_retention.hpp"
@@ -122,6 +123,10 @@ result<void> applying::on(const command::append_message& x) {
       return dup.error();
     if (*dup)
       return {};
+    // The channel actor has checked this, but perhaps before the freeze.
+    if (is_frozen(to->row)
+        && (x.flags & command::append_flags::of_back_end) == 0)
+      return refuse(errc::frozen);
   } else if (state_.mark().next_chan <= chan_no_max) {
     to = state_.channels().make({x.channel_type, std::string{x.channel_id}},
                                 head_.time);

@@ -1,6 +1,7 @@
 #include "storage/state/rules/history/apply_pins.hpp"
 
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
 
 #include <algorithm>
@@ -34,6 +35,15 @@ result<std::vector<pin_row>> pins_of(state& in, const channel_key& channel) {
 } // namespace
 
 result<void> pin_rules::on(const command::pin_put& x) {
+  if (x.uid.empty())
+    return change(x);
+  const auto why = check_not_frozen(state_, x.channel);
+  if (!why)
+    return why.error();
+  return *why == errc::none ? change(x) : refuse(*why);
+}
+
+result<void> pin_rules::change(const command::pin_put& x) {
   auto now = pin_state_of(state_, x.channel);
   if (!now)
     return now.error();

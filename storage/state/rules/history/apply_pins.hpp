@@ -13,6 +13,7 @@ public:
   result<void> on(const command::pin_put& x);
 
 private:
+  result<void> change(const command::pin_put& x);
   result<errc> add(const command::pin_put& x);
   void store(const command::pin_put& x);
   bool is_protected(const channel_key& channel,

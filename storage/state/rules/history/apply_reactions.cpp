@@ -4,6 +4,7 @@
 #include "messages/users/read_rule.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
 
 #include <utility>
@@ -129,6 +130,10 @@ result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
 result<void> reaction_rules::on(const command::reaction_put& x) {
   if (x.uid.empty() || x.emoji.size() > reaction::emoji_bytes_max)
     return refuse(errc::invalid_argument);
+  if (x.by_user)
+    if (const auto why = check_not_frozen(state_, x.channel);
+        !why || *why != errc::none)
+      return why ? refuse(*why) : why.error();
   const auto exists = has_message(state_, x.channel, x.seq);
   if (!exists)
     return exists.error();

@@ -2,6 +2,7 @@
 
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/files/file_holds.hpp"
 #include "storage/state/rules/history/apply_pins.hpp"
 #include "storage/state/rules/history/apply_reactions.hpp"
@@ -136,6 +137,9 @@ result<void> revision_rules::repeat_edit(const command::message_edit& x,
 
 result<void> revision_rules::edit(channel& in, const command::message_edit& x,
                                   const command::append_message& body) {
+  if (is_frozen(in.row)
+      && (body.flags & command::append_flags::of_back_end) == 0)
+    return refuse(errc::frozen);
   auto old = state_.rows().find<revision_row>(in.row.chan_no, x.seq);
   if (!old)
     return old.error();
@@ -169,6 +173,8 @@ result<void> revision_rules::on(const command::messages_delete& x) {
     return found.error();
   if (*found == nullptr)
     return refuse(errc::not_found);
+  if (x.by_user && is_frozen((*found)->row))
+    return refuse(errc::frozen);
   res_.chan_no = (*found)->row.chan_no;
   for (std::size_t i = 0; i < x.messages.size(); ++i)
     if (auto done = delete_message(**found, x.messages[i], i); !done)

@@ -186,21 +186,39 @@ result<void> social_rules::on(const command::group_settings& x) {
   if (e != errc::none || x.applied_to(by->flags) == by->flags)
     return refuse(e);
   begin_roles(x.channel, *by);
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  return store_flags(x.channel, x.applied_to(by->flags), x.by);
+}
+
+/// It gives the group no roles, so that lifting it leaves no trace.
+result<void> social_rules::on(const command::group_freeze& x) {
+  const auto group = member_facts_of(state_, x.channel, {});
+  if (!group)
+    return group.error();
+  if (!group->user_group && !group->takes_roles)
+    return refuse(errc::unsupported);
+  return group->is_frozen() == x.frozen
+           ? result<void>{}
+           : store_flags(x.channel, x.applied_to(group->flags), {});
+}
+
+/// Shape: the group exists.
+result<void> social_rules::store_flags(const channel_key& of,
+                                       std::uint32_t flags,
+                                       const std::string& by) {
+  const auto found = state_.channels().find(of.type, of.id);
   if (!found)
     return found.error();
   auto& row = (*found)->row;
-  row.flags = x.applied_to(row.flags);
+  row.flags = flags;
   row.updated = head_.time;
   res_.chan_no = row.chan_no;
   res_.changed = 1;
   state_.channels().touch(**found);
-  lists_.channel_changed(x.channel);
-  if (auto done = marks_.profile(x.channel); !done)
+  lists_.channel_changed(of);
+  if (auto done = marks_.profile(of); !done)
     return done;
   return add_event(
-    {.channel = x.channel, .kind = "settings_changed", .operator_uid = x.by},
-    {});
+    {.channel = of, .kind = "settings_changed", .operator_uid = by}, {});
 }
 
 result<void> social_rules::on(const command::group_rules_put& x) {

@@ -37,6 +37,7 @@ public:
   result<void> on(const command::group_silence& x);
   result<void> on(const command::group_settings& x);
   result<void> on(const command::group_rules_put& x);
+  result<void> on(const command::group_freeze& x);
   result<void> on(const command::group_disband& x);
   result<void> on(const command::members_remove& x);
 
@@ -69,6 +70,8 @@ private:
   result<member_facts> rights_of(const channel_key& in, std::string_view uid);
   result<void> note_removed(const channel_key& from, const std::string& by,
                             const uid_list& uids);
+  result<void> store_flags(const channel_key& of, std::uint32_t flags,
+                           const std::string& by);
   result<void> store_silence(const command::group_silence& x,
                              const member_facts& group);
   result<std::string> take_successor(const channel_key& of, chan_t chan_no);

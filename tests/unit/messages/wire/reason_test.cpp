@@ -20,6 +20,7 @@ TEST(reason_test, says_each_error_by_the_code_that_clients_know) {
     {errc::busy, 22},          {errc::rate_limited, 22},
     {errc::unsupported, 23},   {errc::disbanded, 24},
     {errc::send_banned, 25},   {errc::vetoed, 11},
+    {errc::frozen, 11},
   };
   for (auto& [error, code] : rows)
     EXPECT_EQ(static_cast<int>(reason_of(error)), code) << to_string(error);

@@ -104,6 +104,7 @@ export function ChannelPage({ name = '' }: Params) {
                     'disband',
                     'send_ban',
                     'read_only',
+                    'frozen',
                     'large',
                     'allow_stranger',
                     'created',

@@ -109,6 +109,17 @@ TEST_F(channel_access_test, applies_bans_to_clients_in_command_channels) {
   }
 }
 
+TEST_F(channel_access_test, lets_only_the_back_end_send_to_a_frozen_group) {
+  const channel_key commands{channel_type::group, command_channel_id(g.id)};
+  group(g, {"m"});
+  script->channels[g].flags = flags::exists | flags::frozen | flags::read_only;
+  for (const auto& to : {g, commands}) {
+    EXPECT_EQ(verdict("m", to), errc::frozen);
+    EXPECT_EQ(verdict("stranger", to), errc::not_subscribed);
+    EXPECT_EQ(verdict("m", to, true), errc::none);
+  }
+}
+
 // -- data channels ------------------------------------------------------------
 
 TEST_F(channel_access_test, rejects_listeners_not_on_the_allow_list) {
