@@ -3,6 +3,7 @@
 #include "actors/basics/control_state/system_accounts.hpp"
 #include "actors/pools/channel/permission.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/options.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -20,8 +21,9 @@ struct write_case {
   sender_facts of_channel = {};
   sender_facts of_person = {};
 
-  ruling verdict(const permission::sender& who, bool allow_list_off) const {
-    const auto res = verdict_of_lists(who, allow_list_off);
+  ruling verdict(const permission::sender& who,
+                 const option_values& options) const {
+    const auto res = verdict_of_lists(who, options);
     const auto has_passed
       = res == errc::none || res == permission::in_read_only_group;
     return has_passed && permission::is_frozen_for(who, of_channel.flags)
@@ -30,18 +32,21 @@ struct write_case {
   }
 
   ruling verdict_of_lists(const permission::sender& who,
-                          bool allow_list_off) const {
-    auto res = permission::of_channel(channel.type, of_channel.flags);
-    if (res == errc::none && !person.empty() && !who.system_account)
-      res = permission::of_person(
-        of_person.lists, {channel.type, allow_list_off, of_channel.subscribed});
-    if (res != errc::none
+                          const option_values& options) const {
+    auto first = permission::by_channel(
+      permission::of_channel(channel.type, of_channel.flags), false);
+    if (first == errc::none && !person.empty() && !who.system_account)
+      first = permission::of_contact(
+        options, {who.uid, person}, of_person.lists,
+        {channel.type, options.auth.whitelist_off_of_person,
+         of_channel.subscribed});
+    if (first != errc::none
         || !permission::asks_channel(who, channel.type, channel.id))
-      return permission::by_channel(res, false);
+      return first;
     if (of_channel.observer)
       return permission::for_observer;
     const auto& lists = of_channel.lists;
-    res = permission::of_group(
+    const auto res = permission::of_group(
       {lists.denied, of_channel.subscribed, !lists.allows_some, lists.allowed});
     return res == errc::none && lists.only_reads
              ? permission::in_read_only_group
@@ -76,7 +81,8 @@ read_write_cases(node_call& call, const std::string& uid,
 /// Lists do not apply to a system account, and every user may write to one.
 waiting<result<std::vector<ruling>>>
 excuse_system_accounts(node_call& call, const std::string& uid,
-                       std::vector<write_case> all, bool allow_list_off) {
+                       std::vector<write_case> all,
+                       const option_values& options) {
   std::vector<fetch_sender_facts> queries;
   queries.reserve(all.size() + 1);
   for (const auto& x : all)
@@ -91,14 +97,14 @@ excuse_system_accounts(node_call& call, const std::string& uid,
   for (std::size_t i = 0; i < all.size(); ++i) {
     if ((*found)[i].lists.allowed || all[i].person == well_known::system_uid)
       all[i].person.clear();
-    res.push_back(all[i].verdict(who, allow_list_off));
+    res.push_back(all[i].verdict(who, options));
   }
   co_return res;
 }
 
 waiting<result<std::vector<ruling>>>
 rule_on_writes(node_call& call, std::string uid,
-               std::vector<channel_key> channels, bool allow_list_off,
+               std::vector<channel_key> channels, const option_values& options,
                bool counts_blocks) {
   const auto ban = co_await rule_on_bans(call, uid);
   if (ban == errc::banned || ban == errc::send_banned)
@@ -112,11 +118,11 @@ rule_on_writes(node_call& call, std::string uid,
     x.of_person.lists.denied &= counts_blocks;
   // A user who passes does not wait for the Raft group of the system accounts.
   if (std::ranges::all_of(*all, [&](const write_case& x) {
-        return x.verdict({uid}, allow_list_off) == errc::none;
+        return x.verdict({uid}, options) == errc::none;
       }))
     co_return std::vector<ruling>(all->size());
   co_return co_await excuse_system_accounts(call, uid, *std::move(all),
-                                            allow_list_off);
+                                            options);
 }
 
 } // namespace
@@ -135,17 +141,17 @@ waiting<errc> check_bans(node_call& call, std::string uid) {
 
 waiting<result<std::vector<ruling>>>
 may_write(node_call& call, std::string uid, std::vector<channel_key> channels,
-          bool allow_list_off) {
-  return rule_on_writes(call, std::move(uid), std::move(channels),
-                        allow_list_off, true);
+          const option_values& options) {
+  return rule_on_writes(call, std::move(uid), std::move(channels), options,
+                        true);
 }
 
 waiting<result<std::vector<ruling>>>
 may_write_unless_blocked(node_call& call, std::string uid,
                          std::vector<channel_key> channels,
-                         bool allow_list_off) {
-  return rule_on_writes(call, std::move(uid), std::move(channels),
-                        allow_list_off, false);
+                         const option_values& options) {
+  return rule_on_writes(call, std::move(uid), std::move(channels), options,
+                        false);
 }
 
 } // namespace jindou::actors

@@ -6,6 +6,10 @@
 #include <string>
 #include <vector>
 
+namespace jindou {
+struct option_values;
+} // namespace jindou
+
 namespace jindou::actors {
 
 /// Returns `errc::banned` or `errc::send_banned` if the user has such a ban.
@@ -17,18 +21,17 @@ waiting<ruling> rule_on_bans(node_call& call, std::string uid);
 /// Answers whether a user may write in channels: with a message, an edit or a
 /// reaction. It applies the bans of the user and the rules of `permission`,
 /// which a channel actor applies to a SEND. It counts toward no rate limit.
-/// `allow_list_off` is the option `auth.whitelist-off-of-person`.
 /// Shape: `channels` have stored ids, and are no command channels. The result
 /// has `errc::none` or the reason for each of them.
 waiting<result<std::vector<ruling>>>
 may_write(node_call& call, std::string uid, std::vector<channel_key> channels,
-          bool allow_list_off);
+          const option_values& options);
 
 /// Like `may_write`, as if nobody had blocked the user, who must not learn
 /// that.
 waiting<result<std::vector<ruling>>>
 may_write_unless_blocked(node_call& call, std::string uid,
                          std::vector<channel_key> channels,
-                         bool allow_list_off);
+                         const option_values& options);
 
 } // namespace jindou::actors

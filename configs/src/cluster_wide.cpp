@@ -26,6 +26,7 @@ constexpr std::string_view cluster_wide_names[]{
   "client-api.offline-delay",
   "client-api.origins",
   "client-api.rename-on",
+  "client-api.tenant-separator",
   "datasource.addr",
   "files.bucket-url",
   "files.bytes-max",

@@ -3,6 +3,7 @@
 #include "configs/src/address.hpp"
 #include "configs/src/time_of_day.hpp"
 #include "messages/basics/bucket_url.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/basics/origins.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_status.hpp"
@@ -72,6 +73,21 @@ verdict check_section(const option_sections::http& x) {
   if (x.manager_uid.empty())
     return about("http.manager-uid", "must not be empty");
   return listens_at("http.addr", x.addr);
+}
+
+verdict check_tenants(const option_sections::client_api& x) {
+  const std::string key = "client-api.tenant-separator";
+  const auto& separator = x.tenant_separator;
+  if (has_special_characters(separator) || !is_speakable(separator))
+    return about(key, "must be a text that a uid can contain, such as \":\". A "
+                      "uid has no @, #, & or control characters");
+  if (separator.find_first_of(" \"'") != std::string::npos)
+    return about(key,
+                 "must have no spaces or quotes. Use a text such as \":\"");
+  if (!separator.empty() && !x.closed_on)
+    return about(key, "needs client-api.closed-on = true. Otherwise the users "
+                      "of different tenants can reach each other");
+  return {};
 }
 
 verdict check_client_api(const options& x) {
@@ -338,7 +354,8 @@ result<void, config_error> validate(const options& x) {
        {check_section(x.node), check_section(x.cluster, x.node.id),
         check_section(x.gateway),
         uses_gateway_certificate(x) ? has_files_for_tls(x.gateway) : verdict{},
-        check_section(x.http), check_client_api(x), check_section(x.monitor),
+        check_section(x.http), check_client_api(x), check_tenants(x.client_api),
+        check_section(x.monitor),
         may_listen_at("console.moderator-addr", x.console.moderator_addr),
         check_section(x.inspection), check_section(x.message_retry),
         check_section(x.storage), check_section(x.backup), check_jwt(x),

@@ -25,6 +25,9 @@ enum class rejection_cause : std::uint8_t {
   channel_rate_limited,
   /// With `errc::not_allowed`: the sender only observes the group.
   observer,
+  /// With `errc::not_allowed`: the receiver or the sender has a tenant, and the
+  /// other one does not belong to it.
+  other_tenant,
 };
 
 /// Returns the word of docs/operate/support.md, or "" for `none`.
@@ -44,6 +47,8 @@ constexpr std::string_view to_string(rejection_cause x) {
     return "channel_rate_limited";
   case rejection_cause::observer:
     return "observer_only";
+  case rejection_cause::other_tenant:
+    return "other_tenant";
   }
   return {};
 }

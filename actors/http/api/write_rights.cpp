@@ -26,9 +26,8 @@ api_error rejected_like_send(ruling why) {
 waiting<result<void, api_error>>
 need_right_to_write(http_call& call, std::string uid, channel_key channel) {
   std::vector<channel_key> one{std::move(channel)};
-  const auto found
-    = co_await may_write(call, std::move(uid), std::move(one),
-                         call.options.config->auth.whitelist_off_of_person);
+  const auto found = co_await may_write(call, std::move(uid), std::move(one),
+                                        *call.options.config);
   const auto why = found ? found->front() : ruling{found.error()};
   if (why.error != errc::none)
     co_return rejected_like_send(why);

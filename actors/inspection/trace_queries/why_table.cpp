@@ -50,6 +50,9 @@ constexpr std::pair<rejection_cause, std::string_view> cause_sentences[]{
   {rejection_cause::muted, "A moderator has muted the sender."},
   {rejection_cause::channel_banned, "The channel is banned."},
   {rejection_cause::channel_rate_limited, "The channel exceeded a rate limit."},
+  {rejection_cause::other_tenant,
+   "The two users have no common tenant, and the sender is not on the "
+   "receiver's allow list."},
 };
 
 std::string rejection_sentence(const message_trace& x, const std::string& by) {

@@ -27,10 +27,12 @@ bool has_lost_conversations(const channel_follower& of) {
   return (of.lists.flags() & command::channel_flags::lost_conversations) != 0;
 }
 
-/// Adds the cause to a rejection by the lists.
-ruling by_lists(errc verdict, const channel_lists& of, std::string_view uid) {
-  return of.is_observer(uid) ? permission::for_observer
-                             : permission::by_channel(verdict, of.has_roles());
+/// Returns the result of the channel's lists, with its cause.
+ruling of_lists(const channel_lists& of, std::string_view uid) {
+  const auto verdict = of.ask_as_sender(uid);
+  return verdict != errc::none && of.is_observer(uid)
+           ? permission::for_observer
+           : permission::by_channel(verdict, of.has_roles());
 }
 
 /// No user may write in a frozen group. In a read-only one, only the members
@@ -131,22 +133,24 @@ step channel_state::check_permission(distribution& x) {
                          self.services_->is_system(x.from_uid)};
   auto person = permission::person_to_ask(who, key.type, key.id);
   auto to_system = !person.empty() && self.services_->is_system(person);
-  auto verdict = errc::none;
+  ruling verdict;
   if (!person.empty() && !to_system) {
     auto* lists = self.follower_.reader.person(person, x.from_uid, came);
     if (lists == nullptr)
       return self.follower_.reader.ask_person(person, x.from_uid, came);
-    verdict = permission::of_person(
-      *lists, {key.type, self.services_->config->auth.whitelist_off_of_person,
-               self.follower_.lists.subscribers().contains(x.from_uid)});
+    const auto& options = *self.services_->config;
+    verdict = permission::of_contact(
+      options, {x.from_uid, person}, *lists,
+      {key.type, options.auth.whitelist_off_of_person,
+       self.follower_.lists.subscribers().contains(x.from_uid)});
   }
   if (verdict == errc::none && permission::asks_channel(who, key.type, key.id))
-    verdict = self.follower_.lists.ask_as_sender(x.from_uid);
+    verdict = of_lists(self.follower_.lists, x.from_uid);
   // Who passes without them does not wait for the group of the accounts.
   if (!sure && (who.system_account || to_system || verdict != errc::none))
     return self.follower_.reader.ask_accounts(came);
   if (verdict != errc::none)
-    return reject_batch(x, by_lists(verdict, self.follower_.lists, x.from_uid));
+    return reject_batch(x, verdict);
   return check_group_settings(x, self.follower_, who, flags);
 }
 

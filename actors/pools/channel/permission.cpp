@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/read_rule.hpp"
+#include "messages/users/tenants.hpp"
 
 namespace jindou::actors::permission {
 
@@ -94,6 +95,18 @@ errc of_person(const person_view& lists, const person_facts& facts) {
   auto excused = facts.type != channel_type::person
                  && (facts.subscribed || !lists.allows_some);
   return excused ? errc::none : errc::not_allowed;
+}
+
+ruling of_contact(const option_values& options, const contact& users,
+                  person_view lists, const person_facts& facts) {
+  lists.allowed
+    = lists.allowed || share_tenant(options, users.sender, users.person);
+  const auto res = of_person(lists, facts);
+  if (res == errc::not_allowed
+      && (!tenant_of(options, users.sender).empty()
+          || !tenant_of(options, users.person).empty()))
+    return {res, rejection_cause::other_tenant};
+  return {res};
 }
 
 errc of_group(const group_facts& facts) {

@@ -9,6 +9,10 @@
 #include <string>
 #include <string_view>
 
+namespace jindou {
+struct option_values;
+} // namespace jindou
+
 /// Who may send what where: the rules of WuKongIM v2 in their order, and
 /// one that v2 lacks: no type of channel leads past the lists of a person.
 /// Pure: facts in, verdict out.
@@ -66,6 +70,16 @@ struct person_facts {
 
 /// The verdict of that person.
 errc of_person(const person_view& lists, const person_facts& facts);
+
+/// The two users of a call of `of_person`.
+struct contact {
+  std::string_view sender;
+  std::string_view person;
+};
+
+/// Like `of_person`, with the tenants of the two users and with the cause.
+ruling of_contact(const option_values& options, const contact& users,
+                  person_view lists, const person_facts& facts);
 
 /// What the lists of a channel say of one sender.
 struct group_facts {

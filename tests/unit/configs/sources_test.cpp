@@ -96,6 +96,18 @@ TEST_F(sources_test, a_closed_service_needs_the_allow_lists) {
              "must be false with client-api.closed-on"));
 }
 
+TEST_F(sources_test, tenants_need_a_closed_service_and_a_usable_separator) {
+  const std::string closed = "--client-api.closed-on";
+  const std::string flag = "--client-api.tenant-separator=";
+  EXPECT_EQ(started({}, {closed, flag + ":"}).client_api.tenant_separator, ":");
+  EXPECT_TRUE(
+    has_part(ended({}, {flag + ":"}).text, "needs client-api.closed-on"));
+  for (const auto* text : {"@", "#", ":&", "\x7f", "\":\"", ": "})
+    EXPECT_TRUE(has_part(ended({}, {closed, flag + text}).text,
+                         "client-api.tenant-separator must"))
+      << text;
+}
+
 TEST_F(sources_test, changes_defaults_with_moderation_on) {
   const std::string on = "--moderation.on=true";
   EXPECT_EQ(started({}).moderation.channel_types, "");

@@ -33,10 +33,10 @@ using keyed::pin_row;
 waiting<result<void, api_error>>
 need_right_to_unpin(http_call& call, const command::pin_put& x) {
   std::vector<channel_key> one{x.channel};
-  const auto found
-    = co_await may_write_unless_blocked(call, x.uid, std::move(one), true);
+  const auto found = co_await may_write_unless_blocked(
+    call, x.uid, std::move(one), *call.options.config);
   const auto why = found ? found->front() : ruling{found.error()};
-  if (why.error != errc::none)
+  if (why != errc::none && why != errc::not_allowed)
     co_return rejected_like_send(why);
   // The command checks this again, but only from feature level 7 on.
   std::vector<std::uint64_t> seqs(1, x.seq);

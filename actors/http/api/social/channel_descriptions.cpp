@@ -63,8 +63,7 @@ waiting<result<void>> add_own_facts_to(http_call& call, const std::string& uid,
   if (!settings)
     co_return settings.error();
   const auto writing = co_await may_write_unless_blocked(
-    call, uid, stored_channels_of(all),
-    call.options.config->auth.whitelist_off_of_person);
+    call, uid, stored_channels_of(all), *call.options.config);
   if (!writing)
     co_return writing.error();
   for (std::size_t i = 0; i < all.size(); ++i) {

@@ -38,8 +38,7 @@ group_check need_reachable(http_call& call, std::vector<std::string> uids) {
   for (const auto& uid : uids)
     chats.push_back({channel_type::person, person_channel_id(from, uid)});
   const auto found
-    = co_await may_write(call, from, std::move(chats),
-                         call.options.config->auth.whitelist_off_of_person);
+    = co_await may_write(call, from, std::move(chats), *call.options.config);
   if (!found)
     co_return social_failure(call, found.error());
   for (std::size_t i = 0; i < uids.size(); ++i) {

@@ -3,6 +3,7 @@
 #include "actors/http/api/social/profile_rules.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/services/watching/presence_store.hpp"
+#include "messages/users/tenants.hpp"
 
 #include <utility>
 
@@ -19,7 +20,8 @@ find_hidden_users(http_call& call, const std::vector<wanted_profile>& all) {
   std::vector<presence_question> questions;
   for (std::size_t i = 0; i < all.size(); ++i) {
     const auto& [of, via] = all[i];
-    if (of.type != channel_type::person || of.id == own)
+    if (of.type != channel_type::person || of.id == own
+        || share_tenant(*call.options.config, own, of.id))
       continue;
     others.push_back(i);
     queries.push_back({of, own, {}});

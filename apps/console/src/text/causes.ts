@@ -15,6 +15,14 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
       '接收者或频道只接受白名单中的发送者。首次联系前，后端需要把发送者加入白名单。',
     ],
   ],
+  other_tenant: [
+    ['No common tenant', '不属于同一租户'],
+    [
+      'The two users are not of one tenant. To connect them, the back end must add the sender to ' +
+        'the allow list of the receiver.',
+      '两个用户不属于同一租户。要让他们互相联系，后端必须把发送者加入接收者的白名单。',
+    ],
+  ],
   on_deny_list: [
     ['Blocked or on a deny list', '已被拉黑或在黑名单中'],
     [

@@ -255,6 +255,7 @@ export const missingEvidence: Record<string, Phrase> = {
 /** The causes and reasons of a rejection whose short names do not say enough. */
 export const rejections: Record<string, Phrase> = {
   read_only: ['The group was read-only.', '该群当时为只读。'],
+  other_tenant: ['The two users had no common tenant.', '两个用户当时不属于同一租户。'],
   frozen: ['The group was frozen.', '该群当时已冻结。'],
   silenced: ['The sender was silenced in the group.', '发送方当时在群内被禁言。'],
   muted_by_moderator: ['A moderator had muted the sender.', '发送方当时已被审核员禁言。'],

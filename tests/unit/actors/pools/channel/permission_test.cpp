@@ -1,4 +1,5 @@
 #include "actors/pools/channel/permission.hpp"
+#include "messages/options.hpp"
 
 #include <gtest/gtest.h>
 
@@ -70,6 +71,21 @@ TEST(permission_test, puts_the_deny_list_of_a_person_first) {
   EXPECT_EQ(permission::of_person({false, false, false}, {1, false}),
             errc::not_allowed);
   EXPECT_EQ(permission::of_person({false, true, true}, {1, false}), errc::none);
+}
+
+TEST(permission_test, counts_a_common_tenant_as_an_entry_of_the_allow_list) {
+  option_values options;
+  options.client_api.tenant_separator = ":";
+  const auto ask = [&options](permission::contact users, person_view lists) {
+    return permission::of_contact(options, users, lists, {1, false});
+  };
+  const ruling apart{errc::not_allowed, rejection_cause::other_tenant};
+  EXPECT_EQ(ask({"acme:ann", "acme:ben"}, {}), ruling{});
+  EXPECT_EQ(ask({"acme:ann", "acme:ben"}, {true}), ruling{errc::denied});
+  EXPECT_EQ(ask({"acme:ann", "acme2:bob"}, {}), apart);
+  EXPECT_EQ(ask({"resident", "acme:ann"}, {}), apart);
+  EXPECT_EQ(ask({"acme:ann", "acme2:bob"}, {false, true, true}), ruling{});
+  EXPECT_EQ(ask({"ann", "ben"}, {}), ruling{errc::not_allowed});
 }
 
 TEST(permission_test, excuses_staff_and_agents_from_the_allow_list) {
