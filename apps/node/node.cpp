@@ -349,6 +349,10 @@ void node::announce() const {
   impl_->announce();
 }
 
+banner_facts node::facts() const {
+  return impl_->facts();
+}
+
 std::string node::ports() const {
   return impl_->ports();
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apps/node/start/banner.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "configs/src/options.hpp"
 #include "messages/basics/result.hpp"
@@ -41,6 +42,9 @@ public:
 
   /// Prints where it is reached and how to send a first message.
   void announce() const;
+
+  /// Returns what `announce` prints.
+  banner_facts facts() const;
 
   /// Returns the ports of all listeners as text, to detect that they changed.
   std::string ports() const;

@@ -15,6 +15,8 @@
 #include "apps/node/start/service_notice.hpp"
 #include "apps/node/start/start_advice.hpp"
 #include "apps/node/start/start_check.hpp"
+#include "apps/node/start/throw_away_node.hpp"
+#include "apps/node/sudden_end.hpp"
 #include "configs/src/command_line.hpp"
 #include "configs/src/log_format.hpp"
 #include "configs/src/logging.hpp"
@@ -132,10 +134,15 @@ private:
   std::set<std::string> logged_;
 };
 
+/// Reads all sources of the options.
+using option_reader
+  = std::function<std::variant<configs::options, configs::ending>()>;
+
 /// Reads all sources of the options again, and applies the result. If they are
 /// invalid, the node keeps its current configuration.
-void reload(int argc, char** argv, node& running, source_warnings& warnings) {
-  auto parsed = configs::parse(argc, argv, check_further);
+void reload(const option_reader& read, node& running,
+            source_warnings& warnings) {
+  auto parsed = read();
   if (auto* fresh = std::get_if<configs::options>(&parsed)) {
     warnings.log(*fresh);
     return running.reload(*fresh);
@@ -222,9 +229,12 @@ std::optional<int> maintain(const configs::options& chosen) {
 /// cluster is stopped and started again on the way.
 class node_runner {
 public:
-  node_runner(int argc, char** argv, const configs::options& chosen,
-              const sigset_t& signals)
-      : argc_(argc), argv_(argv), chosen_(chosen), signals_(signals) {
+  node_runner(const option_reader& read, const configs::options& chosen,
+              const sigset_t& signals, const throw_away_node& throw_away)
+      : read_(read),
+        chosen_(chosen),
+        signals_(signals),
+        throw_away_(throw_away) {
     // nop
   }
 
@@ -244,7 +254,7 @@ public:
     end_watch();
     if (!started)
       return failed(started.error());
-    running_->announce();
+    announce();
     for (auto& warning : option_warnings(chosen_))
       spdlog::warn("[option-doubtful] {}", warning);
     state_ = service::member_state{clock::now()};
@@ -262,6 +272,25 @@ private:
 
   /// A join needs one restart, or two if the secrets arrive late.
   static constexpr int restarts_max = 3;
+
+  static constexpr std::chrono::milliseconds parent_check_interval{100};
+
+  void announce() const {
+    if (!chosen_.is_throw_away)
+      return running_->announce();
+    // The parent can have ended before this process noted it.
+    const auto line = throw_away_line(chosen_, running_->facts());
+    if (std::fputs(line.c_str(), stdout) < 0 || std::fflush(stdout) != 0)
+      end_at_once(configs::exit_failed);
+  }
+
+  /// Ends a throw-away node without a parent, whose data nobody needs. Returns
+  /// the pause until the next check.
+  std::chrono::nanoseconds check_parent() const {
+    if (throw_away_.is_orphan())
+      end_at_once(configs::exit_ok);
+    return parent_check_interval;
+  }
 
   result<void, start_error> start(const std::function<void()>& before_serving) {
     if (auto good = check_before_start(chosen_); !good)
@@ -284,7 +313,7 @@ private:
     if (auto done = start([] {}); !done)
       return done;
     if (reloaded_)
-      reload(argc_, argv_, *running_, warnings_);
+      reload(read_, *running_, warnings_);
     if (running_->ports() != ports)
       running_->announce();
     return {};
@@ -308,13 +337,13 @@ private:
       if (!alone)
         pause = std::min<decltype(pause)>(
           pause, state_.note(running_->not_ready(), clock::now()));
-      auto limit = timespec_of(pause);
+      auto limit = timespec_of(chosen_.is_throw_away ? check_parent() : pause);
       auto got = sigtimedwait(&signals_, nullptr, &limit);
       if (got > 0 && got != SIGHUP)
         return node::request::exit;
       if (got == SIGHUP) {
         reopen_log(chosen_);
-        reload(argc_, argv_, *running_, warnings_);
+        reload(read_, *running_, warnings_);
         reloaded_ = true;
       }
       if (interval)
@@ -324,10 +353,10 @@ private:
     }
   }
 
-  int argc_;
-  char** argv_;
+  const option_reader& read_;
   const configs::options& chosen_;
   sigset_t signals_;
+  const throw_away_node& throw_away_;
   std::unique_ptr<node> running_;
   service::member_state state_{clock::now()};
   source_warnings warnings_;
@@ -340,7 +369,12 @@ private:
 int run_program(int argc, char** argv) {
   // Other users must not be able to read the stored messages and tokens.
   umask(077);
-  auto parsed = configs::parse(argc, argv, check_further);
+  throw_away_node throw_away;
+  const option_reader read = [&] {
+    return configs::parse(argc, argv, check_further,
+                          [&throw_away] { return throw_away.place(); });
+  };
+  auto parsed = read();
   if (auto* end = std::get_if<configs::ending>(&parsed))
     return configs::finish(*end);
   auto& chosen = std::get<configs::options>(parsed);
@@ -350,12 +384,15 @@ int run_program(int argc, char** argv) {
   const move_check move{chosen};
   if (!move.rejection().empty())
     return reject(move.rejection());
+  if (chosen.is_throw_away)
+    if (auto made = throw_away.create(chosen.node.data_dir); !made)
+      return reject(made.error());
   auto signals = block_signals();
   if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok)
     return reject(to_string(ok.error()));
   actors::inspection::keep_recent_lines();
   move.accept();
-  auto code = node_runner{argc, argv, chosen, signals}.run();
+  auto code = node_runner{read, chosen, signals, throw_away}.run();
   configs::stop_logging();
   return code;
 }

@@ -60,6 +60,7 @@ struct request {
   std::string wk_yaml;
   bool check = false;
   bool dump = false;
+  bool throw_away = false;
   maintenance_options maintenance;
   /// One of the flags of WuKongIM v2 that were given, or "".
   std::string v2_flag;
@@ -208,6 +209,8 @@ private:
       asked.check = true;
     else if (name == "dump-config")
       asked.dump = true;
+    else if (name == "throw-away")
+      asked.throw_away = true;
     else if (name == "shrink")
       asked.maintenance.shrink = true;
     else if (name == "check-bucket")
@@ -317,6 +320,9 @@ std::optional<ending> ending_for(const request& asked, const configuration& all,
     return v2_flag_without_mode(asked.v2_flag);
   if (auto good = validate(all.values); !good)
     return misfit(good.error(), asked, all);
+  if (asked.throw_away)
+    if (auto good = check_throw_away(all.values); !good)
+      return misfit(good.error(), asked, all);
   if (asked.dump)
     return ending{exit_ok, dump(all.values, all.origins)};
   if (further && verbs_of(asked.maintenance).empty())
@@ -325,6 +331,18 @@ std::optional<ending> ending_for(const request& asked, const configuration& all,
   if (asked.check)
     return ending{exit_ok, config_file_of(asked.from).value_or("arguments")
                              + ": good\n"};
+  return std::nullopt;
+}
+
+/// The environment can be that of a real node, with its data directory, its
+/// bucket or its webhook. So a throw-away node ignores it.
+std::optional<ending> prepare_throw_away(request& asked,
+                                         const place_finder& find_place) {
+  if (!find_place || asked.from.wukongim.value_or(false)
+      || !asked.wk_yaml.empty() || !verbs_of(asked.maintenance).empty())
+    return wrong_usage("--throw-away excludes --wukongim and the commands");
+  asked.from.variables.clear();
+  asked.from.throw_away = find_place();
   return std::nullopt;
 }
 
@@ -343,7 +361,8 @@ std::variant<options, ending> carry_out(const request& asked,
 
 std::variant<options, ending> parse(std::span<const std::string> arguments,
                                     const further_check& further,
-                                    environment variables) {
+                                    environment variables,
+                                    const place_finder& find_place) {
   sorter all;
   all.asked.from.variables = std::move(variables);
   for (auto& x : arguments)
@@ -351,17 +370,21 @@ std::variant<options, ending> parse(std::span<const std::string> arguments,
       return std::move(*done);
   if (auto done = all.finish())
     return std::move(*done);
+  if (all.asked.throw_away)
+    if (auto done = prepare_throw_away(all.asked, find_place))
+      return std::move(*done);
   if (!all.asked.wk_yaml.empty())
     return translated(all.asked);
   return carry_out(all.asked, further);
 }
 
 std::variant<options, ending> parse(int argc, const char* const* argv,
-                                    const further_check& further) {
+                                    const further_check& further,
+                                    const place_finder& find_place) {
   std::vector<std::string> arguments;
   for (int i = 1; i < argc; ++i)
     arguments.emplace_back(argv[i]);
-  return parse(arguments, further, own_environment());
+  return parse(arguments, further, own_environment(), find_place);
 }
 
 int finish(const ending& x) {

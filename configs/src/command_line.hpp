@@ -1,6 +1,7 @@
 #pragma once
 
 #include "configs/src/environment.hpp"
+#include "configs/src/throw_away.hpp"
 
 #include <functional>
 #include <span>
@@ -35,14 +36,16 @@ using further_check
 
 /// Reads the arguments (without the program's name) and the other sources that
 /// `load` lists. `further` sees what is to be run or checked, not what serves a
-/// backup or restore.
+/// backup or restore. Without `find_place`, `--throw-away` is rejected.
 std::variant<options, ending> parse(std::span<const std::string> arguments,
                                     const further_check& further = {},
-                                    environment variables = {});
+                                    environment variables = {},
+                                    const place_finder& find_place = {});
 
 /// The same for the arguments of `main` and the environment of the process.
 std::variant<options, ending> parse(int argc, const char* const* argv,
-                                    const further_check& further = {});
+                                    const further_check& further = {},
+                                    const place_finder& find_place = {});
 
 /// Prints the text where it belongs and returns the code.
 int finish(const ending& x);

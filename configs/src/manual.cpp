@@ -45,6 +45,12 @@ configuration:
                        WK_ variables of WuKongIM v2, and use its open defaults
                        and its paths. The data goes to the subdirectory jindou
                        of v2's rootDir.
+  --throw-away         Run a node for tests: with free ports on loopback, a
+                       temporary data directory and the defaults of
+                       node.public-url, but without backups or rate limits. It
+                       ignores the environment, and prints its addresses and
+                       secrets as one line of JSON. It ends with its parent
+                       process, and removes its data directory.
 
 flags of WuKongIM v2 (only with --wukongim):
   --config FILE        Read FILE instead of $HOME/wukongim/wk.yaml.

@@ -48,6 +48,8 @@ struct options : option_values {
   std::vector<std::string> warnings{};
   /// True if the operator has set `backup.keep`, even to its default.
   bool is_backup_keep_set = false;
+  /// The flag `--throw-away`.
+  bool is_throw_away = false;
 };
 
 /// Key and address of each listener without which a node does not start; empty:

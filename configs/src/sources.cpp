@@ -119,7 +119,8 @@ void adjust_defaults_for_moderation(configuration& x) {
   for (const auto& [key, text] : moderation_defaults) {
     const auto& one = *find_option(key);
     change_default(x, key, text, "moderation.on");
-    if (x.is_given(key) && render(one, x.values) == render(one, plain))
+    if (x.is_given(key) && !is_throw_away_default(x, key)
+        && render(one, x.values) == render(one, plain))
       kept += (kept.empty() ? "" : ", ") + std::string{key};
   }
   if (!kept.empty())
@@ -146,6 +147,8 @@ configuration load(const sources& from) {
     res.apply(v2->given);
   res.apply(assignments_of(from.variables));
   res.apply(from.flags);
+  if (from.throw_away)
+    apply_throw_away_defaults(res, *from.throw_away);
   if (res.values.demo.signer_on && res.values.jwt.secret_file.empty())
     res.values.jwt.secret_file = secret_dir_of(res.values) + "/jwt.secret";
   apply_public_defaults(res, surroundings_of(from));

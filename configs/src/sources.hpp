@@ -1,6 +1,7 @@
 #pragma once
 
 #include "configs/src/environment.hpp"
+#include "configs/src/throw_away.hpp"
 
 #include <optional>
 #include <string>
@@ -24,15 +25,18 @@ struct sources {
   std::optional<bool> wukongim{};
   wukongim_flags v2{};
   std::vector<assignment> flags{};
+  /// It has a value with `--throw-away`.
+  std::optional<throw_away_place> throw_away{};
 };
 
 /// Returns the path of the configuration file, if there is one.
 std::optional<std::string> config_file_of(const sources& from);
 
 /// Reads all sources. From the weakest to the strongest, they are: the
-/// defaults, v2's defaults, those of `node.public-url`, the file, wk.yaml,
-/// `WK_` variables, `JINDOU_` variables and flags. Those of v2 count only in
-/// the compatibility mode. The caller still has to `validate` the result.
+/// defaults, v2's defaults, those of `node.public-url` and `--throw-away`, the
+/// file, wk.yaml, `WK_` variables, `JINDOU_` variables and flags. Those of v2
+/// count only in the compatibility mode. The caller still has to `validate` the
+/// result.
 configuration load(const sources& from);
 
 } // namespace jindou::configs

@@ -49,7 +49,7 @@ std::string whole_banner(banner_facts x, const option_values& chosen) {
 
 } // namespace
 
-void node::impl::announce() const {
+banner_facts node::impl::facts() const {
   banner_facts x;
   x.version = configs::version;
   x.quick_build = is_quick_build;
@@ -83,6 +83,11 @@ void node::impl::announce() const {
   x.console_off = why_console_is_off(*config_);
   x.receives_move = config_->node.receive_move;
   x.start_ms = ms_since(started_);
+  return x;
+}
+
+void node::impl::announce() const {
+  const auto x = facts();
   std::fputs(whole_banner(x, *config_).c_str(), stdout);
   std::fflush(stdout);
   if (!member_)

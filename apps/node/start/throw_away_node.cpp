@@ -1,0 +1,146 @@
+#include "apps/node/start/throw_away_node.hpp"
+
+#include "apps/node/cluster/member_secrets.hpp"
+#include "apps/node/start/secret_file.hpp"
+#include "messages/wire/json_text.hpp"
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <fcntl.h>
+#include <filesystem>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <system_error>
+#include <unistd.h>
+
+namespace jindou::app {
+
+namespace {
+
+/// Returns the port that the system has chosen, or 0.
+std::uint16_t bind_to_free_port(int socket) {
+  constexpr int on = 1;
+  sockaddr_in own{};
+  own.sin_family = AF_INET;
+  own.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof own;
+  auto* const address = reinterpret_cast<sockaddr*>(&own);
+  const auto is_bound
+    = setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0
+      && bind(socket, address, size) == 0
+      && getsockname(socket, address, &size) == 0;
+  return is_bound ? ntohs(own.sin_port) : 0;
+}
+
+std::string unused_temporary_path() {
+  constexpr std::size_t random_digits = 16;
+  std::error_code unusable;
+  const auto folder = std::filesystem::temp_directory_path(unusable);
+  return std::filesystem::absolute(unusable ? "/tmp" : folder, unusable)
+         / ("jindou-" + random_secret().substr(0, random_digits));
+}
+
+/// The body of the remover. A signal for the node's process group, or for every
+/// process of that name, must not end it early.
+[[noreturn]] void remove_after_node(int from_node, const std::string& folder) {
+  setsid();
+  for (const auto one : {SIGTERM, SIGINT, SIGHUP})
+    std::signal(one, SIG_IGN);
+  char unused = 0;
+  while (read(from_node, &unused, 1) < 0 && errno == EINTR)
+    continue;
+  std::error_code ignored;
+  std::filesystem::remove_all(folder, ignored);
+  std::_Exit(0);
+}
+
+/// Returns "" if the options turn this secret off.
+std::string secret_or_empty(const std::string& path,
+                            decltype(secret_of)* read = read_secret) {
+  if (path.empty())
+    return {};
+  const auto res = read({"secret", path});
+  return res ? *res : std::string{};
+}
+
+} // namespace
+
+throw_away_node::throw_away_node() : parent_(getppid()) {
+  // nop
+}
+
+throw_away_node::~throw_away_node() {
+  for (const auto one : {port_holder_, to_remover_})
+    if (one >= 0)
+      close(one);
+  while (remover_ > 0 && waitpid(remover_, nullptr, 0) < 0 && errno == EINTR)
+    continue;
+}
+
+const configs::throw_away_place& throw_away_node::place() {
+  if (!place_) {
+    port_holder_ = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    place_ = {unused_temporary_path(), bind_to_free_port(port_holder_)};
+  }
+  return *place_;
+}
+
+result<void, std::string> throw_away_node::create(const std::string& data_dir) {
+  if (mkdir(data_dir.c_str(), S_IRWXU) != 0)
+    return errno == EEXIST
+             ? "node.data-dir must not exist with --throw-away, because the "
+               "node removes it: "
+                 + data_dir
+             : "cannot create " + data_dir + ": "
+                 + std::generic_category().message(errno);
+  std::array ends{-1, -1};
+  if (pipe2(ends.data(), O_CLOEXEC) == 0)
+    remover_ = fork();
+  if (remover_ == 0) {
+    close(ends[1]);
+    remove_after_node(ends[0], data_dir);
+  }
+  const auto failure = errno;
+  close(ends[0]);
+  to_remover_ = ends[1];
+  if (remover_ > 0)
+    return {};
+  rmdir(data_dir.c_str());
+  return "cannot start a process: " + std::generic_category().message(failure);
+}
+
+bool throw_away_node::is_orphan() const {
+  return getppid() != parent_;
+}
+
+std::string throw_away_line(const option_values& chosen,
+                            const banner_facts& x) {
+  std::error_code ignored;
+  // Without a webhook, the node has not created this secret.
+  const auto signing = secret_or_empty(chosen.webhook.secret_file, secret_of);
+  return wire::json_object{}
+           .text("version", x.version)
+           .number("pid", static_cast<std::uint64_t>(getpid()))
+           .text("data_dir",
+                 std::filesystem::absolute(x.data_dir, ignored).string())
+           .text("manager_url", "http://" + x.http)
+           .text("manager_token", x.token_given ? given_manager_token(chosen)
+                                                : secret_or_empty(x.token_file))
+           .text("public_url", chosen.node.public_url)
+           .text("tcp_addr", x.tcp)
+           .text("ws_url", "ws://" + x.ws)
+           .text("jwt_secret", secret_or_empty(chosen.jwt.secret_file))
+           .text("webhook_secret", signing)
+           .text("monitor_url", "http://" + x.monitor)
+           .text("shell_addr", x.inspection)
+           .text("shell_secret",
+                 secret_or_empty(secret_dir_of(chosen) + "/operate.secret"))
+           .end()
+         + '\n';
+}
+
+} // namespace jindou::app
