@@ -30,8 +30,8 @@
 
 /// Replicated commands: everything that can stand in the log. One struct each;
 /// what apply decides, it decides from these bytes and the applied state alone.
-/// `fields` is the layout of a body, for writing and for reading; command.cpp
-/// says what each kind of field takes.
+/// `fields` is the layout of a body, for writing and for reading;
+/// body_fields.hpp says what each kind of field takes.
 namespace jindou::command {
 
 /// Command codes; byte 13 of a record. Written to disk, never renumber.
