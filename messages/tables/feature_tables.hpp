@@ -7,6 +7,7 @@
 #include "messages/tables/declaration.hpp"
 #include "messages/tables/evidence_tables.hpp"
 #include "messages/tables/forwarded_file_row.hpp"
+#include "messages/tables/group_labels_row.hpp"
 #include "messages/tables/group_tables.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
@@ -65,7 +66,8 @@ using feature_tables = table_list<
   group_creator_row, kept_removal_row, invitation_rule_row, invitation_row,
   push_options_row, unheld_uses_row, line_run_row, pin_state_row, pin_row,
   inbox_mark_row, reminder_row, reminder_due_row, group_rules_row,
-  silence_by_user_row, kept_unread_row, draft_reply_row, observer_row>;
+  silence_by_user_row, kept_unread_row, draft_reply_row, observer_row,
+  group_labels_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -43,6 +43,8 @@ struct exported_membership {
   command::list list = command::list::subscriber;
   std::uint64_t since = 0;
   bool frozen = false;
+  /// The label list of a group that the user subscribes to.
+  std::string labels = {};
 };
 
 /// The `command::channel_flags` of the channel (uid, person).

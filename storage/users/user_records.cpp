@@ -4,6 +4,7 @@
 #include "messages/tables/feature_rows.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/stream_holders.hpp"
+#include "storage/state/reads/social_reads.hpp"
 #include "storage/users/user_rows.hpp"
 
 #include <algorithm>
@@ -148,7 +149,7 @@ bool user_records::add_channel(user_scan& scan, user_channel& in) {
     if (full() || scan.exhausted())
       return false;
     if (at_.stage == 0)
-      add_memberships(in);
+      add_memberships(scan, in);
     else if (at_.stage < stage_of_messages)
       add_list(scan, in, static_cast<command::list>(at_.stage - 1));
     else
@@ -157,12 +158,15 @@ bool user_records::add_channel(user_scan& scan, user_channel& in) {
   return true;
 }
 
-void user_records::add_memberships(const user_channel& in) {
+void user_records::add_memberships(user_scan& scan, const user_channel& in) {
   const auto& row = in.stored.row;
-  if (in.subscribed)
+  if (in.subscribed) {
+    const auto labels = scan.or_absent(labels_of(scan.rows(), row.key));
     add(exported_membership{row.key, command::list::subscriber, *in.subscribed,
-                            (row.flags & command::channel_flags::frozen) != 0},
-        row.key.id.size());
+                            (row.flags & command::channel_flags::frozen) != 0,
+                            labels},
+        row.key.id.size() + labels.size());
+  }
   if (in.allowed)
     add(exported_membership{row.key, command::list::allow, *in.allowed},
         row.key.id.size());

@@ -51,7 +51,7 @@ private:
   void add_feature_rows(user_scan& scan);
   bool add_files(user_scan& scan);
   bool add_channel(user_scan& scan, user_channel& in);
-  void add_memberships(const user_channel& in);
+  void add_memberships(user_scan& scan, const user_channel& in);
   void add_list(user_scan& scan, const user_channel& in, command::list which);
   void add_message(user_scan& scan, user_channel& in);
 

@@ -106,6 +106,7 @@ std::vector<command::any> some_commands() {
     c::observers_remove{made, {"u5"}},
     c::group_freeze{made, true},
     c::group_freeze{made, false},
+    c::labels_put{made, "a b"},
     c::group_join{made, "u4"},
     c::group_silence{made, "u1", "u4", true},
     c::group_disband{made, "u2"},

@@ -88,13 +88,15 @@ inline command::any random_control_command(random_commands& from,
                                            const std::string& by) {
   const auto uid = "u" + std::to_string(from.below(4));
   const auto on = from.below(3) != 0;
-  switch (from.below(13)) {
+  switch (from.below(14)) {
   case 10:
     return command::observers_add{group, {uid}};
   case 11:
     return command::observers_remove{group, {uid}};
   case 12:
     return command::group_freeze{group, !on};
+  case 13:
+    return command::labels_put{group, on ? uid : ""};
   case 9:
     return command::group_rules_put{
       group,

@@ -107,6 +107,7 @@ enum class op : std::uint8_t {
   observers_add = 68,
   observers_remove = 69,
   group_freeze = 70,
+  labels_put = 71,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -372,7 +373,7 @@ struct any
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
         removal_keep, invitations_charge, push_options_put, upload_refund,
         uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
-        draft_put, observers_add, observers_remove, group_freeze> {
+        draft_put, observers_add, observers_remove, group_freeze, labels_put> {
   using variant::variant;
 
   any() = default;

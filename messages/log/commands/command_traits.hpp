@@ -116,6 +116,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::observers_add, 7, notifies::channel, erased::never},
   {op::observers_remove, 7, notifies::channel, erased::never},
   {op::group_freeze, 7, notifies::channel, erased::never},
+  {op::labels_put, 7, notifies::nobody, erased::if_rejected},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -161,6 +162,7 @@ constexpr auto essential_ops = std::to_array<op>({
   op::group_settings,
   op::group_rules_put,
   op::group_freeze,
+  op::labels_put,
   op::group_disband,
   op::conversation_put,
   op::conversations_open,

@@ -95,6 +95,21 @@ struct group_freeze {
   bool operator==(const group_freeze&) const = default;
 };
 
+/// Replaces the labels of a group, for the back end. Unlike a setting, they
+/// give a group with its own id no roles. It needs feature level 7. Errors:
+/// those of `may_back_end_manage`.
+struct labels_put {
+  channel_key channel;
+  /// A label list; see `messages/users/labels.hpp`.
+  std::string labels;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).name(x.labels);
+  }
+
+  bool operator==(const labels_put&) const = default;
+};
+
 /// Disbands a group, for its owner.
 /// Errors: those of `may_disband`.
 struct group_disband {

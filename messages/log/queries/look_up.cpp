@@ -11,6 +11,14 @@ data_owner owner_of_user_flags(std::string_view uid) {
   return data_owner::channel(channel_type::person, uid);
 }
 
+data_owners owners_of_channels(const std::vector<channel_key>& all) {
+  data_owners res;
+  res.reserve(all.size());
+  for (const auto& one : all)
+    res.push_back(data_owner::channel(one));
+  return res;
+}
+
 data_owners owners_of_messages(const auto& messages) {
   data_owners res;
   res.reserve(messages.size());
@@ -33,11 +41,11 @@ data_owners owner_of(const fetch_user& x) {
 }
 
 data_owners owner_of(const fetch_ends& x) {
-  data_owners res;
-  res.reserve(x.channels.size());
-  for (const auto& one : x.channels)
-    res.push_back(data_owner::channel(one));
-  return res;
+  return owners_of_channels(x.channels);
+}
+
+data_owners owner_of(const fetch_labels& x) {
+  return owners_of_channels(x.channels);
 }
 
 data_owners owner_of(const fetch_readable& x) {

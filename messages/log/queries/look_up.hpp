@@ -7,6 +7,7 @@
 #include "messages/log/queries/catch_up_queries.hpp"
 #include "messages/log/queries/data_owner.hpp"
 #include "messages/log/queries/fetch_each.hpp"
+#include "messages/log/queries/fetch_labels.hpp"
 #include "messages/log/queries/log_page.hpp"
 #include "messages/log/queries/presence_queries.hpp"
 #include "messages/log/queries/push_facts.hpp"
@@ -393,7 +394,7 @@ struct look_up {
     fetch_each<fetch_sender_facts>, fetch_push_owner,
     fetch_each<fetch_push_owner>, fetch_old_push_rows, fetch_holds,
     fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids,
-    fetch_due_reminders, fetch_reminder_page>
+    fetch_due_reminders, fetch_reminder_page, fetch_labels>
     what;
 };
 

@@ -6,6 +6,7 @@
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/repair_reads.hpp"
+#include "storage/state/reads/social_reads.hpp"
 
 #include <utility>
 
@@ -110,6 +111,24 @@ jindou::result<std::vector<chat_news>> news_of(const fetch_chat_news& what,
     res.push_back(reader.of_chat(chat));
   if (reader.failure() != errc::none)
     return reader.failure();
+  return res;
+}
+
+jindou::result<std::vector<std::string>> news_of(const fetch_labels& what,
+                                                 served_replicas& all) {
+  const auto held = all.hold();
+  std::vector<std::string> res(what.channels.size());
+  for (std::size_t i = 0; i < res.size(); ++i) {
+    const auto index = all.of_owner(data_owner::channel(what.channels[i]));
+    if (!index)
+      continue;
+    if (auto found = labels_of(all[*index].rows(), what.channels[i]))
+      res[i] = *std::move(found);
+    else
+      all.failed(*index, found.error());
+  }
+  if (all.dead())
+    return errc::disk_failed;
   return res;
 }
 

@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/marks/inbox_marks.hpp"
+#include "messages/tables/group_labels_row.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
@@ -85,6 +86,14 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
      .denied = *denied,
      .denied_count = denied_count,
      .observer = place->observer});
+}
+
+result<std::string> labels_of(keyed_tables& in, const channel_key& group) {
+  auto found = in.find<keyed::group_labels_row>(group);
+  if (!found)
+    return found.error();
+  auto& row = *found;
+  return row ? std::move(row->labels) : std::string{};
 }
 
 result<void> add_never_seen(state& in, std::string_view uid, user_view& to) {

@@ -12,6 +12,9 @@ namespace jindou::storage {
 result<member_facts> member_facts_of(state& in, const channel_key& channel,
                                      std::string_view uid);
 
+/// Returns the label list of a group.
+result<std::string> labels_of(keyed_tables& in, const channel_key& group);
+
 /// Reads only `member_facts::has_roles`.
 result<bool> has_roles(state& in, const channel_key& channel);
 

@@ -6,8 +6,8 @@
 #include "storage/state/rules/pending_changes.hpp"
 #include "storage/state/rules/social/apply_social.hpp"
 
-// Applies the commands for profiles and conversation settings. `table_rules`
-// writes their rows, and so erases a text that they replace.
+// Applies the commands for profiles, labels and conversation settings.
+// `table_rules` writes their rows, and so erases a text that they replace.
 
 namespace jindou::storage {
 
@@ -28,6 +28,28 @@ result<void> social_rules::on(const command::profile_put& x) {
   return add_event(
     {.channel = x.channel, .kind = "profile_changed", .operator_uid = x.by},
     {});
+}
+
+result<void> social_rules::on(const command::labels_put& x) {
+  using keyed::group_labels_row;
+  const auto group = member_facts_of(state_, x.channel, {});
+  if (!group)
+    return group.error();
+  const auto old = labels_of(state_.rows(), x.channel);
+  if (!old)
+    return old.error();
+  if (const auto e = may_back_end_manage(*group);
+      e != errc::none || x.labels == *old)
+    return refuse(e);
+  if (auto done = table_rules{state_, head_, res_}.on(
+        keyed::put_row(group_labels_row{x.channel, x.labels}));
+      !done || res_.error != errc::none)
+    return done;
+  if (x.labels.empty())
+    state_.rows().drop<group_labels_row>(x.channel);
+  if (auto done = marks_.profile(x.channel); !done)
+    return done;
+  return add_event({.channel = x.channel, .kind = "settings_changed"}, {});
 }
 
 result<errc> social_rules::check_profile_rights(const command::profile_put& x) {

@@ -105,6 +105,7 @@ protected:
     source.run(source.make(command::push_claim{{"id", "ben"}}));
     source.run(source.make(command::observers_add{group, {"dan"}}));
     source.run(source.make(command::reminders_put{{{"ben", group, 0, 5}}}));
+    source.run(source.make(command::labels_put{group, "open"}));
     add_finished_stream(group);
     add_files(group);
     add_evidence(group);
