@@ -3,6 +3,7 @@
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/users/labels.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <charconv>
@@ -82,6 +83,22 @@ channel_key read_stored_channel(json_fields& x) {
 std::optional<bool> read_setting(json_fields& x, std::string_view name) {
   x.number(name, 0, 1);
   return x.optional_flag(name);
+}
+
+std::optional<std::string> read_label_list(json_fields& x, std::size_t most) {
+  auto all = x.exact_names("labels");
+  if (!all)
+    return std::nullopt;
+  x.refuse_if(all->size() > most, "field labels has more than "
+                                    + std::to_string(most) + " elements");
+  x.refuse_if(x.good() && !std::ranges::all_of(*all, is_label),
+              "a label must have 1 to 64 bytes, without white space and "
+              "control characters");
+  return x.good() ? label_list_of(*std::move(all)) : std::string{};
+}
+
+std::string read_label_filter(json_fields& x) {
+  return read_label_list(x, filter_labels_max).value_or("");
 }
 
 wire::header_flags read_header(json_fields& x) {

@@ -33,6 +33,13 @@ channel_key read_removable_channel(json_fields& x);
 /// Reads a flag that may be missing, and rejects a number other than 0 or 1.
 std::optional<bool> read_setting(json_fields& x, std::string_view name);
 
+/// Reads up to `most` `labels` as a label list. It has no value if the field is
+/// absent.
+std::optional<std::string> read_label_list(json_fields& x, std::size_t most);
+
+/// Reads the `labels` that each selected chat must have. "" selects all chats.
+std::string read_label_filter(json_fields& x);
+
 /// Reads the message flags from the `header` object.
 wire::header_flags read_header(json_fields& x);
 

@@ -4,6 +4,7 @@
 #include "actors/inspection/commands/member_commands.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/services/watching/presence_store.hpp"
 #include "messages/users/group_rule_names.hpp"
@@ -143,6 +144,7 @@ waiting<table> with_group_facts(shell_call& call, table x,
   const auto profile = co_await read_profiles(call, one);
   const auto group = co_await read_member_facts(call, channel, "");
   const auto roles = co_await read_roles(call, channel);
+  const auto labels = co_await read_labels(call, one);
   std::string owner;
   for (const auto& row : roles ? *roles : std::vector<keyed::role_row>{})
     if (row.role == keyed::member_role::owner)
@@ -152,8 +154,9 @@ waiting<table> with_group_facts(shell_call& call, table x,
                   {"user_group", group ? yes_or_no(group->user_group) : ""},
                   {"open", group ? yes_or_no(group->is_open()) : ""},
                   {"owner", owner},
-                  {"rules", group ? rules_cell(call, *group) : ""}});
-  note_later_reads(call, x, profile && group && roles);
+                  {"rules", group ? rules_cell(call, *group) : ""},
+                  {"labels", labels ? labels->front() : ""}});
+  note_later_reads(call, x, profile && group && roles && labels);
   co_return x;
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/services/push_notifications/push_content.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/labels.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <algorithm>
@@ -11,6 +12,9 @@
 namespace jindou::actors::reminders {
 
 namespace {
+
+/// The short form of a chat keeps an `extra` of the size of a `text`.
+constexpr std::size_t short_extra_bytes_max = 512;
 
 std::string json_of_unread(const unread_message& x, bool with_payload) {
   wire::json_object res;
@@ -35,15 +39,18 @@ std::string json_of_chat(const unread_chat& x, const std::string& uid,
     x.messages, [](const auto& one) { return one.note.urgency > 0; });
   const auto count
     = is_full ? std::min(x.messages.size(), reminder::messages_max) : 1;
-  return wire::json_object{}
-    .text("channel_id", device_push::channel_id_for(x.channel, uid))
+  wire::json_object res;
+  res.text("channel_id", device_push::channel_id_for(x.channel, uid))
     .number("channel_type", x.channel.type)
     .text("name", x.name)
     .number("unread", x.unread)
     .number("mentioned", is_mentioned ? 1 : 0)
     .array("messages", std::span{x.messages}.last(count),
-           [is_full](const auto& one) { return json_of_unread(one, is_full); })
-    .end();
+           [is_full](const auto& one) { return json_of_unread(one, is_full); });
+  add_labels(res, x.labels);
+  if (!x.extra.empty() && (is_full || x.extra.size() <= short_extra_bytes_max))
+    res.json("extra", x.extra);
+  return res.end();
 }
 
 } // namespace

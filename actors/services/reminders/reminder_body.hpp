@@ -20,7 +20,7 @@ struct reminder {
 constexpr std::size_t full_body_bytes = 48 << 10;
 
 /// Returns the JSON of a request. The chats that would exceed `full_bytes` have
-/// only their newest message, without its payload. Pure.
+/// only their newest message, without its payload, and no long `extra`. Pure.
 std::string body_of(const reminder& x,
                     std::size_t full_bytes = full_body_bytes);
 

@@ -70,6 +70,9 @@ struct unread_chat {
   /// The highest urgency among the reported messages that are still unread. It
   /// is empty if there is none, or if the day of silence is over.
   std::optional<int> reported_urgency = {};
+  /// The label list and the `extra` of a group.
+  std::string labels = {};
+  std::string extra = {};
 };
 
 } // namespace jindou::actors::reminders

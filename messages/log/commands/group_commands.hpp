@@ -96,8 +96,9 @@ struct group_freeze {
 };
 
 /// Replaces the labels of a group, for the back end. Unlike a setting, they
-/// give a group with its own id no roles. It needs feature level 7. Errors:
-/// those of `may_back_end_manage`.
+/// give a group with its own id no roles. A disbanded group takes them too,
+/// because it stays in the lists. It needs feature level 7.
+/// Errors: `unsupported` unless the channel is a group that exists.
 struct labels_put {
   channel_key channel;
   /// A label list; see `messages/users/labels.hpp`.

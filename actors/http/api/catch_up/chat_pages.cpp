@@ -4,6 +4,7 @@
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/conversations/archived_groups.hpp"
 #include "actors/http/api/request_fields.hpp"
+#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
@@ -131,6 +132,7 @@ chat_page_request parse_chat_page(json_fields& x) {
   const auto filter = chat_filter_named(x.text("filter", 16));
   x.refuse_if(!filter, "filter must be inbox, unread or archived");
   res.filter = filter.value_or(chat_filter::all);
+  res.rows.labels = read_label_filter(x);
   auto named = x.objects("channels");
   x.refuse_if(named.size() > chat_page_rows_max,
               "field channels has more than 100 elements");
@@ -152,8 +154,8 @@ waiting<result<ranked_chats>> rank_chats(http_call& call,
   channel_key passed;
   for (auto more = true; more;) {
     call.renew_deadline();
-    auto some = co_await read_conversations(
-      call, by.rows.uid, command::conversation_kind::chat, passed, at_once);
+    auto some = co_await read_chats_with(call, by.rows.uid, by.rows.labels,
+                                         passed, at_once);
     if (!some)
       co_return some.error();
     more = some->size() == at_once;

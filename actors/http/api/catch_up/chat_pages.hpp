@@ -13,7 +13,7 @@ namespace jindou::actors::http {
 
 /// POST /conversation/page.
 struct chat_page_request {
-  /// The user, the size of the page and the form of its rows.
+  /// The user, the labels, the size of the page and the form of its rows.
   conversation_sync_request rows;
   std::optional<chat_rank> after = {};
   /// If it has a value, the page has only chats of these channels.

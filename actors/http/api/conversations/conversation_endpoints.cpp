@@ -10,9 +10,11 @@
 #include "actors/http/api/conversations/unread_total.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/users/labels.hpp"
 
 #include <algorithm>
 #include <map>
@@ -33,8 +35,8 @@ constexpr std::size_t conversations_at_once = 500;
 /// The conversations of a user, page by page.
 class conversation_pages {
 public:
-  conversation_pages(http_call& call, std::string uid)
-      : call_(call), uid_(std::move(uid)) {
+  conversation_pages(http_call& call, std::string uid, std::string labels = {})
+      : call_(call), uid_(std::move(uid)), labels_(std::move(labels)) {
     // nop
   }
 
@@ -43,9 +45,8 @@ public:
     if (!std::exchange(more_, false))
       co_return std::vector<conversation_view>{};
     call_.renew_deadline();
-    auto page = co_await read_conversations(call_, uid_,
-                                            command::conversation_kind::chat,
-                                            after_, conversations_at_once);
+    auto page = co_await read_chats_with(call_, uid_, labels_, after_,
+                                         conversations_at_once);
     if (page && page->size() == conversations_at_once) {
       more_ = true;
       after_ = page->back().channel;
@@ -62,6 +63,7 @@ public:
 private:
   http_call& call_;
   std::string uid_;
+  std::string labels_;
   channel_key after_;
   bool more_ = true;
 };
@@ -263,11 +265,16 @@ constexpr user_field conversation_sync_fields[]{
   {"reactions_max"},
 };
 
-constexpr user_field chat_page_fields[]{{"after"},         {"limit", 100},
-                                        {"channels", 100}, {"filter"},
-                                        {"preview_bytes"}, {"reactions_max"}};
+constexpr user_field chat_page_fields[]{{"after"},
+                                        {"limit", 100},
+                                        {"channels", 100},
+                                        {"filter"},
+                                        {"preview_bytes"},
+                                        {"reactions_max"},
+                                        {"labels", filter_labels_max}};
 
-constexpr user_field unread_total_fields[]{{"per_chat"}};
+constexpr user_field unread_total_fields[]{
+  {"per_chat"}, {"per_label"}, {"labels", filter_labels_max}};
 
 } // namespace
 
@@ -275,7 +282,7 @@ waiting<result<std::vector<listed_conversation>>>
 find_conversations(http_call& call, const conversation_sync_request& by) {
   auto most = call.options.config->conversation.user_max_count;
   newest_conversations all{by, conversations_needed(by, most)};
-  conversation_pages pages{call, by.uid};
+  conversation_pages pages{call, by.uid, by.labels};
   for (auto more = true; more;) {
     auto page = co_await pages.next();
     if (!page)

@@ -50,6 +50,9 @@ struct conversation_sync_request {
   /// If it has a value, the call is a catch-up. "" begins the first one.
   std::optional<std::string> cursor = {};
   brief_form brief = {};
+  /// A label list, which each chat must have. A catch-up has none, because it
+  /// must also name the chats that have lost a label.
+  std::string labels = {};
 };
 
 conversation_sync_request parse_conversation_sync(json_fields& x);

@@ -6,9 +6,11 @@
 #include "actors/http/api/messages/message_details.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/render_aside.hpp"
+#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "messages/marks/inbox_marks.hpp"
+#include "messages/users/labels.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -109,6 +111,16 @@ void add_settings(const settings_by_channel& all, const conversation_view& of,
     out.append(R"(,"draft_reply_seq":)")
       .append(std::to_string(x.draft_reply_seq));
   out += '}';
+}
+
+/// Adds a label list to the row with which `out` ends.
+void add_labels_to_row(std::string_view list, std::string& out) {
+  if (list.empty())
+    return;
+  json_object members;
+  add_labels(members, list);
+  out.back() = ',';
+  out.append(members.end(), 1);
 }
 
 /// Adds `reaction_seq` and `mentions` to the row with which `out` ends.
@@ -213,6 +225,8 @@ bool is_full_page(const row_list& x, empty_rows empty) {
 struct rows_of_user {
   std::string_view uid;
   const settings_by_channel* settings;
+  /// The label list of each conversation.
+  std::span<const std::string> labels;
   empty_rows empty;
 };
 
@@ -233,6 +247,7 @@ waiting<errc> add_wave(http_call& call, rows_of_user of,
     if (!row)
       co_return row.error();
     add_settings(*of.settings, wave[i].of, one, *row);
+    add_labels_to_row(of.labels[to.count], *row);
     const auto bytes = to.rows.emplace_back(*std::move(row)).size();
     to.bytes += bytes + 1;
     // After a long row of a user, other calls run first.
@@ -248,6 +263,9 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
   std::vector<channel_key> channels(all.size());
   std::ranges::transform(all, channels.begin(),
                          [](const auto& x) { return x.of.channel; });
+  const auto labels = co_await read_labels(call, channels);
+  if (!labels)
+    co_return labels.error();
   const auto settings = co_await read_settings(call, uid, std::move(channels));
   if (!settings)
     co_return settings.error();
@@ -259,7 +277,8 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
                               : histories_at_once;
     const auto wave = std::span{all}.subspan(
       res.count, std::min(most, all.size() - res.count));
-    const auto e = co_await add_wave(call, {uid, &*settings, empty}, wave, res);
+    const auto e
+      = co_await add_wave(call, {uid, &*settings, *labels, empty}, wave, res);
     if (e != errc::none)
       co_return e;
     if (is_page && call.work.bytes_read >= page_read_bytes_enough)

@@ -3,11 +3,14 @@
 #include "actors/http/api/conversations/conversation_endpoints.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
+#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "messages/marks/inbox_marks.hpp"
+#include "messages/users/labels.hpp"
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -15,20 +18,31 @@ namespace jindou::actors::http {
 
 namespace {
 
-struct unread_sum {
+struct badge_count {
   std::uint64_t messages = 0;
   std::uint64_t chats = 0;
+
+  void add(const unread_count& x) {
+    // A mark alone counts as one message.
+    messages += std::max<message_seq>(x.messages, 1);
+    ++chats;
+  }
+};
+
+struct unread_sum {
+  badge_count total = {};
+  std::map<std::string, badge_count> by_label = {};
   /// The JSON object of each unread chat, also of a muted or archived one.
   std::vector<std::string> rows = {};
 };
 
 void add_unread_chat(std::string_view uid, const listed_conversation& x,
-                     bool mute, unread_sum& to) {
+                     bool mute, std::string_view labels, unread_sum& to) {
   const auto archived = is_archived(x.of, x.unread.last_seq, mute);
   if (!mute && !archived) {
-    // A mark alone counts as one message.
-    to.messages += std::max<message_seq>(x.unread.messages, 1);
-    ++to.chats;
+    to.total.add(x.unread);
+    for (const auto label : labels_in(labels))
+      to.by_label[std::string{label}].add(x.unread);
   }
   json_object row;
   row.text("channel_id", shown_to(uid, x.of.channel))
@@ -40,12 +54,16 @@ void add_unread_chat(std::string_view uid, const listed_conversation& x,
     row.number("archived", 1);
   if (x.unread.marked)
     row.number("marked_unread", 1);
+  add_labels(row, labels);
   to.rows.push_back(row.end());
 }
 
-waiting<result<unread_sum>> sum_unread(http_call& call, std::string uid) {
+waiting<result<unread_sum>> sum_unread(http_call& call,
+                                       const unread_total_request& request) {
+  const auto& uid = request.uid;
   conversation_sync_request by;
   by.uid = uid;
+  by.labels = request.labels;
   by.only_new = true;
   by.only_unread = true;
   by.with_counts = true;
@@ -56,32 +74,52 @@ waiting<result<unread_sum>> sum_unread(http_call& call, std::string uid) {
   std::ranges::transform(*all, channels.begin(),
                          [](const auto& x) { return x.of.channel; });
   call.renew_deadline();
+  result<std::vector<std::string>> labels
+    = std::vector<std::string>(all->size());
+  if (request.per_chat || request.per_label)
+    labels = co_await read_labels(call, channels);
+  if (!labels)
+    co_return labels.error();
   const auto settings = co_await read_settings(call, uid, std::move(channels));
   if (!settings)
     co_return settings.error();
   unread_sum res;
-  for (const auto& x : *all) {
+  for (std::size_t i = 0; i < all->size(); ++i) {
+    const auto& x = (*all)[i];
     const auto own = settings->find(x.of.channel);
-    add_unread_chat(uid, x, own != settings->end() && own->second.mute, res);
+    add_unread_chat(uid, x, own != settings->end() && own->second.mute,
+                    (*labels)[i], res);
   }
   co_return res;
+}
+
+std::string
+label_count_json(const std::pair<const std::string, badge_count>& x) {
+  return json_object{}
+    .text("label", x.first)
+    .number("unread", x.second.messages)
+    .number("chats", x.second.chats)
+    .end();
 }
 
 } // namespace
 
 unread_total_request parse_unread_total(json_fields& x) {
-  return {parse_uid(x), x.flag("per_chat")};
+  return {parse_uid(x), x.flag("per_chat"), x.flag("per_label"),
+          read_label_filter(x)};
 }
 
 json_response answer_unread_total(http_call& call,
                                   unread_total_request request) {
-  const auto sum = co_await sum_unread(call, std::move(request.uid));
+  const auto sum = co_await sum_unread(call, request);
   if (!sum)
     co_return unavailable_for(sum.error());
   json_object res;
-  res.number("unread", sum->messages).number("chats", sum->chats);
+  res.number("unread", sum->total.messages).number("chats", sum->total.chats);
   if (request.per_chat)
     res.array("conversations", sum->rows, std::identity{});
+  if (request.per_label)
+    res.array("labels", sum->by_label, label_count_json);
   co_return res.end();
 }
 

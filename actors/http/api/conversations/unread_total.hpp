@@ -13,6 +13,10 @@ struct unread_total_request {
   std::string uid;
   /// If true, the response also has the count of each chat.
   bool per_chat = false;
+  /// If true, the response also has the count of each label.
+  bool per_label = false;
+  /// A label list, which each counted chat must have.
+  std::string labels = {};
 };
 
 unread_total_request parse_unread_total(json_fields& x);

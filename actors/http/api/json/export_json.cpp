@@ -3,6 +3,7 @@
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/labels.hpp"
 
 #include <array>
 
@@ -56,6 +57,7 @@ struct export_line {
       .text("created_at", time_text(x.since));
     if (x.frozen)
       res.number("frozen", 1);
+    add_labels(res, x.labels);
     return res.end();
   }
 

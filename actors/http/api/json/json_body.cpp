@@ -215,6 +215,16 @@ std::vector<std::string> json_fields::names(std::string_view name) {
   return names_of(find(name), name);
 }
 
+std::optional<std::vector<std::string>>
+json_fields::exact_names(std::string_view name) {
+  const auto& x = find(name);
+  if (x.is == json_kind::null)
+    return std::nullopt;
+  auto res = names_of(x, name);
+  res.resize(x.items.size());
+  return res;
+}
+
 std::vector<std::string> json_fields::as_names() {
   return names_of(*object_, "body");
 }

@@ -76,7 +76,11 @@ public:
   /// Names; blank ones are left out.
   std::vector<std::string> names(std::string_view name);
 
-  /// The same of a body that is an array itself.
+  /// The same, but the blank ones follow as "". It has no value if the field is
+  /// absent.
+  std::optional<std::vector<std::string>> exact_names(std::string_view name);
+
+  /// Like `names`, of a body that is an array itself.
   std::vector<std::string> as_names();
 
   /// Whole numbers in `min`...`max`.

@@ -5,6 +5,7 @@
 #include "actors/http/api/search/user_search.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/search/search_text.hpp"
+#include "messages/users/labels.hpp"
 
 #include <cstdint>
 
@@ -53,6 +54,7 @@ chat_search parse_chat_search(json_fields& x) {
   }
   if (const auto limit = x.number("limit", 0, found_chats_max); limit != 0)
     res.limit = static_cast<std::size_t>(limit);
+  res.labels = read_label_filter(x);
   return res;
 }
 
@@ -75,11 +77,12 @@ std::string found_chats_json(std::vector<named_chat> found, std::size_t limit,
   res
     .array("conversations", found,
            [](const named_chat& x) {
-             return json_object{}
-               .text("channel_id", x.shown.id)
+             json_object row;
+             row.text("channel_id", x.shown.id)
                .number("channel_type", x.shown.type)
-               .text("name", x.name)
-               .end();
+               .text("name", x.name);
+             add_labels(row, x.labels);
+             return row.end();
            })
     .number("more", scanned ? 1 : 0);
   if (scanned)

@@ -22,6 +22,8 @@ struct chat_search {
   /// The stored id of the last chat that an earlier call has scanned.
   channel_key after = {};
   std::size_t limit = found_chats_max;
+  /// A label list, which each chat must have.
+  std::string labels = {};
 };
 
 chat_search parse_chat_search(json_fields& x);
@@ -32,6 +34,7 @@ struct named_chat {
   channel_key shown;
   /// It is empty if the chat has no name that the user may see.
   std::string name = {};
+  std::string labels = {};
 };
 
 /// True if the name has all terms, at any place. A chat without a name has its

@@ -3,8 +3,10 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/search/chat_search.hpp"
 #include "actors/http/api/social/hidden_profiles.hpp"
+#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/users/labels.hpp"
 
 #include <utility>
 
@@ -59,14 +61,22 @@ waiting<result<void>> add_found_chats(http_call& call, const chat_search& by,
     co_return named.error();
   std::erase_if(*named, [&by](auto& x) { return !is_found_by(x, by.terms); });
   some.clear();
-  for (const auto& x : *named)
+  std::vector<channel_key> channels;
+  for (const auto& x : *named) {
     some.push_back(x.of);
+    channels.push_back(x.of.channel);
+  }
+  auto labels = co_await read_labels(call, std::move(channels));
+  if (!labels)
+    co_return labels.error();
   const auto ends = co_await read_ends(call, some);
   if (!ends)
     co_return ends.error();
-  for (std::size_t i = 0; i < some.size(); ++i)
+  for (std::size_t i = 0; i < some.size(); ++i) {
+    (*named)[i].labels = std::move((*labels)[i]);
     if (!is_deleted_chat(some[i], (*ends)[i]))
       to.push_back(std::move((*named)[i]));
+  }
   co_return result<void>{};
 }
 
@@ -77,9 +87,8 @@ json_response search_chats(http_call& call, chat_search request) {
        last && n < chats_scanned_per_call && found.size() < request.limit;
        n += chats_scanned_at_once) {
     call.renew_deadline();
-    auto some = co_await read_conversations(call, request.uid,
-                                            command::conversation_kind::chat,
-                                            *last, chats_scanned_at_once);
+    auto some = co_await read_chats_with(call, request.uid, request.labels,
+                                         *last, chats_scanned_at_once);
     if (!some)
       co_return error_of(some.error(), call.options.node);
     last.reset();
@@ -97,7 +106,10 @@ json_response search_chats(http_call& call, chat_search request) {
 
 std::span<const route> chat_search_routes() {
   static constexpr user_field chat_search_fields[]{
-    {"keyword"}, {"after"}, {"limit", found_chats_max}};
+    {"keyword"},
+    {"after"},
+    {"limit", found_chats_max},
+    {"labels", filter_labels_max}};
   static constexpr route rows[]{
     route::read("/conversation/search", steps<parse_chat_search, search_chats>)
       .coded()

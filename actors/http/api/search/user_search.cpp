@@ -120,6 +120,7 @@ user_search parse_user_search(json_fields& x) {
   user_search out;
   out.uid = parse_uid(x);
   out.channel = read_channel(x);
+  out.labels = read_label_filter(x);
   out.keywords = read_keywords(x);
   for (const auto& name : x.names("highlights"))
     if (name.starts_with(prefix))

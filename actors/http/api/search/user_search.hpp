@@ -35,6 +35,8 @@ struct user_search {
   /// It has no channels and no terms yet.
   text_query query;
   id_form ids = id_form::number;
+  /// A label list, which each searched chat must have.
+  std::string labels = {};
 };
 
 user_search parse_user_search(json_fields& x);

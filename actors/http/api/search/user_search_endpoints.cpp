@@ -3,8 +3,10 @@
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/search/user_search.hpp"
+#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/users/labels.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -51,9 +53,8 @@ waiting<result<search_scopes>> scopes_of(http_call& call,
   search_scopes res;
   for (channel_key after; res.size() <= searched_channels_max;) {
     call.renew_deadline();
-    auto page = co_await read_conversations(call, x.uid,
-                                            command::conversation_kind::chat,
-                                            after, searched_channels_at_once);
+    auto page = co_await read_chats_with(call, x.uid, x.labels, after,
+                                         searched_channels_at_once);
     if (!page)
       co_return page.error();
     const auto more = page->size() == searched_channels_at_once;
@@ -252,9 +253,18 @@ waiting<api_result> answer_user_search(http_call& call) {
 
 std::span<const route> text_search_routes() {
   static constexpr user_field text_search_fields[]{
-    {"channel_id"},      {"channel_type"}, {"payload"}, {"payload_types", 100},
-    {"highlights", 100}, {"from_uid"},     {"topic"},   {"start_time"},
-    {"end_time"},        {"limit", 100},   {"page"},
+    {"channel_id"},
+    {"channel_type"},
+    {"payload"},
+    {"payload_types", 100},
+    {"highlights", 100},
+    {"from_uid"},
+    {"topic"},
+    {"start_time"},
+    {"end_time"},
+    {"limit", 100},
+    {"page"},
+    {"labels", filter_labels_max},
   };
   static constexpr route rows[]{
     route::read("/plugins/wk.plugin.search/usersearch", answer_user_search)

@@ -3,10 +3,12 @@
 #include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/social/hidden_profiles.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/write_access.hpp"
 #include "messages/users/chat_rights.hpp"
 #include "messages/users/group_rule_names.hpp"
+#include "messages/users/labels.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <optional>
@@ -27,6 +29,7 @@ struct channel_description {
   /// It has a value if the request names a user.
   std::optional<ruling> writing = {};
   member_facts facts = {};
+  std::string labels = {};
 };
 
 using channel_descriptions = std::vector<channel_description>;
@@ -90,12 +93,16 @@ read_descriptions(http_call& call, const channels_request& request) {
     co_return done.error();
   if (auto done = co_await add_roles_to(call, res); !done)
     co_return done.error();
+  auto labels = co_await read_labels(call, stored_channels_of(res));
+  if (!labels)
+    co_return labels.error();
   const auto facts = co_await call.read_each(std::move(queries));
   if (!facts)
     co_return facts.error();
   for (std::size_t i = 0; i < res.size(); ++i) {
     res[i].profile = std::move((*profiles)[i]);
     res[i].facts = (*facts)[i];
+    res[i].labels = std::move((*labels)[i]);
   }
   // The check follows the reads, so it returns nothing from after a removal.
   if (!call.caller.is_manager() || checks_login_uid(call, request.uid))
@@ -165,6 +172,7 @@ std::string description_json(const http_call& call, const logo_links& links,
     res.number("frozen", 1);
   if (x.of.stored.type == channel_type::group)
     add_rules_and_roles(call, x, res);
+  add_labels(res, x.labels);
   if (x.writing)
     res.json("rights", rights_json(call, {x.of.stored, x.facts, *x.writing}));
   return res.end();

@@ -5,6 +5,7 @@
 #include "messages/users/chat_rights.hpp"
 
 #include <utility>
+#include <vector>
 
 // The calls that decide who may enter a group and who may write in it. The
 // replicas check the rights, except for the bans of the caller.
@@ -41,6 +42,16 @@ json_response freeze_group(http_call& call, command::group_freeze x) {
   co_return social_failure(call, done.error());
 }
 
+/// Until `upgrade finalize`, no group has labels, so removing them succeeds.
+json_response label_group(http_call& call, channel_key group,
+                          std::string labels) {
+  if (labels.empty() && !call.options.node.has_level(seventh_feature_level))
+    co_return ok_json();
+  command::any put = command::labels_put{group, std::move(labels)};
+  co_return co_await propose_change(call, data_owner::channel(group),
+                                    std::move(put));
+}
+
 json_response put_group_settings(http_call& call,
                                  group_settings_request request) {
   auto& x = request.flags;
@@ -53,18 +64,20 @@ json_response put_group_settings(http_call& call,
     co_return not_allowed("no group can be open, because client-api.closed-on "
                           "is on");
   const auto has_rules = request.rules != keyed::chosen_rules{};
-  if (request.frozen) {
-    auto done = co_await freeze_group(call, {x.channel, *request.frozen});
-    if (!done || (!has_rules && !x.read_only && !x.open))
-      co_return done;
-  }
-  if (has_rules) {
-    auto done = co_await propose_change(
+  // The newest settings are first, so that `needs_upgrade` changes nothing.
+  result<std::string, api_error> done = ok_json();
+  if (request.labels)
+    done = co_await label_group(call, x.channel, *request.labels);
+  if (done && request.frozen)
+    done = co_await freeze_group(call, {x.channel, *request.frozen});
+  if (done && has_rules)
+    done = co_await propose_change(
       call, data_owner::channel(x.channel),
       command::group_rules_put{x.channel, request.rules});
-    if (!done || (!x.read_only && !x.open))
-      co_return done;
-  }
+  if (!done
+      || ((request.labels || request.frozen.has_value() || has_rules)
+          && !x.read_only && !x.open))
+    co_return done;
   co_return co_await control_group(call, x.channel, event_type::channel_update,
                                    x);
 }

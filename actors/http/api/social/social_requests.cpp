@@ -3,6 +3,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/tables/group_labels_row.hpp"
 #include "messages/users/group_rule_names.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/users/social_rules.hpp"
@@ -230,6 +231,9 @@ group_settings_request parse_group_settings(json_fields& x) {
   res.frozen = read_setting(x, "frozen");
   x.refuse_if(x.is_from_user() && res.frozen.has_value(),
               "only the back end can set frozen");
+  res.labels = read_label_list(x, keyed::group_labels_row::labels_max);
+  x.refuse_if(x.is_from_user() && res.labels,
+              "only the back end can change the labels of a group");
   return res;
 }
 

@@ -63,6 +63,7 @@ struct group_settings_request {
   /// The client API rejects their fields.
   keyed::chosen_rules rules = {};
   std::optional<bool> frozen = {};
+  std::optional<std::string> labels = {};
 };
 
 group_settings_request parse_group_settings(json_fields& x);

@@ -118,6 +118,7 @@ export const names = {
   user_group: ['User group', '用户群组'],
   open_group: ['Open to all', '允许任何人加入'],
   rules: ['Group rules', '群组规则'],
+  labels: ['Labels', '标签'],
   owner: ['Owner', '群主'],
   members: ['Members', '成员数'],
   deny: ['Deny list', '黑名单'],

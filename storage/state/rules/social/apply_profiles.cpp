@@ -38,9 +38,10 @@ result<void> social_rules::on(const command::labels_put& x) {
   const auto old = labels_of(state_.rows(), x.channel);
   if (!old)
     return old.error();
-  if (const auto e = may_back_end_manage(*group);
-      e != errc::none || x.labels == *old)
-    return refuse(e);
+  if (!group->user_group && !group->takes_roles)
+    return refuse(errc::unsupported);
+  if (x.labels == *old)
+    return {};
   if (auto done = table_rules{state_, head_, res_}.on(
         keyed::put_row(group_labels_row{x.channel, x.labels}));
       !done || res_.error != errc::none)

@@ -83,6 +83,41 @@ private:
 
 } // namespace
 
+TEST_F(conversation_endpoints_test, applies_labels_before_the_unread_limit) {
+  jindou::test::edit(options.config)->conversation.user_max_count = 3;
+  for (int i = 1'000; i < 2'100; ++i)
+    has("g" + std::to_string(i), {"a", "a"});
+  node.labels[{2, "g1000"}] = "b:7 open";
+  node.labels[{2, "g1499"}] = "b:7 b:8 open";
+  node.labels[{2, "g1500"}] = "b:7";
+  node.labels[{2, "g1501"}] = "b:7 open";
+  node.left.insert({2, "g1501"});
+  EXPECT_EQ(post("/conversation/unread",
+                 R"({"uid":"u","labels":["open","b:7"],"per_label":1})")
+              .body,
+            R"({"unread":4,"chats":2,"labels":[)"
+            R"({"label":"b:7","unread":4,"chats":2},)"
+            R"({"label":"b:8","unread":2,"chats":1},)"
+            R"({"label":"open","unread":4,"chats":2}]})");
+  EXPECT_EQ(node.access_checks, 3U) << "only the matches cost further reads";
+  EXPECT_EQ(post("/conversation/unread", R"({"uid":"u","labels":[]})").body,
+            R"({"unread":6,"chats":3})");
+}
+
+TEST_F(conversation_endpoints_test,
+       counts_each_match_once_if_most_chats_match) {
+  std::size_t matches = 0;
+  for (int i = 1'000; i < 2'100; ++i) {
+    const auto id = "g" + std::to_string(i);
+    has(id, {"a"});
+    node.labels[{2, id}] = i % 7 == 0 ? "done" : "open";
+    matches += i % 7 == 0 ? 0 : 1;
+  }
+  const auto got
+    = post("/conversation/unread", R"({"uid":"u","labels":["open"]})");
+  EXPECT_EQ(nlohmann::json::parse(got.body)["chats"], matches);
+}
+
 TEST_F(conversation_endpoints_test, lists_the_chats_with_the_newest_messages) {
   jindou::test::edit(options.config)->conversation.user_max_count = 3;
   for (int i = 2'000; i > 1'000; --i)

@@ -96,6 +96,8 @@ public:
   std::map<std::uint8_t, std::vector<conversation_view>> conversations;
   /// The channels that the users have left. They subscribe to all others.
   std::set<channel_key> left;
+  /// The label lists of groups.
+  std::map<channel_key, std::string> labels;
   /// Device records: uid and flag.
   std::set<std::pair<std::string, int>> devices;
   /// The values of Raft group 0.
@@ -247,6 +249,14 @@ private:
 
   void on_fetch(fetch_settings& x) {
     x.answer->answer(std::vector<keyed::settings_row>{});
+  }
+
+  void on_fetch(fetch_labels& x) {
+    const std::scoped_lock guard{mx};
+    std::vector<std::string> res;
+    for (const auto& key : x.channels)
+      res.push_back(labels[key]);
+    x.answer->answer(std::move(res));
   }
 
   void on_fetch(fetch_member_facts& x) {

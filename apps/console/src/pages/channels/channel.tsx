@@ -112,6 +112,7 @@ export function ChannelPage({ name = '' }: Params) {
                     { name: 'open', title: 'open_group' },
                     'owner',
                     'rules',
+                    'labels',
                   ]}
                 />
               </section>

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "actors/node_api/node_call.hpp"
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+/// Reads the labels of groups, as label lists (`messages/users/labels.hpp`).
+namespace jindou::actors {
+
+/// Returns the label lists in the order of `channels`. It reads nothing for a
+/// channel that is no group.
+waiting<result<std::vector<std::string>>>
+read_labels(node_call& call, std::vector<channel_key> channels);
+
+/// Returns the first `limit` chats of a user after `after` that have every
+/// label of the list `wanted`, in the order of their channels. A label gives no
+/// access, so the caller must still apply the read rule.
+waiting<result<std::vector<conversation_view>>>
+read_chats_with(node_call& call, std::string uid, std::string wanted,
+                channel_key after, std::size_t limit);
+
+} // namespace jindou::actors
