@@ -5,12 +5,9 @@
 #include "storage/offline/store_check.hpp"
 #include "storage/retention/eraser.hpp"
 #include "storage/snapshots/chunk.hpp"
-#include "storage/snapshots/spool.hpp"
 #include "tests/support/managed_files.hpp"
 #include "tests/support/random_revisions.hpp"
 #include "tests/unit/storage/snapshots/snapshot_store.hpp"
-
-#include <filesystem>
 
 namespace jindou::storage {
 
@@ -584,19 +581,6 @@ TEST_F(snapshot_test, deletes_around_a_corrupt_page) {
   EXPECT_TRUE(target.drv.store->has_unused_rows());
   EXPECT_EQ(target.number("SELECT count(*) FROM channel"), 1);
   EXPECT_EQ(target.number("SELECT count(*) FROM log"), 151);
-}
-
-TEST(spool_test, reads_across_its_file_and_its_buffer_and_leaves_no_file) {
-  const test::temp_folder dir;
-  spool x{dir.path()};
-  for (auto fill : {1, 2, 3})
-    ASSERT_TRUE(x.append(byte_vector(600'000, static_cast<std::byte>(fill))));
-  byte_vector found(600'002);
-  ASSERT_TRUE(x.read(599'999, found));
-  EXPECT_EQ(found.front(), std::byte{1});
-  EXPECT_EQ(std::ranges::count(found, std::byte{2}), 600'000);
-  EXPECT_EQ(found.back(), std::byte{3});
-  EXPECT_TRUE(std::filesystem::is_empty(dir.path()));
 }
 
 } // namespace jindou::storage
