@@ -19,11 +19,14 @@ waiting<result<void>> need_read_access(node_call& call, std::string uid,
 
 waiting<result<std::vector<bool>>>
 readable_among(node_call& call, std::string uid, std::uint8_t kind,
-               std::vector<channel_key> all) {
+               std::vector<channel_key> all, observed_chats observed) {
   std::vector<bool> res(all.size());
   for (std::size_t next = 0; next < all.size();) {
-    fetch_access query{
-      uid, {}, kind == command::conversation_kind::command, {}};
+    fetch_access query{uid,
+                       {},
+                       kind == command::conversation_kind::command,
+                       {},
+                       observed == observed_chats::dropped};
     std::vector<std::size_t> asked;
     for (; next < all.size() && asked.size() < fetch_access::channels_max;
          ++next) {

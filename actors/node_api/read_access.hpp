@@ -19,25 +19,29 @@ namespace jindou::actors {
 waiting<result<void>> need_read_access(node_call& call, std::string uid,
                                        channel_key channel);
 
+/// Says whether the groups that a user only observes count as readable.
+enum class observed_chats : std::uint8_t { kept, dropped };
+
 /// Returns for each channel whether `uid` may read it. `kind` is that of the
 /// user's conversations with them. A corrupt replica gives false.
-waiting<result<std::vector<bool>>> readable_among(node_call& call,
-                                                  std::string uid,
-                                                  std::uint8_t kind,
-                                                  std::vector<channel_key> all);
+waiting<result<std::vector<bool>>>
+readable_among(node_call& call, std::string uid, std::uint8_t kind,
+               std::vector<channel_key> all,
+               observed_chats observed = observed_chats::kept);
 
 /// Removes from `all` the chats whose channels `uid` may not read.
 template <class Chat, class ChannelOf>
-waiting<result<void>> keep_readable(node_call& call, std::string uid,
-                                    std::vector<Chat>& all,
-                                    ChannelOf channel_of) {
+waiting<result<void>>
+keep_readable(node_call& call, std::string uid, std::vector<Chat>& all,
+              ChannelOf channel_of,
+              observed_chats observed = observed_chats::kept) {
   std::vector<channel_key> channels;
   channels.reserve(all.size());
   for (const auto& x : all)
     channels.push_back(std::invoke(channel_of, x));
   auto readable = co_await readable_among(call, std::move(uid),
                                           command::conversation_kind::chat,
-                                          std::move(channels));
+                                          std::move(channels), observed);
   if (!readable)
     co_return readable.error();
   std::vector<Chat> kept;

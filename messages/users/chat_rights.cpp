@@ -110,7 +110,7 @@ std::vector<chat_right> rights_in_chat(const right_facts& x,
   const auto members = in_group(may_change_members);
   const auto is_full = x.member.member_count >= members_max_of(x.member);
   const auto is_closed = options.client_api.closed_on;
-  return {
+  std::vector<chat_right> res{
     {"send", send},
     {"react", write},
     {"edit", send},
@@ -130,6 +130,9 @@ std::vector<chat_right> rights_in_chat(const right_facts& x,
     {"leave", in_group.plain(may_leave)},
     {"disband", in_group(may_disband)},
   };
+  for (auto& one : res)
+    one.verdict = x.member.observer ? "observer" : one.verdict;
+  return res;
 }
 
 } // namespace jindou

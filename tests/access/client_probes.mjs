@@ -122,6 +122,9 @@ export const clientChannelProbes = {
     return [body.members?.map((one) => one.uid).filter((one) => one !== 'host') ?? status,
       x.mayRead(uid) ? members : 403];
   },
+  // No user of the model has a role in these channels.
+  '/channel/observers': async (w, path, uid, x) =>
+    [(await w.client(uid, path, keyFor(x, uid))).status, x.mayRead(uid) && x.type !== 2 ? 400 : 403],
   '/file/upload': (w, path, uid, x) =>
     compareUpload(x, uid, w.client(uid, path, { ...keyFor(x, uid), size: 1 })),
   '/file/forward': (w, path, uid, x) =>

@@ -341,7 +341,7 @@ if (old.level === 5)
   });
 
 if (old.level === 6)
-  test('the back end takes over the pin of a user only after the upgrade is finalized', async (t) => {
+  test('the back end takes over a pin, and adds an observer, only after the upgrade is finalized', async (t) => {
     const cluster = await Cluster.plan(['--cluster.groups=2', clientApiOn]);
     t.after(() => cluster.discard());
     begin(cluster);
@@ -359,12 +359,17 @@ if (old.level === 6)
     await retry(() => new ClientApi(one, 'ann').ok('/message/pin', pin));
     await retry(() => one.must('/message/pin', { ...pin, login_uid: 'ann' }));
     assert.deepEqual(await pinners(), ['ann', 'ann', 'ann']);
+    const observers = { channel_id: 'ticket', channel_type: 2, observers: ['ann'] };
+    assert.match((await one.post('/channel/observer_add', observers)).body.msg, /upgrade finalize/);
+    await retry(() => one.must('/channel/observer_remove', observers));
     await upgrade(three);
     await order(one, 'upgrade finalize');
     await retry(async () => {
       await one.must('/message/pin', { ...pin, login_uid: 'ann' });
       assert.deepEqual(await pinners(), ['', '', '']);
     });
+    await retry(() => one.must('/channel/observer_add', observers));
+    assert.deepEqual((await three.must('/channel/observers', observers)).observers, ['ann']);
   });
 
 test('a send with once is stored once while nodes of both releases run', async (t) => {

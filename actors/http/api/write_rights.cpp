@@ -10,6 +10,8 @@ namespace jindou::actors::http {
 
 api_error rejected_like_send(ruling why) {
   const auto e = why.error;
+  if (why.cause == rejection_cause::observer)
+    return observer_only();
   if (e == errc::rate_limited)
     return with_cause(
       {429, "resource_exhausted", "the rate limit of SENDs is exceeded"},

@@ -45,6 +45,8 @@ channel_key named_in_row(const table& x, const std::vector<std::string>& row) {
 
 std::string role_cell(const member_facts& x) {
   constexpr std::array names{"member", "owner", "administrator"};
+  if (x.observer)
+    return "observer";
   return x.has_roles() && x.subscribed
            ? names.at(static_cast<std::size_t>(x.role))
            : "";

@@ -89,4 +89,20 @@ waiting<table> list_roles(shell_call& call, channel_key channel) {
   co_return co_await with_roles(call, std::move(res), channel, "");
 }
 
+waiting<table> list_observer_rows(shell_call& call, channel_key channel) {
+  const auto all = co_await read_observers(call, channel);
+  if (!all)
+    co_return failed_read(all.error());
+  table res;
+  res.facts = {{"channel", spell(channel)},
+               {"count", std::to_string(all->size()), kind::number}};
+  res.columns = {{"uid"}, {"since", kind::time}, {"sessions", kind::number}};
+  for (const auto& x : *all)
+    res.rows.push_back({x.uid, unless_zero(x.joined_at_ms),
+                        std::to_string(call.of.online.devices(x.uid).size())});
+  add_stale_fact(res, call.stale());
+  res = co_await with_names(call, std::move(res));
+  co_return co_await with_roles(call, std::move(res), channel, "");
+}
+
 } // namespace jindou::actors::inspection

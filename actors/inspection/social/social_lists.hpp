@@ -12,4 +12,7 @@ waiting<table> list_blocks(shell_call& call, std::string uid);
 /// Returns the response to `channel ID/TYPE roles`.
 waiting<table> list_roles(shell_call& call, channel_key channel);
 
+/// Lists the observers of a group.
+waiting<table> list_observer_rows(shell_call& call, channel_key channel);
+
 } // namespace jindou::actors::inspection

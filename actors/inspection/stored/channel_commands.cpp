@@ -103,13 +103,15 @@ waiting<table> show_stored_channel(shell_call& call) {
     co_return ended(outcome::usage, key.error());
   if (words.size() > 1 && words[1] == "roles")
     co_return co_await list_roles(call, *key);
+  if (words.size() > 1 && words[1] == "observers")
+    co_return co_await list_observer_rows(call, *key);
   browse query{browse::subject::channel, *key};
   if (words.size() > 1) {
     const auto* name = std::ranges::find(member_list_names, words[1]);
     if (name == member_list_names.end())
-      co_return ended(
-        outcome::usage,
-        "expected `members`, `roles`, `deny` or `allow` after the channel");
+      co_return ended(outcome::usage,
+                      "expected `members`, `roles`, `observers`, `deny` or "
+                      "`allow` after the channel");
     query.what = browse::subject::members;
     query.list = static_cast<command::list>(name - member_list_names.begin());
   }
@@ -153,7 +155,7 @@ void add_channel_commands(registry& to, const node_parts& of) {
   add_channel_list_command(to, of);
   shell_command x;
   x.name = "channel";
-  x.usage = "ID/TYPE [members|roles|deny|allow]";
+  x.usage = "ID/TYPE [members|roles|observers|deny|allow]";
   x.sentence = "Show the flags and retention of a stored channel, or a list";
   x.example = "channel team/2 members";
   x.arguments_min = 1;

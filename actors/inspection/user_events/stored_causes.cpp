@@ -36,6 +36,9 @@ waiting<std::string_view> cause_in_message(shell_call& call, asked_message x) {
 }
 
 waiting<std::string_view> cause_in_store(shell_call& call, asked_message x) {
+  const auto group = co_await read_member_facts(call, x.channel, x.uid);
+  if (group && group->observer)
+    co_return "observer";
   fetch_push_facts query;
   query.questions.push_back({x.uid, x.channel});
   const auto facts = co_await call.read(std::move(query));
@@ -51,7 +54,6 @@ waiting<std::string_view> cause_in_store(shell_call& call, asked_message x) {
     co_return "recalled";
   const auto mentions
     = device_push::push_mentions_in(found->messages.front().body.payload);
-  const auto group = co_await read_member_facts(call, x.channel, "");
   const auto is_left_out
     = group && group->member_count > call.of.config->push.members_max
       && std::ranges::count(mentions.uids, x.uid) == 0;

@@ -59,6 +59,7 @@ const readsOf = (x) => ({
   '/reaction/sync': () => ({ ...large, seq: 0, limit: 100 }),
   '/channel/receipts': () => large,
   '/channel/get': () => ({ channels: members.slice(0, 100).map(person) }),
+  '/channel/observers': () => x.own,
   '/channel/members': () => ({ ...large, limit: 100 }),
   '/conversation/drafts': () => ({ limit: 100 }),
   '/user/blocks': () => ({ limit: 100 }),

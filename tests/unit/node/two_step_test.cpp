@@ -109,7 +109,9 @@ protected:
     for (const auto& x : all<storage::conversation_row>()) {
       const auto facts
         = *storage::member_facts_of(node.replica(), x.channel, x.uid);
-      if (may_read(x.channel, x.uid, {.subscribed = facts.subscribed}))
+      if (may_read(
+            x.channel, x.uid,
+            {.subscribed = facts.subscribed, .observer = facts.observer}))
         res += x.uid + std::to_string(x.read_to) + (x.deleted_at ? "- " : " ");
     }
     return res;
@@ -163,6 +165,16 @@ TEST_F(two_step_test, finishes_changes_of_the_subscribers) {
   expect_finished(
     of_team("/channel/subscriber_remove", R"("subscribers":["ann"])"),
     "| ben ");
+}
+
+TEST_F(two_step_test, finishes_changes_of_the_observers) {
+  const std::string two = R"("observers":["ann","cat"])";
+  expect_finished(of_team("/channel/observer_add", two), "ann0 cat1 | ben ");
+  EXPECT_TRUE(of_team("/channel/subscriber_add", R"("subscribers":["ann"])")());
+  interrupt(of_team("/channel/observer_remove", two));
+  finish();
+  EXPECT_EQ(listed(), "ann0 ");
+  EXPECT_EQ(all<storage::conversation_row>().size(), 1U);
 }
 
 TEST_F(two_step_test, finishes_changes_of_the_deny_list) {

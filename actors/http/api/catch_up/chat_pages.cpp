@@ -68,7 +68,9 @@ waiting<result<void>> add_readable(http_call& call, const chat_page_request& by,
                                    ranked_chats& to) {
   const auto kept = co_await keep_readable(
     call, by.rows.uid, all,
-    [](const auto& x) -> auto& { return x.visible.channel; });
+    [](const auto& x) -> auto& { return x.visible.channel; },
+    by.filter == chat_filter::unread ? observed_chats::dropped
+                                     : observed_chats::kept);
   if (!kept)
     co_return kept;
   if (by.filter == chat_filter::unread)

@@ -107,7 +107,8 @@ waiting<errc> check_candidates(http_call& call,
        some = list.take_candidates()) {
     call.renew_deadline();
     auto kept = co_await keep_readable(
-      call, by.uid, some, [](const auto& x) -> auto& { return x.of.channel; });
+      call, by.uid, some, [](const auto& x) -> auto& { return x.of.channel; },
+      by.only_unread ? observed_chats::dropped : observed_chats::kept);
     if (!kept)
       co_return kept.error();
     const auto filter = by.with_counts ? count_unread : keep_unread;

@@ -69,7 +69,7 @@ read_wave(http_call& call, std::string_view uid,
     out.push_back(found[i] ? *std::move(found[i]) : history{});
     // A range that ends at 0 has no end, but the caller saw no message.
     if (wave[i].last == 0 && empty == empty_rows::kept_or_error)
-      out.back() = {};
+      out.back() = {.messages = {}, .observes = out.back().observes};
   }
   co_return out;
 }
@@ -101,7 +101,10 @@ void add_settings(const settings_by_channel& all, const conversation_view& of,
     out += R"(,"marked_unread":1)";
   if (archived || marked)
     out.append(R"(,"marks_seq":)").append(std::to_string(found.last_seq));
-  if (x.mute)
+  if (found.observes)
+    out += R"(,"observer":1)";
+  // A client that knows no observers must not count the chat.
+  if (x.mute || found.observes)
     out += R"(,"mute":1)";
   if (x.stick)
     out += R"(,"stick":1)";

@@ -115,14 +115,18 @@ waiting<ruling> check_channel_rate(http_call& call,
   co_return ruling{outcomes.front().verdict, outcomes.front().cause};
 }
 
-/// The replicas check this again, but only from feature level 7 on.
-waiting<errc> check_recall_in(http_call& call, const channel_key& channel) {
+/// The replicas check `frozen` again, but only from feature level 7 on.
+waiting<std::optional<api_error>>
+objection_to_recall_in(http_call& call, const channel_key& channel) {
   if (channel.type != channel_type::group)
-    co_return errc::none;
-  const auto group = co_await read_member_facts(call, channel, {});
+    co_return std::nullopt;
+  const auto group
+    = co_await read_member_facts(call, channel, call.caller.user().uid);
   if (!group)
-    co_return group.error();
-  co_return group->is_frozen() ? errc::frozen : errc::none;
+    co_return message_error_of(group.error());
+  if (group->observer)
+    co_return observer_only();
+  co_return group->is_frozen() ? std::optional{channel_frozen()} : std::nullopt;
 }
 
 } // namespace
@@ -161,9 +165,8 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
 
 waiting<result<void, api_error>> restrict_to_user(http_call& call,
                                                   delete_request& request) {
-  if (const auto e = co_await check_recall_in(call, request.wanted.channel);
-      e != errc::none)
-    co_return message_error_of(e);
+  if (auto why = co_await objection_to_recall_in(call, request.wanted.channel))
+    co_return *std::move(why);
   const auto found = co_await find_visible(call, request.wanted);
   if (!found)
     co_return found.error() == errc::too_large

@@ -31,9 +31,15 @@ waiting<result<std::uint64_t>> read_membership(http_call& call,
   if (!next)
     co_return next.error();
   auto subscribed = !next->empty() && next->front().uid == request.login_uid;
-  if (!may_read(request.channel, request.login_uid, {.subscribed = subscribed}))
+  if (may_read(request.channel, request.login_uid, {.subscribed = subscribed}))
+    co_return next->front().since;
+  if ((view->flags & command::channel_flags::observed) == 0)
     co_return errc::not_subscribed;
-  co_return next->front().since;
+  fetch_reader_ranges query{request.login_uid, {request.channel}, true, {}};
+  const auto observer = co_await call.read(std::move(query));
+  if (!observer || observer->front().access != errc::none)
+    co_return observer ? observer->front().access : observer.error();
+  co_return observer->front().joined_at_ms;
 }
 
 /// Returns a cursor with the current conditions, and without a position.

@@ -82,6 +82,8 @@ std::string found_chats_json(std::vector<named_chat> found, std::size_t limit,
                .number("channel_type", x.shown.type)
                .text("name", x.name);
              add_labels(row, x.labels);
+             if (x.observer)
+               row.number("observer", 1);
              return row.end();
            })
     .number("more", scanned ? 1 : 0);

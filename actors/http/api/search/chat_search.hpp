@@ -34,6 +34,8 @@ struct named_chat {
   channel_key shown;
   /// It is empty if the chat has no name that the user may see.
   std::string name = {};
+  /// The user only observes the group.
+  bool observer = false;
   std::string labels = {};
 };
 

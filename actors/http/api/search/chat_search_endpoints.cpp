@@ -66,6 +66,11 @@ waiting<result<void>> add_found_chats(http_call& call, const chat_search& by,
     some.push_back(x.of);
     channels.push_back(x.of.channel);
   }
+  const auto takes_part
+    = co_await readable_among(call, by.uid, command::conversation_kind::chat,
+                              channels, observed_chats::dropped);
+  if (!takes_part)
+    co_return takes_part.error();
   auto labels = co_await read_labels(call, std::move(channels));
   if (!labels)
     co_return labels.error();
@@ -74,6 +79,7 @@ waiting<result<void>> add_found_chats(http_call& call, const chat_search& by,
     co_return ends.error();
   for (std::size_t i = 0; i < some.size(); ++i) {
     (*named)[i].labels = std::move((*labels)[i]);
+    (*named)[i].observer = !(*takes_part)[i];
     if (!is_deleted_chat(some[i], (*ends)[i]))
       to.push_back(std::move((*named)[i]));
   }

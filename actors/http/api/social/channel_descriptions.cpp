@@ -107,7 +107,9 @@ read_descriptions(http_call& call, const channels_request& request) {
   // The check follows the reads, so it returns nothing from after a removal.
   if (!call.caller.is_manager() || checks_login_uid(call, request.uid))
     std::erase_if(res, [&request](const channel_description& x) {
-      return !may_read(x.of.stored, request.uid, {x.facts.subscribed});
+      return !may_read(
+        x.of.stored, request.uid,
+        {.subscribed = x.facts.subscribed, .observer = x.facts.observer});
     });
   co_return res;
 }
@@ -165,7 +167,7 @@ std::string description_json(const http_call& call, const logo_links& links,
                         && !call.options.config->client_api.closed_on))
     .number("role", static_cast<unsigned>(x.facts.role))
     .number("silenced", bit(!chat && x.facts.denied))
-    .number("mute", bit(x.settings.mute))
+    .number("mute", bit(x.settings.mute || x.facts.observer))
     .number("stick", bit(x.settings.stick))
     .text("draft", x.settings.draft);
   if (x.facts.is_frozen())
@@ -173,6 +175,8 @@ std::string description_json(const http_call& call, const logo_links& links,
   if (x.of.stored.type == channel_type::group)
     add_rules_and_roles(call, x, res);
   add_labels(res, x.labels);
+  if (x.facts.observer)
+    res.number("observer", 1);
   if (x.writing)
     res.json("rights", rights_json(call, {x.of.stored, x.facts, *x.writing}));
   return res.end();

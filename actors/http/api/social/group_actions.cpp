@@ -129,6 +129,8 @@ group_check need_group_rights(http_call& call, channel_key group,
     co_return result<void, api_error>{};
   const auto facts = co_await read_member_facts(call, std::move(group),
                                                 call.caller.user().uid);
+  if (facts && facts->observer)
+    co_return observer_only();
   if (const auto e = facts ? rule(*facts) : facts.error(); e != errc::none)
     co_return social_failure(call, e);
   if (is_turned_off(*facts, call.options.config->client_api.groups_on))
@@ -223,9 +225,14 @@ json_response remove_from_group(http_call& call, command::group_remove x) {
       co_return allowed.error();
   const auto done
     = co_await change_group(call, x.channel, event_type::subscriber_remove, x);
-  if (!done)
-    co_return social_failure(call, done.error());
-  co_return ok_json();
+  if (done)
+    co_return ok_json();
+  // An observer cannot leave.
+  if (done.error() == errc::not_subscribed)
+    if (const auto own = co_await read_member_facts(call, x.channel, x.by);
+        own && own->observer)
+      co_return observer_only();
+  co_return social_failure(call, done.error());
 }
 
 waiting<result<void>> carry_out_with_roles(http_call& call,

@@ -88,6 +88,8 @@ json_response join_group(http_call& call, command::group_join x) {
   auto facts = co_await read_member_facts(call, x.channel, x.uid);
   if (!facts)
     co_return social_failure(call, facts.error());
+  if (facts->observer)
+    co_return observer_only();
   // The group may have been opened before the service was closed.
   if (options.closed_on)
     facts->flags &= ~std::uint32_t{command::channel_flags::open};

@@ -1,4 +1,4 @@
-// The members of a channel, its roles, or its deny or allow list.
+// The members of a channel, its roles, its observers, or its deny or allow list.
 import { usePages } from '../api/paging';
 import { every } from '../api/polling';
 import { channelWord } from '../api/words';
@@ -6,7 +6,7 @@ import { t } from '../text/language';
 import { List } from './list';
 import { Panel } from './panel';
 
-type Which = 'members' | 'roles' | 'deny' | 'allow';
+type Which = 'members' | 'roles' | 'observers' | 'deny' | 'allow';
 
 export function UidList({ channel, list }: { channel: string; list: Which }) {
   const answer = usePages(`channel ${channelWord(channel)} ${list}`, every.slow);

@@ -54,6 +54,14 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
       '任何用户都不能在该群内做任何更改。只有后端可以解除冻结。',
     ],
   ],
+  observer_only: [
+    ['User only observes', '用户仅为观察者'],
+    [
+      'An observer can only read the group. To let the user write, the back end makes the user ' +
+        'a member.',
+      '观察者只能阅读该群。要让该用户发言，后端需要将其设为成员。',
+    ],
+  ],
   not_a_member: [
     ['Sender is not a member', '发送者不是成员'],
     [

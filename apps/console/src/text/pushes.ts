@@ -109,6 +109,10 @@ export const pushCauses: Record<string, [name: Phrase, advice: Phrase]> = {
       '该消息没有 redDot，或属于命令、导入的消息、系统提示，或不在会话中。',
     ],
   ],
+  observer: [
+    ['User only observes', '用户仅为观察者'],
+    ['An observer gets no push.', '观察者不会收到推送。'],
+  ],
   large_group: [
     ['Large group', '群成员过多'],
     [

@@ -62,6 +62,10 @@ export const reminderCauses: typeof pushCauses = {
       '该消息没有 redDot，或属于命令、导入的消息、系统提示，或不在会话中。',
     ],
   ],
+  observer: [
+    ['User only observes', '用户仅为观察者'],
+    ['An observer gets no reminder.', '观察者不会收到提醒。'],
+  ],
   large_group: [
     ['Large group', '群成员过多'],
     [

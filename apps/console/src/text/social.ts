@@ -7,6 +7,7 @@ export const social = {
   noBlocks: ['The user has blocked no user and no group.', '该用户没有屏蔽任何用户或群组。'],
   roles: ['Roles', '角色'],
   noRoles: ['The channel has no owner and no administrator.', '该频道没有群主和管理员。'],
+  observers: ['Observers', '观察者'],
   foundNames: ['Names that contain this text', '包含该文本的名称'],
   noNames: ['No such name was found.', '没有找到这样的名称。'],
   moreNames: ['Search more names', '继续搜索名称'],

@@ -43,6 +43,7 @@ export const states = {
   owner: ['Owner', '群主', 'info'],
   administrator: ['Administrator', '管理员', 'info'],
   member: ['Member', '成员', 'plain'],
+  observer: ['Observer', '观察者', 'plain'],
 
   // Messages
   stored: ['Stored', '已存储', 'good'],

@@ -257,6 +257,7 @@ export const rejections: Record<string, Phrase> = {
   read_only: ['The group was read-only.', '该群当时为只读。'],
   other_tenant: ['The two users had no common tenant.', '两个用户当时不属于同一租户。'],
   frozen: ['The group was frozen.', '该群当时已冻结。'],
+  observer_only: ['The sender only observed the group.', '发送方当时仅为该群的观察者。'],
   silenced: ['The sender was silenced in the group.', '发送方当时在群内被禁言。'],
   muted_by_moderator: ['A moderator had muted the sender.', '发送方当时已被审核员禁言。'],
   channel_banned: ['The channel was banned.', '该频道当时已被封禁。'],

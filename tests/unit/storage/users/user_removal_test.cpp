@@ -103,6 +103,19 @@ struct user_removal_test : testing::Test, test::erasure_world {
 
 } // namespace
 
+TEST_F(user_removal_test, removes_an_observer_through_the_channel_actor) {
+  say("ben", team);
+  run(command::observers_add{team, {"ann", "cat"}});
+  const auto all = plan();
+  EXPECT_EQ(std::ranges::count(
+              all, command::any{command::observers_remove{team, {"ann"}}}),
+            1);
+  EXPECT_EQ(run_all(all).memberships, 1U);
+  run_all(plan(false));
+  EXPECT_TRUE(exported("ann").empty());
+  EXPECT_EQ(exported("cat").size(), 1U);
+}
+
 TEST_F(user_removal_test,
        finds_messages_in_blocks_in_the_head_and_the_journal) {
   say("ann", team);

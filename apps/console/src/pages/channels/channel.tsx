@@ -17,7 +17,7 @@ import { Value } from '../../parts/value';
 import { format } from '../../text/format';
 import { t } from '../../text/language';
 
-const tabs = ['messages', 'members', 'roles', 'deny', 'allow'] as const;
+const tabs = ['messages', 'members', 'roles', 'observers', 'deny', 'allow'] as const;
 
 const limit = (name: string, kind: Kind): Custom => ({
   name,

@@ -36,4 +36,12 @@ TEST_F(group_endpoints_test, names_upgrade_finalize_for_a_group_with_own_id) {
   }
 }
 
+TEST_F(group_endpoints_test, names_upgrade_finalize_for_an_observer) {
+  options.node.has_level = [](auto x) { return x < seventh_feature_level; };
+  const auto res = post("/channel/observer_add", R"({"channel_id":"ticket",
+    "channel_type":2,"observers":["oli"]})");
+  EXPECT_EQ(res.status, 503U);
+  EXPECT_NE(res.body.find("`upgrade finalize`"), std::string::npos);
+}
+
 } // namespace jindou::actors::http::test

@@ -56,6 +56,12 @@ TEST_F(group_lines_test, a_reset_in_parts_names_only_the_differences) {
     " members_removed ben; members_added cem;");
 }
 
+TEST_F(group_lines_test, a_new_observer_has_a_line_only_as_a_former_member) {
+  EXPECT_EQ(lines_for({command::observers_add{group, {"oli"}}}), "");
+  EXPECT_EQ(lines_for({command::observers_add{group, {"oli", "ben"}}}),
+            " members_removed ben;");
+}
+
 TEST_F(group_lines_test, other_lists_have_no_lines) {
   const auto deny = command::list::deny;
   EXPECT_EQ(lines_for({command::members_add{group, deny, true, {"cem"}},

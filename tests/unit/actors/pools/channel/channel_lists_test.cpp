@@ -40,6 +40,34 @@ TEST_F(channel_lists_test, removes_a_denied_listener) {
   EXPECT_FALSE(aut.has_listeners());
 }
 
+TEST_F(channel_lists_test, observers_receive_and_take_no_part) {
+  using uid_list = std::vector<std::string>;
+  aut.key = {channel_type::group, "g"};
+  channel_view view;
+  view.subscribers = {"ann", "bob"};
+  view.observers = {"oli"};
+  aut.assign(view, true);
+  const auto after = [this](const command::any& x) {
+    aut.edit({&x, 1}, std::vector<command::applied>(1), true);
+    return std::pair{*aut.receivers(true).at(0), *aut.participants().at(0)};
+  };
+  const auto lists = [](uid_list receivers, uid_list participants) {
+    return std::pair{std::move(receivers), std::move(participants)};
+  };
+  EXPECT_EQ(after(command::observers_add{aut.key, {"pia", "bob"}}),
+            lists({"ann", "bob", "oli", "pia"}, {"ann"}));
+  EXPECT_EQ(aut.ask_as_sender("bob"), errc::not_allowed);
+  EXPECT_EQ(after(command::members_add{aut.key, {}, true, {"bob"}}),
+            lists({"bob", "oli", "pia"}, {"bob"}));
+  EXPECT_EQ(aut.ask_as_sender("bob"), errc::none);
+  EXPECT_EQ(after(command::observers_remove{aut.key, {"bob", "oli"}}),
+            lists({"bob", "pia"}, {"bob"}));
+  EXPECT_EQ(after(command::members_clear{aut.key}), lists({"pia"}, {}));
+  EXPECT_EQ(after(command::members_remove{aut.key, {}, {"pia"}}),
+            lists({}, {}));
+  EXPECT_FALSE(aut.is_observer("pia"));
+}
+
 TEST_F(channel_lists_test, keeps_lanes_while_a_push_is_in_flight) {
   channel_view view;
   for (std::size_t i = 0; i < 3 * limits::receivers_per_push_max; ++i)

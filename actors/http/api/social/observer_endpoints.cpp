@@ -1,0 +1,110 @@
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/line_writes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/writes.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <utility>
+
+// The calls for the observers of a group, who read it without being seen.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using keyed::observer_row;
+
+channel_key parse_observed_group(json_fields& x) {
+  auto res = parse_subscriber_list(x);
+  x.refuse_if(res.type != channel_type::group,
+              "channel_type must be 2, because only a group has observers");
+  x.refuse_if(has_special_characters(res.id) || is_command_channel(res.id),
+              "channel_id must not contain @, # or &, or end in ____cmd");
+  return res;
+}
+
+template <class Command>
+Command parse_observer_change(json_fields& x) {
+  Command res{parse_observed_group(x), x.names("observers")};
+  need_uids(x, res.uids);
+  x.refuse_if(res.uids.size() > observer_row::observers_max,
+              "field observers has more than 500 elements");
+  return res;
+}
+
+json_response add_observers(http_call& call, command::observers_add x) {
+  if (!call.options.node.has_level(seventh_feature_level))
+    co_return social_failure(call, errc::needs_upgrade);
+  channel_order order{x.channel, event_type::subscriber_add, {}, {}};
+  order.commands.emplace_back(
+    command::channel_put{x.channel, command::channel_flags::exists, true});
+  order.commands.emplace_back(std::move(x));
+  if (const auto done = co_await carry_out_with_lines(call, std::move(order));
+      !done)
+    co_return social_failure(call, done.error(),
+                             "a group has at most 500 observers");
+  co_return ok_json();
+}
+
+json_response remove_observers(http_call& call, command::observers_remove x) {
+  // The observers of an earlier attempt may not be gone on all nodes yet.
+  call.note_change(data_owner::channel(x.channel));
+  const auto all = co_await read_observers(call, x.channel);
+  if (!all)
+    co_return social_failure(call, all.error());
+  // The second step would also delete the conversation of a member.
+  std::erase_if(x.uids, [&all](const std::string& uid) {
+    return !std::ranges::binary_search(*all, uid, {}, &observer_row::uid);
+  });
+  channel_order order{x.channel, event_type::subscriber_remove, {}, {}};
+  if (!x.uids.empty())
+    order.commands.emplace_back(std::move(x));
+  if (const auto done = co_await carry_out(call, std::move(order)); !done)
+    co_return social_failure(call, done.error());
+  co_return ok_json();
+}
+
+/// A plain member gets the same error whether there are observers or not.
+json_response list_observers(http_call& call, channel_key group) {
+  const auto all = co_await read_observers(call, group);
+  if (!all)
+    co_return social_failure(call, all.error());
+  // The check follows the read, so it returns nothing from after a removal.
+  if (call.caller.is_user()) {
+    const auto own
+      = co_await read_member_facts(call, group, call.caller.user().uid);
+    if (!own)
+      co_return social_failure(call, own.error());
+    if (!own->observer && own->role == keyed::member_role::member)
+      co_return not_allowed("the user's role does not allow this call");
+  }
+  const auto json_of = [](const observer_row& x) { return json_text(x.uid); };
+  co_return json_object{}.array("observers", *all, json_of).end();
+}
+
+} // namespace
+
+std::span<const route> observer_routes() {
+  static constexpr route rows[]{
+    route::write(
+      "/channel/observer_add",
+      steps<parse_observer_change<command::observers_add>, add_observers>)
+      .coded(),
+    route::write(
+      "/channel/observer_remove",
+      steps<parse_observer_change<command::observers_remove>, remove_observers>)
+      .coded(),
+    route::read("/channel/observers",
+                steps<parse_observed_group, list_observers>)
+      .coded()
+      .for_users(user_access::named_channel, channel_fields),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http
