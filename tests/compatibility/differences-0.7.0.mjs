@@ -17,6 +17,8 @@ export const everywhere = [{
 export default [
   pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
     'actors/http/api/openapi.json'),
+  pinsPage('api/fair_use.test.mjs', 'the benchmark abuse has every call of the client API',
+    'scripts/bench/abuse/calls.mjs'),
   pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date', 'docs/reference/metrics.md'),
   pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
     'docs/reference/shell-commands.md'),
