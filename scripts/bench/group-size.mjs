@@ -1,6 +1,5 @@
 // The measurements of scripts/bench/group-size.sh. docs/design/benchmarks.md describes the method.
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
 
 import { BackEnd } from '../../tests/e2e/support/back_end.mjs';
 import { clientApiOn, storedToken } from '../../tests/e2e/support/client_api.mjs';
@@ -9,6 +8,7 @@ import { JsonClient } from '../../tests/e2e/support/json_client.mjs';
 import { eventually, NodeProcess } from '../../tests/e2e/support/node_process.mjs';
 import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
 import { forAll } from './for-all.mjs';
+import { becomeIdle, median, range } from './processor-time.mjs';
 
 const setting = (name, usual) => Number(process.env[name] ?? usual);
 const sizes = [setting('MEMBERS', 100_000) / 10, setting('MEMBERS', 100_000)];
@@ -20,9 +20,6 @@ const ratioMax = 2;
 /** A job that takes about a millisecond is repeated, so that the idle node does not hide it. */
 const readRepeats = 50;
 
-const range = (count, first = 0) => Array.from({ length: count }, (_, i) => first + i);
-const median = (all) => [...all].sort((a, b) => a - b)[all.length >> 1];
-
 let delivered = 0;
 
 /** Counts its messages instead of keeping them. */
@@ -30,15 +27,6 @@ class Member extends JsonClient {
   takeRecv(x) {
     super.takeRecv(x);
     delivered += Number(this.recvs.pop().content.type === 1);
-  }
-}
-
-/** Waits until the node has nothing to do, or has only the work of an idle node. */
-async function settle(node) {
-  for (let quiet = 0; quiet < 2;) {
-    const before = processorNs([node]);
-    await sleep(100);
-    quiet = processorNs([node]) - before < 8e6 ? quiet + 1 : 0;
   }
 }
 
@@ -117,7 +105,7 @@ async function measure({ run, repeats = 1 }, group, round) {
   const response = (performance.now() - began) / repeats;
   await rest?.();
   if (repeats === 1)
-    await settle(group.node);
+    await becomeIdle(group.node);
   const usedMs = (processorNs([group.node]) - usedNs) / 1e6;
   return { response, processor: usedMs / repeats };
 }
@@ -142,7 +130,7 @@ async function run(node, members) {
   for (const x of groups) {
     const began = performance.now();
     await x.create();
-    await settle(node);
+    await becomeIdle(node);
     console.log(`${x.size} members: created in ${((performance.now() - began) / 1_000).toFixed(1)} s`);
   }
   const runs = jobs.map(() => groups.map(() => []));

@@ -40,6 +40,7 @@ file-backups    file-backups.sh  A first and a second backup of small files, als
 files           files.sh         Downloads beside nginx, and SENDs beside 100 slow transfers
 group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,000 members
 instructions    instructions.sh  Instructions per message. Argument: --save
+labels          labels.sh        The first page and the count of an agent with 20,000 chats, by label
 light           light.sh         50 one-to-one messages per second with read marks
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
 product         product.sh       The chat load with the whole product, on a new or an old store

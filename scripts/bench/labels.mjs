@@ -1,0 +1,103 @@
+// The measurements of scripts/bench/labels.sh. docs/design/benchmarks.md describes the method.
+import assert from 'node:assert/strict';
+
+import { clientApiOn, storedToken } from '../../tests/e2e/support/client_api.mjs';
+import { httpCall } from '../../tests/e2e/support/http_call.mjs';
+import { NodeProcess } from '../../tests/e2e/support/node_process.mjs';
+import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
+import { forAll } from './for-all.mjs';
+import { becomeIdle, median, range } from './processor-time.mjs';
+
+const chats = Number(process.env.CHATS ?? 20_000);
+const rounds = Number(process.env.ROUNDS ?? 9);
+const matches = 300, pageRows = 50, msMax = 100, ratioMax = 10;
+assert.ok(chats >= 10 * matches, `CHATS must be at least ${10 * matches}`);
+
+const agents = {
+  few: `member of ${Math.ceil(chats / 10)}`, many: `member of ${chats}`, observer: `observer of ${chats}` };
+const building = ['open', 'building:7'];
+
+/** A job with `hasTarget` is one of the two that the targets are for. */
+const jobs = [
+  { name: 'first page', path: '/conversation/page', body: { labels: building, limit: pageRows }, hasTarget: true },
+  { name: 'count', path: '/conversation/unread', body: { labels: building, per_chat: 1 }, hasTarget: true },
+  { name: 'first page, all match', path: '/conversation/page', body: { labels: ['open'], limit: pageRows } },
+  { name: 'count, all match', path: '/conversation/unread', body: { labels: ['open'], per_label: 1 } },
+  { name: 'first page, no filter', path: '/conversation/page', body: { limit: pageRows } },
+  { name: 'count, no filter', path: '/conversation/unread', body: {} },
+  { name: 'catch-up without changes', path: '/conversation/sync', body: { msg_count: 1 } },
+];
+
+const ticket = (i) => ({ channel_id: `acme:ticket-${1_000_000 + i}`, channel_type: 2 });
+
+/** Every tenth ticket is also one of the agent `few`. The matches are spread over those. */
+async function fill(node) {
+  await node.addUsers(...Object.keys(agents));
+  const matching = new Set(range(matches).map((n) => 10 * Math.floor(n * chats / 10 / matches)));
+  await forAll(range(chats), async (i) => {
+    await node.must('/channel/subscriber_add', { ...ticket(i), subscribers: i % 10 ? ['many'] : ['many', 'few'] });
+    await node.must('/channel/observer_add', { ...ticket(i), observers: ['observer'] });
+    await node.must('/channel/settings',
+      { ...ticket(i), labels: ['open', `building:${matching.has(i) ? 7 : 8 + i % 60}`, `agent:${i % 20}`] });
+  });
+  const payload = btoa('{"type":1,"content":"The heating is cold"}');
+  for (let first = 0; first < chats; first += 500)
+    await node.must('/import/messages', { channels: range(Math.min(500, chats - first), first).map((i) => ({
+      ...ticket(i),
+      messages: [{ message_id: i + 1, message_seq: 1, timestamp: 1_700_000_000 + i, from_uid: 'resident', payload }],
+    })) });
+}
+
+/** Returns the response, and the processor time of the whole node in ms. */
+async function call(node, uid, path, body) {
+  const before = processorNs([node]);
+  const { status, text } = await httpCall(node.clientApi, path,
+    { headers: storedToken(uid), body: JSON.stringify(body) });
+  const ms = (processorNs([node]) - before) / 1e6;
+  assert.equal(status, 200, `${path}: ${text}`);
+  return { ms, response: JSON.parse(text) };
+}
+
+async function measure(node, job, uid) {
+  const body = { ...job.body };
+  if (job.path === '/conversation/sync')
+    body.cursor = (await call(node, uid, '/conversation/page', { labels: building, limit: 1 })).response.cursor;
+  const { ms, response } = await call(node, uid, job.path, body);
+  if (job.hasTarget)
+    assert.equal(response.conversations.length, body.limit ?? (uid === 'observer' ? 0 : matches), job.name);
+  return ms;
+}
+
+function report(job, [few, many, observer]) {
+  const missed = job.hasTarget && (Math.max(many, observer) >= msMax || many > ratioMax * few);
+  console.log(`${job.name.padEnd(26)}${[few, many, observer, many / few].map((x) => x.toFixed(1).padStart(20)).join('')}${
+    missed ? ` MISSED (targets ${msMax} ms and ratio ${ratioMax})` : ''}`);
+  if (missed)
+    process.exitCode = 1;
+}
+
+async function run(node) {
+  const began = performance.now();
+  await fill(node);
+  console.log(`${chats} tickets: created in ${((performance.now() - began) / 1_000).toFixed(1)} s`);
+  await node.stop();
+  await node.run();
+  await becomeIdle(node);
+  console.log(`the first page after a restart: ${(await measure(node, jobs[0], 'many')).toFixed(1)} ms`);
+  console.log('ms of processor time'.padEnd(26) + [...Object.values(agents), 'ratio'].map((x) => x.padStart(20)).join(''));
+  for (const job of jobs) {
+    const runs = Object.keys(agents).map((uid) => ({ uid, all: [] }));
+    for (let round = 0; round < rounds; ++round)
+      for (const x of runs)
+        x.all.push(await measure(node, job, x.uid));
+    report(job, runs.map((x) => median(x.all)));
+  }
+}
+
+const node = await NodeProcess.start(clientApiOn, '--storage.reserve-bytes=0', '--client-api.calls-per-second=0',
+  ...process.argv.slice(2));
+try {
+  await run(node);
+} finally {
+  await node.discard();
+}
