@@ -85,6 +85,16 @@ const toOwner = (payload, more) => (user) => user.send(peer('owner'), payload, m
 const sends = {
   not_a_member: [3, (user) => user.send({ channel_id: 'none', channel_type: 2 })],
   disbanded: [24, async (user) => user.send(await backEndGroup(user, { disband: 1 }))],
+  frozen: [11, async (user) => {
+    const group = await backEndGroup(user);
+    await node.must('/channel/settings', { ...group, frozen: 1 });
+    return user.send(group);
+  }],
+  observer_only: [13, async (user) => {
+    const group = await backEndGroup(user, { subscribers: ['third'] });
+    await node.must('/channel/observer_add', { ...group, observers: [user.uid] });
+    return user.send(group);
+  }],
   vetoed: [11, toOwner(text({ content: 'veto' }))],
   too_large: [15, (user) => user.send(peer('x'.repeat(5_000)))],
   bad_payload: [9, toOwner(text(), { msgKey: 'wrong' })],
@@ -184,9 +194,17 @@ for (const [cause, scope] of Object.entries(rates)) {
   });
 }
 
+test('a SEND names the cause other_tenant', async (t) => {
+  const closed = await NodeProcess.startFor(t, '--cluster.groups=2', '--client-api.closed-on',
+    '--client-api.tenant-separator=:');
+  const user = await newUser('acme:ann', closed);
+  assert.equal(await user.send(peer('acme2:bob')), 13);
+  assert.equal((await newest(user.uid, closed)).cause, 'other_tenant');
+});
+
 test('the manual has no other cause of a message', () => {
   assert.deepEqual([...causesIn('Messages').keys()].sort(),
-    Object.keys({ ...rights, ...sends, ...rates }).sort());
+    [...Object.keys({ ...rights, ...sends, ...rates }), 'other_tenant'].sort());
 });
 
 test('a login names what is wrong with its JWT', async () => {
