@@ -57,6 +57,8 @@ std::string_view to_string(errc e) {
     return "stopping";
   case errc::rate_limited:
     return "rate_limited";
+  case errc::group_erasing:
+    return "group_erasing";
   case errc::bad_name:
     return "bad_name";
   case errc::forbidden_channel:
@@ -97,6 +99,7 @@ bool retryable(errc e) {
   case errc::lost:
   case errc::stopping:
   case errc::rate_limited:
+  case errc::group_erasing:
   case errc::too_many_connections:
   case errc::not_leader:
   case errc::unavailable:

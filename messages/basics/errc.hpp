@@ -67,6 +67,8 @@ enum class errc : std::uint8_t {
   stopping,
   /// A sender passes its rate limit.
   rate_limited,
+  /// The erasure of the group has not freed its id yet.
+  group_erasing = 45,
 
   // -- what a client may send -------------------------------------------------
   /// The HTTP API could not name the channel, or a text is not UTF-8.

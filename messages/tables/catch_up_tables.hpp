@@ -28,6 +28,7 @@ struct channel_change_row {
     .key_columns = 2,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .outlives_group = true,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -86,7 +86,8 @@ enum class content : std::uint8_t {
   other_uid,
   /// The stored id of a channel. The column before it has the channel type. The
   /// erasure of a user deletes the rows with the channel (uid, person) or with
-  /// a one-to-one chat of the user.
+  /// a one-to-one chat of the user. That of a group deletes the rows with the
+  /// group or its command channel.
   channel_id,
   /// A text that a user has written, or a secret. When it is replaced or
   /// deleted, it is overwritten in the files.
@@ -186,6 +187,9 @@ struct declaration {
   /// A table with a sequence number must say it.
   message_stage goes_at = message_stage::unstated;
   drop_method dropped = drop_method::by_key;
+  /// The erasure of a group keeps the row that the group owns. Only a table of
+  /// numbers that clients expect to rise may say so.
+  bool outlives_group = false;
 
   constexpr bool belongs_to_messages() const {
     return goes_at != message_stage::unstated

@@ -5,6 +5,7 @@
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/command_tables.hpp"
 #include "messages/tables/declaration.hpp"
+#include "messages/tables/erased_group_row.hpp"
 #include "messages/tables/evidence_tables.hpp"
 #include "messages/tables/forwarded_file_row.hpp"
 #include "messages/tables/group_labels_row.hpp"
@@ -67,7 +68,7 @@ using feature_tables = table_list<
   push_options_row, unheld_uses_row, line_run_row, pin_state_row, pin_row,
   inbox_mark_row, reminder_row, reminder_due_row, group_rules_row,
   silence_by_user_row, kept_unread_row, draft_reply_row, observer_row,
-  group_labels_row>;
+  group_labels_row, erased_group_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -27,6 +27,7 @@ struct pin_state_row {
     .key_columns = 2,
     .owned_by = owner::channel,
     .level = sixth_feature_level,
+    .outlives_group = true,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

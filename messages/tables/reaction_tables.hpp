@@ -34,6 +34,7 @@ struct reaction_state_row {
     .owned_by = owner::channel,
     .level = third_feature_level,
     .goes_at = message_stage::never,
+    .outlives_group = true,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

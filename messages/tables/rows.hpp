@@ -84,6 +84,17 @@ struct row_range {
     return std::span{start}.first(fixed);
   }
 
+  /// Extends `start` to the lowest key that begins with it.
+  void complete_start() {
+    for (auto i = start.size(); i < of->key_columns; ++i)
+      if (const auto type = of->columns()[i].type; type == column_type::integer)
+        start.emplace_back(std::int64_t{INT64_MIN});
+      else if (type == column_type::text)
+        start.emplace_back(std::string{});
+      else
+        start.emplace_back(byte_vector{});
+  }
+
   /// Shape: the row begins with `prefix()`, and is not before `start`.
   bool selects(const row_values& row) const {
     return !(skips_start && starts_with(row, start))

@@ -81,6 +81,16 @@ std::vector<command::any> start_of_erasure(const std::string& uid,
   return {command::control_put{std::move(name), uid}, command::user_drop{uid}};
 }
 
+std::string group_erasure_name(std::string_view id, std::uint64_t generation) {
+  return std::string{group_erasure_prefix} + erasure_key(id) + '/'
+         + std::to_string(generation) + '/';
+}
+
+command::control_put start_of_group_erasure(const std::string& id,
+                                            std::uint64_t generation) {
+  return {group_erasure_name(id, generation) + uid_field_for({}), id};
+}
+
 void erasure_part::count(const command::any& x,
                          const command::applied& outcome) {
   if (outcome.changed == 0)
@@ -194,9 +204,10 @@ erasure_job::end(std::uint64_t now,
   return res;
 }
 
-std::vector<erasure_job> erasure_jobs_in(std::span<const named_value> all) {
-  constexpr auto key_at = running_erasure_prefix.size();
-  constexpr auto start_at = key_at + erasure_key_digits + 1;
+std::vector<erasure_job> erasure_jobs_in(std::span<const named_value> all,
+                                         std::string_view prefix) {
+  const auto key_at = prefix.size();
+  const auto start_at = key_at + erasure_key_digits + 1;
   std::vector<erasure_job> res;
   for (const auto& x : all) {
     const auto field_at = x.name.rfind('/') + 1;

@@ -4,6 +4,7 @@
 #include "messages/log/commands/command.hpp"
 #include "messages/log/queries/look_up.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -29,14 +30,25 @@
 ///
 /// KEY is `erasure_key`, and START is the time of the request. All of this file
 /// is pure.
+///
+/// The job that erases a group has the values `uid`, `all` and `n2` below
+/// `erasing-group/`. Its uid is the group's id, and its START is the group's
+/// next generation. Its result is the `erased_group_row`.
 namespace jindou {
 
 constexpr std::string_view running_erasure_prefix = "erasing/";
 constexpr std::string_view finished_erasure_prefix = "erased/";
+constexpr std::string_view group_erasure_prefix = "erasing-group/";
 
 /// The maximum number of unfinished jobs. Each node reads their values several
 /// times per second, which takes the applier up to 2 ms.
 constexpr std::size_t running_erasures_max = 64;
+
+/// The same for the jobs of groups that one of `homes` Raft groups can have.
+/// They have no values for their progress.
+constexpr std::size_t group_erasures_per_home_max(std::size_t homes) {
+  return std::max<std::size_t>(4'096 / homes, 16);
+}
 
 /// The number of results that each Raft group keeps.
 constexpr std::size_t finished_erasures_max = 256;
@@ -63,6 +75,13 @@ struct erasure_exceptions {
 std::vector<command::any> start_of_erasure(const std::string& uid,
                                            std::uint64_t now,
                                            erasure_exceptions kept = {});
+
+/// Returns the `erasure_job::name` of the erasure of a group.
+std::string group_erasure_name(std::string_view id, std::uint64_t generation);
+
+/// Returns the first value of that job.
+command::control_put start_of_group_erasure(const std::string& id,
+                                            std::uint64_t generation);
 
 struct erasure_counts {
   std::uint64_t messages = 0;
@@ -145,8 +164,10 @@ struct erasure_job {
                                 std::span<const named_value> results) const;
 };
 
-/// Returns the jobs that the values with `running_erasure_prefix` describe.
+/// Returns the jobs that the values with `prefix` describe.
 /// Those of one user are sorted by their start.
-std::vector<erasure_job> erasure_jobs_in(std::span<const named_value> all);
+std::vector<erasure_job> erasure_jobs_in(std::span<const named_value> all,
+                                         std::string_view prefix
+                                         = running_erasure_prefix);
 
 } // namespace jindou

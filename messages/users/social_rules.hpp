@@ -34,6 +34,8 @@ struct member_facts {
   std::optional<keyed::chosen_rules> rules = {};
   /// The user is an observer, and so not `subscribed`.
   bool observer = false;
+  /// That of the `erased_group_row`, or 0.
+  std::uint64_t generation = 0;
 
   /// False for a group with its own id until it gets a role or a setting.
   bool has_roles() const {

@@ -58,6 +58,7 @@ constexpr reason reason_of(errc e) {
   case errc::forbidden_mention:
     return reason::not_allow_send;
   case errc::disbanded:
+  case errc::group_erasing:
     return reason::disband;
   case errc::denied:
     return reason::in_blacklist;

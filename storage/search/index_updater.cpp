@@ -173,6 +173,8 @@ void index_updater::entry_effects::add(group_id group, const raft::entry& x) {
     return;
   if (const auto* hide = std::get_if<command::messages_hide>(&*any))
     hidden.push_back(hide->channel);
+  if (const auto* erase = std::get_if<command::group_erase>(&*any))
+    hidden.push_back(erase->channel);
   if (const auto* event = std::get_if<command::event_put>(&*any))
     streams.emplace(event->channel, event->client_msg_no);
   if (const auto* ended = std::get_if<command::message_expire>(&*any))

@@ -1,7 +1,6 @@
 #include "storage/users/user_removal.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/state/revision.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "messages/wire/json_text.hpp"
@@ -12,26 +11,6 @@
 namespace jindou::storage {
 
 namespace {
-
-/// Half of the changed rows at which the applier starts a state checkpoint, so
-/// that a step never makes it wait for the disk.
-constexpr std::size_t removal_rows_max = 128;
-
-void add_deletion(const channel_key& channel, const stored_message& x,
-                  bool keeps_streams, removal_step& out) {
-  auto* last = out.commands.empty()
-                 ? nullptr
-                 : std::get_if<command::messages_delete>(&out.commands.back());
-  if (last == nullptr || last->channel != channel
-      || last->messages.size() == command::messages_delete::messages_max)
-    last = &std::get<command::messages_delete>(
-      out.commands.emplace_back(command::messages_delete{channel, {}}));
-  last->messages.push_back(deletion_of(x));
-  last->messages.back().from_uid.clear();
-  if (keeps_streams)
-    last->messages.back().streamed.clear();
-  ++out.rows;
-}
 
 std::uint64_t size_of_list(const channel_row& of, command::list x) {
   return of.counts[static_cast<std::size_t>(x)];
@@ -85,24 +64,6 @@ std::vector<command::any> leave_lists(const user_channel& in,
   return res;
 }
 
-/// Conversations have their own command, which also works at level 2. That of
-/// reactions also changes their count and their feed.
-command::any plain_removal_of(const keyed::description& from,
-                              const row_values& row) {
-  if (from.id == keyed::reaction_row::declared.id) {
-    auto copy = row;
-    auto x = keyed::take_row<keyed::reaction_row>(copy);
-    return command::reaction_drop{std::move(x.channel), x.seq,
-                                  std::move(x.uid)};
-  }
-  if (from.id == table::conversation)
-    return command::conversation_drop{std::get<std::string>(row[0]),
-                                      keyed::channel_in(row, 2)};
-  return command::table_drop{
-    static_cast<std::uint8_t>(from.id),
-    keyed::encode_values(std::span{row}.first(from.key_columns))};
-}
-
 } // namespace
 
 result<removal_step> user_removal::step() {
@@ -123,7 +84,7 @@ result<removal_step> user_removal::step() {
 }
 
 bool user_removal::is_full(const removal_step& x) const {
-  return x.rows >= removal_rows_max || scan_.exhausted();
+  return x.is_full() || scan_.exhausted();
 }
 
 void user_removal::drop_account(removal_step& out) {
@@ -163,7 +124,7 @@ bool user_removal::delete_messages(user_channel& in, removal_step& out) {
   while (seq_ < in.last_relevant && !is_full(out))
     if (auto x = scan_.message(in, ++seq_);
         x && !(x->deleted && x->body.from_uid.empty()))
-      add_deletion(row.key, *x, scan_.shares_streams(in, *x), out);
+      out.add_deletion(row.key, *x, scan_.shares_streams(in, *x));
   return seq_ >= in.last_relevant;
 }
 
@@ -243,8 +204,6 @@ bool user_removal::drop_rows_of(const keyed::description& of,
   return i == end;
 }
 
-/// /message/send notes the origin of a streamed message as JSON, if no group
-/// has recorded it.
 void user_removal::drop_notes(removal_step& out) {
   const auto sender = "\"from_uid\":" + wire::json_string(scan_.uid());
   auto past_notes = false;

@@ -2,32 +2,17 @@
 
 #include "messages/log/commands/command.hpp"
 #include "messages/users/erasure_job.hpp"
+#include "storage/users/removal_step.hpp"
 #include "storage/users/user_finder.hpp"
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace jindou::storage {
-
-/// The next commands that remove the data of a user from one Raft group. All of
-/// them can be repeated.
-struct removal_step {
-  /// Changes of a channel's flags and lists. Its actor must propose them.
-  struct channel_change {
-    channel_key channel;
-    std::vector<command::any> commands;
-  };
-
-  std::vector<command::any> commands;
-  std::vector<channel_change> changes;
-  /// The number of messages and other rows that the step deletes.
-  std::size_t rows = 0;
-};
 
 /// One round of the erasure of a user in one Raft group. It runs on the leader,
 /// and only reads. It keeps no lasting state, so a new leader starts again.
@@ -63,8 +48,6 @@ public:
   result<removal_step> step();
 
 private:
-  static constexpr std::string_view stream_note_prefix = "stream/";
-
   enum class stage : std::uint8_t {
     account,
     channels,

@@ -163,6 +163,21 @@ std::optional<user_channel> user_scan::first_channel_before(chan_t end,
   return res;
 }
 
+std::optional<user_channel> user_scan::whole_channel(const channel_key& key) {
+  ++reads_;
+  const auto row = or_absent(store_.tables.channel(rep_, key.type, key.id));
+  auto stored = row ? store_.history.channel_at(row->chan_no) : std::nullopt;
+  if (!stored)
+    return std::nullopt;
+  load_journal();
+  user_channel res;
+  res.stored = *std::move(stored);
+  res.last_seq = res.last_relevant = std::max<message_seq>(
+    res.stored.head.last_seq, last_in_journal(res.stored.row.chan_no));
+  res.chat = true;
+  return res;
+}
+
 /// Returns 0 if the journal has no message of the channel.
 message_seq user_scan::last_in_journal(chan_t no) const {
   const auto end = std::ranges::lower_bound(

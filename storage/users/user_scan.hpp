@@ -108,6 +108,10 @@ public:
   /// returns it. Returns nothing if it is `exhausted` or `past_channels`.
   std::optional<user_channel> next_channel(chan_t& no);
 
+  /// Returns a channel like a chat of the user, so that `message` returns all
+  /// its messages. Returns nothing if this replica does not have it.
+  std::optional<user_channel> whole_channel(const channel_key& key);
+
   bool past_channels(chan_t no) const {
     return no >= store_.history.checkpoint().next_chan;
   }
@@ -136,6 +140,12 @@ public:
   /// true if it has reached the end.
   bool visit_rows(row_range& range,
                   const std::function<bool(const row_values&)>& visit);
+
+  /// An error ends the step.
+  void check(result<void> x) {
+    if (outcome_)
+      outcome_ = std::move(x);
+  }
 
   /// Returns the value of `x`. An error ends the step.
   template <class T>

@@ -116,6 +116,8 @@ std::vector<command::any> some_commands() {
     c::draft_put{{"u1", group, {}, {}, "draft"}, 1},
     c::pin_put{group, 1, 77, "u1"},
     c::inbox_marks_put{"u1", group, 1, true, true},
+    c::group_erase{made},
+    c::group_erase_end{made, 1},
     c::log_trim{3},
     c::message_expire{1, 1, 2, 77, "n1"},
     c::messages_hide{group, 0, ""},

@@ -37,6 +37,7 @@ constexpr std::pair<errc, std::string_view> rejection_sentences[]{
    "The sender has reached rates.new-contacts-per-day."},
   {errc::disbanded, "The channel is disbanded."},
   {errc::frozen, "The group is frozen. Only the back end may write."},
+  {errc::group_erasing, "The group was being erased."},
   {errc::disk_full, "The disk of the store was full."},
 };
 

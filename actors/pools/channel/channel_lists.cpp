@@ -138,6 +138,17 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
     list_of(remove->list).remove(remove->uids);
   else if (auto* all = std::get_if<members_clear>(&x))
     clear(all->list, may_move);
+  else if (std::holds_alternative<group_erase>(x))
+    start_empty(channel_flags::was_erased | channel_flags::erasing, may_move);
+  else if (std::holds_alternative<group_erase_end>(x))
+    start_empty(channel_flags::was_erased, may_move);
+}
+
+void channel_lists::start_empty(std::uint32_t flags, bool may_move) {
+  channel_view empty;
+  empty.flags = flags;
+  empty.list_version = assigned_version_;
+  assign(empty, may_move);
 }
 
 void channel_lists::note_record() {

@@ -117,6 +117,7 @@ public:
 private:
   subscriber_set& list_of(command::list which);
   void edit_one(const command::any& x, bool may_move);
+  void start_empty(std::uint32_t flags, bool may_move);
   void clear(command::list which, bool may_move);
   void edit_observers(const command::any& x);
   void review_listeners();

@@ -7,16 +7,19 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "storage/store_health.hpp"
+#include "storage/users/removal_step.hpp"
 #include "storage/users/user_scan.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <vector>
 
 namespace jindou::app {
 
-/// The parts of the node that the erasure of users needs.
+/// The parts of the node that the erasure of users and groups needs.
 struct erasure_options {
   shared_options config;
   /// A read-only connection that nothing else uses.
@@ -33,11 +36,28 @@ struct erasure_options {
   /// The number of unfinished jobs in the cluster. Any thread may read it.
   std::shared_ptr<std::atomic<std::size_t>> running
     = std::make_shared<std::atomic<std::size_t>>();
+  /// The same for the jobs of groups.
+  std::shared_ptr<std::atomic<std::size_t>> running_groups
+    = std::make_shared<std::atomic<std::size_t>>();
 };
 
 /// Returns the nodes that have a data directory in the cluster, and so must
 /// confirm an erasure. `cluster` is null on a single node.
 std::vector<node_id> data_holders(const cluster::host_port* cluster,
                                   node_id own_id);
+
+/// Returns a number that changes when this node applies an entry in one of the
+/// data groups, which are those from 1 to `groups` - 1.
+std::uint64_t applied_sum_of(const storage::store_health& x,
+                             std::size_t groups);
+
+/// True if the store and the search index have erased all that was deleted
+/// before `applied_ms`. Units: ms since 1970.
+bool has_erased_since(const storage::store_health& x, std::int64_t applied_ms);
+
+/// Returns the pause after a step whose reading has taken `took`.
+std::chrono::nanoseconds pause_after(const storage::removal_step& x,
+                                     std::chrono::nanoseconds took,
+                                     const erasure_options& by);
 
 } // namespace jindou::app

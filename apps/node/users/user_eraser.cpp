@@ -27,6 +27,7 @@ constexpr std::chrono::milliseconds interval_per_job{3};
 
 actors::waiting<void> user_eraser::run() {
   for (;;) {
+    of_groups_.look();
     const auto pause = co_await turn();
     co_await context_.sleep_for(pause);
   }
@@ -68,9 +69,7 @@ bool user_eraser::leads(group_id group) const {
 actors::waiting<void> user_eraser::refresh() {
   refresh_at_ = context_.now() + busy_job_interval
                 + (std::ssize(jobs_) * interval_per_job);
-  std::uint64_t applied = 0;
-  for (group_id group = 1; group <= groups(); ++group)
-    applied += options_.health->applied[group];
+  const auto applied = applied_sum_of(*options_.health, groups() + 1U);
   if (jobs_.empty() && applied_sum_ == applied)
     co_return;
   auto values = co_await read_values(running_erasure_prefix, 0);
@@ -158,9 +157,7 @@ user_eraser::stepped user_eraser::confirm(const erasure_job& job,
       co_return done.error();
     mine.applied_ms = wall_clock_ms();
   }
-  const std::int64_t erased_to = options_.health->erased_to_ms;
-  if (erased_to <= mine.applied_ms || erased_to > wall_clock_ms()
-      || options_.health->search_erased_to_ms <= mine.applied_ms)
+  if (!has_erased_since(*options_.health, mine.applied_ms))
     co_return no_job_work;
   if (options_.actions && !options_.actions->erase_user(job.key))
     co_return no_job_work;

@@ -2,6 +2,7 @@
 
 #include "actors/services/supervision/service.hpp"
 #include "apps/node/users/erasure_options.hpp"
+#include "apps/node/users/group_eraser.hpp"
 #include "messages/users/erasure_job.hpp"
 #include "storage/users/user_removal.hpp"
 
@@ -113,6 +114,7 @@ private:
 
   actors::service_context& context_;
   erasure_options options_;
+  group_eraser of_groups_{context_, options_};
   std::vector<erasure_job> jobs_;
   std::map<std::string, local_work> work_;
   std::size_t next_job_ = 0;

@@ -19,15 +19,6 @@ constexpr std::ptrdiff_t user_scans_max = 8;
 /// scan of the next one. A job with more to delete does not delay them further.
 constexpr std::chrono::seconds shared_scan_wait{2};
 
-/// A deleted message writes a tombstone with three indexes. So it counts as
-/// this many rows of `retention.delete-rate`.
-constexpr std::size_t rows_per_deletion = 4;
-
-/// Reading leaves a third of the time to WAL checkpoints and other threads.
-auto pause_after_reading(user_eraser::clock::duration took) {
-  return took / 2;
-}
-
 } // namespace
 
 user_eraser::stepped user_eraser::hide(const erasure_job& job,
@@ -129,7 +120,8 @@ user_eraser::step_result user_eraser::begin_walk(const erasure_job& job,
     x.shared_at = context_.now();
     if (auto done = x.finder->step(); !done)
       warn(job, done.error().context);
-    return std::optional{pause_after_reading(context_.now() - x.shared_at)};
+    return std::optional{
+      pause_after({}, context_.now() - x.shared_at, options_)};
   }
   auto walks = [](const auto& y) {
     return y.second.scanning && y.second.scanning->walks;
@@ -166,15 +158,11 @@ user_eraser::stepped user_eraser::continue_scan(const erasure_job& job,
     }
     x.step = *std::move(next);
   }
-  const auto after_reading = pause_after_reading(context_.now() - began);
+  const auto pause = pause_after(*x.step, context_.now() - began, options_);
   if (auto done = co_await carry_out(x); !done)
     co_return done.error();
-  const auto rate = std::max(options_.config->retention.delete_rate,
-                             options_.config->retention.rate);
-  const std::chrono::microseconds after_writing{
-    std::exchange(x.step, {})->rows * rows_per_deletion * 1'000'000 / rate};
-  co_return std::optional{
-    std::max<clock::duration>(after_reading, after_writing)};
+  x.step.reset();
+  co_return std::optional{pause};
 }
 
 /// Removes from `x.step` what is applied, so that a retry does only the rest.
@@ -248,10 +236,8 @@ user_eraser::publish_changes(const std::vector<const erasure_job*>& jobs,
     changed = changed || part.changed_in == part.rounds + 1;
     first_round = first_round || part.rounds == 0;
   }
-  // This command deletes nothing, but moves the deletion mark. Even a group
-  // without rows of the user can have log entries with its data.
-  const std::vector<command::any> trim{
-    command::control_drop{std::string{running_erasure_prefix}}};
+  // Even a group without rows of the user can have log entries with its data.
+  const std::vector trim{storage::trim_request()};
   if (changed || first_round)
     if (auto done = co_await propose(group, trim); !done)
       co_return done.error();

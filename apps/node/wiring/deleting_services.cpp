@@ -50,6 +50,11 @@ node_core::add_erasure(actors::service_host& to,
     "Number of jobs of /user/erase that are not done yet. All nodes of a "
     "cluster report the same jobs.",
     "", [n = options.running] { return static_cast<double>(*n); });
+  stats_->gauge(
+    "jindou_group_erasures_running",
+    "Number of jobs of /channel/erase that are not done yet. All nodes of a "
+    "cluster report the same jobs.",
+    "", [n = options.running_groups] { return static_cast<double>(*n); });
   return {};
 }
 

@@ -7,6 +7,7 @@
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/commands/conversation_commands.hpp"
 #include "messages/log/commands/group_commands.hpp"
+#include "messages/log/commands/group_erasure_commands.hpp"
 #include "messages/log/commands/inbox_commands.hpp"
 #include "messages/log/commands/observer_commands.hpp"
 #include "messages/log/commands/pending_commands.hpp"
@@ -109,6 +110,8 @@ enum class op : std::uint8_t {
   observers_remove = 69,
   group_freeze = 70,
   labels_put = 71,
+  group_erase = 72,
+  group_erase_end = 73,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -290,7 +293,8 @@ struct any
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
         removal_keep, invitations_charge, push_options_put, upload_refund,
         uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
-        draft_put, observers_add, observers_remove, group_freeze, labels_put> {
+        draft_put, observers_add, observers_remove, group_freeze, labels_put,
+        group_erase, group_erase_end> {
   using variant::variant;
 
   any() = default;

@@ -117,6 +117,8 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::observers_remove, 7, notifies::channel, erased::never},
   {op::group_freeze, 7, notifies::channel, erased::never},
   {op::labels_put, 7, notifies::nobody, erased::if_rejected},
+  {op::group_erase, 7, notifies::channel, erased::always},
+  {op::group_erase_end, 7, notifies::channel, erased::always},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -188,6 +190,8 @@ constexpr auto essential_ops = std::to_array<op>({
   op::uses_recount,
   op::report_erase,
   op::removal_keep,
+  op::group_erase,
+  op::group_erase_end,
 });
 
 /// True for one of `essential_ops`, and for an entry that is no command.

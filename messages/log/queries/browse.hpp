@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-/// The query with which the shell browses stored users and channels. Times are
-/// in ms since 1970. No response contains a token.
+/// The query that lists and shows stored users and channels. Times are in
+/// ms since 1970. No response contains a token.
 namespace jindou {
 
 /// The maximum number of rows in one page. The applier applies no entries while
@@ -72,6 +72,7 @@ struct browsed {
   std::vector<browsed_channel> channels;
   std::vector<list_member> members;
   retention_view retention;
+  std::vector<std::string> ids;
   /// It is empty after the last page.
   std::optional<browse_cursor> next;
   /// True if data of a corrupt group is missing.
@@ -98,6 +99,10 @@ struct browse {
     members,
     /// The `users` and `channels` of any type whose id is `key.id`.
     name,
+    /// A page of `ids` that begin with `key.id`: those of groups, or of users
+    /// if `key.type` is `channel_type::person`. It leaves out erased ones, so
+    /// it can be empty although it has a `next`.
+    ids,
   };
 
   subject what = subject::users;

@@ -60,6 +60,8 @@ struct chat_news {
   bool pins = false;
   /// `pin_state_row::version`.
   std::uint64_t pin_version = 0;
+  /// `erased_group_row::generation`. It is set only if `any` is true.
+  std::uint64_t generation = 0;
 
   bool any() const {
     return messages || extras || profile || members || conversation || receipts

@@ -6,6 +6,7 @@
 #include "messages/users/erased_chat.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/applier/served_replicas.hpp"
+#include "storage/state/applier/stored_ids.hpp"
 #include "storage/state/reads/first_names.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/social_reads.hpp"
@@ -25,13 +26,16 @@ namespace {
 /// early. That takes the applier about 20 ms.
 constexpr std::size_t skipped_chats_max = 2'000;
 
-/// True if nothing is left of a chat but its name, which contains a uid. The
-/// erasure of a user leaves such rows, because sequence numbers must continue.
+/// True if nothing is left of a chat but its name. The erasure of a user or a
+/// group leaves such rows, because sequence numbers must continue.
 bool is_empty_chat(const browsed_channel& x) {
   namespace flags = command::channel_flags;
   if (x.messages != 0)
     return false;
   return (x.flags & flags::lost_conversations) != 0
+         || ((x.flags & (flags::was_erased | flags::exists))
+               == flags::was_erased
+             && x.counts == decltype(x.counts){})
          || (has_two_ends(x.key) && (x.flags & ~flags::exists) == 0
              && x.counts == decltype(x.counts){});
 }
@@ -370,6 +374,8 @@ errc state_browser::read() {
   case browse::subject::name:
     read_name();
     break;
+  case browse::subject::ids:
+    return errc::unsupported;
   }
   return errc::none;
 }
@@ -378,6 +384,8 @@ errc state_browser::read() {
 
 jindou::result<browsed> browse_replicas(const browse& what,
                                         served_replicas& replicas) {
+  if (what.what == browse::subject::ids)
+    return list_stored_ids(what, replicas);
   state_browser browser{what, replicas};
   const auto e = browser.read();
   if (replicas.dead())

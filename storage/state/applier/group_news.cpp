@@ -46,9 +46,12 @@ public:
         = read<bool>(data_owner::channel(peer), [&](state& of, auto after) {
             return has_new_profile(of, peer, what_.uid, after);
           });
-    if (res.any())
-      res.extra_version = read<change_number>(
-        owner, [&](state& of, auto) { return extra_version_of(of, chat); });
+    if (!res.any())
+      return res;
+    res.extra_version = read<change_number>(
+      owner, [&](state& of, auto) { return extra_version_of(of, chat); });
+    res.generation = read<std::uint64_t>(
+      owner, [&](state& of, auto) { return generation_of(of, chat); });
     return res;
   }
 

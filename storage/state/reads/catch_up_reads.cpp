@@ -8,6 +8,7 @@
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/change_marks.hpp"
 #include "storage/state/rules/history/apply_pins.hpp"
+#include "storage/state/rules/social/apply_group_erasure.hpp"
 
 #include <algorithm>
 #include <set>
@@ -204,6 +205,16 @@ result<change_number> extra_version_of(state& of, const channel_key& channel) {
     return last.error();
   return std::max(change_number_of(last->extras, 0),
                   newest->empty() ? 0 : newest->front().change);
+}
+
+result<std::uint64_t> generation_of(state& of, const channel_key& channel) {
+  const auto found = of.channels().find(channel.type, channel.id);
+  if (!found || *found == nullptr)
+    return found ? result<std::uint64_t>{std::uint64_t{0}} : found.error();
+  const auto last = last_erasure_of(of, (*found)->row);
+  if (!last)
+    return last.error();
+  return last->generation;
 }
 
 result<left_chats> view_of(const fetch_left_chats& what, state& of) {

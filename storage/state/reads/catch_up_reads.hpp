@@ -26,6 +26,9 @@ result<bool> has_changed_conversation(state& of, const std::string& uid,
 /// Returns `extras_page::latest`.
 result<change_number> extra_version_of(state& of, const channel_key& channel);
 
+/// Returns how often a group was erased.
+result<std::uint64_t> generation_of(state& of, const channel_key& channel);
+
 result<left_chats> view_of(const fetch_left_chats& what, state& of);
 result<extras_page> view_of(const fetch_extras& what, state& of);
 

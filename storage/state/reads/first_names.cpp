@@ -20,11 +20,14 @@ first_names::next_match(const channel_key& key) const {
   return channel_key{static_cast<std::uint8_t>(key.type + 1), filter_.prefix};
 }
 
-void first_names::add(const channel_key& key) {
+void first_names::add(channel_key key) {
+  if (const auto at = key.id.find('@');
+      filter_.folds_chats && at != std::string::npos)
+    key.id.resize(at + 1);
   if (key.type < filter_.type_min || key <= filter_.after || is_beyond(key)
       || !key.id.starts_with(filter_.prefix))
     return;
-  keys_.insert(key);
+  keys_.insert(std::move(key));
   if (keys_.size() > filter_.limit)
     keys_.erase(std::prev(keys_.end()));
 }
@@ -40,7 +43,10 @@ result<void> first_names::add_sorted(const scan& source) {
       return false;
     }
     add(key);
-    return true;
+    const auto at = filter_.folds_chats ? key.id.find('@') : std::string::npos;
+    if (at != std::string::npos)
+      next = channel_key{key.type, key.id.substr(0, at) + char{'@' + 1}};
+    return at == std::string::npos;
   };
   while (next && !is_beyond(*next)) {
     const auto from = *next;

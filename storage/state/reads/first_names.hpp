@@ -21,6 +21,9 @@ struct name_filter {
   channel_key after;
   /// Shape: at least 1.
   std::size_t limit = 1;
+  /// If true, the key `ann@` stands for all chats whose id begins with it. A
+  /// user can have thousands, and one seek passes them.
+  bool folds_chats = false;
 };
 
 /// Collects the first keys that match a filter from several sources. Once the
@@ -38,7 +41,7 @@ public:
     // nop
   }
 
-  void add(const channel_key& key);
+  void add(channel_key key);
 
   /// Adds the keys of a sorted source. It skips those without the prefix by
   /// starting a new scan, at most twice for each channel type.

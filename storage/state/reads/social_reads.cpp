@@ -9,6 +9,7 @@
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
+#include "storage/state/rules/social/apply_group_erasure.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -76,6 +77,9 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
                   : in.rows().has<member_row>(row.chan_no, list::deny, uid);
   if (!denied)
     return denied.error();
+  const auto erased = last_erasure_of(in, row);
+  if (!erased)
+    return erased.error();
   return with_group_rules(
     in, channel, uid,
     {.flags = row.flags,
@@ -85,7 +89,8 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
      .role = role->value_or(keyed::role_row{}).role,
      .denied = *denied,
      .denied_count = denied_count,
-     .observer = place->observer});
+     .observer = place->observer,
+     .generation = erased->generation});
 }
 
 result<std::string> labels_of(keyed_tables& in, const channel_key& group) {

@@ -13,6 +13,7 @@
 #include "storage/state/rules/history/apply_reactions.hpp"
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/state/rules/social/apply_group_erasure.hpp"
 #include "storage/state/rules/social/apply_observers.hpp"
 #include "storage/state/rules/social/apply_reports.hpp"
 #include "storage/state/rules/social/apply_social.hpp"
@@ -53,6 +54,17 @@ decode_at_level(const cut_row& mark, const record::head& head, byte_span rec) {
   if (res && mark.feature_level < seventh_feature_level && has_user_flag(*res))
     return errc::corrupt;
   return res;
+}
+
+result<bool> names_group_in_erasure(state& in, const command::any& x) {
+  const auto channel_of = []<class Command>(const Command& cmd) {
+    if constexpr (waits_for_erasure<Command>)
+      return &cmd.channel;
+    else
+      return static_cast<const channel_key*>(nullptr);
+  };
+  const auto* channel = std::visit(channel_of, x);
+  return channel != nullptr ? is_being_erased(in, *channel) : false;
 }
 
 template <class Rules, class Command>
@@ -96,6 +108,8 @@ result<applied> applying::run(byte_span rec) {
   auto x = decode_at_level(state_.mark(), head_, rec);
   if (!x)
     return finish(refuse(x.error()));
+  if (const auto waits = names_group_in_erasure(state_, *x); !waits || *waits)
+    return finish(waits ? refuse(errc::group_erasing) : waits.error());
   social_rules social{state_, head_, res_, *this};
   auto by_its_rules = [this, &social](const auto& cmd) {
     if constexpr (plain_rules::has<decltype(cmd)>)
@@ -104,6 +118,8 @@ result<applied> applying::run(byte_span rec) {
       return pending_.on(cmd);
     else if constexpr (applies<observer_rules, decltype(cmd)>)
       return observer_rules{state_, head_, res_, *this}.on(cmd);
+    else if constexpr (applies<group_erasure_rules, decltype(cmd)>)
+      return group_erasure_rules{state_, head_, res_, *this}.on(cmd);
     else if constexpr (requires { social.on(cmd); })
       return social.on(cmd);
     else

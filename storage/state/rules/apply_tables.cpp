@@ -143,6 +143,10 @@ result<void> table_rules::after_drop(const keyed::description& in,
   // The erasure of a user removes that user's pins.
   if (in.id == keyed::pin_row::declared.id)
     return note_changed_pins(state_, head_.index, keyed::channel_in(row, 1));
+  if (in.id == keyed::left_chat_row::declared.id
+      && state_.mark().feature_level >= seventh_feature_level)
+    return marks_.forgotten(std::get<std::string>(row[0]),
+                            keyed::channel_in(row, 3));
   if (in.id != keyed::profile_row::declared.id)
     return {};
   const auto profile = keyed::channel_in(row, 1);

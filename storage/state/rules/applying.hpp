@@ -26,6 +26,7 @@ public:
   }
 
 private:
+  friend class group_erasure_rules;
   friend class observer_rules;
   friend class social_rules;
 

@@ -206,7 +206,14 @@ result<void> change_marks::forgotten(const conversation_row& x) {
   if (!marks(x))
     return {};
   drop_rows_of(x);
-  return end_cursors(x.uid, index_);
+  return forgotten(x.uid, x.channel);
+}
+
+result<void> change_marks::forgotten(const std::string& uid,
+                                     const channel_key& channel) {
+  if (channel.type == channel_type::group)
+    report(chat_change::kind::listing, channel, uid);
+  return end_cursors(uid, index_);
 }
 
 result<void> change_marks::end_cursors(std::string_view uid,

@@ -84,8 +84,11 @@ public:
   result<void> left(const conversation_row& x);
 
   /// For a deleted conversation that must leave no trace, because it can name
-  /// an erased user. The older cursors of its user become too old.
+  /// an erased user or group. The older cursors of its user become too old.
   result<void> forgotten(const conversation_row& x);
+
+  /// The same for a deleted `left_chat_row`.
+  result<void> forgotten(const std::string& uid, const channel_key& channel);
 
 private:
   using channel_row = keyed::channel_change_row;

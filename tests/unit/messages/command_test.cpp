@@ -147,6 +147,8 @@ std::vector<golden> goldens() {
     {observers_remove{g1, {"v"}}, "0102020067310100010076"},
     {group_freeze{g1, true}, "01020200673101"},
     {labels_put{g1, "a b"}, "0102020067310300612062"},
+    {group_erase{g1}, "010202006731"},
+    {group_erase_end{g1, 3}, "0102020067310300000000000000"},
     {group_disband{g1, "u"}, "010202006731010075"},
     {block_put{"u", "v", true, 2}, "010100750100760102000000"},
     {contacts_charge{"u", {"v"}, 2}, "01010075010001007602000000"},
@@ -246,7 +248,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 71U);
+  EXPECT_EQ(command::op_count, 73U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

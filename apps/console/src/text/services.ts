@@ -14,7 +14,7 @@ export const purposes = {
   watching: ['Tells clients who is online', '通知客户端谁在线'],
   search: ['Keeps the search index, and runs searches', '维护搜索索引并执行搜索'],
   'message-scans': ['Finds stored messages without an index', '在没有索引时查找已存储的消息'],
-  erasure: ['Erases users', '抹除用户'],
+  erasure: ['Erases users and groups', '抹除用户和群组'],
   exports: ['Reads the data of a user for an export', '读取用户数据以供导出'],
   repairs: ['Finishes changes that were interrupted', '完成被中断的变更'],
   'file-sweeper': ['Deletes files that are no longer used', '删除不再使用的文件'],

@@ -72,6 +72,7 @@ export const states = {
   banned: ['Banned', '已封禁', 'bad'],
   send_banned: ['Sending banned', '已全局禁言', 'bad'],
   disbanded: ['Disbanded', '已解散', 'bad'],
+  group_erasing: ['Group is being erased', '群组正在抹除', 'bad'],
   denied: ['On the deny list', '在黑名单中', 'bad'],
   not_allowed: ['Not allowed', '不允许', 'bad'],
   not_subscribed: ['Not a member', '不是成员', 'bad'],

@@ -1,3 +1,4 @@
+#include "messages/users/erased_chat.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/applying.hpp"
@@ -55,6 +56,8 @@ result<void> applying::move_in(const command::append_message& x) {
   if (*found == nullptr)
     return refuse(errc::unavailable);
   auto& to = **found;
+  if (command::channel_flags::is_erasing(to.row.flags))
+    return refuse(errc::group_erasing);
   if (x.imported_seq <= to.row.moved_to)
     return move_in_again(to, x);
   if (to.head.last_seq != to.row.moved_to

@@ -1,5 +1,6 @@
 #include "messages/basics/hash.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/users/erased_chat.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/line_runs.hpp"
@@ -11,6 +12,7 @@
 #include "storage/state/rules/history/apply_reactions.hpp"
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/state/rules/social/apply_group_erasure.hpp"
 
 #include <algorithm>
 
@@ -72,8 +74,12 @@ result<void> add_rows_of_message(state& in, const record::head& head,
   return {};
 }
 
-/// Returns why `x` cannot be the message that creates its channel.
-errc why_not_created(const command::append_message& x) {
+/// Returns why `x` cannot be stored in `to`, which is null for a new channel.
+errc why_not_stored(const command::append_message& x, const channel* to) {
+  if (to != nullptr)
+    return command::channel_flags::is_erasing(to->row.flags)
+             ? errc::group_erasing
+             : errc::none;
   if (x.chan_no != 0)
     return errc::corrupt; // names a channel that nobody has made
   return x.channel_id.empty() ? errc::invalid_argument : errc::none;
@@ -114,7 +120,7 @@ result<void> applying::on(const command::append_message& x) {
   if (!found)
     return found.error();
   auto* to = *found;
-  if (const auto why = why_not_created(x); to == nullptr && why != errc::none)
+  if (const auto why = why_not_stored(x, to); why != errc::none)
     return refuse(why);
   auto hash = hashes_of(x, to);
   if (to != nullptr) {
@@ -181,6 +187,9 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
                                message_seq seq) {
   if (seq < to.head.first_seq || seq > to.head.last_seq)
     return false; // of another channel with the same hash
+  if (const auto last = last_erasure_of(state_, to.row);
+      !last || seq <= last->to_seq)
+    return last ? result<bool>{false} : last.error();
   auto expired = expired_seqs{state_.rows(), to.row}.contains(seq);
   if (!expired)
     return expired.error();

@@ -5,7 +5,6 @@
 #include "storage/state/formats/expired_seqs.hpp"
 
 #include <algorithm>
-#include <limits>
 
 namespace jindou::storage {
 
@@ -64,14 +63,7 @@ row_range rows_of_channel(const keyed::description& in, const channel_row& of) {
 /// Makes such a range begin at the lowest key that the message `seq` can have.
 row_range from_message(row_range x, message_seq seq) {
   x.start.emplace_back(number(seq));
-  for (auto i = x.start.size(); i < x.of->key_columns; ++i)
-    if (const auto type = x.of->columns()[i].type;
-        type == keyed::column_type::integer)
-      x.start.emplace_back(std::numeric_limits<std::int64_t>::min());
-    else
-      x.start.push_back(type == keyed::column_type::text
-                          ? value{std::string{}}
-                          : value{byte_vector{}});
+  x.complete_start();
   return x;
 }
 

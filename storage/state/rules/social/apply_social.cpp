@@ -3,6 +3,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/log/commands/command_traits.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/erased_chat.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
@@ -91,7 +92,8 @@ result<errc> social_rules::check_creation(const command::group_create& x) {
     return facts.error();
   if (facts->user_group)
     return errc::request_reused;
-  if (facts->flags != 0 || facts->member_count != 0)
+  if ((facts->flags & ~command::channel_flags::was_erased) != 0
+      || facts->member_count != 0)
     return errc::not_allowed;
   auto more = may_create_more(x);
   if (!more)

@@ -94,7 +94,7 @@ protected:
         keyed::invitation_row{"ann", "ben", group, 1},
         keyed::line_run_row{group, 1, 1}, keyed::pin_state_row{group, 1, 1},
         keyed::pin_row{group, 1, 1, "ann"},
-        keyed::kept_unread_row{group, "ben", 1},
+        keyed::kept_unread_row{group, "ben", 1}, keyed::erased_group_row{group},
         keyed::inbox_mark_row{"ben", group, 1, 1},
         keyed::draft_reply_row{"ben", group, 1},
         keyed::forwarded_file_row{group, "key", "ben"});

@@ -1,0 +1,104 @@
+#include "actors/node_api/group_erasure.hpp"
+
+#include "actors/node_api/writes.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/files/file_keys.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// Returns the jobs in the Raft group of `id` whose key begins with `key`.
+waiting<result<std::vector<erasure_job>>>
+read_group_jobs(node_call& call, const std::string& id, std::string key) {
+  const auto home = data_owner::channel(channel_type::group, id);
+  fetch_named_values query{
+    std::string{group_erasure_prefix} + key, call.group_of(home), {}};
+  const auto values = co_await call.read(std::move(query));
+  if (!values)
+    co_return values.error();
+  co_return erasure_jobs_in(*values, group_erasure_prefix);
+}
+
+waiting<result<void>> erase_channel_data(node_call& call, std::string id) {
+  channel_order order{
+    {channel_type::group, std::move(id)}, event_type::channel_delete, {}, {}};
+  order.commands.emplace_back(command::group_erase{order.channel});
+  return carry_out(call, std::move(order));
+}
+
+} // namespace
+
+waiting<result<void>> start_group_erasure(node_call& call, std::string id) {
+  const auto jobs = co_await read_group_jobs(call, id, "");
+  if (!jobs)
+    co_return jobs.error();
+  const auto most = group_erasures_per_home_max(call.data_groups().size());
+  if (jobs->size() >= most
+      && std::ranges::count(*jobs, id, &erasure_job::uid) == 0)
+    co_return errc::too_large;
+  // In the other order, a late entry could hide commands of the next group.
+  const auto done = co_await erase_channel_data(call, command_channel_id(id));
+  if (!done)
+    co_return done;
+  co_return co_await erase_channel_data(call, std::move(id));
+}
+
+/// The row comes first. A row from after the read of the jobs would look done.
+waiting<result<group_erasure_status>> read_group_erasure(node_call& call,
+                                                         std::string id) {
+  using keyed::erased_group_row;
+  const channel_key group{channel_type::group, id};
+  auto query = keyed::query_rows(keyed::row_with<erased_group_row>(group));
+  auto rows = co_await call.read(std::move(query));
+  if (!rows)
+    co_return rows.error();
+  group_erasure_status res;
+  if (rows->empty())
+    co_return res;
+  res.last = keyed::take_row<erased_group_row>(rows->front());
+  auto jobs = co_await read_group_jobs(call, id, erasure_key(id));
+  if (!jobs)
+    co_return jobs.error();
+  for (auto& x : *jobs)
+    if (x.started == res.last.generation && !x.is_leftover())
+      res.job = std::move(x);
+  co_return res;
+}
+
+/// A revoked hold is released with the time 0, and then dead. In this order,
+/// the reads cannot miss one that moves on.
+waiting<result<std::size_t>> count_files_of_erased(node_call& call,
+                                                   std::string id) {
+  std::set<std::string> holders;
+  std::vector<fetch_due_holds> queries;
+  for (const auto& name : {id, command_channel_id(id)}) {
+    const channel_key channel{channel_type::group, name};
+    const auto home = call.group_of(data_owner::channel(channel));
+    holders.insert(channel_hash_of(channel));
+    queries.push_back(
+      {home, keyed::hold_phase::released, 0, fetched_holds_max});
+    queries.push_back(
+      {home, keyed::hold_phase::dead, INT64_MAX, fetched_holds_max});
+  }
+  std::set<std::string> keys;
+  auto is_cut = false;
+  for (auto& query : queries) {
+    const auto found = co_await call.read(std::move(query));
+    if (!found)
+      co_return found.error();
+    is_cut = is_cut || found->size() == fetched_holds_max;
+    for (const auto& x : *found)
+      if (x.revoked == keyed::revocation::erased
+          && holders.contains(x.id.holder.id))
+        keys.insert(x.id.key);
+  }
+  co_return std::max<std::size_t>(keys.size(), is_cut ? 1 : 0);
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,149 @@
+#include "storage/state/applier/stored_ids.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/tables/feature_tables.hpp"
+#include "messages/users/erased_chat.hpp"
+#include "storage/state/applier/served_replicas.hpp"
+#include "storage/state/replica_store.hpp"
+#include "storage/state/rules/social/apply_group_erasure.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// A seek takes about as long as reading this many rows of the same user.
+constexpr int own_rows_before_seek = 4;
+
+/// A device has no row without its user.
+std::vector<const keyed::description*> tables_owned_by_users() {
+  std::vector res{&keyed::description_of<user_row>,
+                  &keyed::description_of<conversation_row>};
+  for (const auto* x : keyed::all_feature_tables())
+    if (x->owned_by == keyed::owner::user)
+      res.push_back(x);
+  return res;
+}
+
+/// Visits the owners of a table's rows, from the uid `from` on.
+result<void> visit_owners(keyed_tables& in, const keyed::description& of,
+                          std::string from, const first_names::visitor& visit) {
+  for (auto passed = own_rows_before_seek; passed == own_rows_before_seek;) {
+    passed = 0;
+    std::string uid;
+    const auto next = [&](row_values& row) {
+      if (std::get<std::string>(row[0]) == uid)
+        return ++passed < own_rows_before_seek;
+      passed = 0;
+      uid = std::move(std::get<std::string>(row[0]));
+      return visit({channel_type::person, uid});
+    };
+    row_range rest{&of, {std::move(from)}};
+    rest.complete_start();
+    if (auto done = in.scan(rest, next); !done)
+      return done;
+    from = uid + '\0';
+  }
+  return {};
+}
+
+} // namespace
+
+stored_ids::stored_ids(const channel_key& of, const std::string& after,
+                       std::size_t limit)
+    : type_(of.type),
+      limit_(limit),
+      with_rows_({type_, type_, of.id, {type_, after}, limit}),
+      with_channel_({type_,
+                     type_,
+                     of.id,
+                     {type_, after},
+                     limit,
+                     type_ == channel_type::person}) {
+  // nop
+}
+
+/// It goes on after an error, so that one run finds all pages that it lacks.
+result<void> stored_ids::add(replica_store& in) {
+  auto res = in.channels().add_names(with_channel_);
+  const auto add_source = [&](const first_names::scan& source) {
+    if (auto done = with_rows_.add_sorted(source); !done && res)
+      res = std::move(done);
+  };
+  add_source([&in](const auto& from, const auto& visit) {
+    return in.rows().scan(
+      rows_with<keyed::profile_row>().from(from), [&visit](row_values& row) {
+        return visit(keyed::take_row<keyed::profile_row>(row).channel);
+      });
+  });
+  if (type_ == channel_type::person)
+    for (const auto* of : tables_owned_by_users())
+      add_source([&](const auto& from, const auto& visit) {
+        return visit_owners(in.rows(), *of, from.id, visit);
+      });
+  return res;
+}
+
+std::set<channel_key> stored_ids::candidates() const {
+  auto res = with_rows_.keys();
+  res.insert(with_channel_.keys().begin(), with_channel_.keys().end());
+  while (res.size() > limit_)
+    res.erase(std::prev(res.end()));
+  return res;
+}
+
+result<bool> stored_ids::has_data(replica_store& in, const channel_key& x) {
+  namespace flags = command::channel_flags;
+  if (is_command_channel(x.id))
+    return false;
+  const auto found = in.channels().find(x.type, x.id);
+  if (!found || *found == nullptr)
+    return found ? result<bool>{false} : found.error();
+  const auto& row = (*found)->row;
+  if (row.counts != decltype(row.counts){})
+    return true;
+  if (x.type == channel_type::person)
+    return (row.flags & ~flags::exists) != 0;
+  const auto last = last_erasure_of(in, row);
+  if (!last)
+    return last.error();
+  return last->generation == 0 || (row.flags & flags::exists) != 0
+         || (*found)->head.last_seq > last->to_seq;
+}
+
+jindou::result<browsed> list_stored_ids(const browse& what,
+                                        served_replicas& replicas) {
+  const auto limit = std::clamp<std::size_t>(what.limit, 1, browsed_rows_max);
+  const auto held = replicas.hold();
+  stored_ids page{what.key, what.after.key.id, limit};
+  auto failure = errc::none;
+  for (std::size_t i = 0; i < replicas.size(); ++i)
+    if (!replicas.usable(i))
+      failure = errc::unavailable;
+    else if (const auto done = page.add(replicas[i]); !done)
+      failure = replicas.failed(i, done.error());
+  browsed res;
+  const auto all = page.candidates();
+  for (const auto& key : all) {
+    const auto i = replicas.of_owner(data_owner::channel(key));
+    if (!i)
+      return i.error();
+    const auto listed = page.is_certain(key)
+                          ? result<bool>{true}
+                          : stored_ids::has_data(replicas[*i], key);
+    if (!listed)
+      failure = replicas.failed(*i, listed.error());
+    else if (*listed)
+      res.ids.push_back(key.id);
+  }
+  if (failure != errc::none)
+    return failure;
+  if (all.size() == limit)
+    res.next = browse_cursor{0, *all.rbegin()};
+  return res;
+}
+
+} // namespace jindou::storage
