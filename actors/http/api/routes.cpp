@@ -22,7 +22,8 @@ std::span<const route> routes() {
                       token_routes(),          user_routes(),
                       report_routes(),         group_control_routes(),
                       push_routes(),           pin_routes(),
-                      flag_routes(),           observer_routes()})
+                      flag_routes(),           observer_routes(),
+                      group_erase_routes(),    id_list_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

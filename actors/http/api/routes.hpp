@@ -23,6 +23,8 @@ std::span<const route> feature_routes();
 std::span<const route> file_routes();
 std::span<const route> flag_routes();
 std::span<const route> group_control_routes();
+std::span<const route> group_erase_routes();
+std::span<const route> id_list_routes();
 std::span<const route> import_routes();
 std::span<const route> mark_routes();
 std::span<const route> message_routes();

@@ -3,6 +3,7 @@
 #include "actors/inspection/shell_call.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/node_api/erasure.hpp"
+#include "actors/node_api/group_erasure.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/limits.hpp"
@@ -11,7 +12,8 @@
 #include <span>
 #include <utility>
 
-// The command `erase`, which starts the same job as /user/erase.
+// The commands `erase` and `erase-group`, which start the same jobs as
+// /user/erase and /channel/erase.
 
 namespace jindou::actors::inspection {
 
@@ -86,6 +88,58 @@ waiting<table> run_erase(shell_call& call) {
   co_return res;
 }
 
+waiting<table> run_erase_group(shell_call& call) {
+  const auto id = call.asked.arguments[0];
+  if (id.empty() || id.size() > limits::name_bytes_max
+      || is_command_channel(id))
+    co_return ended(outcome::usage, "the id of a group has 1 to "
+                                      + std::to_string(limits::name_bytes_max)
+                                      + " bytes, and does not end in ____cmd");
+  if (call.of.receives_move())
+    co_return ended(outcome::failed,
+                    "this node only receives a move from WuKongIM v2");
+  if (!call.of.raft()->has_level(seventh_feature_level))
+    co_return unfinished_erasure(errc::needs_upgrade);
+  auto strict = call.next_call(call.writes_until());
+  // A mistyped id, or one in the form `g1/2`, must not look like a success.
+  browse query{.what = browse::subject::channel,
+               .key = {channel_type::group, id}};
+  const auto found = co_await strict.read(std::move(query));
+  if (found && found->channels.empty())
+    co_return ended(
+      outcome::failed,
+      "no group has this id. Give the id alone, without the type.");
+  result<void> done = found ? result<void>{} : found.error();
+  if (done)
+    done = co_await start_group_erasure(strict, id);
+  if (done)
+    done = co_await strict.wait_until_visible();
+  if (!done && done.error() == errc::too_large)
+    co_return ended(
+      outcome::failed,
+      "too many groups are being erased. Retry in a few seconds.");
+  if (!done)
+    co_return unfinished_erasure(done.error());
+  table res;
+  res.facts = {{"id", id}};
+  res.notes.emplace_back(
+    "The group is hidden, and its erasure continues in the "
+    "background. /channel/erase_status shows its progress.");
+  co_return res;
+}
+
+void add_erase_group_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = "erase-group";
+  x.needs = role::operate;
+  x.usage = "ID";
+  x.sentence = "Erase a group with all messages. This cannot be undone";
+  x.example = "erase-group acme:t-1001";
+  x.arguments_min = x.arguments_max = 1;
+  x.run = as_call(of, run_erase_group);
+  to.add(std::move(x));
+}
+
 } // namespace
 
 void add_erase_command(registry& to, const node_parts& of) {
@@ -99,6 +153,7 @@ void add_erase_command(registry& to, const node_parts& of) {
   x.arguments_max = 3;
   x.run = as_call(of, run_erase);
   to.add(std::move(x));
+  add_erase_group_command(to, of);
 }
 
 } // namespace jindou::actors::inspection

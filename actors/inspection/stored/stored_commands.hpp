@@ -14,7 +14,7 @@ void add_channel_commands(registry& to, const node_parts& of);
 /// Adds `ban`, `unban` and `unmute`.
 void add_ban_commands(registry& to, const node_parts& of);
 
-/// Adds `erase`.
+/// Adds `erase` and `erase-group`.
 void add_erase_command(registry& to, const node_parts& of);
 
 /// Adds `login-link`.

@@ -96,6 +96,8 @@ std::string change_members_json(const chat_news& x) {
     .number("extra_version", x.extra_version);
   if (x.pin_version != 0)
     res.number("pin_version", x.pin_version);
+  if (x.generation != 0)
+    res.number("generation", x.generation);
   return res.end();
 }
 

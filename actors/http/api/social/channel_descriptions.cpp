@@ -125,6 +125,8 @@ void add_rules_and_roles(const http_call& call, const channel_description& x,
   using keyed::member_role;
   const auto lines_on = call.options.config->client_api.group_lines_on;
   to.number("exists", flag_bit_in(x.facts, command::channel_flags::exists));
+  if (x.facts.generation != 0)
+    to.number("generation", x.facts.generation);
   for (const auto& one : named_group_rules)
     to.number(one.name, one.holds_in(x.facts, lines_on) ? 1 : 0);
   if (hides_members(call, x.facts) && x.facts.role == member_role::member)

@@ -1,0 +1,89 @@
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/node_api/group_erasure.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+// The endpoints that start the erasure of a group and report its progress.
+
+namespace jindou::actors::http {
+
+namespace {
+
+std::string parse_erased_group(json_fields& x) {
+  auto key = read_channel(x);
+  x.refuse_if(is_blank(key.id), "channel_id must not be empty");
+  x.refuse_if(is_command_channel(key.id), "channel_id must not end in ____cmd");
+  x.refuse_if(key.type != channel_type::group,
+              "channel_type must be 2, because only a group can be erased");
+  return std::move(key.id);
+}
+
+std::string_view state_of_erasure(const group_erasure_status& x) {
+  if (x.job)
+    return x.job->is_hiding() ? "hiding" : "erasing";
+  return x.last.generation == 0 ? "none" : "done";
+}
+
+waiting<result<std::string>> group_erasure_json(http_call& call,
+                                                std::string id) {
+  const auto found = co_await read_group_erasure(call, id);
+  if (!found)
+    co_return found.error();
+  json_object res;
+  res.number("status", 200)
+    .text("state", state_of_erasure(*found))
+    .number("generation", found->last.generation)
+    .array("pending_nodes",
+           found->job ? found->job->pending(call.options.node.data_holders())
+                      : std::vector<node_id>{},
+           [](node_id x) { return std::to_string(x); });
+  if (found->last.generation == 0)
+    co_return res.end();
+  res.text("started_at", time_text(found->last.time));
+  if (found->job && found->job->is_hiding())
+    co_return res.end();
+  const auto files = co_await count_files_of_erased(call, std::move(id));
+  if (!files)
+    co_return files.error();
+  co_return res.number("files_pending", *files).end();
+}
+
+/// It does not wait for the job, so that the jobs of many calls share one scan.
+json_response erase_group(http_call& call, std::string id) {
+  call.order = "erase the group " + id;
+  if (auto allowed
+      = need_level_of(call, command::op::group_erase, "erasing a group");
+      !allowed)
+    co_return allowed.error();
+  const auto done = co_await start_group_erasure(call, id);
+  if (!done && done.error() == errc::too_large)
+    co_return api_error{429, "resource_exhausted",
+                        "too many groups are being erased. Retry in a few "
+                        "seconds"};
+  if (!done)
+    co_return error_of(done.error(), call.options.node);
+  auto res = co_await group_erasure_json(call, std::move(id));
+  if (!res)
+    co_return error_of(res.error(), call.options.node);
+  co_return *std::move(res);
+}
+
+} // namespace
+
+std::span<const route> group_erase_routes() {
+  static constexpr route rows[]{
+    route::write("/channel/erase", steps<parse_erased_group, erase_group>)
+      .coded(),
+    route::read("/channel/erase_status",
+                steps<parse_erased_group, group_erasure_json>)
+      .coded(),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http
