@@ -38,7 +38,7 @@ async function allIds(apis, path, prefix, limit) {
 
 async function fill(api) {
   await api.ok('/channel', { ...ticket, subscribers: ['acme:ann', 'acme:ben', 'acme:former'] });
-  await api.ok('/channel/observer_add', { ...ticket, uids: ['acme:olga'] });
+  await api.ok('/channel/observer_add', { ...ticket, observers: ['acme:olga'] });
   await api.ok('/channel/profile', { ...ticket, name: '<secret-name>' });
   await api.ok('/channel/settings', { ...ticket, labels: ['<secret-label>'] });
   await api.ok('/conversation/settings', { ...ticket, uid: 'acme:former', draft: '<secret-draft>' });
