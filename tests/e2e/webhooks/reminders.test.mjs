@@ -21,10 +21,13 @@ describe('one node', { concurrency: true }, () => {
   let groups = 0;
   /** The users whose requests the back end rejects. */
   const rejected = new Set();
+  /** An erasure removes a user's reminder at once, but one attempt can still be on its way. */
+  const erased = new Set();
+  const isLastAttempt = (x) => textsIn(x).includes('first') && erased.delete(x.uid);
 
   before(async () => {
     back = await BackEnd.start({ after: () => {} });
-    back.answer = (x) => (rejected.has(x.body.uid) ? 500 : 200);
+    back.answer = (x) => (rejected.has(x.body.uid) || isLastAttempt(x.body) ? 500 : 200);
     node = await NodeProcess.start('--cluster.groups=4', clientApiOn, '--client-api.calls-per-second=0',
       '--client-api.groups-on=true', '--push.members-max=3', '--retention.interval=100ms', '--storage.cut-age=20ms',
       ...remindersOn(back, '2s'));
@@ -191,6 +194,7 @@ describe('one node', { concurrency: true }, () => {
 
   it('forgets an erased user, and serves the next user of that uid', async () => {
     await node.addUsers('gone');
+    erased.add('gone');
     await betweenAttempts('gone', () => node.erase('gone'));
     await eventually(async () => (await node.must('/user/erase_status', { uid: 'gone' })).state === 'done',
       'the end of the erasure', 60_000);
