@@ -6,6 +6,8 @@
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
+#include <array>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -30,6 +32,21 @@ waiting<result<void>> erase_channel_data(node_call& call, std::string id) {
     {channel_type::group, std::move(id)}, event_type::channel_delete, {}, {}};
   order.commands.emplace_back(command::group_erase{order.channel});
   return carry_out(call, std::move(order));
+}
+
+/// A revoked hold passes them in this order, so reads in the same order cannot
+/// miss it.
+constexpr std::array pending_phases{keyed::hold_phase::released,
+                                    keyed::hold_phase::dead};
+
+/// The holds of an erasure are released with the time 0.
+std::vector<fetch_due_holds> due_erased_holds(const node_call& call,
+                                              keyed::hold_phase phase) {
+  const std::uint64_t until = phase == keyed::hold_phase::dead ? INT64_MAX : 0;
+  std::vector<fetch_due_holds> res;
+  for (const auto owner : call.data_groups())
+    res.push_back({call.group_of(owner), phase, until, fetched_holds_max});
+  return res;
 }
 
 } // namespace
@@ -71,32 +88,28 @@ waiting<result<group_erasure_status>> read_group_erasure(node_call& call,
   co_return res;
 }
 
-/// A revoked hold is released with the time 0, and then dead. In this order,
-/// the reads cannot miss one that moves on.
 waiting<result<std::size_t>> count_files_of_erased(node_call& call,
                                                    std::string id) {
-  std::set<std::string> holders;
-  std::vector<fetch_due_holds> queries;
-  for (const auto& name : {id, command_channel_id(id)}) {
-    const channel_key channel{channel_type::group, name};
-    const auto home = call.group_of(data_owner::channel(channel));
-    holders.insert(channel_hash_of(channel));
-    queries.push_back(
-      {home, keyed::hold_phase::released, 0, fetched_holds_max});
-    queries.push_back(
-      {home, keyed::hold_phase::dead, INT64_MAX, fetched_holds_max});
-  }
+  const auto group = channel_hash_of({channel_type::group, id});
+  const auto commands
+    = channel_hash_of({channel_type::group, command_channel_id(id)});
+  // The hold of a report can be in any Raft group.
+  const auto is_of_group = [&](const file_hold& x) {
+    return x.revoked == keyed::revocation::erased
+           && (x.id.holder.id == group || x.id.holder.id == commands
+               || was_uploaded_to(x.id.key, group));
+  };
   std::set<std::string> keys;
   auto is_cut = false;
-  for (auto& query : queries) {
-    const auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    is_cut = is_cut || found->size() == fetched_holds_max;
-    for (const auto& x : *found)
-      if (x.revoked == keyed::revocation::erased
-          && holders.contains(x.id.holder.id))
+  for (const auto phase : pending_phases) {
+    const auto all = co_await call.read_all(due_erased_holds(call, phase));
+    for (const auto& found : all) {
+      if (!found)
+        co_return found.error();
+      is_cut = is_cut || found->size() == fetched_holds_max;
+      for (const auto& x : *found | std::views::filter(is_of_group))
         keys.insert(x.id.key);
+    }
   }
   co_return std::max<std::size_t>(keys.size(), is_cut ? 1 : 0);
 }

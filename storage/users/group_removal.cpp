@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/files/file_keys.hpp"
+#include "messages/files/payload_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/wire/json_text.hpp"
 
@@ -19,6 +20,22 @@ constexpr auto group_senders_sql
 bool names_other_channel(const keyed::description& of, std::size_t i) {
   return of.columns()[i].holds == content::channel_id
          && (of.owned_by != keyed::owner::channel || i >= of.owner_columns());
+}
+
+/// The deletion of evidence only releases its files, which would keep them for
+/// `files.delete-delay`.
+template <class Row>
+void revoke_evidence(const keyed::description& of, const row_values& row,
+                     removal_step& out) {
+  if (of.id != Row::declared.id)
+    return;
+  auto copy = row;
+  const auto part = keyed::take_row<Row>(copy);
+  command::holds_revoke res{{}, true};
+  for (auto& key : split_key_list(part.file_keys))
+    res.ids.push_back({std::move(key), {keyed::holder_kind::report, part.id}});
+  if (!res.ids.empty())
+    out.commands.emplace_back(std::move(res));
 }
 
 } // namespace
@@ -88,6 +105,8 @@ bool group_removal::visit_range(row_range& range, removal_step& out) {
       = of.id == table::control
         && !std::get<std::string>(row[0]).starts_with(stream_note_prefix);
     if (auto x = past_notes ? std::nullopt : removal_of(of, row)) {
+      revoke_evidence<keyed::report_part_row>(of, row, out);
+      revoke_evidence<keyed::report_copy_row>(of, row, out);
       out.commands.push_back(*std::move(x));
       ++out.rows;
     }

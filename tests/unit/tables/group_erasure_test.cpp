@@ -274,8 +274,15 @@ TEST_F(group_erasure_test, revokes_its_holds_and_leaves_a_forwarded_copy) {
         keyed::file_holder::of_chat(kept)})
     run(command::hold_put{{key, holder}, 5, {}, false});
   run(command::profile_put{team, {}, {"Team", key}});
+  const std::string report(keyed::report_id_bytes, '1');
+  run(command::hold_put{{key, {keyed::holder_kind::report, report}}, 5});
+  run(command::report_put{.id = report,
+                          .reporter = "ben",
+                          .parts = {{.place = keyed::report_place::message,
+                                     .channel = team,
+                                     .file_keys = key + ' '}}});
   erase_team();
-  EXPECT_EQ(count("file_hold WHERE revoked = 2 AND phase = 2"), 2);
+  EXPECT_EQ(count("file_hold WHERE revoked = 2 AND phase = 2"), 3);
   EXPECT_EQ(count("file_hold WHERE revoked = 0"), 1);
 }
 

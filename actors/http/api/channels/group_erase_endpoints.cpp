@@ -47,10 +47,10 @@ waiting<result<std::string>> group_erasure_json(http_call& call,
   res.text("started_at", time_text(found->last.time));
   if (found->job && found->job->is_hiding())
     co_return res.end();
-  const auto files = co_await count_files_of_erased(call, std::move(id));
-  if (!files)
-    co_return files.error();
-  co_return res.number("files_pending", *files).end();
+  // Another Raft group without a leader must not hide the state.
+  if (const auto files = co_await count_files_of_erased(call, std::move(id)))
+    res.number("files_pending", *files);
+  co_return res.end();
 }
 
 /// It does not wait for the job, so that the jobs of many calls share one scan.
