@@ -1,8 +1,10 @@
 #include "apps/node/users/group_eraser.hpp"
 
+#include "actors/node_api/files/hold_writes.hpp"
 #include "apps/node/users/saved_state.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/raft/cache_validity.hpp"
 #include "storage/users/group_removal.hpp"
 
 #include <spdlog/spdlog.h>
@@ -19,6 +21,12 @@ namespace {
 /// applier must read its values.
 constexpr std::chrono::milliseconds group_job_interval{100};
 constexpr std::chrono::microseconds interval_per_group_job{200};
+
+/// No step of a scan enters a log later than this after its node has found that
+/// it still has the job. The next leader waits that long, and for the drift of
+/// the clocks.
+constexpr std::chrono::milliseconds group_step_write_time{3'000};
+constexpr auto old_group_steps_wait = group_step_write_time * 5 / 4;
 
 /// So many groups propose the end of their hiding at the same time.
 constexpr std::size_t ended_groups_at_once = 64;
@@ -38,7 +46,7 @@ void group_eraser::look() {
 
 /// Runs until there is no job.
 actors::waiting<void> group_eraser::work() {
-  for (;; co_await context_.sleep_until(refresh_at_)) {
+  for (;;) {
     auto done = co_await refresh();
     if (done && jobs_.empty())
       break;
@@ -53,6 +61,7 @@ actors::waiting<void> group_eraser::work() {
       done = co_await confirm_and_end();
     if (!done)
       co_await pause_after_failure(to_string(done.error()));
+    co_await context_.sleep_until(refresh_at_);
   }
   applied_ms_.clear();
   works_ = false;
@@ -91,10 +100,17 @@ actors::waiting<void> group_eraser::hide(job_list batch) {
   auto done = co_await call.catch_up(homes);
   if (done)
     done = co_await refresh();
+  const auto old_steps_end_at = context_.now() + old_group_steps_wait;
   for (std::uint32_t round = 1; done && round <= erasure_rounds_max; ++round) {
     const auto has_found = co_await run_round(batch, round == 1);
     if (!has_found && round >= erasure_rounds_min)
       break;
+  }
+  if (done && call.in_cluster()) {
+    // A late step of an earlier leader must not reach the next group.
+    co_await context_.sleep_until(old_steps_end_at);
+    auto later = context_.call();
+    done = co_await actors::settle_logs(later);
   }
   if (done)
     done = co_await end_hiding(batch);
@@ -134,6 +150,8 @@ group_eraser::scan(const job_list& batch, group_id group, bool is_first) {
   storage::group_removal walk{*options_.store, group, ids, is_first};
   auto res = false;
   while (done && walk.busy()) {
+    auto call = context_.call().next_call(boot_clock_ms()
+                                          + group_step_write_time.count());
     if (!std::ranges::all_of(batch, [this](auto& x) { return is_mine(x); }))
       co_return errc::not_leader;
     const auto began = context_.now();
@@ -142,7 +160,7 @@ group_eraser::scan(const job_list& batch, group_id group, bool is_first) {
       co_return errc::unavailable;
     const auto pause = pause_after(*step, context_.now() - began, options_);
     res = res || step->rows != 0;
-    done = co_await carry_out(*step, group);
+    done = co_await carry_out(call, *step, group);
     co_await context_.sleep_for(pause);
     if (done && context_.now() >= refresh_at_)
       done = co_await refresh();
@@ -153,11 +171,12 @@ group_eraser::scan(const job_list& batch, group_id group, bool is_first) {
   co_return res;
 }
 
-group_eraser::outcome group_eraser::carry_out(const storage::removal_step& x,
+group_eraser::outcome group_eraser::carry_out(actors::node_call& call,
+                                              const storage::removal_step& x,
                                               group_id group) {
   if (!x.commands.empty()) {
     const auto done
-      = co_await context_.call().propose(data_owner::group(group), x.commands);
+      = co_await call.propose(data_owner::group(group), x.commands);
     if (auto good = actors::first_error(done); !good)
       co_return good;
     erasure_part part;
@@ -168,7 +187,7 @@ group_eraser::outcome group_eraser::carry_out(const storage::removal_step& x,
   for (const auto& one : x.changes) {
     channel_order order{
       one.channel, event_type::channel_update, one.commands, {}};
-    const auto done = co_await context_.call().ask_channel(std::move(order));
+    const auto done = co_await call.ask_channel(std::move(order));
     if (auto good = actors::first_error(done); !good)
       co_return good;
   }

@@ -43,7 +43,8 @@ private:
   actors::waiting<bool> run_round(job_list& batch, bool is_first);
   actors::waiting<result<bool>> scan(const job_list& batch, group_id group,
                                      bool is_first);
-  outcome carry_out(const storage::removal_step& x, group_id group);
+  outcome carry_out(actors::node_call& call, const storage::removal_step& x,
+                    group_id group);
   outcome end_hiding(const job_list& batch);
 
   outcome note_applied();
