@@ -112,6 +112,22 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/channel/observers": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["listObservers"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/channel/profile": {
         readonly parameters: {
             readonly query?: never;
@@ -850,7 +866,9 @@ export interface components {
             readonly draft?: string;
             readonly draft_reply_seq?: number;
             readonly extra_version?: components["schemas"]["Count"];
+            readonly generation?: number;
             readonly hidden_to_seq?: number;
+            readonly labels?: readonly string[];
             readonly last_client_msg_no: string;
             readonly last_msg_seq: number;
             readonly marked_unread?: number;
@@ -860,6 +878,7 @@ export interface components {
                 readonly message_seq: number;
             }[];
             readonly mute?: number;
+            readonly observer?: number;
             readonly offset_msg_seq: number;
             readonly pin_version?: number;
             readonly reaction_seq?: number;
@@ -895,6 +914,7 @@ export interface components {
             readonly red_dot?: number;
             readonly sync_once?: number;
         };
+        readonly Label: string;
         readonly Message: {
             readonly channel_id: string;
             readonly channel_type: number;
@@ -1079,7 +1099,10 @@ export interface operations {
                             readonly draft: string;
                             readonly exists?: number;
                             readonly extra: Record<string, unknown>;
+                            readonly frozen?: number;
+                            readonly generation?: number;
                             readonly hide_presence: number;
+                            readonly labels?: readonly string[];
                             readonly logo: string;
                             readonly logo_size?: number;
                             readonly logo_url?: string;
@@ -1087,6 +1110,7 @@ export interface operations {
                             readonly members_leave?: number;
                             readonly mute: number;
                             readonly name: string;
+                            readonly observer?: number;
                             readonly open?: number;
                             readonly owner_disbands?: number;
                             readonly owner_sets_roles?: number;
@@ -1265,6 +1289,37 @@ export interface operations {
                         readonly next_update_cursor: string;
                         readonly reset_required: boolean;
                         readonly updates: readonly components["schemas"]["ChangedMessage"][];
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly listObservers: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly observers: readonly string[];
                     };
                 };
             };
@@ -1545,6 +1600,7 @@ export interface operations {
                     readonly after?: string;
                     readonly channels?: readonly components["schemas"]["Channel"][];
                     readonly filter?: "inbox" | "unread" | "archived";
+                    readonly labels?: readonly components["schemas"]["Label"][];
                     readonly limit?: number;
                     readonly preview_bytes?: number;
                     readonly reactions_max?: number;
@@ -1582,6 +1638,7 @@ export interface operations {
                 readonly "application/json": {
                     readonly after?: string;
                     readonly keyword: string;
+                    readonly labels?: readonly components["schemas"]["Label"][];
                     readonly limit?: number;
                 };
             };
@@ -1597,7 +1654,9 @@ export interface operations {
                         readonly conversations: readonly {
                             readonly channel_id: string;
                             readonly channel_type: number;
+                            readonly labels?: readonly string[];
                             readonly name: string;
+                            readonly observer?: number;
                         }[];
                         readonly more: number;
                         readonly next?: string;
@@ -1691,7 +1750,9 @@ export interface operations {
         readonly requestBody: {
             readonly content: {
                 readonly "application/json": {
+                    readonly labels?: readonly components["schemas"]["Label"][];
                     readonly per_chat?: components["schemas"]["Flag"];
+                    readonly per_label?: components["schemas"]["Flag"];
                 };
             };
         };
@@ -1708,9 +1769,15 @@ export interface operations {
                             readonly archived?: number;
                             readonly channel_id: string;
                             readonly channel_type: number;
+                            readonly labels?: readonly string[];
                             readonly last_msg_seq: number;
                             readonly marked_unread?: number;
                             readonly mute: number;
+                            readonly unread: number;
+                        }[];
+                        readonly labels?: readonly {
+                            readonly chats: number;
+                            readonly label: string;
                             readonly unread: number;
                         }[];
                         readonly unread: number;
@@ -2227,6 +2294,7 @@ export interface operations {
                     readonly end_time?: number;
                     readonly from_uid?: string;
                     readonly highlights?: readonly string[];
+                    readonly labels?: readonly components["schemas"]["Label"][];
                     readonly limit?: number;
                     readonly page?: number;
                     readonly payload?: {
