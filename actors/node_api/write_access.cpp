@@ -40,11 +40,11 @@ struct write_case {
         options, {who.uid, person}, of_person.lists,
         {channel.type, options.auth.whitelist_off_of_person,
          of_channel.subscribed});
+    if (first == errc::none && of_channel.observer)
+      return permission::for_observer;
     if (first != errc::none
         || !permission::asks_channel(who, channel.type, channel.id))
       return first;
-    if (of_channel.observer)
-      return permission::for_observer;
     const auto& lists = of_channel.lists;
     const auto res = permission::of_group(
       {lists.denied, of_channel.subscribed, !lists.allows_some, lists.allowed});

@@ -27,12 +27,15 @@ bool has_lost_conversations(const channel_follower& of) {
   return (of.lists.flags() & command::channel_flags::lost_conversations) != 0;
 }
 
-/// Returns the result of the channel's lists, with its cause.
-ruling of_lists(const channel_lists& of, std::string_view uid) {
-  const auto verdict = of.ask_as_sender(uid);
-  return verdict != errc::none && of.is_observer(uid)
-           ? permission::for_observer
-           : permission::by_channel(verdict, of.has_roles());
+/// Returns the result of the channel's lists, with its cause. Of these, only
+/// the observers also apply to a system account.
+ruling of_lists(const channel_follower& of, const permission::sender& who) {
+  if (!who.system_device && of.lists.is_observer(who.uid))
+    return permission::for_observer;
+  if (!permission::asks_channel(who, of.key().type, of.key().id))
+    return {};
+  return permission::by_channel(of.lists.ask_as_sender(who.uid),
+                                of.lists.has_roles());
 }
 
 /// No user may write in a frozen group. In a read-only one, only the members
@@ -144,8 +147,8 @@ step channel_state::check_permission(distribution& x) {
       {key.type, options.auth.whitelist_off_of_person,
        self.follower_.lists.subscribers().contains(x.from_uid)});
   }
-  if (verdict == errc::none && permission::asks_channel(who, key.type, key.id))
-    verdict = of_lists(self.follower_.lists, x.from_uid);
+  if (verdict == errc::none)
+    verdict = of_lists(self.follower_, who);
   // Who passes without them does not wait for the group of the accounts.
   if (!sure && (who.system_account || to_system || verdict != errc::none))
     return self.follower_.reader.ask_accounts(came);

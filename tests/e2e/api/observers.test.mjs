@@ -85,8 +85,9 @@ it('sends no push and no msg.offline for an observer', async () => {
   await eventually(() => offline().length === 2, 'msg.offline');
   await settle(node, { timersOf: ['push'] });
   assert.deepEqual(offline().map((x) => x.to_uids), [[adm.uid], [adm.uid]]);
-  assert.deepEqual(back.requests.filter((x) => x.event === 'msg.push' && x.text.includes(`"${oli.uid}"`)
-    && !x.text.includes(adm.uid)), []);
+  assert.deepEqual(back.taken('msg.push').map((x) => x.token), [adm.uid]);
+  await say(node, cus.uid, peer(oli.uid), 'direct');
+  assert.equal((await eventually(() => back.taken('msg.push').find((x) => x.token === oli.uid), 'a push')).badge, 1);
 });
 
 it('lets a plain member notice nothing of an observer', async () => {
@@ -114,11 +115,28 @@ it('lets a plain member notice nothing of an observer', async () => {
   assert.deepEqual([payloads(device), (await catchUp(cus, cursor)).conversations], [[], []]);
 });
 
+it('lets an observer watch the presence of a member, and not the reverse', async () => {
+  const { g, cus, oli } = await ticket('presence');
+  await admit(g, oli.uid);
+  for (const user of [cus, oli])
+    await say(node, user.uid, g, 'hello');
+  await observe(g, oli.uid);
+  const devices = [await node.login(cus.uid), await node.login(oli.uid)];
+  const param = { channels: [cus, oli].map(({ uid }) => ({ ...g, uid })) };
+  for (const x of devices)
+    await x.send(JSON.stringify({ type: 99, cmd: 'watchPresence', param }), '____system', 1, { flags: 1 });
+  await settle(node, { timersOf: ['watching'] });
+  const sees = (device, { uid }) => payloads(device).some((x) => x.cmd === 'onlineStatus' && x.param.uid === uid);
+  assert.deepEqual([sees(devices[0], oli), sees(devices[1], cus)], [false, true]);
+});
+
 it('lets an observer change nothing, and says why', async () => {
   const { g, oli } = await ticket('readonly', { members_leave: 1 });
   await admit(g, oli.uid);
   const own = await say(node, oli.uid, g, 'as a member');
   await observe(g, oli.uid);
+  // Not even a system account, to which no other list applies.
+  await node.must('/user/systemuids_add', { uids: [oli.uid] });
   for (const [path, body] of [['/message/delete', { ...g, message_seqs: [1] }], ['/message/pin', own],
     ['/message/update', { ...own, expected_version: '0', expected_content_epoch: '0', request_id: 'r',
       payload: textPayload('edited') }],
@@ -132,6 +150,7 @@ it('lets an observer change nothing, and says why', async () => {
 
   const sent = await (await node.login(oli.uid)).send('{"type":1}', g.channel_id, 2, { clientMsgNo: 'n' });
   assert.equal(sent.reason, 13);
+  await say(node, oli.uid, g, 'from the back end');
   const why = await ask(node, `why readonly/2 n ${oli.uid}`, 'look');
   assert.equal(why.cause, 'observer_only');
   assert.match(JSON.stringify(why), /only observes/);
