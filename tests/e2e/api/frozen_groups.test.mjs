@@ -29,7 +29,7 @@ async function ticket(request_id) {
   const { channel_id } = await as('ann').ok('/channel/create', { request_id, subscribers: ['ben'] });
   const g = { channel_id, channel_type: 2 };
   const ann = await node.login('ann');
-  const message_id = String((await send(ann, g)).messageId);
+  const message_id = String((await send(ann, g)).id);
   return { g, ann, message_id };
 }
 
