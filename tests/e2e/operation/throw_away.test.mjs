@@ -62,16 +62,18 @@ it('prints all that a test needs, and removes its directory before it exits', as
 
 it('outlives the thread that started it, but not that process', async (t) => {
   const parent = `import subprocess, sys, threading
-started = []
-thread = threading.Thread(target=lambda: started.append(subprocess.Popen(sys.argv[1:])))
+lines = []
+def start():
+    lines.append(subprocess.Popen(sys.argv[1:], stdout=subprocess.PIPE, text=True).stdout.readline())
+thread = threading.Thread(target=start)
 thread.start()
 thread.join()
-started[0].wait()`;
+print(lines[0], flush=True)
+threading.Event().wait()`;
   const node = await start(t, 'python3', ['-c', parent, program, ...flags]);
   assert.equal((await fetch(`${node.monitor_url}/readyz`)).status, 200);
   node.child.kill('SIGKILL');
-  await within(once(node.child, 'close'), 'the end of the node');
-  assert.ok(!existsSync(node.data_dir));
+  await eventually(() => !existsSync(node.data_dir), 'the end of the node');
 });
 
 it('removes its directory after SIGKILL', async (t) => {
