@@ -39,6 +39,8 @@ json_response freeze_group(http_call& call, command::group_freeze x) {
     = co_await change_group(call, x.channel, event_type::channel_update, x);
   if (done || (done.error() == errc::needs_upgrade && !x.frozen))
     co_return ok_json();
+  if (done.error() == errc::unsupported)
+    co_return not_allowed("only a group that exists can be frozen");
   co_return social_failure(call, done.error());
 }
 
