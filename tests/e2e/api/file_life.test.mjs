@@ -165,6 +165,27 @@ function describeStore(kind) {
     assert.deepEqual([await isStored(logo.url), await isStored(foreign.url)], [true, true]);
   });
 
+  it('deletes the files of an erased group, but not a forwarded one', async () => {
+    const [group, other] = [await newGroup('cem'), await newGroup()];
+    const [sent, logo, reported, copied] =
+      await Promise.all(['ann', 'ann', 'cem', 'ann'].map((uid) => upload(uid, group)));
+    await node.must('/channel/profile', { ...group, logo: logo.key });
+    await report('ben', await send('cem', group, reported.key));
+    for (const file of [sent, copied])
+      await send('ann', group, file.key);
+    assert.equal(await forward('ben', copied.key, group, other), '200');
+    await send('ben', other, copied.key);
+
+    await node.must('/channel/erase', group);
+    await until(async () => {
+      const status = await node.must('/channel/erase_status', group);
+      return status.state === 'done' && status.files_pending === 0;
+    }, 'the erasure');
+    assert.deepEqual(await Promise.all([sent, logo, reported].map((x) => isStored(x.url))),
+      [false, false, false]);
+    assert.ok(await isStored(await linkOf(other, copied.key)));
+  });
+
   it('returns the size of the upload, also for a forward and a logo', async () => {
     const [from, to] = [await newGroup(), await newGroup()];
     const { key } = await upload('ann', from);
