@@ -120,6 +120,10 @@ json_response answer_unread_total(http_call& call,
     res.array("conversations", sum->rows, std::identity{});
   if (request.per_label)
     res.array("labels", sum->by_label, label_count_json);
+  // Only these callers can count again with a narrower filter.
+  if ((request.per_label || !request.labels.empty())
+      && sum->rows.size() >= call.options.config->conversation.user_max_count)
+    res.number("incomplete", 1);
   co_return res.end();
 }
 

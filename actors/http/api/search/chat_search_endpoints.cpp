@@ -20,7 +20,8 @@ namespace {
 /// The HTTP thread compares this many names in about a millisecond.
 constexpr std::size_t chats_scanned_at_once = 250;
 
-/// A scan of this many chats costs a user about 10 calls of the client API.
+/// A scan of this many chats costs a user about 10 calls of the client API. The
+/// chats that a filter by labels skips do not count, as in a page of the list.
 constexpr std::size_t chats_scanned_per_call = 1'000;
 
 /// Returns the chats with the names that the caller may see. It checks every

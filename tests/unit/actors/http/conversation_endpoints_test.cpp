@@ -102,6 +102,8 @@ TEST_F(conversation_endpoints_test, applies_labels_before_the_unread_limit) {
   EXPECT_EQ(node.access_checks, 3U) << "only the matches cost further reads";
   EXPECT_EQ(post("/conversation/unread", R"({"uid":"u","labels":[]})").body,
             R"({"unread":6,"chats":3})");
+  EXPECT_EQ(post("/conversation/unread", R"({"uid":"u","per_label":1})").body,
+            R"({"unread":6,"chats":3,"labels":[],"incomplete":1})");
 }
 
 TEST_F(conversation_endpoints_test,
