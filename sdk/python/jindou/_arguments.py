@@ -69,10 +69,18 @@ def count_or(default: float, name: str, value: object) -> float:
     return int(number)
 
 
-def uids_in(name: str, values: object) -> list[str]:
+def _names_in(kind: str, name: str, values: object) -> list[str]:
     if isinstance(values, (str, bytes, bytearray)) or not isinstance(values, Iterable):
-        raise TypeError(f"{name} must be a list of uids")
-    return list(dict.fromkeys(checked(f"each uid in {name}", x) for x in values))
+        raise TypeError(f"{name} must be a list of {kind}s")
+    return list(dict.fromkeys(checked(f"each {kind} in {name}", x) for x in values))
+
+
+def uids_in(name: str, values: object) -> list[str]:
+    return _names_in("uid", name, values)
+
+
+def labels_in(values: object) -> list[str]:
+    return _names_in("label", "labels", values)
 
 
 def check_can_log_in(uids: Iterable[str]) -> None:

@@ -1,15 +1,17 @@
-from collections.abc import Iterable, Mapping
+from collections.abc import AsyncIterator, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ._arguments import check_can_log_in, checked, optional_flag, uids_in
+from ._arguments import check_can_log_in, checked, labels_in, optional_flag, uids_in
 from ._channels import group_channel
 from ._encoding import Json
 from ._errors import JindouError
-from ._members import change_members, read_members
-from ._modes import Mode, method
+from ._listing import list_ids
+from ._members import change_members, change_observers, read_members, read_observers
+from ._modes import Mode, iterator, method
 from ._profiles import Profile, differences, profile_fields_of, read_profile, write_profile
 from ._transport import Call, Subject
+from ._users import ErasureState
 
 MEMBER, OWNER, ADMIN = 0, 1, 2
 ADMINS_MAX = 100
@@ -26,6 +28,9 @@ class Group(Profile):
     disbanded: bool
     raw: Json = field(repr=False)
     """The row of `/channel/get`, which has the other flags."""
+    observers: list[str] = field(default_factory=list)
+    labels: list[str] = field(default_factory=list)
+    frozen: bool = False
 
 
 @dataclass(frozen=True)
@@ -37,6 +42,38 @@ class _Wanted:
     members: list[str] | None
     admins: list[str] | None
     owner: str | None
+    observers: list[str] | None
+    labels: list[str] | None
+    frozen: int | None
+
+
+@dataclass(frozen=True)
+class _Moves:
+    """The changes of the members and the observers."""
+
+    added: list[str]
+    removed: list[str]
+    promoted: list[str]
+    """The observers who become members. They are not in `added`."""
+    new_observers: list[str]
+    """They can be members now, and are then not in `removed`."""
+    old_observers: list[str]
+
+
+def _moves_of(wanted: _Wanted, members: list[str], observers: list[str]) -> _Moves:
+    """`members` and `observers` are the present ones."""
+    owners = [wanted.owner] if wanted.owner else []
+    kept = members if wanted.members is None else wanted.members
+    inside = dict.fromkeys([*kept, *(wanted.admins or []), *owners])
+    watching = dict.fromkeys(x for x in (observers if wanted.observers is None
+                                         else wanted.observers) if x not in inside)
+    were_inside, were_watching = set(members), set(observers)
+    return _Moves(
+        added=[x for x in inside if x not in were_inside and x not in were_watching],
+        removed=[x for x in members if x not in inside and x not in watching],
+        promoted=[x for x in inside if x in were_watching],
+        new_observers=[x for x in watching if x not in were_watching],
+        old_observers=[x for x in observers if x not in inside and x not in watching])
 
 
 def _role_changes(row: Json, admins: list[str] | None, owner: str | None) -> list[tuple[str, int]]:
@@ -72,31 +109,62 @@ async def _write_roles(call: Call, channel: Json, row: Json, wanted: _Wanted) ->
     return True
 
 
+async def _write_moves(call: Call, channel: Json, row: Json, wanted: _Wanted,
+                       moves: _Moves) -> bool:
+    """Returns False if it must begin again."""
+    # These two come first, because the observers have a limit.
+    await change_observers(call, "remove", channel, moves.old_observers)
+    await change_members(call, "add", channel, moves.promoted)
+    # An observer leaves the members before a new member can see them. Only the owner waits for
+    # the roles, so that nobody else inherits the group.
+    late = [x for x in moves.new_observers if x == row.get("owner_uid")]
+    early = [x for x in moves.new_observers if x not in late]
+    await change_observers(call, "add", channel, early)
+    await change_members(call, "add", channel, moves.added)
+    admins = [x for x in row.get("admin_uids", []) if x not in early]
+    if not await _write_roles(call, channel, {**row, "admin_uids": admins}, wanted):
+        return False
+    await change_observers(call, "add", channel, late)
+    await change_members(call, "remove", channel, moves.removed)
+    return True
+
+
 async def _write_group(call: Call, channel: Json, wanted: _Wanted) -> bool:
     """Reads the group, and writes what differs. Returns False if it must begin again."""
-    owners = [wanted.owner] if wanted.owner else []
-    uids = dict.fromkeys([*(wanted.members or []), *(wanted.admins or []), *owners])
     row = await read_profile(call, channel)
     if row["disband"]:
         raise JindouError("the group is disbanded", "final", "channel_disbanded")
-    present: dict[str, None] = {}
-    if wanted.members is not None or uids:
-        present = dict.fromkeys(await read_members(call, channel))
-    added = [x for x in uids if x not in present]
-    check_can_log_in(added)
+    settings = differences(row, wanted.settings)
+    if wanted.labels is not None and set(wanted.labels) != set(row.get("labels", [])):
+        settings["labels"] = wanted.labels
+    freezes = wanted.frozen == 1 and not row.get("frozen")
+    needs_new_node = freezes or "labels" in settings or bool(wanted.observers)
+    observers: list[str] | None = []
+    # A node that lacks this call would ignore `frozen` and `labels`, and report success.
+    if needs_new_node or wanted.observers is not None:
+        observers = await read_observers(call, channel)
+    if needs_new_node and observers is None:
+        raise JindouError("labels, observers and frozen need release 0.8.0", "final",
+                          "needs_upgrade")
+    names_users = wanted.members is not None or wanted.admins or wanted.owner or wanted.observers
+    members = await read_members(call, channel) if names_users else []
+    moves = _moves_of(wanted, members, observers or [])
+    check_can_log_in([*moves.added, *moves.new_observers])
 
     if row.get("exists") == 0:
         await call.write("/channel", channel)
+    # Freezing is the first change and lifting it is the last, so no failure lets a user write.
+    if freezes:
+        await call.write("/channel/settings", {**channel, "frozen": 1})
     # The name comes before the settings, so that no system line calls a new group renamed.
     await write_profile(call, channel, row, wanted.profile)
     # The settings come before the members, so that nobody can write in a new read-only group.
-    if settings := differences(row, wanted.settings):
+    if settings:
         await call.write("/channel/settings", {**channel, **settings})
-    await change_members(call, "add", channel, added)
-    if not await _write_roles(call, channel, row, wanted):
+    if not await _write_moves(call, channel, row, wanted, moves):
         return False
-    if wanted.members is not None:
-        await change_members(call, "remove", channel, [x for x in present if x not in uids])
+    if wanted.frozen == 0 and row.get("frozen"):
+        await call.write("/channel/settings", {**channel, "frozen": 0})
     return True
 
 
@@ -110,7 +178,8 @@ class Groups(Subject[Mode]):
         admins_change_members: bool | None = None, admins_change_profile: bool | None = None,
         members_leave: bool | None = None, owner_sets_roles: bool | None = None,
         owner_disbands: bool | None = None, succession: bool | None = None,
-        system_lines: bool | None = None,
+        system_lines: bool | None = None, observers: Iterable[str] | None = None,
+        labels: Iterable[str] | None = None, frozen: bool | None = None,
     ) -> bool:
         """Creates or changes a group, and returns True if it has written anything.
 
@@ -120,6 +189,10 @@ class Groups(Subject[Mode]):
         With `members`, everybody else is removed, except `admins` and `owner` of the same call,
         who become members too. With `admins`, every other administrator becomes a plain member.
         A group needs no owner, and "" takes that role away.
+
+        `observers` read the group, but plain members do not see them. A member among them stays
+        a member. `labels` filter the lists of chats, and each member can read them. No user can
+        change anything in a group that is `frozen`.
         """
         flags = {
             "read_only": read_only, "open": open, "admins_change_members": admins_change_members,
@@ -131,7 +204,10 @@ class Groups(Subject[Mode]):
             settings={x: optional_flag(x, y) for x, y in flags.items()},
             members=None if members is None else uids_in("members", members),
             admins=None if admins is None else uids_in("admins", admins),
-            owner=owner if owner in (None, "") else checked("owner", owner))
+            owner=owner if owner in (None, "") else checked("owner", owner),
+            observers=None if observers is None else uids_in("observers", observers),
+            labels=None if labels is None else labels_in(labels),
+            frozen=optional_flag("frozen", frozen))
         async with Call(self._nodes) as call:
             rounds = 0
             while not await _write_group(call, channel, wanted):
@@ -151,7 +227,14 @@ class Groups(Subject[Mode]):
                 id=group, name=row["name"], picture=row["logo"], extra=row["extra"],
                 members=await read_members(call, channel),
                 admins=row.get("admin_uids", []), owner=row.get("owner_uid") or None,
-                read_only=row.get("read_only") == 1, disbanded=row["disband"] == 1, raw=row)
+                read_only=row.get("read_only") == 1, disbanded=row["disband"] == 1, raw=row,
+                observers=await read_observers(call, channel) or [],
+                labels=row.get("labels", []), frozen=row.get("frozen") == 1)
+
+    @iterator
+    def list(self, prefix: str) -> AsyncIterator[str]:
+        """Iterates over the ids of the groups that begin with `prefix`."""
+        return list_ids(self._nodes, "/channel/list", "channel_ids", prefix)
 
     @method
     async def add(self, group: str, members: Iterable[str]) -> None:
@@ -179,6 +262,19 @@ class Groups(Subject[Mode]):
     async def disband(self, group: str) -> None:
         """Nobody can write in the group any more. Its messages stay."""
         await self._nodes.write("/channel/delete", group_channel(group))
+
+    @method
+    async def erase(self, group: str) -> ErasureState:
+        """Hides the group, and starts to remove all its data. You cannot undo this."""
+        response = await self._nodes.write("/channel/erase", group_channel(group))
+        state: ErasureState = response["state"]
+        return state
+
+    @method
+    async def erasure_state(self, group: str) -> ErasureState:
+        response = await self._nodes.read("/channel/erase_status", group_channel(group))
+        state: ErasureState = response["state"]
+        return state
 
     async def _silence(self, group: str, uid: str, silenced: int) -> None:
         await self._nodes.write("/channel/silence", {

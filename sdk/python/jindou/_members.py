@@ -1,4 +1,4 @@
-"""Reads and changes the members of a group."""
+"""Reads and changes the members and the observers of a group."""
 import re
 from urllib.parse import quote
 
@@ -40,3 +40,19 @@ async def change_members(call: Call, verb: str, channel: Json, uids: list[str]) 
     for at in range(0, len(uids), BATCH_SIZE):
         await call.write(f"/channel/subscriber_{verb}",
                          {**channel, "subscribers": uids[at:at + BATCH_SIZE]})
+
+
+async def read_observers(call: Call, channel: Json) -> list[str] | None:
+    """Returns None from a node before release 0.8.0."""
+    try:
+        return list((await call.read("/channel/observers", channel))["observers"])
+    except JindouError as error:
+        if error.status != 404:
+            raise
+    return None
+
+
+async def change_observers(call: Call, verb: str, channel: Json, uids: list[str]) -> None:
+    """One request can name as many observers as a group can have."""
+    if uids:
+        await call.write(f"/channel/observer_{verb}", {**channel, "observers": uids})

@@ -1,17 +1,18 @@
 import time
-from collections.abc import Mapping
+from collections.abc import AsyncIterator, Mapping
 from typing import Any, Literal
 from urllib.parse import quote
 
 from ._arguments import check_can_log_in, checked, optional_flag
 from ._channels import PERSON, user_channel
 from ._encoding import Json
-from ._modes import Mode, method
+from ._listing import list_ids
+from ._modes import Mode, iterator, method
 from ._profiles import Profile, profile_fields_of, read_profile, write_profile
 from ._transport import Call, Subject
 
 # "hiding": reads can still return data. "erasing": they cannot, but the data can be in files.
-# "done": it has left the files too. "none": the node knows no erasure of this user.
+# "done": it has left the files too. "none": the node knows no such erasure.
 ErasureState = Literal["none", "hiding", "erasing", "done"]
 
 
@@ -32,6 +33,11 @@ class Users(Subject[Mode]):
         async with Call(self._nodes) as call:
             row = await read_profile(call, channel)
         return Profile(name=row["name"], picture=row["logo"], extra=row["extra"])
+
+    @iterator
+    def list(self, prefix: str) -> AsyncIterator[str]:
+        """Iterates over the uids that begin with `prefix`, and of which the node has data."""
+        return list_ids(self._nodes, "/user/list", "uids", prefix)
 
     @method
     async def ban(self, uid: str) -> None:

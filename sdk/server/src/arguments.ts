@@ -59,11 +59,21 @@ export function checkKeys(options: object, known: readonly string[]): void {
     throw new TypeError(`unknown option ${unknown}. It can be: ${known.join(', ')}`);
 }
 
-export function uidsIn(name: string, values: unknown): string[] {
-  const isList = typeof values === 'object' && values !== null && Symbol.iterator in values;
-  if (!isList || values instanceof String) throw new TypeError(`${name} must be a list of uids`);
-  return [...new Set(values as Iterable<unknown>)].map((x) => checked(`each uid in ${name}`, x));
-}
+const namesIn =
+  (kind: string) =>
+  (name: string, values: unknown): string[] => {
+    const isList = typeof values === 'object' && values !== null && Symbol.iterator in values;
+    if (!isList || values instanceof String)
+      throw new TypeError(`${name} must be a list of ${kind}s`);
+    const all = [...new Set(values as Iterable<unknown>)];
+    return all.map((x) => checked(`each ${kind} in ${name}`, x));
+  };
+
+export const uidsIn = namesIn('uid');
+
+export const optionalUids = optional(uidsIn);
+
+export const optionalLabels = optional(namesIn('label'));
 
 const uidBytesMax = 1024;
 

@@ -1,11 +1,14 @@
-import { checkCanLogIn, checked, checkKeys, optionalFlag, uidsIn } from './arguments.js';
+import { checkCanLogIn, checked, checkKeys, optionalFlag, optionalLabels } from './arguments.js';
+import { optionalUids, uidsIn } from './arguments.js';
 import { type Channel, groupChannel } from './channels.js';
-import type { Json } from './encoding.js';
+import { type Json, toJson } from './encoding.js';
 import { JindouError } from './errors.js';
-import { changeMembers, readMembers } from './members.js';
+import { listIds } from './listing.js';
+import { changeMembers, changeObservers, readMembers, readObservers } from './members.js';
 import { differences, type Profile, profileOf, type ProfileRow } from './profiles.js';
 import { profileFieldsOf, profileKeys, readProfile, writeProfile } from './profiles.js';
 import type { Call, Nodes } from './transport.js';
+import type { ErasureState } from './users.js';
 
 /** A field that you omit stays as it is. All flags are off in a new group. */
 export interface GroupOptions extends Partial<Profile> {
@@ -15,6 +18,12 @@ export interface GroupOptions extends Partial<Profile> {
   admins?: Iterable<string>;
   /** A group needs no owner, and `''` takes the role away. */
   owner?: string;
+  /** They read the group, but plain members do not see them. A member among them stays one. */
+  observers?: Iterable<string>;
+  /** They filter the lists of chats. Each member can read them. */
+  labels?: Iterable<string>;
+  /** No user can change anything in the group. */
+  frozen?: boolean;
   /** Only the owner and the administrators can write. */
   readOnly?: boolean;
   /** Every user who knows the id can join. */
@@ -36,6 +45,9 @@ export interface Group extends Profile {
   members: string[];
   admins: string[];
   owner?: string;
+  observers: string[];
+  labels: string[];
+  frozen: boolean;
   readOnly: boolean;
   disbanded: boolean;
   /** The row of `/channel/get`, which has the other flags. */
@@ -66,20 +78,58 @@ interface Wanted {
   members?: string[];
   admins?: string[];
   owner?: string;
+  observers?: string[];
+  labels?: string[];
+  frozen?: number;
+}
+
+/** The changes of the members and the observers. */
+interface Moves {
+  added: string[];
+  removed: string[];
+  /** The observers who become members. They are not in `added`. */
+  promoted: string[];
+  /** They can be members now, and are then not in `removed`. */
+  newObservers: string[];
+  oldObservers: string[];
 }
 
 function wantedIn(options: GroupOptions): Wanted {
-  checkKeys(options, [...profileKeys, 'members', 'admins', 'owner', ...Object.keys(settingNames)]);
-  const { members, admins, owner } = options;
+  const keys = ['members', 'admins', 'owner', 'observers', 'labels', 'frozen'];
+  checkKeys(options, [...profileKeys, ...keys, ...Object.keys(settingNames)]);
+  const { members, admins, owner, observers, labels, frozen } = options;
   const flags = Object.entries(settingNames).map(
     ([key, name]) => [name, optionalFlag(key, (options as Json)[key])] as const,
   );
   return {
     profile: profileFieldsOf(options),
     settings: Object.fromEntries(flags),
-    members: members === undefined ? undefined : uidsIn('members', members),
-    admins: admins === undefined ? undefined : uidsIn('admins', admins),
+    members: optionalUids('members', members),
+    admins: optionalUids('admins', admins),
     owner: owner === undefined || owner === '' ? owner : checked('owner', owner),
+    observers: optionalUids('observers', observers),
+    labels: optionalLabels('labels', labels),
+    frozen: optionalFlag('frozen', frozen),
+  };
+}
+
+function without(uids: string[], ...others: string[][]): string[] {
+  const excluded = new Set(others.flat());
+  return uids.filter((x) => !excluded.has(x));
+}
+
+/** `members` and `observers` are the present ones. */
+function movesOf(wanted: Wanted, members: string[], observers: string[]): Moves {
+  const { members: kept = members, admins = [], owner } = wanted;
+  const inside = [...new Set([...kept, ...admins, ...(owner ? [owner] : [])])];
+  const watching = without(wanted.observers ?? observers, inside);
+  const added = without(inside, members, observers);
+  return {
+    added,
+    removed: without(members, inside, watching),
+    promoted: without(inside, members, added),
+    newObservers: without(watching, observers),
+    oldObservers: without(observers, inside, watching),
   };
 }
 
@@ -117,26 +167,64 @@ async function writeRoles(call: Call, channel: Channel, row: ProfileRow, wanted:
   return true;
 }
 
+/** Returns false if it must begin again. */
+async function writeMoves(
+  call: Call,
+  channel: Channel,
+  row: ProfileRow,
+  wanted: Wanted,
+  moves: Moves,
+): Promise<boolean> {
+  // These two come first, because the observers have a limit.
+  await changeObservers(call, 'remove', channel, moves.oldObservers);
+  await changeMembers(call, 'add', channel, moves.promoted);
+  // An observer leaves the members before a new member can see them. Only the owner waits for the
+  // roles, so that nobody else inherits the group.
+  const late = moves.newObservers.filter((x) => x === row.owner_uid);
+  const early = without(moves.newObservers, late);
+  await changeObservers(call, 'add', channel, early);
+  await changeMembers(call, 'add', channel, moves.added);
+  const admins = without(row.admin_uids ?? [], early);
+  if (!(await writeRoles(call, channel, { ...row, admin_uids: admins }, wanted))) return false;
+  await changeObservers(call, 'add', channel, late);
+  await changeMembers(call, 'remove', channel, moves.removed);
+  return true;
+}
+
 /** Reads the group, and writes what differs. It returns false if it must begin again. */
 async function writeGroup(call: Call, channel: Channel, wanted: Wanted): Promise<boolean> {
-  const { members, admins, owner } = wanted;
-  const uids = new Set([...(members ?? []), ...(admins ?? []), ...(owner ? [owner] : [])]);
   const row = await readProfile(call, channel);
   if (row.disband) throw new JindouError('the group is disbanded', 'final', 'channel_disbanded');
-  const present = new Set(members || uids.size > 0 ? await readMembers(call, channel) : []);
-  const added = [...uids].filter((x) => !present.has(x));
-  added.forEach(checkCanLogIn);
+  const textOf = (labels: string[] = []) => toJson([...labels].sort());
+  const relabels = wanted.labels && textOf(wanted.labels) !== textOf(row.labels);
+  const settings = differences(row, {
+    ...wanted.settings,
+    labels: relabels ? wanted.labels : undefined,
+  });
+  const freezes = wanted.frozen === 1 && !row.frozen;
+  const needsNewNode = freezes || relabels || wanted.observers?.length;
+  // A node that lacks this call would ignore `frozen` and `labels`, and report success.
+  const observers = needsNewNode || wanted.observers ? await readObservers(call, channel) : [];
+  if (needsNewNode && !observers) {
+    const text = 'labels, observers and frozen need release 0.8.0';
+    throw new JindouError(text, 'final', 'needs_upgrade');
+  }
+  const namesUsers =
+    wanted.members || wanted.admins?.length || wanted.owner || wanted.observers?.length;
+  const members = namesUsers ? await readMembers(call, channel) : [];
+  const moves = movesOf(wanted, members, observers ?? []);
+  [...moves.added, ...moves.newObservers].forEach(checkCanLogIn);
 
   if (row.exists === 0) await call.write('/channel', channel);
+  // Freezing is the first change and lifting it is the last, so no failure lets a user write.
+  if (freezes) await call.write('/channel/settings', { ...channel, frozen: 1 });
   // The name comes before the settings, so that no system line calls a new group renamed.
   await writeProfile(call, channel, row, wanted.profile);
   // The settings come before the members, so that nobody can write in a new read-only group.
-  const settings = differences(row, wanted.settings);
   if (settings) await call.write('/channel/settings', { ...channel, ...settings });
-  await changeMembers(call, 'add', channel, added);
-  if (!(await writeRoles(call, channel, row, wanted))) return false;
-  const removed = members ? [...present].filter((x) => !uids.has(x)) : [];
-  await changeMembers(call, 'remove', channel, removed);
+  if (!(await writeMoves(call, channel, row, wanted, moves))) return false;
+  if (wanted.frozen === 0 && row.frozen)
+    await call.write('/channel/settings', { ...channel, frozen: 0 });
   return true;
 }
 
@@ -173,11 +261,19 @@ export class Groups {
         members: await readMembers(call, channel),
         admins: row.admin_uids ?? [],
         owner: row.owner_uid || undefined,
+        observers: (await readObservers(call, channel)) ?? [],
+        labels: row.labels ?? [],
+        frozen: row.frozen === 1,
         readOnly: row.read_only === 1,
         disbanded: row.disband === 1,
         raw: row,
       };
     });
+  }
+
+  /** Iterates over the ids of the groups that begin with `prefix`. */
+  list(prefix: string): AsyncGenerator<string> {
+    return listIds(this.#nodes, '/channel/list', 'channel_ids', prefix);
   }
 
   async add(id: string, members: Iterable<string>): Promise<void> {
@@ -203,6 +299,17 @@ export class Groups {
   /** Nobody can write in the group any more. Its messages stay. */
   async disband(id: string): Promise<void> {
     await this.#nodes.write('/channel/delete', groupChannel(id));
+  }
+
+  /** Hides the group, and starts to remove all its data. You cannot undo this. */
+  async erase(id: string): Promise<ErasureState> {
+    const channel = groupChannel(id);
+    return (await this.#nodes.write<{ state: ErasureState }>('/channel/erase', channel)).state;
+  }
+
+  async erasureState(id: string): Promise<ErasureState> {
+    const body = groupChannel(id);
+    return (await this.#nodes.read<{ state: ErasureState }>('/channel/erase_status', body)).state;
   }
 
   async #silence(id: string, uid: string, silenced: number): Promise<void> {

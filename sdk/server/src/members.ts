@@ -1,4 +1,4 @@
-// Reads and changes the members of a group.
+// Reads and changes the members and the observers of a group.
 import type { Channel } from './channels.js';
 import { JindouError } from './errors.js';
 import type { Call } from './transport.js';
@@ -43,4 +43,25 @@ export async function changeMembers(
     const subscribers = uids.slice(at, at + batchSize);
     await call.write(`/channel/subscriber_${verb}`, { ...channel, subscribers });
   }
+}
+
+/** Returns nothing from a node before release 0.8.0. */
+export async function readObservers(call: Call, channel: Channel): Promise<string[] | undefined> {
+  try {
+    return (await call.read<{ observers: string[] }>('/channel/observers', channel)).observers;
+  } catch (error) {
+    if (error instanceof JindouError && error.status === 404) return undefined;
+    throw error;
+  }
+}
+
+/** One request can name as many observers as a group can have. */
+export async function changeObservers(
+  call: Call,
+  verb: 'add' | 'remove',
+  channel: Channel,
+  observers: string[],
+): Promise<void> {
+  if (observers.length > 0)
+    await call.write(`/channel/observer_${verb}`, { ...channel, observers });
 }

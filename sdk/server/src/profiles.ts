@@ -11,7 +11,7 @@ export interface Profile {
   extra: Json;
 }
 
-/** A row of `/channel/get`. Nodes before release 0.7.0 lack the optional fields. */
+/** A row of `/channel/get`. Nodes before release 0.7.0 lack all optional fields. */
 export interface ProfileRow extends Json {
   name: string;
   logo: string;
@@ -19,6 +19,7 @@ export interface ProfileRow extends Json {
   exists?: number;
   owner_uid?: string;
   admin_uids?: string[];
+  labels?: string[];
 }
 
 /** The node removes these from a name, which would then differ at each call. */

@@ -1,12 +1,13 @@
 import { checkCanLogIn, checked, checkKeys, optionalFlag } from './arguments.js';
 import { personType, userChannel } from './channels.js';
+import { listIds } from './listing.js';
 import { type Profile, profileFieldsOf, profileKeys, profileOf } from './profiles.js';
 import { readProfile, writeProfile } from './profiles.js';
 import { type Nodes, sleep } from './transport.js';
 
 /**
  * `hiding`: reads can still return data. `erasing`: they cannot, but the data can be in files.
- * `done`: it has left the files too. `none`: the node knows no erasure of this user.
+ * `done`: it has left the files too. `none`: the node knows no such erasure.
  */
 export type ErasureState = 'none' | 'hiding' | 'erasing' | 'done';
 
@@ -41,6 +42,11 @@ export class Users {
   async get(uid: string): Promise<Profile> {
     const channel = userChannel(uid);
     return profileOf(await this.#nodes.run((call) => readProfile(call, channel)));
+  }
+
+  /** Iterates over the uids that begin with `prefix`, and of which the node has data. */
+  list(prefix: string): AsyncGenerator<string> {
+    return listIds(this.#nodes, '/user/list', 'uids', prefix);
   }
 
   /** Closes the user's connections, and rejects further logins. */

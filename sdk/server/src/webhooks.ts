@@ -33,6 +33,9 @@ export interface UnreadChat {
   name: string;
   unread: number;
   mentioned: boolean;
+  /** Those of a group. A large reminder can leave out an `extra` of more than 512 bytes. */
+  labels: string[];
+  extra: Json;
   /** The newest few messages, oldest first. */
   messages: UnreadMessage[];
 }
@@ -63,6 +66,8 @@ interface ChatRow {
   name: string;
   unread: number;
   mentioned: number;
+  labels?: string[];
+  extra?: Json;
   messages: (MessageRow & { from_name: string; text: string; plain_text?: string })[];
 }
 
@@ -77,6 +82,8 @@ const chatOf = (x: ChatRow): UnreadChat => ({
   name: x.name,
   unread: x.unread,
   mentioned: x.mentioned === 1,
+  labels: x.labels ?? [],
+  extra: x.extra ?? {},
   messages: x.messages.map((row) => ({
     id: row.message_idstr,
     seq: row.message_seq,

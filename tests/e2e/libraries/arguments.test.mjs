@@ -20,20 +20,21 @@ const wrong = {
   text: [0, 7, false, ['a'], { a: 1 }],
   flag: ['false', 'true', '0', '', 2, -1, [], {}],
   object: ['', 'a', 0, 7, false, []],
+  prefix: [0, 7, false, ' ', ['a'], 'half \ud83d'],
   list: ['ann', '', 0, 7, false, [null], [7], [''], [['ann']]],
   count: ['5', '', -1, 1.5, true, [5]],
   seconds: ['5', '', true, [5]],
 };
 
 const groupFlags = ['readOnly', 'open', 'adminsChangeMembers', 'adminsChangeProfile', 'membersLeave',
-  'ownerSetsRoles', 'ownerDisbands', 'succession', 'systemLines'];
+  'ownerSetsRoles', 'ownerDisbands', 'succession', 'systemLines', 'frozen'];
 const profile = { name: 'text', picture: 'text', extra: 'object' };
 const sending = { sender: 'optionalId', idempotencyKey: 'optionalId', redDot: 'flag', keepUnread: 'flag' };
 
 /** Each method with options, and the kind of each option. */
 const optionsOf = (chat, group = 'team') => [
   [(x) => chat.groups.set(group, x), { ...profile, members: 'list', admins: 'list', owner: 'optionalId',
-    ...Object.fromEntries(groupFlags.map((x) => [x, 'flag'])) }],
+    observers: 'list', labels: 'list', ...Object.fromEntries(groupFlags.map((x) => [x, 'flag'])) }],
   [(x) => chat.users.set('ann', x), profile],
   [(x) => chat.users.erase('ann', x), { keepBan: 'flag', keepReports: 'flag' }],
   [(x) => chat.token('ann', x), { name: 'text', picture: 'text', expiresIn: 'seconds', claims: 'object' }],
@@ -48,7 +49,8 @@ const optionsOf = (chat, group = 'team') => [
 
 /** Each method with other arguments, their right values, and their kinds. */
 const argumentsOf = ({ groups, users, contacts, files, token, call, resumeStream }) => [
-  ...[groups.set, groups.get, groups.disband].map((x) => [x, groups, ['team'], ['id']]),
+  ...[groups.set, groups.get, groups.disband, groups.erase, groups.erasureState].map((x) => [x, groups, ['team'], ['id']]),
+  ...[groups, users].map((x) => [(prefix) => all(x.list(prefix)), x, [], ['prefix']]),
   ...[groups.add, groups.remove].map((x) => [x, groups, ['team', ['ann']], ['id', 'list']]),
   ...[groups.silence, groups.unsilence].map((x) => [x, groups, ['team', 'ann'], ['id', 'id']]),
   ...['get', 'ban', 'unban', 'silence', 'unsilence', 'logOut', 'erase', 'erasureState']
@@ -111,7 +113,8 @@ for (const library of libraries) describe(library.name, () => {
 
   it('takes 0 and 1 as flags, and changes nothing for null or undefined', async (t) => {
     const { chat, group } = await setUp(t);
-    const state = { name: 'Team', extra: { a: 1 }, members: ['ann'], admins: ['ben'], owner: 'cem', readOnly: 1, open: 0 };
+    const state = { name: 'Team', extra: { a: 1 }, members: ['ann'], admins: ['ben'], owner: 'cem', readOnly: 1, open: 0,
+      observers: ['dan'], labels: ['open'], frozen: 1 };
     await chat.groups.set(group, state);
     const before = await chat.groups.get(group);
     assert.deepEqual([before.readOnly, before.raw.open], [true, 0]);
@@ -139,7 +142,8 @@ for (const library of libraries) describe(library.name, () => {
     for (const uid of ['eve@a.example', 'a#b', 'line\nbreak', 'a____cmd', 'é'.repeat(513)])
       for (const call of [
         () => chat.groups.add(group, ['ann', uid]), () => chat.contacts.add('ann', uid),
-        ...[{ members: [uid] }, { admins: [uid] }, { owner: uid }].map((x) => () => chat.groups.set(group, { name: 'No', ...x })),
+        ...[{ members: [uid] }, { admins: [uid] }, { owner: uid }, { observers: [uid] }]
+          .map((x) => () => chat.groups.set(group, { name: 'No', ...x })),
       ])
         await assert.rejects(call, (x) => /TypeError|ValueError/.test(x.name) && x.message.includes(JSON.stringify(uid.slice(0, 100))));
     await chat.groups.set(group, { members: [earlier, 'ann'] });

@@ -36,7 +36,7 @@ after(async () => {
 
 it('parses the messages and the reminders of a node', async () => {
   await chat.users.set('ann', { name: 'Ann Lee' });
-  await chat.groups.set('team', { name: 'Team', members: ['ann', 'ben'] });
+  await chat.groups.set('team', { name: 'Team', members: ['ann', 'ben'], labels: ['open'], extra: { ticket: 7 } });
   const ids = { ann: await chat.send({ sender: 'ann', to: 'ben', text: '你好' }),
     team: await chat.send({ group: 'team', sender: 'ann', text: 'Look', payload: { mention: { uids: ['ben'] } } }) };
   await eventually(() => back.taken('msg.notify').length === 2
@@ -49,9 +49,9 @@ it('parses the messages and the reminders of a node', async () => {
     const reminders = events.flatMap((x) => x.reminder ?? []);
     assert.deepEqual(reminders.map((x) => [x.id, x.uid]), back.taken('msg.unread').map((x) => [x.id, 'ben']));
     assert.deepEqual(reminders.flatMap((x) => x.chats).map(({ messages: [y], ...x }) =>
-      [x.name, x.person, x.group, x.unread, x.mentioned, y.id, y.senderName, y.text, y.payload.type]).sort(), [
-      ['Ann Lee', 'ann', undefined, 1, false, ids.ann, 'Ann Lee', '你好', 1],
-      ['Team', undefined, 'team', 1, true, ids.team, 'Ann Lee', 'Look', 1]]);
+      [x.name, x.person, x.group, x.unread, x.mentioned, y.id, y.senderName, y.text, y.payload.type, x.labels, x.extra]).sort(), [
+      ['Ann Lee', 'ann', undefined, 1, false, ids.ann, 'Ann Lee', '你好', 1, [], {}],
+      ['Team', undefined, 'team', 1, true, ids.team, 'Ann Lee', 'Look', 1, ['open'], { ticket: 7 }]]);
   }
 });
 

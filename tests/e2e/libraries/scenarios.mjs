@@ -9,7 +9,7 @@ import { all } from '../support/libraries.mjs';
 import { loginWithRetries } from '../support/login_retries.mjs';
 import { eventually } from '../support/node_process.mjs';
 
-const reason = { ok: 1, authFail: 2, denied: 4, notAllowed: 13, banned: 19, silenced: 25 };
+const reason = { ok: 1, authFail: 2, denied: 4, frozen: 11, notAllowed: 13, banned: 19, silenced: 25 };
 const outcomeOf = async (...args) => (await loginWithRetries(...args)).outcome;
 const says = async (client, id, type = 2) => (await client.send('{"type":1,"content":"hi"}', id, type)).reason;
 const textsOf = async (history) => (await all(history)).map((x) => x.text);
@@ -84,6 +84,45 @@ export const scenarios = {
     assert.deepEqual(await state(), ['Class 7', [ann, ben, tom], [tom], undefined, false]);
     await chat.groups.set(id, { members: [] });
     assert.deepEqual(await state(), ['Class 7', [], [], undefined, false]);
+  },
+
+  async 'sets the labels and the observers of a ticket, and freezes it'({ chat, node, login, named }) {
+    const [id, rita, mara, omar] = ['ticket', 'rita', 'mara', 'omar'].map(named);
+    const state = async () => {
+      const { members, observers, labels, frozen } = await chat.groups.get(id);
+      return [members.sort(), observers, labels, frozen];
+    };
+    const wanted = { members: [rita, mara], observers: [omar, mara], labels: ['open', '楼:7', 'open', 'a'], frozen: false };
+    assert.deepEqual([await chat.groups.set(id, wanted), await chat.groups.set(id, wanted)], [true, false]);
+    assert.deepEqual(await state(), [[mara, rita], [omar], ['a', 'open', '楼:7'], false]);
+    assert.equal(await chat.groups.set(id, { members: [rita, mara] }), false);
+    assert.equal(await chat.groups.set(id, { observers: [omar, mara] }), false);
+    const resident = await login(rita);
+    assert.equal(await says(resident, id), reason.ok);
+
+    // A user who was removed and added again would have nothing unread.
+    const unreadOf = async (uid) => (await node.must('/conversation/page', { uid })).conversations.map((x) => x.unread);
+    await chat.groups.set(id, { members: [rita, omar], observers: [omar, mara], labels: [], frozen: true });
+    assert.deepEqual(await state(), [[omar, rita], [mara], [], true]);
+    assert.deepEqual([await unreadOf(mara), await unreadOf(omar)], [[1], [1]]);
+    assert.equal(await says(resident, id), reason.frozen);
+  },
+
+  async 'lists groups and users by a prefix, and erases a group'({ chat, named }) {
+    const [first, second, other] = ['acme:1', 'acme:2', 'acme2:1'].map(named);
+    await Promise.all([first, second, other].map((id) => chat.groups.add(id, [`${id}-user`])));
+    await chat.send({ group: first, text: 'private' });
+    assert.deepEqual(await all(chat.groups.list(named('acme:'))), [first, second]);
+    assert.deepEqual(await all(chat.users.list(named('acme:'))), [`${first}-user`, `${second}-user`]);
+    assert.ok((await all(chat.groups.list(''))).includes(other));
+
+    assert.equal(await chat.groups.erasureState(first), 'none');
+    assert.match(await chat.groups.erase(first), /hiding|erasing|done/);
+    assert.deepEqual([await chat.groups.get(first), await all(chat.groups.list(named('acme:')))], [undefined, [second]]);
+    // The node rejects this call until the state has left `hiding`.
+    await chat.groups.set(first);
+    assert.match(await chat.groups.erasureState(first), /erasing|done/);
+    assert.deepEqual([(await chat.groups.get(first)).members, await all(chat.history({ group: first }))], [[], []]);
   },
 
   async 'writes a system line for a new name, but not for the first'({ chat, named }) {

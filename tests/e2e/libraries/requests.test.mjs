@@ -1,0 +1,84 @@
+// The requests with which each library sets and lists groups, and their order.
+import assert from 'node:assert/strict';
+import { after, before, describe, it } from 'node:test';
+
+import { all, libraries } from '../support/libraries.mjs';
+import { LossyProxy } from '../support/lossy_proxy.mjs';
+import { NodeProcess } from '../support/node_process.mjs';
+
+let node;
+before(async () => { node = await NodeProcess.start('--cluster.groups=4'); });
+
+after(() => {
+  libraries.forEach((x) => x.close());
+  return node.discard();
+});
+
+const reads = ['get', 'subscribers', 'observers'];
+
+/** Returns a request as its last word and its own values, such as `observer_add mara`. */
+function summaryOf({ path, text }) {
+  const fields = Object.entries(JSON.parse(text)).filter(([name]) => !name.startsWith('channel'));
+  const values = fields.map(([name, x]) => typeof x === 'number' ? `${name}=${x}` : x);
+  return [path.split('/').at(-1), ...values].join(' ');
+}
+
+for (const library of libraries) describe(library.name, () => {
+  async function setUp(t) {
+    const proxy = await LossyProxy.start(t, node.http);
+    const chat = await library.open(proxy.url, { token: node.token, timeoutMs: 120_000 });
+    const group = `${library.name} ${t.name}`;
+    const requestsOf = async (options) => {
+      proxy.requests = [];
+      await chat.groups.set(group, options);
+      return proxy.requests.map(summaryOf);
+    };
+    const writesOf = async (options) => (await requestsOf(options)).filter((x) => !reads.includes(x));
+    return { chat, proxy, group, requestsOf, writesOf };
+  }
+
+  it('makes no further request for a plain group', async (t) => {
+    const { requestsOf } = await setUp(t);
+    assert.deepEqual(await requestsOf({ name: 'A', members: ['ann'], labels: [], frozen: false }),
+      ['get', 'subscribers', 'channel', 'profile A', 'subscriber_add ann']);
+    assert.deepEqual(await requestsOf({ name: 'A', members: ['ann'] }), ['get', 'subscribers']);
+  });
+
+  it('freezes first, hides observers before it adds members, and lifts the freeze last', async (t) => {
+    const { writesOf } = await setUp(t);
+    assert.deepEqual(await writesOf({ name: 'A', members: ['rita'], admins: ['mara'], observers: ['omar', 'pia'],
+      labels: ['closed'], frozen: true }), ['channel', 'settings frozen=1', 'profile A', 'settings closed',
+      'observer_add omar,pia', 'subscriber_add rita,mara', 'role mara role=2']);
+    assert.deepEqual(await writesOf({ members: ['ron'], admins: ['omar'], observers: ['mara', 'omar'],
+      labels: ['open'], frozen: false }), ['settings open', 'observer_remove pia', 'subscriber_add omar',
+      'observer_add mara', 'subscriber_add ron', 'role omar role=2', 'subscriber_remove rita', 'settings frozen=0']);
+  });
+
+  it('gives a group its new owner before the old one becomes an observer', async (t) => {
+    const { chat, group, writesOf } = await setUp(t);
+    await chat.groups.set(group, { members: ['rita'], owner: 'mara', succession: true });
+    assert.deepEqual(await writesOf({ members: ['rita'], owner: 'omar', observers: ['mara'] }),
+      ['subscriber_add omar', 'role omar role=1', 'role mara role=0', 'observer_add mara']);
+    assert.deepEqual(await writesOf({ members: ['rita', 'mara'] }), ['subscriber_add mara', 'subscriber_remove omar']);
+  });
+
+  it('writes nothing that a node of 0.7.0 would ignore', async (t) => {
+    const { chat, proxy, group } = await setUp(t);
+    proxy.rule = ({ path }) => path.startsWith('/channel/observer') ? [404, ''] : undefined;
+    for (const options of [{ frozen: true }, { labels: ['open'] }, { observers: ['mara'] }])
+      await assert.rejects(chat.groups.set(group, options), { code: 'needs_upgrade', outcome: 'final' });
+    assert.equal(await chat.groups.get(group), undefined);
+    await chat.groups.set(group, { members: ['ann'], observers: [], labels: [], frozen: false });
+    const { members, observers, labels, frozen } = await chat.groups.get(group);
+    assert.deepEqual([members, observers, labels, frozen], [['ann'], [], [], false]);
+  });
+
+  it('lists all pages, also after an empty or a failed one', async (t) => {
+    const { chat, proxy } = await setUp(t);
+    const pages = [[200, { uids: ['a1'], more: 1, next: 'x' }], [503, { outcome: 'not_done' }],
+      [200, { uids: [], more: 1, next: 'y' }], [200, { uids: ['a2'], more: 0 }]];
+    proxy.rule = LossyProxy.first('/user/list', ...pages);
+    assert.deepEqual(await all(chat.users.list('a')), ['a1', 'a2']);
+    assert.deepEqual(proxy.requests.map((x) => JSON.parse(x.text).after), [undefined, 'x', 'x', 'y']);
+  });
+});
