@@ -34,7 +34,7 @@ other_boost=libboost1.81-dev
 test_packages="clang-format-19 chromium-headless-shell sqlite3 pigz
   python3-grpcio python3-botocore python3-pip"
 # For the Python library: what it needs, builds it, and calls it in the tests.
-python_packages="python3-httpx python3-flask"
+python_packages="python3-httpx python3-flask python3-pytest"
 test_packages+=" $python_packages flit git python3-aiosmtpd python3-django python3-starlette"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"

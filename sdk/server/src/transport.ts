@@ -34,7 +34,7 @@ export async function sleepUntil(time: number): Promise<void> {
 }
 
 /** Timers take at most 31 bits. */
-function checkTimeout(ms: unknown): void {
+export function checkTimeout(ms: unknown): void {
   if (!(typeof ms === 'number' && ms > 0 && ms < 2 ** 31))
     throw new TypeError('timeoutMs must be a number from 1 to 2^31');
 }

@@ -49,6 +49,7 @@ it('TypeScript with node16 imports each npm package, from CommonJS and from an E
     npm install --offline --legacy-peer-deps --no-audit "$LIBRARIES"/*.tgz`);
   symlinkSync(join(sdk, 'node_modules/wukongimjssdk'), join(cwd, 'node_modules/wukongimjssdk'));
   const code = `import { Jindou } from '@jindou/server';
+    import { startNode } from '@jindou/server/testing';
     import * as client from '@jindou/client';
     import { miniOptions } from '@jindou/client/mini';
     import { WebPush } from '@jindou/client/push';
@@ -56,16 +57,17 @@ it('TypeScript with node16 imports each npm package, from CommonJS and from an E
     import type { JindouChatElement } from '@jindou/element';
     import { connectChat } from 'jindou-adapter';
     export const element = (): JindouChatElement => document.createElement('jindou-chat');
+    export const chat = async (): Promise<Jindou> => (await startNode()).chat;
     // @ts-expect-error The types are not \`any\`.
     export const wrong: number[] = [Jindou];
-    console.log([Jindou, client.ChatError, miniOptions, WebPush, connectChat].map((x) => typeof x).join());`;
+    console.log([Jindou, startNode, client.ChatError, miniOptions, WebPush, connectChat].map((x) => typeof x).join());`;
   for (const name of ['use.cts', 'use.mts'])
     writeFileSync(join(cwd, name), code);
   await run(cwd, `${join(sdk, 'node_modules/.bin/tsc')} --strict --module node16 --lib es2022,dom \
     --skipDefaultLibCheck use.cts use.mts >&2`);
   // Later versions of Node.js can require an ES module, which would hide a missing CommonJS file.
   const flag = process.features.require_module ? '--no-experimental-require-module' : '';
-  assert.equal(await run(cwd, `node ${flag} use.cjs`), `${Array(5).fill('function')}\n`);
+  assert.equal(await run(cwd, `node ${flag} use.cjs`), `${Array(6).fill('function')}\n`);
 });
 
 it('the wheel installs with pip, and has its types and its licence', async (t) => {

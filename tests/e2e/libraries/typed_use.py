@@ -1,5 +1,6 @@
 """mypy checks this use of the library. It also reports each `ignore` that hides no error."""
 from jindou import AsyncJindou, Group, Jindou
+from jindou.testing import start_node
 
 
 def blocking(chat: Jindou) -> list[str]:
@@ -15,3 +16,9 @@ async def with_asyncio(chat: AsyncJindou) -> tuple[Group | None, list[int]]:
         await answer.write("hi")
     chat.users.ban("ann")  # type: ignore[unused-coroutine]
     return await chat.groups.get("team"), [x.seq async for x in chat.history(group="team")]
+
+
+async def with_a_throw_away_node() -> list[str]:
+    with start_node(flags=["--client-api.closed-on=true"]) as node:
+        node.chat.groups.set("team", frozen="yes")  # type: ignore[arg-type]
+        return [*node.chat.users.list("a"), *[x async for x in node.async_chat.groups.list("a")]]

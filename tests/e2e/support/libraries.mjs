@@ -7,8 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 
 import { Jindou } from '../../../sdk/server/build/index.js';
+import { binFolder } from './node_process.mjs';
 
 export const repository = fileURLToPath(new URL('../../..', import.meta.url));
+
+/** The program for the libraries' throw-away nodes. */
+export const nodeProgram = join(binFolder, 'jindou-node');
 
 /** Only the interpreter of the system finds the package python3-httpx. */
 export const python = process.env.JINDOU_PYTHON ?? '/usr/bin/python3';
@@ -92,10 +96,10 @@ export const libraries = [
 /** Returns all that a log or a debugger would print of a client or an error. */
 export const printed = (x) => x.printed ?? inspect(x, { depth: Infinity, showHidden: true });
 
-/** Returns the messages of `history`. */
-export async function all(history) {
+/** Returns the items of an iterator, such as `history`. */
+export async function all(items) {
   const res = [];
-  for await (const x of await history)
+  for await (const x of await items)
     res.push(x);
   return res;
 }

@@ -1,0 +1,61 @@
+// The helpers that start a throw-away node. throw_away_test.py has the same tests for Python.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { it } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+import { Jindou } from '../../../sdk/server/build/index.js';
+import { startNode } from '../../../sdk/server/build/testing.js';
+import { BackEnd } from '../support/back_end.mjs';
+import { within } from '../support/deadline.mjs';
+import { temporaryFolder } from '../support/documented_node.mjs';
+import { nodeProgram as program, python, pythonEnv, repository } from '../support/libraries.mjs';
+import { binFolder, eventually } from '../support/node_process.mjs';
+
+const run = (...args) => within(promisify(execFile)(...args), args[0]);
+
+it('starts a node, waits for its webhooks, and stops it', async (t) => {
+  const back = await BackEnd.start(t);
+  back.answer = () => back.requests.length === 1 ? 500 : 200;
+  const node = await startNode({ program, flags: [...back.options, '--cluster.groups=2',
+    '--webhook.focus-events=msg.notify,msg.unread', '--webhook.unread-delay=1s'] });
+  t.after(node.stop);
+  assert.ok(node.chat instanceof Jindou);
+  const headers = { authorization: `Bearer ${await node.chat.token('ann')}` };
+  assert.equal((await fetch(`${node.publicUrl}/client/features`, { method: 'POST', headers, body: '{}' })).status, 200);
+
+  await node.chat.send({ sender: 'ann', to: 'ben', text: 'hi' });
+  await node.waitForWebhooks();
+  assert.equal(back.taken('msg.notify').length, 1);
+  await node.waitForWebhooks({ reminders: true });
+  const [{ text, headers: signed }] = back.of('msg.unread');
+  assert.equal((await node.chat.webhooks.parse(text, signed, 'msg.unread')).reminder.uid, 'ben');
+
+  assert.ok(existsSync(node.dataDir));
+  await node.stop();
+  assert.ok(!existsSync(node.dataDir));
+});
+
+it('says why a node does not start', async (t) => {
+  const silent = join(temporaryFolder(t), 'silent');
+  await assert.rejects(startNode({ program: silent }), /cannot run .*silent.*JINDOU_NODE/);
+  writeFileSync(silent, '#!/bin/sh\nexec sleep 600\n', { mode: 0o700 });
+  await assert.rejects(startNode({ program: silent, timeoutMs: 100 }), /not ready after 100 ms/);
+  await assert.rejects(startNode({ program, flags: ['--misspelled.option=1'] }), /did not start.*misspelled/s);
+  await assert.rejects(startNode({ program, flags: '--cluster.groups=2' }), TypeError);
+});
+
+it('finds the program in PATH, and lets a process end that does not stop its node', async () => {
+  const code = `require('@jindou/server/testing').startNode({ flags: ['--cluster.groups=2'] })
+    .then((x) => console.log(x.chat instanceof require('@jindou/server').Jindou, x.dataDir))`;
+  const { stdout } = await run(process.execPath, ['-e', code], { cwd: join(repository, 'sdk'), env: { PATH: binFolder } });
+  const [, folder] = /^true (.+)\n$/.exec(stdout);
+  await eventually(() => !existsSync(folder), 'the removal of the directory');
+});
+
+it('passes the tests of throw_away_test.py', () => run(python, ['-m', 'pytest', '-q', '-p', 'no:cacheprovider',
+  '-p', 'jindou.pytest_plugin', fileURLToPath(new URL('throw_away_test.py', import.meta.url))],
+{ env: { ...pythonEnv, JINDOU_NODE: program } }).catch((x) => assert.fail(x.message + x.stdout)));
