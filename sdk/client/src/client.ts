@@ -5,10 +5,11 @@ import { roles } from './logic/access.js';
 import { cleanName, payloadWithoutKey } from './logic/attachments.js';
 import { dataOf } from './logic/file_data.js';
 import { chatKey, chatOf, named, randomId } from './logic/ids.js';
+import { checkedLabels, labelsField } from './logic/labels.js';
 import { messageOfRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
 import { bytesOf, commandType, replyTo, textFields, textType, toBase64 } from './logic/payloads.js';
-import type { FindOptions, FoundChats, SearchPage } from './search_types.js';
+import type { FindOptions, FoundChats, SearchOptions, SearchPage } from './search_types.js';
 import { cancelled } from './storage/waiting_files.js';
 import { findChats } from './sync/chat_search.js';
 import type {
@@ -52,10 +53,11 @@ export class Client extends InboxClient implements Chat {
     this.session.watcher.watch(users);
   }
 
-  async search(text: string, { chat, page = 1 }: { chat?: ChatId; page?: number } = {}) {
+  async search(text: string, { chat, page = 1, labels }: SearchOptions = {}) {
     if (!text.trim()) return { messages: [], total: 0, more: false };
     const found = await this.session.api.call('/message/search', {
       ...(chat && named(chat)),
+      ...labelsField(checkedLabels(labels)),
       payload: { content: text, name: text },
       limit: searchRows,
       page,
@@ -215,7 +217,9 @@ export class Client extends InboxClient implements Chat {
   }
 
   sendTyping(chat: ChatId): void {
-    if (this.status !== 'online' || !this.stateOf(chat).typing.announces(Date.now())) return;
+    const { observed, typing } = this.stateOf(chat);
+    const isRejected = observed || this.session.directory.knownProfile(chat).frozen;
+    if (this.status !== 'online' || isRejected || !typing.announces(Date.now())) return;
     const param = { ...named(chat), from_uid: this.uid };
     this.session.sender.send(
       chat,
@@ -286,7 +290,7 @@ export class Client extends InboxClient implements Chat {
     leaving.add(chatKey(group));
     try {
       await this.call('/channel/subscriber_remove', { ...named(group), subscribers: [this.uid] });
-      list.remove(group, true);
+      list.remove(group, 'left');
     } finally {
       leaving.delete(chatKey(group));
     }

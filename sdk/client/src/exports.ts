@@ -5,6 +5,7 @@ export { canReadCanvas } from './canvas.js';
 export { cleanFile, measureVideo } from './clean_file.js';
 export type * from './inbox_types.js';
 export { chatKey, group, person } from './logic/ids.js';
+export { checkedLabels } from './logic/labels.js';
 export { previewText } from './logic/payloads.js';
 export type * from './moderation_types.js';
 export type * from './rights_types.js';

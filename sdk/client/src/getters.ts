@@ -1,10 +1,18 @@
-import type { ChatFilter } from './inbox_types.js';
+import type { ChatFilter, ChatSelection, LabelOptions } from './inbox_types.js';
 import { roleIn } from './logic/access.js';
 import { unaskedBytesMax } from './logic/attachments.js';
 import { chatKey, person, personType } from './logic/ids.js';
-import { filterIn, passes } from './logic/inbox_marks.js';
+import { passes } from './logic/inbox_marks.js';
+import {
+  type Selection,
+  selectionKey,
+  selectionOf,
+  totalOf,
+  totalsByLabel,
+} from './logic/labels.js';
 import { ModerationClient } from './moderation.js';
 import type { ChatRights } from './rights_types.js';
+import { summaryOf } from './summary.js';
 import type {
   ChatId,
   ChatMessage,
@@ -22,6 +30,9 @@ import type {
 
 /** The getters and the events of `Chat`. */
 export class Getters extends ModerationClient {
+  /** The cache compares only plain values, so the map is made again when its entries change. */
+  private byLabel?: { totals: unknown; map: ReadonlyMap<string, number> };
+
   get uid(): string {
     const { uid, confirmed } = this.session.api.identity;
     // No uid has these characters, so the guess is wrong.
@@ -39,30 +50,42 @@ export class Getters extends ModerationClient {
     return this.session.listeners.add(name, listener);
   }
 
-  chats = (filter?: ChatFilter): readonly ChatSummary[] => {
-    const only = filterIn(filter);
-    if (only)
-      return this.cached(`chats ${only}`, () => this.chats().filter((x) => passes(x, only)), 1);
-    return this.cached(
-      'chats',
-      () =>
-        this.session.list
-          .shown()
-          .map((x) => this.summary(x))
-          .sort((a, b) => Number(b.pinned) - Number(a.pinned) || b.time - a.time),
-      1,
-    );
+  chats = (which?: ChatFilter | ChatSelection): readonly ChatSummary[] => {
+    const { list } = this.session;
+    const { filter, labels } = selectionOf(which);
+    const make = () => {
+      if (filter) return this.chats({ labels }).filter((x) => passes(x, filter));
+      list.wantFirstPage(labels);
+      return list
+        .shown(labels)
+        .map((x) => this.summary(x))
+        .sort((a, b) => Number(b.pinned) - Number(a.pinned) || b.time - a.time);
+    };
+    return this.cached(`chats ${selectionKey({ filter, labels })}`, make, 1);
   };
 
-  hasMoreChats = (filter?: ChatFilter): boolean =>
-    !!this.session.list.pages.nextOf(this.nodeFilter(filter));
+  hasMoreChats = (which?: ChatFilter | ChatSelection): boolean =>
+    !!this.session.list.nextOf(this.atNode(which));
 
-  unread = (): number => this.cached('unread', () => this.session.list.unread());
+  unread = (which?: LabelOptions): number => {
+    const { list } = this.session;
+    const { labels } = selectionOf(which);
+    list.wantCount(labels);
+    return this.cached(`unread ${labels.join(' ')}`, () => totalOf(list.badges(), labels));
+  };
+
+  unreadByLabel = (): ReadonlyMap<string, number> => {
+    const { list } = this.session;
+    list.labels.inUse = true;
+    const totals = this.cached('labels', () => totalsByLabel(list.badges()));
+    if (totals !== this.byLabel?.totals) this.byLabel = { totals, map: new Map(totals) };
+    return this.byLabel.map;
+  };
 
   summary(chat: ChatId): ChatSummary {
     return this.session.cache.summary(chat, () => {
       this.session.directory.profile(chat);
-      return this.session.summary(chat);
+      return summaryOf(this.session, chat);
     });
   }
 
@@ -165,8 +188,9 @@ export class Getters extends ModerationClient {
   }
 
   /** A node before 0.7.0 has no filters, so the client then filters the pages of all chats. */
-  protected nodeFilter(filter?: ChatFilter): ChatFilter | undefined {
-    return this.features().inboxMarks ? filterIn(filter) : undefined;
+  protected atNode(which?: ChatFilter | ChatSelection): Selection {
+    const { filter, labels } = selectionOf(which);
+    return { filter: this.features().inboxMarks ? filter : undefined, labels };
   }
 
   protected stateOf(chat: ChatId) {

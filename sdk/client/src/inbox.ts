@@ -1,17 +1,18 @@
 import { flag } from './api.js';
 import { Getters } from './getters.js';
-import type { ChatFilter, InboxMarks, Pin, PinnedMessages } from './inbox_types.js';
+import type { ChatFilter, ChatSelection, InboxMarks, Pin, PinnedMessages } from './inbox_types.js';
 import { chatKey, named, personType } from './logic/ids.js';
 import type { ChatId, ChatMessage, Settings } from './types.js';
 
 /** The actions with which a user sorts chats and messages. `Client` adds the rest of `Chat`. */
 export class InboxClient extends Getters implements PinnedMessages {
-  async loadMoreChats(filter?: ChatFilter): Promise<void> {
+  async loadMoreChats(which?: ChatFilter | ChatSelection): Promise<void> {
     const { list } = this.session;
-    const before = list.shown().length;
+    const { labels } = this.atNode(which);
+    const before = list.shown(labels).length;
     // The list of another filter can have loaded all chats of a page.
-    do await list.loadMore(this.nodeFilter(filter));
-    while (this.hasMoreChats(filter) && list.shown().length === before);
+    do await list.loadMore(this.atNode(which));
+    while (this.hasMoreChats(which) && list.shown(labels).length === before);
   }
 
   async changeSettings(chat: ChatId, changes: Partial<Settings & InboxMarks>): Promise<void> {
@@ -55,7 +56,7 @@ export class InboxClient extends Getters implements PinnedMessages {
     const before = this.stateOf(chat).sequencer.newest;
     await this.session.api.call('/conversations/delete', named(chat));
     // Only the node knows whether a message that came meanwhile is deleted too.
-    if (this.stateOf(chat).sequencer.newest === before) this.session.list.remove(chat, false);
+    if (this.stateOf(chat).sequencer.newest === before) this.session.list.remove(chat, 'deleted');
     this.session.list.request();
   }
 

@@ -1,5 +1,5 @@
 // The part of the public interface with which users sort their chats and messages.
-import type { ChatId, ChatMessage } from './types.js';
+import type { ChatId, ChatMessage, ChatSummary } from './types.js';
 
 /** They follow the user to other devices, and move no read position or receipt. */
 export interface InboxMarks {
@@ -11,9 +11,35 @@ export interface InboxMarks {
 
 /**
  * `inbox` has the chats that are not archived. `unread` has those of them that have unread
- * messages or are marked as unread.
+ * messages or are marked as unread, but no chat that the user only observes.
  */
 export type ChatFilter = 'inbox' | 'unread' | 'archived';
+
+/** Selects the groups that have all of up to four labels. Invalid ones throw `invalid_labels`. */
+export interface LabelOptions {
+  readonly labels?: readonly string[];
+}
+
+export interface ChatSelection extends LabelOptions {
+  readonly filter?: ChatFilter;
+}
+
+/**
+ * The list of chats. Any number of selections can be in use at once. With a node before 0.8.0,
+ * labels select nothing, and cause the error `no_labels`.
+ */
+export interface ChatLists {
+  /** Pinned chats come first, then the newest. Without a filter, it has archived chats too. */
+  chats(which?: ChatFilter | ChatSelection): readonly ChatSummary[];
+  /** Is true if `loadMoreChats` can add older chats to the list. */
+  hasMoreChats(which?: ChatFilter | ChatSelection): boolean;
+  /** Loads the next page of the list. Calls that are made together load one page. */
+  loadMoreChats(which?: ChatFilter | ChatSelection): Promise<void>;
+  /** The sum of the `badge` of these chats, also of those that are not loaded. */
+  unread(which?: LabelOptions): number;
+  /** The same for each label, without a call. It can miss all but the newest 1,000 unread chats. */
+  unreadByLabel(): ReadonlyMap<string, number>;
+}
 
 export interface Pin {
   /** With `Options.previewBytes`, it can be `shortened`. */

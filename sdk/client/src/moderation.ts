@@ -70,6 +70,10 @@ export class ModerationClient implements Moderation {
     });
   }
 
+  async loadObservers(group: ChatId): Promise<readonly string[]> {
+    return (await this.session.api.call('/channel/observers', named(group))).observers;
+  }
+
   async join(group: ChatId): Promise<void> {
     await this.changeMembers('/channel/join', group, {});
     this.session.list.request();

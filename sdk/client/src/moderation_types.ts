@@ -68,6 +68,8 @@ export interface Moderation {
   loadPrivacy(): Promise<Privacy>;
   changePrivacy(changes: Partial<Privacy>): Promise<void>;
 
+  /** The uids of a group's observers. Only they, the owner and the administrators may ask. */
+  loadObservers(group: ChatId): Promise<readonly string[]>;
   /** Joins an open group. */
   join(group: ChatId): Promise<void>;
   changeGroup(group: ChatId, changes: GroupChanges): Promise<void>;

@@ -9,6 +9,8 @@ export type Verdict =
   | 'user_banned'
   | 'channel_banned'
   | 'disbanded'
+  | 'frozen'
+  | 'observer'
   | 'silenced'
   | 'read_only'
   | 'not_on_allow_list'

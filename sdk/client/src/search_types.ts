@@ -1,3 +1,4 @@
+import type { LabelOptions } from './inbox_types.js';
 import type { ChatId, ChatMessage, ChatSummary } from './types.js';
 
 export interface SearchPage {
@@ -14,7 +15,12 @@ export interface FoundChats {
   readonly next?: string;
 }
 
-export interface FindOptions {
+export interface SearchOptions extends LabelOptions {
+  readonly chat?: ChatId;
+  readonly page?: number;
+}
+
+export interface FindOptions extends LabelOptions {
   readonly after?: string;
   /** Ends the search after the running call. The promise then fails with the code `cancelled`. */
   readonly signal?: { readonly aborted: boolean };
@@ -23,7 +29,7 @@ export interface FindOptions {
 /** The searches of `Chat`. A word without accents also finds one that has some. */
 export interface Searches {
   /** Finds messages by their text, and files by their name. The newest comes first. */
-  search(text: string, options?: { chat?: ChatId; page?: number }): Promise<SearchPage>;
+  search(text: string, options?: SearchOptions): Promise<SearchPage>;
   /**
    * Finds up to 50 of the user's chats by their names, and adds them to `chats()`. A node before
    * 0.7.0 responds with status 404.

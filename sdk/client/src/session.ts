@@ -1,12 +1,12 @@
 import type { ClientApi } from './api.js';
 import type { Command, Ack, Link, Outgoing } from './link/link.js';
 import { Listeners } from './listeners.js';
+import type { ChatState } from './logic/chat_state.js';
 import { GetterCache } from './logic/getter_cache.js';
-import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
+import { chatKey, chatOf, groupType, type Named, person, personType } from './logic/ids.js';
 import type { ReceiptRow } from './logic/marks.js';
 import { type Envelope, messageOf } from './logic/messages.js';
 import { commandOf, type Notice } from './logic/notices.js';
-import { success } from './logic/outbox.js';
 import { commandType, textOr, utf8 } from './logic/payloads.js';
 import { typingMs } from './logic/typing.js';
 import { soon } from './soon.js';
@@ -14,20 +14,12 @@ import { Persistence } from './storage/persistence.js';
 import { Account } from './sync/account.js';
 import { ChatList } from './sync/chat_list.js';
 import type { ChatLoader } from './sync/chat_loader.js';
-import { Directory } from './sync/directory.js';
+import { Directory, type ProfileRow } from './sync/directory.js';
 import { Files } from './sync/files.js';
 import type { Host } from './sync/job.js';
 import { MarkReporter } from './sync/mark_reporter.js';
 import { Watcher } from './sync/watcher.js';
-import type {
-  ChatId,
-  ChatMessage,
-  ChatSummary,
-  Options,
-  Payload,
-  Presence,
-  Status,
-} from './types.js';
+import type { ChatId, ChatMessage, Options, Payload, Presence, Status } from './types.js';
 
 /** Connects the parts of the client, and passes each frame and notice to its chat. */
 export class Session implements Host {
@@ -80,6 +72,8 @@ export class Session implements Host {
         },
         onRow: (chat, changes) => this.onRow(chat, changes),
         onRemoved: (chat, left) => this.onRemoved(chat, left),
+        onErased: (group) => this.persistence.generations.forget(group),
+        checkUnlisted: () => this.persistence.generations.checkUnlisted(),
         onSynced: () => this.onSynced(),
       },
       options.previewBytes,
@@ -88,6 +82,7 @@ export class Session implements Host {
     this.directory = new Directory(api, this, {
       isClosed: () => this.account.features.closed,
       onProfile: (chat) => guard(() => this.mirror?.showProfile(chat)),
+      onGroup: (row) => this.onGroup(row),
       onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),
     });
     this.files = new Files(api, this);
@@ -106,7 +101,7 @@ export class Session implements Host {
         this.list
           .all()
           .map((x) => x.state)
-          .filter((x) => x.marks.readIsDue || (x.marks.due && this.hasReceipts(x.chat))),
+          .filter((x) => x.marks.readIsDue || (x.marks.due && this.hasReceipts(x))),
       this.account,
       command,
     );
@@ -152,31 +147,10 @@ export class Session implements Host {
     if (this.status !== 'closed') this.listeners.emit('error', error);
   }
 
-  summary(chat: ChatId): ChatSummary {
-    const { state } = this.list.of(chat);
-    const { blocks } = this.account;
-    const last = state.last && blocks.mark(state.last);
-    if (last) this.directory.met(last.from, chat);
-    return {
-      ...this.directory.knownProfile(chat),
-      ...state.settings,
-      ...state.inbox.now(state.progress),
-      chat: state.chat,
-      last,
-      key: chatKey(chat),
-      unread: state.unread.value,
-      badge: state.badge,
-      time: Math.max(state.time, last?.time ?? 0),
-      readTo: state.unread.readTo,
-      draft: this.persistence.drafts.of(chat) ?? state.settings.draft,
-      ...this.persistence.drafts.detailsOf(chat),
-      mentions: state.mentions.after(state.unread.readTo, (uid) => blocks.has(uid)),
-    };
-  }
-
   /** Without receipts, a delivery mark changes nothing. */
-  private hasReceipts(chat: ChatId): boolean {
-    return this.directory.knownProfile(chat).memberCount <= this.account.receiptMembersMax;
+  private hasReceipts({ chat, observed }: ChatState): boolean {
+    const { memberCount } = this.directory.knownProfile(chat);
+    return !observed && memberCount <= this.account.receiptMembersMax;
   }
 
   markRead(chat: ChatId, seq?: number): void {
@@ -225,10 +199,10 @@ export class Session implements Host {
   }
 
   onLogin(): void {
+    this.list.loggedIn(); // It holds back the messages to groups, so it comes first.
     this.sender.loggedIn();
     void this.persistence.loggedIn();
     this.account.outdate('features', 'blocks', 'drafts');
-    this.list.loggedIn();
     this.directory.loggedIn((chat) => this.list.find(chat)?.state.listed ?? false);
     this.files.loggedIn();
     this.watcher.repeat();
@@ -244,6 +218,7 @@ export class Session implements Host {
   private onSynced(): void {
     this.directory.synced();
     this.persistence.afterSync();
+    this.sender.flush();
     if (this.connected()) this.enter('online');
   }
 
@@ -304,6 +279,7 @@ export class Session implements Host {
       this.watcher.onNotice(param);
     } else if (chat && name === 'channelUpdate') {
       if (chat.type === personType && chat.id === this.api.uid) this.directory.outdateRights();
+      if (chat.type === groupType && this.list.labels.inUse) this.list.request();
       this.directory.profileChanged(chat);
       this.watcher.onChatChanged(chat);
     } else if (state?.listed && name === 'syncReceipts') {
@@ -326,13 +302,25 @@ export class Session implements Host {
   }
 
   private onRow(chat: ChatId, changes: readonly string[]): void {
-    this.directory.listed(chat);
+    this.directory.listed(chat, this.list.of(chat).state.observed);
     if (changes.includes('profile')) this.directory.profileChanged(chat);
     if (changes.includes('members') && chat.type !== personType) {
       this.directory.membersChanged(chat);
       this.watcher.onChatChanged(chat);
     }
     this.changed();
+  }
+
+  /** Only the sync changes a listed group, because this row can be older than its last one. */
+  private onGroup(row: ProfileRow): void {
+    const chat = chatOf(row);
+    const { labels = [], generation } = row;
+    const { state } = this.list.of(chat);
+    if (state.listed) {
+      if (labels.join(' ') !== state.labels.join(' ')) this.list.request();
+    } else if (this.persistence.generations.accepts({ chat, generation })) {
+      Object.assign(this.list.of(chat).state, { labels, observed: !!row.observer });
+    }
   }
 
   onEvent(type: string, event: Payload): void {
@@ -378,15 +366,7 @@ export class Session implements Host {
     this.persistence.outbox?.postpone(clientMsgNo, reason);
   }
 
-  onResult({ chat, clientMsgNo }: Pick<Outgoing, 'chat' | 'clientMsgNo'>, ack: Ack): void {
-    const { reason, id, seq, held, fileError } = ack;
-    this.persistence.waiting.noteResult(clientMsgNo, ack);
-    this.persistence.outbox?.finish(clientMsgNo, ack);
-    const result: Partial<ChatMessage> =
-      reason === success
-        ? { state: 'sent', id, seq, ...this.account.stamp() }
-        : { state: 'failed', reason, ...(held && { held }), ...(fileError && { fileError }) };
-    this.touch(chat, ({ state }) => state.acknowledge(clientMsgNo, result));
-    this.persistence.files.finish(clientMsgNo, ack);
+  onResult(message: Pick<Outgoing, 'chat' | 'clientMsgNo'>, ack: Ack): void {
+    this.persistence.waiting.finish(message, ack);
   }
 }

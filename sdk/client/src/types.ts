@@ -8,7 +8,7 @@ import type {
   Upload,
   UploadOptions,
 } from './file_types.js';
-import type { ChatFilter, InboxMarks, PinnedMessages } from './inbox_types.js';
+import type { ChatLists, InboxMarks, PinnedMessages } from './inbox_types.js';
 import type { Moderation } from './moderation_types.js';
 import type { RightGetters } from './rights_types.js';
 import type { Searches } from './search_types.js';
@@ -110,6 +110,8 @@ export interface ChatMessage {
   readonly state: 'sending' | 'sent' | 'failed';
   /** The reason code of a failed message. With 0, the message may have been sent. */
   readonly reason?: number;
+  /** Is `frozen` if the message has failed because the back end has frozen its group. */
+  readonly cause?: 'frozen';
   /** With the reason -1, the file is the cause. This is then the code of its `ChatError`. */
   readonly fileError?: string;
   /** Is true if the message has failed only because it is older than `Options.confirmAfterMs`. */
@@ -171,6 +173,8 @@ export interface Profile {
   /** Is true if this user may not write in the group. */
   readonly silenced: boolean;
   readonly disbanded: boolean;
+  /** Is true if no user can change anything in the group. */
+  readonly frozen: boolean;
 }
 
 export type ProfileChanges = Partial<Pick<Profile, 'name' | 'logo' | 'extra' | 'hidePresence'>>;
@@ -186,6 +190,10 @@ export interface ChatSummary extends Profile, Settings, InboxMarks {
   readonly chat: ChatId;
   /** Is unique among the chats. */
   readonly key: string;
+  /** The labels that the back end has given to the group, sorted. */
+  readonly labels: readonly string[];
+  /** Is true if the user only observes the group. `mute` is then true too. */
+  readonly observer: boolean;
   readonly unread: number;
   /** What the chat adds to `unread()`: 0 if it is muted or archived, else at least 1 if marked. */
   readonly badge: number;
@@ -239,7 +247,7 @@ export interface Events {
   update: ChatMessage;
   /** The reactions to the message `seq` have changed. Get them with `reactions`. */
   reaction: { readonly chat: ChatId; readonly seq: number };
-  /** The user has left a chat, was removed from it, or has deleted it. */
+  /** The user has left a chat, was removed from it or has deleted it, or the group was erased. */
   removed: ChatId;
   /**
    * Follows `removed` if the user is no longer a member, and this client has not called `leave`.
@@ -257,7 +265,8 @@ export interface Events {
  * The chats of one user. The getters return at once with what is known, load what is missing
  * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
  */
-export interface Chat extends Moderation, RightGetters, Searches, FileGetters, PinnedMessages {
+export interface Chat
+  extends ChatLists, Moderation, RightGetters, Searches, FileGetters, PinnedMessages {
   /** Is empty until the first token has arrived, and can change once when the node names it. */
   readonly uid: string;
   readonly status: Status;
@@ -265,17 +274,11 @@ export interface Chat extends Moderation, RightGetters, Searches, FileGetters, P
   /**
    * Calls `listener` after any change of what the getters return. The result ends that.
    * A result of a getter, and each object in it, stays the same object until it changes.
-   * `subscribe`, `chats`, `hasMoreChats` and `unread` also work without `this`.
+   * `subscribe`, `chats`, `hasMoreChats`, `unread` and `unreadByLabel` also work without `this`.
    */
   subscribe(listener: () => void): () => void;
   on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void;
 
-  /** Pinned chats come first, then the newest. Without `filter`, it has archived chats too. */
-  chats(filter?: ChatFilter): readonly ChatSummary[];
-  /** Is true if `loadMoreChats` can add older chats to the list. */
-  hasMoreChats(filter?: ChatFilter): boolean;
-  /** The sum of the `badge` of all chats, also of those that are not loaded. */
-  unread(): number;
   /** Also works for a chat that is not in the list. */
   summary(chat: ChatId): ChatSummary;
   timeline(chat: ChatId): Timeline;
@@ -294,8 +297,6 @@ export interface Chat extends Moderation, RightGetters, Searches, FileGetters, P
   /** Is undefined if the user is not watched, the watch is forbidden, or this device is offline. */
   presence(uid: string): Presence | undefined;
 
-  /** Loads the next page of the list. Calls that are made together load one page. */
-  loadMoreChats(filter?: ChatFilter): Promise<void>;
   /** Loads the newest messages, or those around a sequence number or the first unread one. */
   open(chat: ChatId, around?: number | 'unread'): Promise<void>;
   loadOlder(chat: ChatId): Promise<void>;

@@ -1,5 +1,7 @@
 import { ChatError, ClientApi, type TokenSource } from './api.js';
+import type { LabelOptions } from './inbox_types.js';
 import type { ConversationRow } from './logic/chat_state.js';
+import { checkedLabels, labelsField } from './logic/labels.js';
 import type { Options } from './types.js';
 
 /** A page of the conversation sync has this many rows. */
@@ -26,13 +28,14 @@ async function addPages(api: ClientApi, page = 1): Promise<number> {
 export async function fetchUnread(
   address: string | readonly string[],
   token: TokenSource,
-  options: Pick<Options, 'uid' | 'deviceFlag' | 'fetch'> = {},
+  options: Pick<Options, 'uid' | 'deviceFlag' | 'fetch'> & LabelOptions = {},
 ): Promise<number> {
+  const labels = labelsField(checkedLabels(options.labels));
   const api = new ClientApi(address, token, options);
   try {
-    return (await api.call('/conversation/unread', {})).unread;
+    return (await api.call('/conversation/unread', { ...labels })).unread;
   } catch (error) {
-    if (error instanceof ChatError && error.status === 404) return await addPages(api);
+    if (error instanceof ChatError && error.status === 404 && !labels) return await addPages(api);
     throw error;
   } finally {
     api.close();

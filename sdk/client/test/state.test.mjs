@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { attachmentIn } from '../build/logic/attachments.js';
+import { totalOf } from '../build/logic/labels.js';
 import { reuse } from '../build/logic/reuse.js';
 import { UnloadedChats } from '../build/logic/unloaded_chats.js';
 
@@ -32,13 +33,14 @@ test('no change is lost', () => {
 test('an unloaded chat counts until its row arrives', () => {
   const pages = new UnloadedChats();
   const chat = (id) => ({ id, type: 1 });
+  const unread = () => totalOf(pages.badges(), []);
   assert.equal(pages.take(chat('ann'), 4), undefined);
   pages.begin('next', [['ann', 0], ['ben', 1], ['cem', 0]].map(([id, mute]) =>
     ({ channel_id: id, channel_type: 1, unread: 2, last_msg_seq: 7, mute })));
-  assert.equal(pages.unread, 4);
-  assert.deepEqual([pages.take(chat('ann'), 4), pages.take(chat('dan'), 4), pages.unread], [7, 4, 2]);
+  assert.equal(unread(), 4);
+  assert.deepEqual([pages.take(chat('ann'), 4), pages.take(chat('dan'), 4), unread()], [7, 4, 2]);
   pages.end();
-  assert.deepEqual([pages.saved.next, pages.unread], [undefined, 0]);
+  assert.deepEqual([pages.saved.next, unread()], [undefined, 0]);
 });
 
 test('only the key of a picture is a thumbnail', () => {

@@ -2,6 +2,7 @@ import type * as Library from 'wukongimjssdk';
 
 import type { Link } from '../../../client/src/link/link.js';
 import type { Session } from '../../../client/src/session.js';
+import { summaryOf } from '../../../client/src/summary.js';
 import { SdkConnection } from './connection.js';
 import { Patches } from './patches.js';
 import { Provider } from './provider.js';
@@ -16,7 +17,7 @@ export function sdkLink(library: typeof Library, session: Session): Link {
     api,
     list,
     directory,
-    summary: (chat) => session.summary(chat),
+    summary: (chat) => summaryOf(session, chat),
     markRead: (chat, seq) => session.markRead(chat, seq),
     presence: (uid) => session.presence(uid),
     onError: (error) => session.failed(error),

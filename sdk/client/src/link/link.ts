@@ -24,6 +24,7 @@ export interface Ack {
   readonly held?: boolean;
   /** The client has not sent the message because of its file. This is the code of the error. */
   readonly fileError?: string;
+  readonly cause?: 'frozen';
 }
 
 /** Sends a command to the node itself. */

@@ -13,7 +13,11 @@ export const payloadDecodeError = 9;
 /** The result of a message that the node has not stored. */
 export const failure = (reason: number): Ack => ({ reason, id: '', seq: 0 });
 
-export const fileFailure = (fileError: string): Ack => ({ ...failure(noFile), fileError });
+export const fileFailure = (fileError: string): Ack => ({
+  ...failure(noFile),
+  fileError,
+  ...(fileError === 'channel_frozen' && { cause: 'frozen' }),
+});
 
 const held: Ack = { ...failure(undecided), held: true };
 

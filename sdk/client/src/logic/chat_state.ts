@@ -1,6 +1,6 @@
 import type { CallResponse } from '../calls.js';
 import type { ChatId, ChatMessage, Payload, Settings, Timeline } from '../types.js';
-import { personType } from './ids.js';
+import { groupType, personType } from './ids.js';
 import { badgeOf, ChatMarks, type Progress } from './inbox_marks.js';
 import { OwnMarks, Receipts } from './marks.js';
 import { Mentions } from './mentions.js';
@@ -47,6 +47,11 @@ export class ChatState {
   readonly inbox = new ChatMarks();
   readonly pins = new Pins();
   settings: Settings = { mute: false, pinned: false, draft: '' };
+  labels: readonly string[] = [];
+  /** Is true if the user only observes the group. */
+  observed = false;
+  /** The number of erasures of a group's id. It is undefined until that is known. */
+  generation?: number;
   /** The message that the draft of the node answers. */
   draftReplySeq?: number;
   /** Is true if the chat is in the user's list of conversations. */
@@ -84,9 +89,13 @@ export class ChatState {
     return { newest: this.sequencer.newest, readTo: this.unread.readTo, mute: this.settings.mute };
   }
 
+  get isSilent(): boolean {
+    return this.settings.mute || this.observed;
+  }
+
   /** What the chat adds to the unread total. */
   get badge(): number {
-    return badgeOf(this.unread.value, this.settings.mute, this.inbox.now(this.progress));
+    return badgeOf(this.unread.value, this.isSilent, this.inbox.now(this.progress));
   }
 
   timeline(): Timeline {
@@ -138,7 +147,12 @@ export class ChatState {
     this.listed = true;
     this.time = Math.max(this.time, Math.round(row.version / 1e6));
     this.newestExtraVersion = Math.max(this.newestExtraVersion, row.extra_version ?? 0);
-    this.settings = { mute: !!row.mute, pinned: !!row.stick, draft: row.draft ?? '' };
+    // The row of an observer always has `mute`, but a message still ends the archive mark.
+    const mute = !!row.mute && !row.observer;
+    this.settings = { mute, pinned: !!row.stick, draft: row.draft ?? '' };
+    this.labels = row.labels ?? [];
+    this.observed = !!row.observer;
+    if (this.chat.type === groupType) this.generation = row.generation ?? 0;
     this.draftReplySeq = row.draft_reply_seq;
     this.inbox.report(row);
     this.pins.expect(row.pin_version);
@@ -273,6 +287,8 @@ export class ChatState {
   afterLeaving(): ChatState {
     const next = new ChatState(this.chat, this.observer);
     next.sequencer.floor = this.sequencer.released ?? this.sequencer.floor;
+    next.labels = this.labels;
+    next.generation = this.generation;
     next.unlist();
     return next;
   }

@@ -77,5 +77,6 @@ export const filterIn = (x: unknown): ChatFilter | undefined =>
 
 export function passes(x: ChatSummary, filter: ChatFilter): boolean {
   if (x.archived) return filter === 'archived';
-  return filter === 'unread' ? x.unread > 0 || x.markedUnread : filter === 'inbox';
+  if (filter === 'unread') return !x.observer && (x.unread > 0 || x.markedUnread);
+  return filter === 'inbox';
 }

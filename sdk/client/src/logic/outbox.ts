@@ -5,6 +5,7 @@ export const undecided = 0;
 /** The reason of a message whose file the node does not have. It is not a code of the node. */
 export const noFile = -1;
 export const success = 1;
+export const notAllowSend = 11;
 export const systemError = 15;
 export const rateLimit = 22;
 
@@ -124,6 +125,10 @@ export class Outbox<Packet extends { clientSeq: number }> {
 
   find(wanted: (packet: Packet) => boolean): Readonly<Item<Packet>> | undefined {
     return [...this.queues.values()].flat().find((x) => wanted(x.packet));
+  }
+
+  of(chat: string): Packet[] {
+    return (this.queues.get(chat) ?? []).map((x) => x.packet);
   }
 
   /** Orders the packets of each chat by `rank`. One that is in flight stays the first. */

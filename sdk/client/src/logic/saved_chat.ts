@@ -15,6 +15,9 @@ export function saveChat(state: ChatState, count: number) {
     settings,
     draftReplySeq: state.draftReplySeq,
     time,
+    labels: state.labels as readonly string[] | undefined,
+    observed: state.observed || undefined,
+    generation: state.generation,
     inbox: state.inbox.saved as SavedMarks | undefined,
     pinVersion: state.pins.version || undefined,
     messages,
@@ -56,6 +59,8 @@ export function restoreChat(state: ChatState, saved: SavedChat): void {
   state.settings = saved.settings;
   state.draftReplySeq = saved.draftReplySeq;
   state.time = saved.time;
+  state.labels = saved.labels ?? []; // Version 0.7.0 has not saved them.
+  state.observed = !!saved.observed;
   state.inbox.saved = saved.inbox ?? {}; // Version 0.6.0 has not saved it.
   state.pins.expect(saved.pinVersion);
   state.newest = saved.last;

@@ -1,8 +1,8 @@
 import type { CallResponse } from '../calls.js';
-import type { ChatFilter } from '../inbox_types.js';
 import type { ChatId } from '../types.js';
 import { chatKey, chatOf } from './ids.js';
 import { badgeOf } from './inbox_marks.js';
+import { type Badge, type Selection, selectionKey } from './labels.js';
 
 /** A chat in the response of `/conversation/unread`. */
 export type UnreadRow = NonNullable<CallResponse<'/conversation/unread'>['conversations']>[number];
@@ -10,8 +10,8 @@ export type UnreadRow = NonNullable<CallResponse<'/conversation/unread'>['conver
 export interface SavedPages {
   /** The place of the next page. It is undefined after the last one. */
   next?: string;
-  /** By chat key, for each unloaded chat with unread messages: its badge and its last message. */
-  unread: Record<string, [count: number, lastSeq: number]>;
+  /** By chat key, for each unloaded chat with unread messages. Version 0.7.0 has no labels. */
+  unread: Record<string, [badge: number, lastSeq: number, labels?: readonly string[]]>;
 }
 
 const badgeOfRow = (x: UnreadRow) =>
@@ -21,32 +21,40 @@ const badgeOfRow = (x: UnreadRow) =>
 export class UnloadedChats {
   /** Plain JSON, which belongs to the cursor. It is undefined if the first list was whole. */
   saved?: SavedPages;
-  /** The place of the next page of each filtered list that has loaded one. */
-  private readonly filtered = new Map<ChatFilter, string | undefined>();
+  /** The place of the next page of each selection that has loaded one, by its key. */
+  private readonly selected = new Map<string, string | undefined>();
 
-  /** A filtered list begins where that of all chats ends, because the chats above are loaded. */
-  nextOf(filter?: ChatFilter): string | undefined {
-    const next = this.saved?.next;
-    return next && filter && this.filtered.has(filter) ? this.filtered.get(filter) : next;
+  /** A list begins where the wider one ends, because the chats above are loaded. */
+  nextOf({ filter, labels }: Selection): string | undefined {
+    return [{ labels }, { filter, labels }]
+      .map(selectionKey)
+      .reduce(
+        (next, key) => (next && this.selected.has(key) ? this.selected.get(key) : next),
+        this.saved?.next,
+      );
   }
 
-  advance(filter: ChatFilter | undefined, next: string | undefined): void {
-    if (filter) this.filtered.set(filter, next);
+  advance(selection: Selection, next: string | undefined): void {
+    const key = selectionKey(selection);
+    if (key) this.selected.set(key, next);
     else if (this.saved) this.saved.next = next;
   }
 
-  get unread(): number {
-    return Object.values(this.saved?.unread ?? {}).reduce((sum, [count]) => sum + count, 0);
+  badges(): Badge[] {
+    return Object.values(this.saved?.unread ?? {}).map(([count, , labels = []]) => [count, labels]);
   }
 
   begin(next: string, rows: readonly UnreadRow[]): void {
-    this.filtered.clear();
-    this.saved = {
-      next,
-      unread: Object.fromEntries(
-        rows.map((x) => [chatKey(chatOf(x)), [badgeOfRow(x), x.last_msg_seq]]),
-      ),
-    };
+    this.selected.clear();
+    this.saved = { next, unread: {} };
+    this.add(rows);
+  }
+
+  /** Takes the counts of chats that are not loaded. The known ones are still current. */
+  add(rows: readonly UnreadRow[]): void {
+    const { unread = {} } = this.saved ?? {};
+    for (const x of rows)
+      unread[chatKey(chatOf(x))] ??= [badgeOfRow(x), x.last_msg_seq, x.labels ?? []];
   }
 
   /**

@@ -5,6 +5,7 @@ import { chatKey, named } from '../logic/ids.js';
 import { utf8 } from '../logic/payloads.js';
 import type { Session } from '../session.js';
 import type { ChatId, ChatSummary, DraftDetails } from '../types.js';
+import type { Stamp } from './generations.js';
 import type { UserStorage } from './storage.js';
 
 const pauseMs = 1000;
@@ -18,7 +19,7 @@ const nodeBytesMax = 4096;
 /** No message can be longer, so the storage keeps only this many characters. */
 const storedLengthMax = 64 * 1024;
 
-interface Draft extends OwnDraft, DraftDetails {
+interface Draft extends OwnDraft, DraftDetails, Stamp {
   chat: ChatId;
   /** Without it, the draft is still due. `device` is for one that the node must not get. */
   keeper?: 'node' | 'device';
@@ -77,9 +78,12 @@ export class Drafts {
   async restore(): Promise<void> {
     this.all.forEach((x) => this.restored.has(x) || this.put(x));
     for (const x of (await this.storage.read<Draft>('draft ')) ?? []) {
-      if (x.chat?.id && typeof x.text === 'string' && !this.all.has(keyOf(x.chat))) {
+      if (!x.chat?.id || typeof x.text !== 'string' || this.all.has(keyOf(x.chat))) continue;
+      if (this.session.persistence.generations.accepts(x)) {
         this.all.set(keyOf(this.session.list.of(x.chat).state.chat), x);
         this.restored.add(x);
+      } else {
+        void this.storage.write(keyOf(x.chat));
       }
     }
   }
@@ -137,7 +141,7 @@ export class Drafts {
     const { api, list, account } = this.session;
     const { chat, text, replySeq } = draft;
     if (!this.isCurrent(draft)) return;
-    if (!this.isFresh(draft)) return list.request();
+    if (!this.isFresh(draft) || !list.takesWrites(chat)) return list.request();
     let taken = utf8(text).length <= nodeBytesMax;
     // The node can take the text without a response. It is then no draft of another device.
     draft.seen = withSeen(draft.seen, text);
@@ -199,6 +203,11 @@ export class Drafts {
   private put(draft: Draft): void {
     const key = keyOf(draft.chat);
     this.all.set(key, draft);
-    void this.storage.write(key, { ...draft, text: draft.text.slice(0, storedLengthMax) });
+    const stamp = this.session.persistence.generations.stamp(draft.chat);
+    void this.storage.write(key, {
+      ...draft,
+      ...stamp,
+      text: draft.text.slice(0, storedLengthMax),
+    });
   }
 }

@@ -3,10 +3,11 @@ import type { Ack } from '../link/link.js';
 import type { FileDetails } from '../logic/attachments.js';
 import { systemError, undecided } from '../logic/outbox.js';
 import type { ChatId } from '../types.js';
+import type { Stamp } from './generations.js';
 import type { UserStorage } from './storage.js';
 
 /** An unsent message in the storage. Later releases must be able to read it. */
-export interface Saved {
+export interface Saved extends Stamp {
   chat: ChatId;
   clientMsgNo: string;
   payload: string;
@@ -25,6 +26,7 @@ export interface Saved {
   /** The message has a file. Until that is uploaded, the payload has no key. */
   file?: FileDetails;
   fileError?: string;
+  cause?: Ack['cause'];
   /** When the payload has got its keys, if that was not at `time`. */
   keysTime?: number;
 }

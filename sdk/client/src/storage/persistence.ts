@@ -4,6 +4,7 @@ import type { Session } from '../session.js';
 import { soon } from '../soon.js';
 import type { ChatMessage, Status } from '../types.js';
 import { Drafts } from './drafts.js';
+import { Generations } from './generations.js';
 import { UserStorage, within } from './storage.js';
 import { StoredChats } from './stored_chats.js';
 import { StoredOutbox } from './stored_outbox.js';
@@ -18,6 +19,7 @@ export class Persistence {
   readonly drafts: Drafts;
   readonly waiting: Waiting;
   readonly files: WaitingFiles;
+  readonly generations: Generations;
   /** Is undefined without a storage. */
   readonly outbox?: StoredOutbox;
   private readonly chats?: StoredChats;
@@ -42,6 +44,7 @@ export class Persistence {
     this.drafts = new Drafts(session, this.storage);
     this.waiting = new Waiting(session);
     this.files = new WaitingFiles(session);
+    this.generations = new Generations(session);
     if (!storage) {
       this.earlier = {};
       return;
@@ -78,6 +81,7 @@ export class Persistence {
   }
 
   allows(outgoing: Outgoing): boolean {
+    if (!this.session.list.takesWrites(outgoing.chat)) return false;
     if (!this.outbox) return this.waiting.allows(outgoing) && this.files.allows(outgoing);
     return this.opened && !this.moving && this.outbox.allows(outgoing);
   }

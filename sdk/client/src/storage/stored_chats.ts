@@ -41,7 +41,7 @@ export class StoredChats {
   ) {}
 
   async restore(): Promise<void> {
-    const { api, list, account, directory } = this.session;
+    const { api, list, account, directory, persistence } = this.session;
     void this.storage.write('keeps', {});
     const [saved] = (await this.storage.read<Saved>('chats')) ?? [];
     if (saved?.format !== format || Date.now() - saved.time > ageMaxMs) return this.remove();
@@ -51,10 +51,13 @@ export class StoredChats {
     account.features = saved.features;
     account.blocks.replace(saved.blocks);
     saved.profiles.forEach((x) => directory.restore(x));
-    saved.chats.forEach((x) => restoreChat(list.of(x.chat).state, x));
+    for (const x of saved.chats) {
+      if (persistence.generations.accepts(x)) restoreChat(list.of(x.chat).state, x);
+      else directory.forget(x.chat);
+    }
     list.position = saved.position;
-    // The cursor of version 0.6.0 has passed marks and pins that its copy lacks.
-    if (saved.chats.some((x) => !x.inbox)) list.requestFullList();
+    // The cursor of an earlier version has passed marks, pins or labels that its copy lacks.
+    if (saved.chats.some((x) => !x.inbox || !x.labels)) list.requestFullList();
   }
 
   saveSoon(): void {

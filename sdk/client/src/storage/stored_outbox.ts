@@ -21,6 +21,7 @@ import {
 } from './outbox_entries.js';
 import { fileSuffix, type UserStorage } from './storage.js';
 import { StoredFiles } from './stored_files.js';
+import { failedBy } from './waiting.js';
 
 /** For this long after its first attempt, a tab relies on the duplicate window of the node. */
 const trustMs = 60_000;
@@ -66,6 +67,7 @@ export class StoredOutbox {
         reason: undefined,
         held: undefined,
         fileError: undefined,
+        cause: undefined,
         resent: !!before,
       },
     };
@@ -74,12 +76,12 @@ export class StoredOutbox {
   }
 
   /** Takes the result of a message. */
-  finish(clientMsgNo: string, { reason, held, fileError }: Ack): void {
+  finish(clientMsgNo: string, { reason, held, fileError, cause }: Ack): void {
     const entry = this.entries.get(clientMsgNo);
     if (!entry) return;
     const { claim } = entry;
     entry.claim = undefined;
-    Object.assign(entry.saved, { reason, held, fileError });
+    Object.assign(entry.saved, { reason, held, fileError, cause });
     const drops =
       reason === success || reason === payloadDecodeError || this.entries.size > entriesMax;
     if (drops) this.entries.delete(clientMsgNo);
@@ -164,8 +166,14 @@ export class StoredOutbox {
         x.chat?.id && x.clientMsgNo && !known.has(x.clientMsgNo) && !entries.has(x.clientMsgNo),
     );
     if (found.length === 0 || session.stopped) return;
+    // The first round finds the newest generation of each group.
+    const { generations } = session.persistence;
+    found.forEach((x) => generations.accepts(x));
     this.adopting = true;
-    found.sort((a, b) => a.time - b.time).forEach((x) => this.adopt(x));
+    for (const x of found.sort((a, b) => a.time - b.time)) {
+      if (generations.accepts(x)) this.adopt(x);
+      else void this.remove(x.clientMsgNo);
+    }
     this.adopting = false;
     // The user can have written newer messages while the storage was read.
     const timeOf = (x: { clientMsgNo: string }) => entries.get(x.clientMsgNo)?.saved.time ?? 0;
@@ -206,7 +214,7 @@ export class StoredOutbox {
   }
 
   private adopt(saved: Saved): void {
-    const { chat, clientMsgNo, payload, reason, time, fileError } = saved;
+    const { chat, clientMsgNo, payload, reason, time } = saved;
     const { session } = this;
     const bytes = fromBase64(payload);
     const entry = { saved, stored: true, restored: true };
@@ -221,14 +229,8 @@ export class StoredOutbox {
       session.sender.send(chat, bytes, true, clientMsgNo);
     } else {
       session.onSending({ chat, clientMsgNo, bytes, setting: 0 });
-      session.list
-        .of(chat)
-        .state.acknowledge(clientMsgNo, {
-          state: 'failed',
-          reason: reason ?? undecided,
-          ...(held && { held }),
-          ...(fileError && { fileError }),
-        });
+      const result = failedBy({ ...saved, reason: reason ?? undecided, held });
+      session.list.of(chat).state.acknowledge(clientMsgNo, result);
     }
   }
 
@@ -334,9 +336,9 @@ export class StoredOutbox {
     if (entry.saved.fileError === 'file_lost' && !entry.restored)
       entry.saved.reason = entry.saved.fileError = undefined;
     const { removed, triedHere } = entry;
-    const { tried, reason, held, resent, fileError } = entry.saved;
+    const { tried, reason, held, resent, fileError, cause } = entry.saved;
     if (!this.entries.has(clientMsgNo)) return undefined;
-    if (reason !== undefined) return held ? 'held' : { ...failure(reason), fileError };
+    if (reason !== undefined) return held ? 'held' : { ...failure(reason), fileError, cause };
     if (!removed && (!tried || (triedHere && Math.abs(Date.now() - tried) < trustMs)))
       return 'absent';
     const found = await this.lookUp(entry);
@@ -380,6 +382,7 @@ export class StoredOutbox {
 
   private async save(entry: Entry): Promise<void> {
     if (entry.removed) return;
+    Object.assign(entry.saved, this.session.persistence.generations.stamp(entry.saved.chat));
     const written = this.storage.write(keyOf(entry.saved.clientMsgNo), recordOf(entry.saved));
     void this.files.keep(entry);
     if (await written) entry.stored = true;

@@ -1,15 +1,34 @@
 import type { Ack, Outgoing } from '../link/link.js';
-import { success, systemError, undecided } from '../logic/outbox.js';
+import { chatKey, groupType } from '../logic/ids.js';
+import { notAllowSend, success, systemError, undecided } from '../logic/outbox.js';
 import type { Session } from '../session.js';
 import { soon } from '../soon.js';
 import type { ChatId, ChatMessage, DiscardResult } from '../types.js';
 
-/** Discards unsent messages, and holds back those that have waited too long. */
+type Sent = Pick<Outgoing, 'chat' | 'clientMsgNo'>;
+
+/** Returns the fields of a message that the node has not stored. */
+export const failedBy = ({
+  reason,
+  held,
+  fileError,
+  cause,
+}: Omit<Ack, 'id' | 'seq'>): Partial<ChatMessage> => ({
+  state: 'failed',
+  reason,
+  ...(held && { held }),
+  ...(fileError && { fileError }),
+  ...(cause && { cause }),
+});
+
+/** Gives unsent messages their results, discards them, and holds back those that are too old. */
 export class Waiting {
   /** A second call for the same message gets the same result. */
   private readonly results = new Map<string, Promise<DiscardResult>>();
   /** The failed messages that the node can have stored. That stays so after `resend`. */
   private readonly uncertain = new Set<string>();
+  /** By the id of their group, the rejected messages that wait for its profile. */
+  private readonly unexplained = new Map<string, Sent[]>();
 
   constructor(private readonly session: Session) {}
 
@@ -28,10 +47,47 @@ export class Waiting {
     return false;
   }
 
-  noteResult(clientMsgNo: string, { reason, held }: Ack): void {
+  /** Takes the result of a message. Reason 11 has many causes, so the group's profile decides. */
+  finish(message: Sent, ack: Ack): void {
+    const { directory } = this.session;
+    const { chat } = message;
+    if (ack.reason !== notAllowSend || chat.type !== groupType) return this.settle(message, ack);
+    // All waiting messages of a frozen group share one call, and fail in their order.
+    const earlier = this.unexplained.get(chat.id) ?? [];
+    this.unexplained.set(chat.id, [...earlier, message]);
+    const end = () => {
+      const result: Ack = directory.knownProfile(chat).frozen ? { ...ack, cause: 'frozen' } : ack;
+      const rejected = this.unexplained.get(chat.id);
+      this.unexplained.delete(chat.id);
+      rejected?.forEach((x) => this.settle(x, result));
+    };
+    if (directory.knownProfile(chat).frozen) end();
+    else if (earlier.length === 0) void directory.freshProfile(chat).then(end, end);
+  }
+
+  private settle({ chat, clientMsgNo }: Sent, ack: Ack): void {
+    const { session } = this;
+    const { reason, id, seq, held } = ack;
     if (reason === success) this.uncertain.delete(clientMsgNo);
     else if (reason === systemError || (reason === undecided && !held))
       this.uncertain.add(clientMsgNo);
+    session.persistence.outbox?.finish(clientMsgNo, ack);
+    const result: Partial<ChatMessage> =
+      reason === success ? { state: 'sent', id, seq, ...session.account.stamp() } : failedBy(ack);
+    session.touch(chat, ({ state }) => state.acknowledge(clientMsgNo, result));
+    session.persistence.files.finish(clientMsgNo, ack);
+  }
+
+  /** Removes all unsent messages of an erased group, also one that is on the wire. */
+  discardAll(group: ChatId): void {
+    const { list, sender, persistence } = this.session;
+    // Without a storage, the state of a former member no longer has the messages that wait.
+    const waiting = sender.outbox.of(chatKey(group)).map((x) => x.clientMsgNo);
+    for (const key of new Set([...waiting, ...list.of(group).state.pending.keys()])) {
+      sender.withdraw(key);
+      persistence.files.drop(key);
+      void persistence.outbox?.discard(key, true);
+    }
   }
 
   discard({ chat, key }: ChatMessage): Promise<DiscardResult> {

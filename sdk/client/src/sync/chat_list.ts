@@ -1,12 +1,19 @@
 import { ChatError, type ClientApi, isFinal } from '../api.js';
-import type { CallRequest, CallResponse } from '../calls.js';
-import type { ChatFilter } from '../inbox_types.js';
 import { type ChatObserver, ChatState, type ConversationRow } from '../logic/chat_state.js';
 import { chatKey, chatOf, named, personType } from '../logic/ids.js';
+import {
+  type Badge,
+  hasLabels,
+  labelsField,
+  type Selection,
+  selectionKey,
+} from '../logic/labels.js';
 import { type SavedPages, UnloadedChats } from '../logic/unloaded_chats.js';
 import type { ChatId } from '../types.js';
 import { ChatLoader, pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
+import { LabelCounts } from './label_counts.js';
+import { ListCalls, type SyncPage } from './list_calls.js';
 
 /**
  * A notice, or the last push of a chat, can be lost. A sync after this pause finds the change. The
@@ -20,9 +27,8 @@ const recentsAfterLogin = 10;
 /** With `paging`, a page has this many chats, which fill several screens. */
 const listRows = 50;
 
-type ListPage = CallResponse<'/conversation/page'>;
-
-type SyncPage = Extract<CallResponse<'/conversation/sync'>, { cursor: string }>;
+/** After `left`, the user is no longer a member. After `erased`, nothing of the group stays. */
+export type Removal = 'deleted' | 'left' | 'erased';
 
 /** Where the next sync goes on. It is stored with the chats. */
 export interface ListPosition {
@@ -41,6 +47,10 @@ export interface ListObserver extends ChatObserver {
   draft(chat: ChatId): string | undefined;
   /** Is true if unsent messages stay when the user is no longer a member. */
   readonly keepsUnsent: boolean;
+  /** A row has the id of a known group, but another generation. */
+  onErased(group: ChatId): void;
+  /** Finds the erased groups among the chats that have no row. */
+  checkUnlisted(): Promise<void>;
   /** The list has caught up with the node. */
   onSynced(): void;
 }
@@ -48,6 +58,8 @@ export interface ListObserver extends ChatObserver {
 /** All chats of the user, kept current with the cursor of `/conversation/sync`. */
 export class ChatList {
   readonly pages = new UnloadedChats();
+  readonly labels: LabelCounts;
+  private readonly calls: ListCalls;
   private readonly byKey = new Map<string, ChatLoader>();
   private readonly job: Job;
   private nextSync?: ReturnType<typeof setTimeout>;
@@ -56,19 +68,19 @@ export class ChatList {
   private afterLogin = false;
   /** Is true from a login until a sync has named all that has changed before it. */
   private missedNotices = false;
+  /** Is true from a start without a valid cursor until the unlisted groups are checked. */
+  private missedErasures = true;
   private wantsFullList = false;
-  /** Is false if a node has rejected the fields for short previews. */
-  private shortens = true;
   /** The chats that have a draft, and are in the list for that reason alone. */
   private drafted = new Set<string>();
   /** The listed chats that a full list has not named so far. */
-  private unnamed = new Set<ChatLoader>();
+  private unnamed = new Map<string, ChatId>();
   /** Is true while the pages of a full list arrive. */
   private resetting = false;
   /** The chats whose row has arrived, or for which the node has none. */
   private readonly asked = new WeakSet<ChatLoader>();
-  /** For each list, the place of the page that the application waits for. */
-  private readonly wantedPages = new Map<ChatFilter | undefined, string | undefined>();
+  /** For each selection, the page that the application waits for. */
+  private readonly wantedPages = new Map<string, Selection & { after?: string; isFirst?: true }>();
   private waiting: { done: () => void; fail: (error: unknown) => void }[] = [];
   private stopped = false;
 
@@ -80,6 +92,8 @@ export class ChatList {
     private readonly paging = false,
   ) {
     this.job = new Job(host, 200, () => this.sync());
+    this.labels = new LabelCounts(api, host);
+    this.calls = new ListCalls(api, previewBytes);
   }
 
   get position(): ListPosition {
@@ -90,7 +104,7 @@ export class ChatList {
   set position({ cursor, pages }: ListPosition) {
     this.cursor = cursor;
     this.pages.saved = pages;
-    this.first = false;
+    this.first = this.missedErasures = false;
     this.waiting.splice(0).forEach((x) => x.done());
   }
 
@@ -98,11 +112,10 @@ export class ChatList {
     return !!this.pages.saved?.next;
   }
 
-  unread(): number {
-    return this.all().reduce(
-      (sum, { state: x }) => sum + (x.listed ? x.badge : 0),
-      this.pages.unread,
-    );
+  /** Of all chats, also of those that are not loaded. */
+  badges(): Badge[] {
+    const listed = this.all().filter((x) => x.state.listed);
+    return [...listed.map(({ state: x }): Badge => [x.badge, x.labels]), ...this.pages.badges()];
   }
 
   all(): ChatLoader[] {
@@ -110,9 +123,10 @@ export class ChatList {
   }
 
   /** The chats of the list. A first message puts a chat there while it is still on its way. */
-  shown(): ChatId[] {
+  shown(labels: readonly string[] = []): ChatId[] {
     return this.all()
       .map((x) => x.state)
+      .filter((x) => hasLabels(x.labels, labels))
       .filter(
         (x) =>
           x.listed ||
@@ -156,7 +170,8 @@ export class ChatList {
   }
 
   loggedIn(): void {
-    this.shortens = true;
+    this.calls.shortens = true;
+    this.labels.loggedIn();
     this.afterLogin = true;
     this.missedNotices = true;
     for (const x of this.all()) x.state.streams.interrupt();
@@ -169,26 +184,56 @@ export class ChatList {
     return this.syncWhile(() => this.first || (!!chat && this.lacksRow(this.of(chat))));
   }
 
-  loadMore(filter?: ChatFilter): Promise<void> {
-    const next = this.pages.nextOf(filter);
-    this.wantedPages.set(filter, next);
-    return this.syncWhile(() => !!next && next === this.pages.nextOf(filter));
+  wantCount(labels: readonly string[]): void {
+    if (this.labels.want(labels)) this.request();
   }
 
-  remove(chat: ChatId, left: boolean): void {
+  /** The first page of all chats can have none with these labels. */
+  wantFirstPage(labels: readonly string[]): void {
+    const key = selectionKey({ labels });
+    if (!key || this.wantedPages.has(key)) return;
+    this.wantedPages.set(key, { labels, isFirst: true });
+    this.labels.want(labels);
+    this.request();
+  }
+
+  nextOf(which: Selection): string | undefined {
+    return this.labels.find(which.labels)?.failure ? undefined : this.pages.nextOf(which);
+  }
+
+  async loadMore(which: Selection): Promise<void> {
+    const [key, after] = [selectionKey(which), this.nextOf(which)];
+    this.wantCount(which.labels);
+    const set = this.labels.find(which.labels);
+    if (after) this.wantedPages.set(key, { ...which, after });
+    await this.syncWhile(() => set?.isDue || (!!after && after === this.nextOf(which)));
+    if (set?.failure) throw set.failure;
+  }
+
+  /** Is false while a group may have been erased unnoticed. Another one can then have its id. */
+  takesWrites(chat: ChatId): boolean {
+    const loader = this.find(chat);
+    if (loader?.state.generation === undefined) return true;
+    if (this.missedNotices || this.missedErasures) return false;
+    if (this.lacksRow(loader)) this.request();
+    return !this.lacksRow(loader);
+  }
+
+  remove(chat: ChatId, why: Removal): void {
     this.pages.take(chat);
     const loader = this.find(chat);
     if (!loader) return;
     const wasListed = loader.state.listed;
     loader.state.unlist();
     this.drafted.delete(chatKey(chat));
-    if (left) {
+    if (why !== 'deleted') {
       loader.stop();
-      const { pending } = this.put(loader.state.afterLeaving()).state;
-      if (this.observer.keepsUnsent)
-        loader.state.pending.forEach((x, key) => x.state === 'sent' || pending.set(key, x));
+      const { state } = this.put(loader.state.afterLeaving());
+      if (why === 'erased') Object.assign(state, { labels: [], generation: undefined });
+      else if (this.observer.keepsUnsent)
+        loader.state.pending.forEach((x, key) => x.state === 'sent' || state.pending.set(key, x));
     }
-    if (wasListed) this.observer.onRemoved(chat, left);
+    if (wasListed) this.observer.onRemoved(chat, why === 'left');
     this.host.changed();
   }
 
@@ -230,21 +275,23 @@ export class ChatList {
     this.afterLogin = false;
     const paged = this.paging && this.first && !this.cursor && (await this.loadFirstPage());
     for (let more = !paged; more;) {
-      const page = await this.nextPage(count);
+      const page = await this.calls.sync(this.cursor, count);
       this.take(page);
       more = page.more === 1;
     }
-    for (const {
-      state: { chat },
-    } of this.unnamed)
-      this.remove(chat, chat.type !== personType);
+    this.unnamed.forEach((x) => this.remove(x, x.type === personType ? 'deleted' : 'left'));
     this.unnamed.clear();
     if (this.resetting) this.pages.end();
     this.resetting = false;
+    await this.labels.load(this.hasMore, (rows) =>
+      this.pages.add(rows.filter((x) => !this.find(chatOf(x))?.state.listed)),
+    );
     await this.loadWantedRows().catch((error: unknown) => {
       if (!isFinal(error)) throw error;
       this.requestFullList(); // This node of the cluster is older than 0.5.0.
     });
+    if (this.missedErasures) await this.observer.checkUnlisted();
+    this.missedErasures = false;
     // Some channels, such as data channels, have messages but no conversation.
     for (const { state } of pushedBefore) {
       state.sequencer.start(state.sequencer.newest);
@@ -261,7 +308,7 @@ export class ChatList {
   /** Returns false if the node is older than 0.5.0. */
   private async loadFirstPage(): Promise<boolean> {
     try {
-      const { conversations, cursor = '', next } = await this.listPage({ limit: listRows });
+      const { conversations, cursor = '', next } = await this.calls.page({ limit: listRows });
       // The counts are read after the cursor, so the next sync names each later change.
       if (next) {
         const counts = await this.api.call('/conversation/unread', { per_chat: 1 });
@@ -282,17 +329,21 @@ export class ChatList {
 
   /** Loads the next page, and the chats of later pages that the application has named. */
   private async loadWantedRows(): Promise<void> {
-    for (const [filter, after] of this.wantedPages) {
-      if (!after || after !== this.pages.nextOf(filter)) continue;
-      const page = await this.listPage({ after, limit: listRows, filter });
-      this.pages.advance(filter, page.next);
+    for (const wanted of this.wantedPages.values()) {
+      const { filter, labels, isFirst } = wanted;
+      const after = this.nextOf(wanted);
+      if (isFirst) wanted.after ??= after;
+      if (!after || after !== wanted.after) continue;
+      const which = { filter, ...labelsField(labels) };
+      const page = await this.calls.page({ ...which, after, limit: listRows });
+      this.pages.advance(wanted, page.next);
       this.takeRows(page.conversations);
     }
     for (const lacking = this.all().filter((x) => this.lacksRow(x)); lacking.length > 0;) {
       const some = lacking.splice(0, pageRowsMax);
       const channels = some.map((x) => named(x.state.chat));
       for (let after: string | undefined = ''; after !== undefined;) {
-        const page: ListPage = await this.listPage({ channels, after });
+        const page = await this.calls.page({ channels, after });
         this.takeRows(page.conversations);
         after = page.next;
       }
@@ -300,41 +351,19 @@ export class ChatList {
     }
   }
 
-  private listPage(which: CallRequest<'/conversation/page'>) {
-    return this.api.call('/conversation/page', {
-      ...which,
-      ...(this.previewBytes > 0 && { preview_bytes: this.previewBytes, reactions_max: 0 }),
-    });
-  }
-
-  private async nextPage(count: number): Promise<SyncPage> {
-    const short = this.shortens && this.previewBytes > 0;
-    try {
-      // With a cursor, also an empty one, the response is a page.
-      return (await this.api.call('/conversation/sync', {
-        cursor: this.cursor,
-        msg_count: count,
-        ...(short && { preview_bytes: this.previewBytes, reactions_max: 0 }),
-      })) as SyncPage;
-    } catch (error) {
-      const code = error instanceof ChatError && error.code;
-      if (code === 'invalid_cursor' && this.cursor) this.cursor = '';
-      else if (code === 'invalid_request' && short)
-        this.shortens = false; // The node is older than 0.5.0.
-      else throw error;
-      return this.nextPage(count);
-    }
-  }
-
   private take(page: SyncPage): void {
     if (page.reset_reason === 'content_epoch' || page.reset_reason === 'other_store')
       this.forgetMessages();
     this.resetting ||= !!page.reset;
-    if (page.reset) this.unnamed = new Set(this.all().filter((x) => x.state.listed));
+    if (page.reset) {
+      const listed = this.all().filter((x) => x.state.listed);
+      this.unnamed = new Map(listed.map(({ state: x }) => [chatKey(x.chat), x.chat]));
+      this.missedErasures = true;
+    }
     for (const x of page.removed) {
       // The chat can have got a new message while this page was on its way.
       if (this.find(chatOf(x))?.state.listed) this.request();
-      this.remove(chatOf(x), x.reason === 'left');
+      this.remove(chatOf(x), x.reason === 'left' ? 'left' : 'deleted');
     }
     this.takeRows(page.conversations);
     this.cursor = page.cursor;
@@ -343,8 +372,10 @@ export class ChatList {
   private takeRows(rows: readonly ConversationRow[]): void {
     for (const row of rows) {
       const chat = chatOf(row);
+      const known = this.find(chat)?.state.generation;
+      if (known !== undefined && known !== (row.generation ?? 0)) this.observer.onErased(chat);
       const loader = this.find(chat) ?? this.put(new ChatState(chat, this.observer));
-      this.unnamed.delete(loader);
+      this.unnamed.delete(chatKey(chat));
       this.asked.add(loader);
       loader.state.report(row, this.first, this.pages.take(chat, row.readed_to_msg_seq));
       this.observer.onRow(loader.state.chat, row.changes ?? []);

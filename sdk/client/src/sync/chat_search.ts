@@ -1,5 +1,6 @@
 import { ChatError } from '../api.js';
 import { chatOf, type Named } from '../logic/ids.js';
+import { checkedLabels, labelsField } from '../logic/labels.js';
 import type { FindOptions } from '../search_types.js';
 import type { Session } from '../session.js';
 import type { ChatId } from '../types.js';
@@ -10,13 +11,14 @@ const foundMax = 50;
 export async function findChats(
   { api, list, directory }: Session,
   keyword: string,
-  { after, signal }: FindOptions,
+  { after, signal, labels }: FindOptions,
 ): Promise<{ found: ChatId[]; next?: string }> {
   const rows: (Named & { name: string })[] = [];
+  const fields = { keyword, ...labelsField(checkedLabels(labels)) };
   let next = after;
   do {
     const limit = foundMax - rows.length;
-    const page = await api.call('/conversation/search', { keyword, after: next, limit });
+    const page = await api.call('/conversation/search', { ...fields, after: next, limit });
     if (signal?.aborted) throw new ChatError(400, 'cancelled', 'the search was cancelled');
     rows.push(...page.conversations);
     next = page.next;

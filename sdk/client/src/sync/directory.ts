@@ -13,7 +13,7 @@ import { type Host, Job } from './job.js';
 /** Of a larger group, only this many members are loaded. */
 const membersMax = 10_000;
 
-type ProfileRow = CallResponse<'/channel/get'>['channels'][number];
+export type ProfileRow = CallResponse<'/channel/get'>['channels'][number];
 
 type MemberRow = CallResponse<'/channel/members'>['members'][number];
 
@@ -27,6 +27,8 @@ export interface DirectoryObserver {
   /** Says whether the node needs `via` for the profile of a user. */
   isClosed(): boolean;
   onProfile(chat: ChatId): void;
+  /** Is called before the profile is taken from the row. */
+  onGroup(row: ProfileRow): void;
   onMembers(group: ChatId, members: readonly Member[]): void;
 }
 
@@ -39,6 +41,7 @@ const unnamed = (chat: ChatId): Profile => ({
   open: false,
   silenced: false,
   disbanded: false,
+  frozen: false,
 });
 
 const profileOf = (row: ProfileRow): Profile => ({
@@ -51,6 +54,7 @@ const profileOf = (row: ProfileRow): Profile => ({
   open: !!row.open,
   silenced: !!row.silenced,
   disbanded: !!row.disband,
+  frozen: !!row.frozen,
 });
 
 const isEmpty = (row: ProfileRow): boolean =>
@@ -124,8 +128,9 @@ export class Directory {
   }
 
   /** The conversation of a new member can arrive after the change of the members. */
-  listed(chat: ChatId): void {
-    if (this.profiles.get(chatKey(chat))?.access?.rights.send === 'not_member')
+  listed(chat: ChatId, observed: boolean): void {
+    const send = this.profiles.get(chatKey(chat))?.access?.rights.send;
+    if (send === 'not_member' || (send && observed !== (send === 'observer')))
       this.profileChanged(chat);
   }
 
@@ -137,6 +142,17 @@ export class Directory {
   left(chat: ChatId): void {
     this.meetings.forget(chat);
     this.outdatedRights.add(chatKey(chat));
+  }
+
+  /** Drops the profile and the members of an erased group. Its id can be in use again. */
+  forget(group: ChatId): void {
+    const key = chatKey(group);
+    if (this.profiles.has(key)) this.remember(group, unnamed(group), noAccess);
+    if (this.groups.has(key)) {
+      this.groups.set(key, { chat: group, members: [] });
+      this.observer.onMembers(group, []);
+    }
+    this.membersChanged(group);
   }
 
   /** Call it when the features are known. */
@@ -217,6 +233,7 @@ export class Directory {
     }
     for (const row of rows.values()) {
       const chat = chatOf(row);
+      if (chat.type === groupType) this.observer.onGroup(row);
       const profile = { ...profileOf(row), ...this.logos.take(chat, row, Date.now()) };
       this.remember(chat, profile, accessOf(row));
     }

@@ -87,6 +87,11 @@ export class Files {
     return page.files[0].url;
   }
 
+  forget(chat: ChatId): void {
+    const start = `[${JSON.stringify(chatKey(chat))},`;
+    for (const id of this.links.keys()) if (id.startsWith(start)) this.links.delete(id);
+  }
+
   /** The node can have other options now, and the user can have joined a group again. */
   loggedIn(): void {
     this.limit.stale = true;
