@@ -13,6 +13,7 @@ interface Parts {
   typed: typeof import('./text/typed');
   links: typeof import('./text/links');
   emojis: typeof import('./text/emojis');
+  pictures: typeof import('./parts/pictures');
   recorder: typeof import('./conversation/files/recorder');
 }
 
@@ -58,6 +59,7 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
       typed: () => import('./text/typed'),
       links: () => import('./text/links'),
       emojis: () => import('./text/emojis'),
+      pictures: () => import('./parts/pictures'),
       recorder: () => import('./conversation/files/recorder'),
     }[name]();
   }

@@ -2,15 +2,13 @@ import { canReadCanvas, ChatError, type ChatId, cleanFile, type Privacy } from '
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
+import { usePart } from '../lazy';
 import { Avatar } from '../parts/avatar';
 import { Dialog, useFailure } from '../parts/dialog';
 import { Icon } from '../parts/icon';
-import { pictures } from '../parts/pictures';
 import { Switch } from '../parts/switch';
 import { explained } from '../text/failures';
 import { isPicture } from '../text/logos';
-
-const choices = ['', ...Object.values(pictures)];
 
 const photoPixels = 192;
 
@@ -128,7 +126,8 @@ export function ProfileDialog({ id }: { id: ChatId }) {
   const renames = !isOwn || chat.features().rename;
   // The ready-made pictures are addresses too.
   const { uploadedLogosOnly } = chat.features();
-  const readyMade = uploadedLogosOnly ? [''] : choices;
+  const { pictures = {} } = usePart('pictures', !uploadedLogosOnly).code ?? {};
+  const readyMade = ['', ...Object.values<string>(pictures)];
   const own = photo?.url ?? ((uploadedLogosOnly || before.logoUrl) && before.logo);
   const offered = own ? [...readyMade, own] : readyMade;
   const faceOf = (x: string) => ({

@@ -4,7 +4,10 @@ import { useState } from 'preact/hooks';
 import { useSession } from '../frame/session';
 import { initialsOf } from '../text/initials';
 import { addressOfLogo } from '../text/logos';
-import { hashOf } from './pictures';
+
+/** Returns a small number that depends only on `id`. */
+const hashOf = (id: string): number =>
+  [...id].reduce((sum, x) => (sum * 31 + (x.codePointAt(0) ?? 0)) % 9973, 7);
 
 /** The class that gives a user or a group its colour. */
 export const toneOf = (id: string) => `tone-${hashOf(id) % 6}`;

@@ -76,10 +76,6 @@ export const pictures = {
   ),
 };
 
-/** Returns a small number that depends only on `id`. */
-export const hashOf = (id: string): number =>
-  [...id].reduce((sum, x) => (sum * 31 + (x.codePointAt(0) ?? 0)) % 9973, 7);
-
 const animals = [pictures.owl, pictures.fox, pictures.bear, pictures.cat];
 
 /** It depends on the first letter, so that alice, bob, carol and dan all differ. */
