@@ -15,7 +15,7 @@ it('ignores unknown types and fields', () => {
     assert.equal(read({ type }), undefined);
   assert.deepEqual(read({ type: 'start', uid: 'ann', server: 'x', token: 'x', group: null, lang: 1,
     texts: { send: 'Go', back: {} }, colours: ['red'] }),
-  { type: 'start', uid: 'ann', deviceFlag: 0, person: '', group: '', lang: '', theme: '', without: '', formatting: false,
+  { type: 'start', uid: 'ann', deviceFlag: 0, person: '', group: '', labels: '', lang: '', theme: '', without: '', formatting: false,
     texts: { send: 'Go' }, colours: {} });
 });
 
@@ -24,12 +24,18 @@ it('names what is wrong with a message', () => {
     assert.match(messageIn(x).why, /JSON object/);
   for (const [field, x] of [['uid', { type: 'start', uid: 7 }],
     ['group', { type: 'start', uid: 'a', group: 7 }],
+    ...[7, {}, ['a b'], 'a b c d e', 'x'.repeat(65)].map((labels) => ['labels', { type: 'start', uid: 'a', labels }]),
     ['deviceFlag', { type: 'start', uid: 'a', deviceFlag: '1' }], ['id', { type: 'token', token: 't' }],
     ['active', { type: 'active', active: 'false' }], ['body', { type: 'push', body: { provider: 'fcm' } }],
     ['channel_id', { type: 'open', channel_id: 7, channel_type: 1 }],
     ...[undefined, 0, '', 'x', 1.5, 256].map((type) =>
       ['channel_type', { type: 'open', channel_id: 'a', channel_type: type }])])
     assert.match(read(x).why, new RegExp(`"${field}"`));
+});
+
+it('takes labels as a text or as a list', () => {
+  for (const labels of [' open\ta,b ', ['open', 'a,b']])
+    assert.equal(read({ type: 'start', uid: 'ann', labels }).labels, 'open a,b');
 });
 
 it('opens a chat with the data of a push', () => {

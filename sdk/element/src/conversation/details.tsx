@@ -17,6 +17,7 @@ import { handleOf } from '../text/names';
 import { oneLine } from '../text/plain';
 import { membersText } from '../text/previews';
 import { Members } from './members';
+import { Observers } from './observers';
 import { may } from './rights';
 
 const item = (icon: IconName, text: string, run: () => void, kind = 'danger') => (
@@ -123,7 +124,7 @@ export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
         <p class="subtitle">
           {isGroup ? membersText(t, summary.memberCount) : handleOf(session, id.id)}
         </p>
-        {summary.open && !summary.disbanded && has('uids') && (
+        {summary.open && !summary.disbanded && !summary.frozen && has('uids') && (
           <p class="hint">
             {t('joinHint')} <code>{id.id}</code>
           </p>
@@ -131,10 +132,11 @@ export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
       </section>
       <section>
         {toggle('pinned', 'pin')}
-        {toggle('mute', 'mute')}
+        {!summary.observer && toggle('mute', 'mute')}
         <GroupSettings id={id} />
       </section>
       {isGroup && <Members id={id} />}
+      {isGroup && <Observers id={id} />}
       <LastResorts id={id} />
     </aside>
   );

@@ -11,6 +11,8 @@ const barriers: Partial<Record<Verdict, Label>> = {
   user_banned: 'youAreMuted',
   channel_banned: 'chatClosed',
   disbanded: 'disbanded',
+  frozen: 'frozen',
+  observer: 'observing',
   silenced: 'youAreSilenced',
   read_only: 'readOnlyNote',
   not_member: 'notMember',

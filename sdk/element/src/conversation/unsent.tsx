@@ -18,6 +18,7 @@ export async function discard({ chat, toast }: Session, message: ChatMessage): P
 function noteOf(t: Translate, x: ChatMessage, allowedTypes?: readonly number[]): string {
   if (x.held) return t('heldQuestion');
   if (x.state === 'sending') return t(x.upload?.memoryOnly ? 'keepOpen' : 'waiting');
+  if (x.cause === 'frozen') return `${t('notSent')} ${t('frozen')}`;
   if (x.fileError) return `${t('notSent')} ${fileErrorText(t, x.fileError)}`;
   // Reason 11 has many causes, and its usual text would blame a word.
   if (x.reason === 11 && allowedTypes?.includes(x.chat.type) === false)

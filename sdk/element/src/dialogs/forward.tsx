@@ -25,7 +25,7 @@ async function forward(chat: Chat, x: ChatMessage, to: ChatId) {
 
 export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
   const session = useSession();
-  const { chat, t, titleOf } = session;
+  const { chat, t, labels, titleOf } = session;
   const message = chat.message(chosen.chat, chosen.seq) ?? chosen;
   const [text, setText] = useState('');
   const [rowsMax, setRowsMax] = useState(rowsStep);
@@ -34,7 +34,7 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
   const { problem, run } = useFailure();
   // A sent copy moves its chat to the top, but the rows must stay under the pointer.
   const [order] = useState(new Map<string, ChatId>());
-  for (const x of chat.chats()) order.set(x.key, x.chat);
+  for (const x of chat.chats({ labels })) order.set(x.key, x.chat);
   const targets = foundIn([...order.values()].map((x) => chat.summary(x))).filter(
     (x) => !writingBarrier(chat, x.chat),
   );
@@ -48,7 +48,7 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
 
   function showMore() {
     setRowsMax(rowsMax + rowsStep);
-    if (!isCut) run(chat.loadMoreChats());
+    if (!isCut) run(chat.loadMoreChats({ labels }));
   }
 
   async function send({ key, chat: to }: ChatSummary) {
@@ -86,7 +86,7 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
             />
           ),
         )}
-        {isCut || (!text.trim() && chat.hasMoreChats()) ? (
+        {isCut || (!text.trim() && chat.hasMoreChats({ labels })) ? (
           <li class="member">
             <button type="button" class="link" onClick={showMore}>
               {t('showMore')}

@@ -77,10 +77,20 @@ export class EmbedPage {
 
   /** For the same user, it keeps the connection. */
   private start(start: Start): void {
-    const { uid, deviceFlag, person, group, lang, theme, without, formatting, texts } = start;
+    const { uid, deviceFlag, person, group, labels, lang, theme, without, formatting, texts } =
+      start;
     const { element, login } = this;
     paint(start);
-    Object.assign(element, { person, group, theme, without, formatting, texts, hidden: false });
+    Object.assign(element, {
+      person,
+      group,
+      labels,
+      theme,
+      without,
+      formatting,
+      texts,
+      hidden: false,
+    });
     element.lang = lang || navigator.language;
     translatePage(element.lang, texts);
     if (login?.uid === uid && login.deviceFlag === deviceFlag && login.chat.status !== 'other_user')

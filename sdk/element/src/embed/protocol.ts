@@ -1,6 +1,7 @@
 // The messages between the page /embed and the app that shows it. docs/clients/phones.md has them.
 import type { CallRequest, ChatId, Status } from '@jindou/client';
 
+import { labelMistake } from '../frame/settings';
 import type { Texts } from '../text/language';
 
 /** It grows only if an app that knows the earlier version would break. */
@@ -29,6 +30,7 @@ export interface Start {
   deviceFlag: number;
   person: string;
   group: string;
+  labels: string;
   lang: string;
   theme: string;
   without: string;
@@ -87,12 +89,17 @@ function startIn(x: Fields): FromApp {
   // Otherwise the user would get the whole inbox in place of one chat.
   if ([x.person, x.group].some((id) => typeof (id ?? '') !== 'string'))
     return invalid('"person" and "group" must be strings');
+  const given = x.labels ?? [];
+  const labels = (typeof given === 'string' ? (given.match(/\S+/g) ?? []) : given) as string[];
+  const mistake = labelMistake(labels);
+  if (mistake) return invalid(mistake);
   return {
     type: 'start',
     uid: textOf(x.uid),
     deviceFlag,
     person: textOf(x.person),
     group: textOf(x.group),
+    labels: labels.join(' '),
     lang: textOf(x.lang),
     theme: textOf(x.theme),
     without: textOf(x.without),

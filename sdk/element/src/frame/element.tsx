@@ -24,7 +24,7 @@ import { adaptToDialogs } from './page_dialogs';
 import { PopupMemory } from './popup_memory';
 import { ElementWithProperties } from './properties';
 import type { Place, Route, Session, State } from './session';
-import { trimming, wordsIn } from './settings';
+import { labelMistake, labelsOf, trimming, unreadOf, wordsIn } from './settings';
 import { stateOf } from './state';
 
 /** A constructed sheet needs no exception in a Content-Security-Policy. */
@@ -211,7 +211,9 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     this.#hasTexts ||= !!t;
   }
 
+  /** With invalid labels, the element shows nothing, and not all chats. */
   #session(): Session | undefined {
+    if (labelMistake(labelsOf(this))) return undefined;
     return (
       this.#state && {
         ...this.#state,
@@ -280,7 +282,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     const needsSource = !this.connector && !this.#isFolded();
     const mistake =
       this.isConnected &&
-      (ignoredChoice(this.without, this.lostProperty()) ??
+      (labelMistake(labelsOf(this)) ??
+        ignoredChoice(this.without, this.lostProperty()) ??
         (needsSource && mistakeIn(this.server.trim(), this.tokenUrl, this.getToken)));
     clearTimeout(this.#setupTimer);
     if (mistake) this.#setupTimer = setTimeout(() => this.#printMistake(mistake), setupWaitMs);
@@ -336,13 +339,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   }
 
   #unread(): number {
-    if (!this.#state || hasEnded(this.#state.chat)) return 0;
-    const { chat } = this.#state;
-    const only = this.#only && chat.summary(this.#only);
-    if (only) return Math.max(only.unread, Number(only.markedUnread));
-    if (!this.chatFilter) return chat.unread();
-    const { isListed } = trimming(this, this.#state, this.#t, this.#printMistake);
-    return chat.chats().reduce((sum, x) => sum + (isListed(x) ? x.badge : 0), 0);
+    const session = this.#session();
+    return session && !hasEnded(session.chat) ? unreadOf(session, this.#only) : 0;
   }
 
   /** On a phone, the pop-up would cover the page to which the user has gone. */

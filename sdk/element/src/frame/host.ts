@@ -101,6 +101,8 @@ export interface Attributes {
   person: string;
   /** Shows only this group. */
   group: string;
+  /** Lists, searches and counts only the groups that have all these labels, separated by spaces. */
+  labels: string;
   theme: 'light' | 'dark' | '';
   /** The service worker for Web Push. */
   pushWorker: string;

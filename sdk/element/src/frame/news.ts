@@ -9,7 +9,8 @@ const waitingMax = 32;
 
 /**
  * Calls `onNews` for the messages of others in the chats that the element shows. Of a muted chat,
- * only a mention counts. The returned function offers a further message.
+ * only a mention counts, and an observed chat counts only while it is open. The returned function
+ * offers a further message.
  */
 export function useNews(onNews: (message: ChatMessage, isOpen: boolean) => void) {
   const { chat, single, route, isListed, hasOwnFilter } = useSession();
@@ -17,8 +18,8 @@ export function useNews(onNews: (message: ChatMessage, isOpen: boolean) => void)
   const take = useRef((x: ChatMessage): void => void x);
   take.current = (x) => {
     const summary = chat.summary(x.chat);
-    if (x.mine || x.blocked || (summary.mute && !x.mentionsMe)) return;
     const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
+    if (x.mine || x.blocked || (summary.observer ? !isOpen : summary.mute && !x.mentionsMe)) return;
     if (isOpen || (!single && isListed(summary))) onNews(x, isOpen);
     else if (hasOwnFilter && chat.isProfileLoading(x.chat))
       waiting.current = [...waiting.current, x].slice(-waitingMax);

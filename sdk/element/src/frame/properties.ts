@@ -27,6 +27,7 @@ const texts = [
   'tokenUrl',
   'person',
   'group',
+  'labels',
   'theme',
   'pushWorker',
   'pushPage',
@@ -60,9 +61,10 @@ export abstract class ElementWithProperties extends Base {
         get() {
           return this.getAttribute(attributeOf(name)) ?? '';
         },
-        set(value?: string | null) {
+        set(value?: string | string[] | null) {
           if (value === undefined || value === null) this.removeAttribute(attributeOf(name));
-          else this.setAttribute(attributeOf(name), value);
+          // A label can have a comma, so a list must not become a text with commas.
+          else this.setAttribute(attributeOf(name), [value].flat().join(' '));
         },
       });
     // Frameworks write `false` as a text while the element is not defined.

@@ -36,6 +36,8 @@ export interface Settings extends Omit<Hooks, 'chatTitle' | 'chatFilter'> {
   titleOf: (summary: ChatSummary) => string;
   /** Is true if the host page can name chats, so that the node does not know all titles. */
   hasOwnTitles: boolean;
+  /** The list, the search and the count have only the groups with all of these. */
+  labels: readonly string[];
   /** Is true if the host page filters the chats. It may need their profiles for that. */
   hasOwnFilter: boolean;
   /** Is false for a chat that the host page keeps out of the list. */
@@ -59,6 +61,8 @@ export interface Place {
 /** What lasts as long as the connection. */
 export interface State extends Connection, Dialogs, Toasts {
   isGuest: Store<boolean>;
+  /** Is true if the node is too old for `labels`. */
+  lacksLabels: Store<boolean>;
   /** `within` limits the search to one chat. */
   search: Store<{ text: string; within?: ChatId }>;
   /** Which chats the list shows. */

@@ -1,19 +1,37 @@
 // Turns the choices of the host page into the settings of a session.
-import type { ChatSummary } from '@jindou/client';
+import { type ChatId, type ChatSummary, checkedLabels } from '@jindou/client';
 
 import type { Translate } from '../text/language';
 import { oneLine } from '../text/plain';
 import type { Attributes, Feature, Hooks } from './host';
-import type { State } from './session';
+import type { Session, State } from './session';
 
-type Choices = Hooks & Pick<Attributes, 'without' | 'formatting'>;
+type LabelChoices = Pick<Attributes, 'labels' | 'person' | 'group'>;
+
+type Choices = Hooks & LabelChoices & Pick<Attributes, 'without' | 'formatting'>;
 
 export const wordsIn = (text: string) => text.split(/[\s,]+/).filter((x) => x);
+
+/** An element for one chat has no list to limit. */
+export const labelsOf = ({ labels, person, group }: LabelChoices): string[] =>
+  person || group ? [] : labels.split(/\s+/).filter((x) => x);
+
+/** Says why no node would take these labels. */
+export function labelMistake(labels: readonly string[]): string | undefined {
+  try {
+    checkedLabels(labels);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
 
 /** A function of the host page that throws gets the default, and `print` names it. */
 export function trimming(host: Choices, state: State, t: Translate, print: (x: string) => void) {
   const { chat, foundNames } = state;
-  const off = wordsIn(host.without);
+  const labels = labelsOf(host);
+  // A chat that the user starts has no labels, so the list would never show it.
+  const off = [...wordsIn(host.without), labels.length > 0 && 'new-chat'];
   const has = (feature: Feature) => !off.includes(feature);
   function ask(hook: 'chatTitle' | 'chatFilter', summary: ChatSummary) {
     try {
@@ -25,6 +43,7 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
   }
   return {
     has,
+    labels,
     hasOwnTitles: !!host.chatTitle,
     hasOwnFilter: !!host.chatFilter,
     formats: host.formatting && has('formatting'),
@@ -39,6 +58,17 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
       // A chat without a name has its id as the name.
       return has('uids') || name !== id ? name : t('unnamedChat');
     },
-    isListed: (summary: ChatSummary) => !host.chatFilter || !!ask('chatFilter', summary),
+    isListed: (summary: ChatSummary) =>
+      labels.every((x) => summary.labels.includes(x)) &&
+      (!host.chatFilter || !!ask('chatFilter', summary)),
   };
+}
+
+/** Returns the count that the element reports. `only` is its chat, if it has no list. */
+export function unreadOf(session: Session, only?: ChatId): number {
+  const { chat, labels, hasOwnFilter, isListed } = session;
+  const one = only && chat.summary(only);
+  if (one) return one.observer ? 0 : Math.max(one.unread, Number(one.markedUnread));
+  if (!hasOwnFilter) return chat.unread({ labels });
+  return chat.chats({ labels }).reduce((sum, x) => sum + (isListed(x) ? x.badge : 0), 0);
 }

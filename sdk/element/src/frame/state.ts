@@ -1,5 +1,5 @@
 // Creates the state of a connection. Dialogs and toasts import `session.ts`, so this is not there.
-import type { ChatFilter, ChatId } from '@jindou/client';
+import { type Chat, ChatError, type ChatFilter, type ChatId } from '@jindou/client';
 
 import { Playback } from '../conversation/files/playback';
 import { createDialogs } from '../parts/dialog';
@@ -10,11 +10,20 @@ import { LinkPreviews } from '../text/link_previews';
 import type { Connection } from './connection';
 import type { State } from './session';
 
+/** The client tries the labels again after each login. */
+function labelWatch(chat: Chat): Store<boolean> {
+  const lacks = new Store(false);
+  chat.on('error', (x) => x instanceof ChatError && x.code === 'no_labels' && lacks.set(true));
+  chat.on('status', (x) => x === 'offline' && lacks.set(false));
+  return lacks;
+}
+
 export const stateOf = (connection: Connection): State => ({
   isGuest: new Store(false),
   ...connection,
   ...createDialogs(),
   ...createToasts(),
+  lacksLabels: labelWatch(connection.chat),
   search: new Store({ text: '' }),
   filter: new Store<ChatFilter>('inbox'),
   shownGroup: new Store<ChatId | undefined>(undefined),

@@ -63,7 +63,11 @@ function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] {
       icon: 'pin',
       run: () => attempt(change({ pinned: !pinned })),
     },
-    { label: mute ? 'unmute' : 'mute', icon: 'mute', run: () => attempt(change({ mute: !mute })) },
+    !summary.observer && {
+      label: mute ? 'unmute' : 'mute',
+      icon: 'mute',
+      run: () => attempt(change({ mute: !mute })),
+    },
     has('delete-chat') && {
       label: 'deleteChat',
       icon: 'trash',

@@ -58,7 +58,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
 function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean }) {
   const { chat, t, has, route, filter, openChat, titleOf } = useSession();
   const name = titleOf(summary);
-  const { chat: id, unread, mentions, mute, pinned, time } = summary;
+  const { chat: id, unread, mentions, mute, observer, pinned, time } = summary;
   const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
   return (
     <button
@@ -75,7 +75,9 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
       />
       <span class="line">
         <bdi class="name">{name}</bdi>
-        {mute && <Icon name="mute" label={t('muted')} />}
+        {mute && (
+          <Icon name={observer ? 'eye' : 'mute'} label={t(observer ? 'observed' : 'muted')} />
+        )}
         {pinned && <Icon name="pin" label={t('pinned')} />}
         {summary.archived && has('archive') && filter.value !== 'archived' && (
           <Icon name="archive" label={t('archivedChat')} />

@@ -5,17 +5,20 @@ import { keepArrows } from '../frame/shortcuts';
 import { useStore } from '../store';
 import { filterOf, offeredFilters } from './shown_chats';
 
-const labels = { inbox: 'allChats', unread: 'unreadChats', archived: 'archivedChats' } as const;
+const titles = { inbox: 'allChats', unread: 'unreadChats', archived: 'archivedChats' } as const;
 
 export function Filters() {
   const session = useSession();
-  const { chat, t, filter, isListed } = session;
+  const { chat, t, filter, labels, isListed } = session;
   useStore(filter);
   const offered = offeredFilters(session);
   const current = filterOf(session) ?? 'inbox';
-  if (offered.length < 2 || (chat.chats().length === 0 && current === 'inbox')) return null;
+  if (offered.length < 2 || (chat.chats({ labels }).length === 0 && current === 'inbox'))
+    return null;
   // A muted chat stays in the archive, whatever arrives.
-  const hidesMention = chat.chats('archived').some((x) => x.mentions.length > 0 && isListed(x));
+  const hidesMention = chat
+    .chats({ filter: 'archived', labels })
+    .some((x) => x.mentions.length > 0 && isListed(x));
   return (
     <div
       class="filters"
@@ -31,7 +34,7 @@ export function Filters() {
             checked={x === current}
             onChange={() => filter.set(x)}
           />
-          {t(labels[x])}
+          {t(titles[x])}
           {x === 'archived' && hidesMention && <MentionBadge t={t} />}
         </label>
       ))}

@@ -22,9 +22,9 @@ interface Found {
 const lacksCall = (x: unknown) => x instanceof ChatError && [403, 404, 405].includes(x.status);
 
 /** After a pause in typing, the node adds the chats that fit `text` to the loaded ones. */
-export function useChatSearch(text: string) {
+export function useChatSearch(text: string, labels?: readonly string[]) {
   const { chat } = useSession();
-  const words = chat.hasMoreChats() && chat.status === 'online' ? text.trim() : '';
+  const words = chat.hasMoreChats({ labels }) && chat.status === 'online' ? text.trim() : '';
   const [last, setLast] = useState<Found>();
   const [more, setMore] = useState<{ words: string; after?: string }>();
   const found = last?.words === words ? last : undefined;
@@ -35,7 +35,7 @@ export function useChatSearch(text: string) {
     const { signal } = control;
     const take = (x: Partial<Found>) => signal.aborted || setLast({ words, after, ...x });
     const ask = () =>
-      void chat.findChats(words, { after, signal }).then(
+      void chat.findChats(words, { after, signal, labels }).then(
         ({ next }) => take({ next }),
         (failure: unknown) => take({ failure }),
       );
@@ -45,6 +45,7 @@ export function useChatSearch(text: string) {
       clearTimeout(timer);
       control.abort();
     };
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- Other labels get another component.
   }, [chat, words, after]);
   const isSearching = !!words && (!found || found.after !== after);
   return {
@@ -57,15 +58,15 @@ export function useChatSearch(text: string) {
 
 /** `foundIn` returns the chats that fit `text`, best first. The list shows `end` after them. */
 export function useFoundChats(text: string) {
-  const { chat, t, has, titleOf, isListed, hasOwnTitles } = useSession();
-  const { isSearching, isMissing, failure, findMore } = useChatSearch(text);
+  const { chat, t, has, labels, titleOf, isListed, hasOwnTitles } = useSession();
+  const { isSearching, isMissing, failure, findMore } = useChatSearch(text, labels);
   const uid = has('uids') && text.trim().toLowerCase();
   const hasUid = ({ id, type }: ChatId) => uid && type === 1 && id.toLowerCase().startsWith(uid);
   // The node also finds the names and uids that the host page hides.
   const foundIn = (chats: readonly ChatSummary[]) =>
     ranked(chats, text, (x) => [titleOf(x), hasUid(x.chat) && x.chat.id]).filter(isListed);
   // Only loaded chats can be compared if the node cannot search, or does not know their titles.
-  const mustLoad = (isMissing || hasOwnTitles) && chat.hasMoreChats();
+  const mustLoad = (isMissing || hasOwnTitles) && chat.hasMoreChats({ labels });
   const end = (isSearching || !!failure || !!findMore || mustLoad) && (
     <>
       {failure && (

@@ -40,7 +40,7 @@ const asInChat = (x: ChatMessage) => (x.from === '____system' ? { ...x, from: ''
 
 /** Searches after a pause in typing. The results follow later edits and recalls. */
 function useSearch(text: string, within?: ChatId) {
-  const { chat } = useSession();
+  const { chat, labels } = useSession();
   const [found, setFound] = useState<Found>();
   const [page, setPage] = useState(1);
   useEffect(() => {
@@ -48,7 +48,7 @@ function useSearch(text: string, within?: ChatId) {
     const timer = setTimeout(
       async () => {
         const next = await chat
-          .search(text, { chat: within, page })
+          .search(text, { chat: within, page, labels: within ? [] : labels })
           .catch((failure: unknown) => ({ messages: [], total: 0, more: false, failure }));
         if (current) {
           setFound((before) => ({
@@ -226,9 +226,9 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
 }
 
 function ChatHits({ words }: { words: string }) {
-  const { chat, t } = useSession();
+  const { chat, t, labels } = useSession();
   const { foundIn, end } = useFoundChats(words);
-  const chats = foundIn(chat.chats());
+  const chats = foundIn(chat.chats({ labels }));
   return (
     <>
       {chats.length > 0 && (

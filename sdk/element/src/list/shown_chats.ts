@@ -20,10 +20,10 @@ export function filterOf(session: Session): ChatFilter | undefined {
 
 /** The open chat stays among the unread ones while the user reads it. */
 export function shownChats(session: Session): readonly ChatSummary[] {
-  const { chat, route, isListed } = session;
+  const { chat, route, labels, isListed } = session;
   const filter = filterOf(session);
-  const shown = chat.chats(filter);
+  const shown = chat.chats({ filter, labels });
   if (filter !== 'unread' || !route.value.chat) return shown.filter(isListed);
   const keys = new Set([chatKey(route.value.chat), ...shown.map((x) => x.key)]);
-  return chat.chats().filter((x) => keys.has(x.key) && isListed(x));
+  return chat.chats({ labels }).filter((x) => keys.has(x.key) && isListed(x));
 }

@@ -20,24 +20,27 @@ import { filterOf, shownChats } from './shown_chats';
 
 function AllChats() {
   const session = useSession();
-  const { chat, t, dialog, isListed, hasOwnFilter } = session;
+  const { chat, t, dialog, labels, isListed, hasOwnFilter } = session;
+  const lacksLabels = useStore(session.lacksLabels) && labels.length > 0;
   const filter = filterOf(session);
+  const hasMore = chat.hasMoreChats({ filter, labels });
   const chats = shownChats(session);
-  if (chats.length > 0 || chat.hasMoreChats(filter))
+  if (chats.length > 0 || hasMore)
     return (
       <>
         <ChatRows chats={chats} />
-        {chat.hasMoreChats(filter) && <MoreChats filter={filter} />}
+        {hasMore && <MoreChats filter={filter} />}
       </>
     );
   if (chat.status !== 'online') return null;
-  if (hasOwnFilter && chat.chats(filter).some((x) => chat.isProfileLoading(x.chat)))
+  if (lacksLabels) return <p class="empty">{t('unavailable')}</p>;
+  if (hasOwnFilter && chat.chats({ filter, labels }).some((x) => chat.isProfileLoading(x.chat)))
     return <Spinner />;
   if (filter === 'unread' || filter === 'archived')
     return <p class="empty">{t(filter === 'unread' ? 'noUnreadChats' : 'noArchivedChats')}</p>;
   return (
     <div class="empty">
-      <p>{t(chat.chats().some(isListed) ? 'allArchived' : 'noChats')}</p>
+      <p>{t(chat.chats({ labels }).some(isListed) ? 'allArchived' : 'noChats')}</p>
       {offersNewChat(session) && (
         <button class="button primary" onClick={() => dialog.set(() => <NewChat />)}>
           {t('newChat')}
@@ -69,7 +72,7 @@ function Account() {
 
 export function Sidebar() {
   const session = useSession();
-  const { chat, t, dialog, search, has } = session;
+  const { chat, t, dialog, search, has, labels } = session;
   const { privacy } = chat.features();
   const { text, within } = useStore(search);
   const filter = useStore(session.filter);
@@ -103,7 +106,7 @@ export function Sidebar() {
       <slot class="bar" name="list-bar" />
       {has('search') && <SearchField />}
       {!isSearching && <Filters />}
-      <div class="rows" key={filter}>
+      <div class="rows" key={[filter, ...labels].join(' ')}>
         {isSearching ? <SearchResults /> : <AllChats />}
       </div>
       {has('account') && <Account />}

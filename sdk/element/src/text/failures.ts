@@ -6,6 +6,8 @@ import type { Label, Translate } from './language';
 const ofCodes = new Map<string, Label>([
   ['channel_not_accessible', 'notMember'],
   ['not_allowed', 'notAllowed'],
+  ['channel_frozen', 'frozen'],
+  ['observer_only', 'observing'],
   ['version_conflict', 'conflict'],
   ['limit_reached', 'limitReached'],
   ['resource_exhausted', 'tooFast'],

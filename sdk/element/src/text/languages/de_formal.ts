@@ -79,6 +79,7 @@ export default {
   deleteArchiveHint: 'Um die Nachrichten zu behalten, archivieren Sie den Chat stattdessen.',
   youAreMuted: 'Sie können zurzeit keine Nachrichten senden.',
   youAreSilenced: 'Sie dürfen in dieser Gruppe nicht mehr schreiben.',
+  observing: 'Sie beobachten diesen Chat und können ihn nur lesen.',
 
   blockQuestion:
     '{0} kann Ihnen dann nicht mehr schreiben, Sie nicht zu Gruppen hinzufügen und nicht sehen, ' +

@@ -69,6 +69,8 @@ export default {
   draft: 'Draft',
   pinned: 'Pinned',
   muted: 'Muted',
+  // In the row of a chat that the user reads without being a member.
+  observed: 'Observed',
   // The filters above the list of chats. "All" has the chats that are not archived.
   allChats: 'All',
   unreadChats: 'Unread',
@@ -322,6 +324,7 @@ export default {
   members: 'Members',
   memberCount: { one: '{0} member', other: '{0} members' },
   moreMembers: 'More members',
+  observers: 'Observers',
   owner: 'Owner',
   admin: 'Admin',
   addMembers: 'Add members',
@@ -361,6 +364,10 @@ export default {
   // In place of the text field: nobody can write here any more.
   chatClosed: 'This chat is closed for new messages.',
   youAreSilenced: 'You have been silenced in this group.',
+  // In place of the text field, for a user who reads a chat without being a member.
+  observing: 'You observe this chat, and can only read it.',
+  // In place of the text field, and after "Not sent.": the back end has frozen the group.
+  frozen: 'This chat is closed, and can no longer be changed.',
   removeReaction: 'Remove a reaction',
   bar: 'Bar from the group',
   barQuestion: '{0} can then neither read nor join this group, until an admin adds them again.',
