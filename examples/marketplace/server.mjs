@@ -1,10 +1,11 @@
-// The back end of the marketplace. It signs tokens, opens a chat for each listing and buyer, and
-// sends the order cards. See README.md.
+// The web server of the marketplace. It signs tokens, and decides who may do what. See README.md.
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Jindou } from '@jindou/server';
+
+import { Desk, listings, names, shopOf, staffOf } from './desk.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const {
@@ -17,51 +18,50 @@ const {
 const secret = (name) => readFileSync(join(JINDOU_DATA, name), 'utf8');
 const chat = new Jindou(JINDOU_API,
   { token: secret('manager.token'), jwtSecret: secret('jwt.secret') });
+const desk = new Desk(chat);
 
-/** With `moderation.on`, the node rejects the types from 1000 to 2000 if a client sends them. */
-const orderType = 1500;
+/** The shops that have left. */
+const gone = new Set();
+const users = () => [...names.keys()].filter((x) => !gone.has(shopOf(x)));
+const offers = () => listings.filter((x) => !gone.has(x.shop));
+const notFound = [404, { error: 'not found' }];
 
-// A real marketplace has these in its database.
-const names = new Map([['alice', 'Alice Liddell'], ['bob', 'Bob Cratchit'], ['sam', 'Sam Weller']]);
-const listings = [
-  { id: 'bike', emoji: '🚲', title: 'City bike', price: 180, seller: 'sam' },
-  { id: 'guitar', emoji: '🎸', title: 'Electric guitar', price: 240, seller: 'sam' },
-  { id: 'camera', emoji: '📷', title: 'Film camera', price: 95, seller: 'bob' },
-];
-
-/** Two users can talk about several listings, so each chat is a group of two. */
-async function openChat(listing, buyer) {
-  const group = `listing-${listing.id}-${buyer}`;
-  await chat.groups.set(group,
-    { name: `${listing.title}: ${names.get(buyer)}`, members: [buyer, listing.seller] });
-  return group;
+async function answerBuyer(route, query, uid) {
+  const listing = offers().find(({ id }) => id === query.get('listing'));
+  if (listing && route === 'POST /api/chat')
+    return [200, { group: await desk.open(listing, uid) }];
+  if (listing && route === 'POST /api/order')
+    return [200, { group: await desk.order(listing, uid) }];
+  return notFound;
 }
 
-async function placeOrder(listing, buyer) {
-  const group = await openChat(listing, buyer);
-  // The list of chats shows `content`. The page draws the other fields as a card.
-  const card = { type: orderType, content: `Order: ${listing.title}`, title: listing.title,
-    price: listing.price, buyer: names.get(buyer) };
-  await chat.send({ group, payload: card });
-  return group;
+async function answerStaff(route, query, uid) {
+  const shop = shopOf(uid);
+  if (route === 'POST /api/leave') {
+    // From here on, its staff get no tokens, and buyers open no tickets.
+    gone.add(shop);
+    await desk.eraseShop(shop);
+    return [200, {}];
+  }
+  const changes = new Map([['POST /api/take', { agent: uid }], ['POST /api/close', { closed: true }],
+    ['POST /api/reopen', { closed: false }]]).get(route);
+  return changes && await desk.change(shop, query.get('group') ?? '', changes) ? [200, {}] : notFound;
 }
-
-const actions = new Map([['POST /api/chat', openChat], ['POST /api/order', placeOrder]]);
 
 /** Returns the status and the JSON body. */
 async function answer(route, query) {
   // For this example only. Your product must take the user from its own login session.
   const uid = query.get('user');
-  if (!names.has(uid))
+  if (!users().includes(uid))
     return [401, { error: 'not logged in' }];
   if (route === 'GET /api/token')
     return [200, { token: await chat.token(uid, { name: names.get(uid) }) }];
-  if (route === 'GET /api/shop')
-    return [200, { server: JINDOU_CLIENT_API, users: [...names.keys()], listings }];
-  const listing = listings.find(({ id }) => id === query.get('listing'));
-  if (!actions.has(route) || !listing || listing.seller === uid)
-    return [404, { error: 'not found' }];
-  return [200, { group: await actions.get(route)(listing, uid) }];
+  const shop = shopOf(uid);
+  if (route === 'GET /api/market') {
+    const colleagues = staffOf(shop).filter((x) => x !== uid).map((x) => ({ uid: x, name: names.get(x) }));
+    return [200, { server: JINDOU_CLIENT_API, users: users(), listings: offers(), shop, colleagues }];
+  }
+  return (shop ? answerStaff : answerBuyer)(route, query, uid);
 }
 
 const read = (path) => readFileSync(join(here, path), 'utf8');

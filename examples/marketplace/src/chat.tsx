@@ -1,6 +1,8 @@
 // Everything that the marketplace needs for its chats.
 import type { HTMLAttributes, ReactElement } from 'react';
 
+import { type Person, user } from './api';
+
 /** The fields of `ChatMessage` that this page reads. */
 interface Message {
   readonly from: string;
@@ -11,8 +13,11 @@ interface ElementProps extends HTMLAttributes<HTMLElement> {
   'server': string;
   'token-url': string;
   'group'?: string;
+  'labels'?: string;
+  'findPeople'?: (text: string) => readonly Person[];
   'renderMessage'?: (message: Message) => Node | undefined;
   'onjindou-unread'?: (event: CustomEvent<{ count: number }>) => void;
+  'onjindou-open'?: (event: CustomEvent<{ chat?: { id: string; type: number } }>) => void;
 }
 
 declare module 'react' {
@@ -22,6 +27,7 @@ declare module 'react' {
   }
 }
 
+const groupType = 2;
 const orderType = 1500;
 
 /** Draws an order card. For every other message, the element uses its own view. */
@@ -38,16 +44,15 @@ function renderMessage({ from, payload }: Message): Node | undefined {
   return card;
 }
 
-interface ChatProps {
-  readonly server: string;
-  readonly user: string;
-  /** Without a group, the element shows all chats of the user. */
-  readonly group?: string;
+/** Without `group` and `labels`, the element shows all chats of the user. */
+interface ChatProps extends Pick<ElementProps, 'server' | 'group' | 'labels' | 'findPeople'> {
   readonly onUnread?: (count: number) => void;
+  /** Gets the id of the open chat, if that is a group. */
+  readonly onOpen?: (group?: string) => void;
 }
 
-export function Chat({ server, user, group, onUnread }: ChatProps): ReactElement {
-  return <jindou-chat server={server} token-url={`/api/token?user=${encodeURIComponent(user)}`}
-    group={group} renderMessage={renderMessage}
-    onjindou-unread={(event) => onUnread?.(event.detail.count)} />;
+export function Chat({ onUnread, onOpen, ...properties }: ChatProps): ReactElement {
+  return <jindou-chat {...properties} token-url={`/api/token?user=${encodeURIComponent(user)}`}
+    renderMessage={renderMessage} onjindou-unread={(event) => onUnread?.(event.detail.count)}
+    onjindou-open={({ detail: { chat } }) => onOpen?.(chat?.type === groupType ? chat.id : undefined)} />;
 }

@@ -1,52 +1,28 @@
-// The pages of the marketplace: one for each listing, and the inbox.
+// The pages of a buyer: one for each listing, and the inbox. The staff of a shop get its help desk.
 import { type ReactElement, StrictMode, useEffect, useState, useSyncExternalStore } from 'react';
 import { createRoot } from 'react-dom/client';
 
+import { call, type Listing, type Market, user } from './api';
 import { Chat } from './chat';
-
-interface Listing {
-  readonly id: string;
-  readonly emoji: string;
-  readonly title: string;
-  readonly price: number;
-  readonly seller: string;
-}
-
-interface Shop {
-  readonly server: string;
-  readonly users: readonly string[];
-  readonly listings: readonly Listing[];
-}
-
-const user = new URLSearchParams(location.search).get('user') ?? 'alice';
-
-async function call<Result>(method: string, name: string, listing = ''): Promise<Result> {
-  const response = await fetch(`/api/${name}?${new URLSearchParams({ user, listing })}`, { method });
-  if (!response.ok)
-    throw new Error(`The request has failed with status ${response.status}.`);
-  return await response.json() as Result;
-}
+import { DeskPage } from './desk';
 
 function ListingPage({ server, listing }: { server: string; listing: Listing }): ReactElement {
   const [group, setGroup] = useState<string>();
   const [failure, setFailure] = useState<Error>();
-  const mine = listing.seller === user;
   useEffect(() => {
-    if (!mine)
-      call<{ group: string }>('POST', 'chat', listing.id).then((x) => setGroup(x.group), setFailure);
-  }, [listing.id, mine]);
+    call<{ group: string }>('POST', 'chat', { listing: listing.id })
+      .then((x) => setGroup(x.group), setFailure);
+  }, [listing.id]);
   return (
     <div className="listing">
       <article>
         <div className="photo" aria-hidden>{listing.emoji}</div>
         <h2>{listing.title}</h2>
-        <p>€{listing.price}, sold by {listing.seller}</p>
-        {mine
-          ? <p>The questions of buyers are in your inbox.</p>
-          : <button onClick={() => call('POST', 'order', listing.id).catch(setFailure)}>Buy</button>}
+        <p>€{listing.price}, sold by {listing.shop}</p>
+        <button onClick={() => call('POST', 'order', { listing: listing.id }).catch(setFailure)}>Buy</button>
         {failure && <p role="alert">{failure.message}</p>}
       </article>
-      {group && <Chat server={server} user={user} group={group} />}
+      {group && <Chat server={server} group={group} />}
     </div>
   );
 }
@@ -56,34 +32,41 @@ function onHashChange(listener: () => void): () => void {
   return () => removeEventListener('hashchange', listener);
 }
 
-function App({ shop: { server, users, listings } }: { shop: Shop }): ReactElement {
-  const page = useSyncExternalStore(onHashChange, () => location.hash.slice(1) || listings[0].id);
+const link = (href: string, text: string, current: boolean): ReactElement =>
+  <a key={href} href={href} aria-current={current || undefined}>{text}</a>;
+
+function BuyerPages({ market: { server, listings } }: { market: Market }): ReactElement {
+  const page = useSyncExternalStore(onHashChange, () => location.hash.slice(1) || listings[0]?.id);
   const [unread, setUnread] = useState(0);
   const listing = listings.find(({ id }) => id === page);
-  const link = (href: string, text: string, current: boolean): ReactElement =>
-    <a key={href} href={href} aria-current={current || undefined}>{text}</a>;
   return (
-    <>
-      <header>
-        <h1>Marketplace</h1>
-        <nav aria-label="Users">{users.map((x) => link(`?user=${x}`, x, x === user))}</nav>
-      </header>
+    <main>
       <nav aria-label="Pages">
         {listings.map((x) => link(`#${x.id}`, x.title, x === listing))}
         {link('#inbox', unread > 0 ? `Inbox (${unread})` : 'Inbox', !listing)}
       </nav>
-      <main>
-        {listing && <ListingPage key={listing.id} server={server} listing={listing} />}
-        {/* The inbox stays in the page, so that it reports the unread count on every page. */}
-        <div id="inbox-page" hidden={Boolean(listing)}>
-          <Chat server={server} user={user} onUnread={setUnread} />
-        </div>
-      </main>
+      {listing && <ListingPage key={listing.id} server={server} listing={listing} />}
+      {/* The inbox stays in the page, so that it reports the unread count on every page. */}
+      <div id="inbox-page" hidden={Boolean(listing)}>
+        <Chat server={server} onUnread={setUnread} />
+      </div>
+    </main>
+  );
+}
+
+function App({ market }: { market: Market }): ReactElement {
+  return (
+    <>
+      <header>
+        <h1>Marketplace</h1>
+        <nav aria-label="Users">{market.users.map((x) => link(`?user=${x}`, x, x === user))}</nav>
+      </header>
+      {market.shop ? <DeskPage market={market} /> : <BuyerPages market={market} />}
     </>
   );
 }
 
 const root = createRoot(document.getElementById('root') as HTMLElement);
-call<Shop>('GET', 'shop').then(
-  (shop) => root.render(<StrictMode><App shop={shop} /></StrictMode>),
+call<Market>('GET', 'market').then(
+  (market) => root.render(<StrictMode><App market={market} /></StrictMode>),
   (error: Error) => root.render(<p role="alert">{error.message}</p>));

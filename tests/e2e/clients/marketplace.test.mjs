@@ -1,27 +1,28 @@
-// Runs examples/marketplace in Chromium, against a node with the configuration of `make run`.
+// Runs examples/marketplace in Chromium against a throw-away node, and runs its own tests.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { it } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 
-import { ChatTab, becomes, phone, sendAs } from '../support/chat_page.mjs';
+import { startNode } from '../../../sdk/server/build/testing.js';
+import { ChatTab, becomes, phone } from '../support/chat_page.mjs';
 import { freeAddresses } from '../support/cluster.mjs';
 import { launchBrowser } from '../support/console.mjs';
-import { NodeProcess } from '../support/node_process.mjs';
+import { all, nodeProgram, repository } from '../support/libraries.mjs';
 
-const repository = fileURLToPath(new URL('../../..', import.meta.url));
 const example = join(repository, 'examples/marketplace');
 
 async function startMarketplace(t) {
-  const [address, clientApi] = await freeAddresses(2);
-  const node = await NodeProcess.startFor(t, `--client-api.addr=${clientApi}`, '--client-api.closed-on=true',
-    `--node.public-url=http://${clientApi}`, `--config-file=${join(repository, 'configs/single.conf')}`);
+  const [address] = await freeAddresses(1);
+  const node = await startNode({ program: nodeProgram,
+    flags: ['--client-api.closed-on=true', '--client-api.tenant-separator=:', '--cluster.groups=4'] });
+  t.after(node.stop);
   execFileSync('npm', ['run', '--silent', 'build'], { cwd: example });
   const server = spawn(process.execPath, ['server.mjs'], { cwd: example, env: {
-    ADDRESS: address, JINDOU_DATA: node.dataFolder, JINDOU_API: `http://${node.http}`,
-    JINDOU_CLIENT_API: `http://${node.clientApi}` } });
+    ADDRESS: address, JINDOU_DATA: node.dataDir, JINDOU_API: node.managerUrl,
+    JINDOU_CLIENT_API: node.publicUrl } });
   t.after(() => server.kill());
   await once(server.stdout, 'data');
   const browser = await launchBrowser();
@@ -31,19 +32,25 @@ async function startMarketplace(t) {
     await tab.page.goto(`http://${address}/${path}`);
     return tab;
   };
-  return { node, open };
+  return { chat: node.chat, open };
 }
 
-it('has a chat for each listing, and order cards that no user can forge', async (t) => {
-  const { node, open } = await startMarketplace(t);
-  const sam = await open('?user=sam#camera', { ...phone, colorScheme: 'dark' });
+it('passes its own tests', async () => {
+  const { stdout } = await promisify(execFile)('npm', ['test'],
+    { cwd: example, env: { PATH: process.env.PATH, JINDOU_NODE: nodeProgram } }).catch((x) => assert.fail(x.stdout + x.stderr));
+  assert.match(stdout, /pass 2$/m);
+});
+
+it('has a ticket for each listing, order cards that no user can forge, and a help desk', async (t) => {
+  const { chat, open } = await startMarketplace(t);
+  const sam = await open('?user=wheels:sam', { ...phone, colorScheme: 'dark' });
   const alice = await open('?user=alice#bike');
   const listing = alice.page.locator('.listing');
   const texts = () => listing.locator('.message .text').allTextContents();
 
   await listing.locator('textarea').fill('Hello! Is the bike still available?');
   await listing.locator('.send').click();
-  await sam.page.getByRole('link', { name: 'Inbox (1)' }).click();
+  await sam.shows('output', '1 unread');
   await sam.openChat('City bike: Alice Liddell');
   await sam.say('Yes. You can pick it up on Saturday.');
   await becomes(texts, ['Hello! Is the bike still available?',
@@ -56,19 +63,56 @@ it('has a chat for each listing, and order cards that no user can forge', async 
   await sam.view('marketplace-phone');
 
   // The node rejects a client's card, and the page draws none that has a user as its sender.
-  const group = { id: 'listing-bike-alice', type: 2 };
+  const group = { id: 'wheels:bike-alice', type: 2 };
   const forged = { type: 1500, content: 'forged', title: 'City bike', price: 1 };
   const key = await listing.locator('jindou-chat')
     .evaluate(({ chat }, args) => chat.send(...args).key, [group, forged]);
   await becomes(() => listing.locator('jindou-chat').evaluate(({ chat }, [id, wanted]) =>
     chat.timeline(id).messages.find((x) => x.key === wanted).reason, [group, key]), 11);
-  await sendAs(node, 'alice', group.id, JSON.stringify(forged), { channel_type: 2 });
+  await chat.send({ group: group.id, sender: 'alice', payload: forged });
   await sam.shows('.message', 'forged');
   assert.equal(await sam.page.locator('.order').count(), 1);
 
   // The same two users have another chat about another listing.
-  await alice.page.getByRole('link', { name: 'Electric guitar' }).click();
-  await alice.shows('.listing .conversation h2', 'Electric guitar');
+  await alice.page.getByRole('link', { name: 'Kick scooter' }).click();
+  await alice.shows('.listing .conversation h2', 'Kick scooter');
   assert.deepEqual([await texts(), await listing.locator('.order').count()], [[], 0]);
-  assert.deepEqual([...alice.problems, ...sam.problems], []);
+
+  // An observer filters the tickets, and takes one over. Closing it moves it to another list.
+  await chat.send({ group: 'wheels:scooter-alice', sender: 'alice', text: 'Does it fold?' });
+  const kim = await open('?user=wheels:kim');
+  const lists = (...names) => becomes(async () => (await kim.page.locator('.chats .row').allTextContents())
+    .map((x) => /City bike|Kick scooter/.exec(x)?.[0]).sort(), names);
+  await lists('City bike', 'Kick scooter');
+  await kim.page.getByLabel('Listing', { exact: true }).selectOption('Kick scooter');
+  await lists('Kick scooter');
+  await kim.openChat('Kick scooter: Alice Liddell');
+  await kim.click('Take over');
+  await kim.say('Yes, it does.');
+  await becomes(texts, ['Does it fold?', 'Yes, it does.']);
+  await kim.view('marketplace-desk');
+  await kim.click('Close ticket');
+  await lists();
+  await listing.locator('textarea:enabled').waitFor({ state: 'detached' });
+  await kim.page.getByLabel('State', { exact: true }).selectOption('closed');
+  await lists('Kick scooter');
+
+  // Colleagues need no allow list.
+  await kim.page.getByLabel('State', { exact: true }).selectOption('All chats');
+  await kim.page.getByLabel('Listing', { exact: true }).selectOption('All listings');
+  await kim.click('New chat');
+  await kim.page.getByLabel('Name or user ID').fill('sam');
+  await kim.page.getByRole('dialog').getByRole('button', { name: /Sam Weller/ }).click();
+  await kim.shows('.conversation h2', 'Sam Weller');
+  await kim.say('I have taken the scooter.');
+  await becomes(async () => (await all(chat.history({ between: ['wheels:sam', 'wheels:kim'] }))).length, 1);
+
+  // The shop leaves, and the buyer's open page loses its tickets.
+  await alice.page.getByRole('link', { name: /^Inbox/ }).click();
+  await alice.shows('.chats .row', 'City bike');
+  kim.page.once('dialog', (x) => x.accept());
+  await kim.click('Leave the marketplace');
+  await alice.lacks('.chats .row', 'City bike');
+  await kim.shows('.listing h2', 'Film camera');
+  assert.deepEqual([...alice.problems, ...sam.problems, ...kim.problems], []);
 });

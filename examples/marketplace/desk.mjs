@@ -1,0 +1,81 @@
+// The help desk: all that the marketplace does with jindou. Each shop is a customer, and each
+// question about a listing is a ticket. `chat` is a client of @jindou/server.
+
+/** With `moderation.on`, the node rejects the types from 1000 to 2000 if a client sends them. */
+const orderType = 1500;
+
+// A real marketplace has these in its database. Only the staff of a shop have its prefix, and so a
+// tenant. Buyers with that prefix could write to each other, and read the profiles of all staff.
+export const names = new Map([
+  ['alice', 'Alice Liddell'], ['bob', 'Bob Cratchit'],
+  ['wheels:sam', 'Sam Weller'], ['wheels:kim', 'Kim Lee'], ['lens:joe', 'Joe Gargery'],
+]);
+export const listings = [
+  { id: 'bike', emoji: '🚲', title: 'City bike', price: 180, shop: 'wheels' },
+  { id: 'scooter', emoji: '🛴', title: 'Kick scooter', price: 60, shop: 'wheels' },
+  { id: 'camera', emoji: '📷', title: 'Film camera', price: 95, shop: 'lens' },
+];
+
+/** Returns nothing for a buyer. */
+export const shopOf = (uid) => /^([^:]+):/.exec(uid)?.[1];
+
+export const staffOf = (shop) => [...names.keys()].filter((x) => shop && shopOf(x) === shop);
+
+export class Desk {
+  #chat;
+
+  constructor(chat) {
+    this.#chat = chat;
+  }
+
+  /** Returns the group of a buyer's ticket. Two users can have several, so it is not one-to-one. */
+  async open(listing, buyer) {
+    const group = `${listing.shop}:${listing.id}-${buyer}`;
+    const [agent] = staffOf(listing.shop);
+    const found = await this.#chat.groups.get(group);
+    await this.#save(group, { listing: listing.id, buyer, agent, closed: false, ...found?.extra });
+    return group;
+  }
+
+  async order(listing, buyer) {
+    const group = await this.open(listing, buyer);
+    // The list of chats shows `content`. The page draws the other fields as a card.
+    const card = { type: orderType, content: `Order: ${listing.title}`, title: listing.title,
+      price: listing.price, buyer: names.get(buyer) };
+    await this.#chat.send({ group, payload: card });
+    return group;
+  }
+
+  /** Changes `agent` or `closed` of a ticket. Returns false if the shop has no such ticket. */
+  async change(shop, group, changes) {
+    const found = group.startsWith(`${shop}:`) && await this.#chat.groups.get(group);
+    if (found)
+      await this.#save(group, { ...found.extra, ...changes });
+    return Boolean(found);
+  }
+
+  /** Erases the tickets and the staff of a shop. The buyers stay, because they have other shops. */
+  async eraseShop(shop) {
+    const { groups, users } = this.#chat;
+    // The users come first, because the node forgets a user who had nothing but these groups.
+    const uids = [];
+    for await (const uid of users.list(`${shop}:`))
+      uids.push(uid);
+    for await (const group of groups.list(`${shop}:`))
+      await groups.erase(group);
+    await Promise.all(uids.map((uid) => users.erase(uid)));
+  }
+
+  /** `extra` holds the ticket only because the example has no database. Each member can read it. */
+  async #save(group, ticket) {
+    const { title, shop } = listings.find(({ id }) => id === ticket.listing);
+    await this.#chat.groups.set(group, {
+      name: `${title}: ${names.get(ticket.buyer)}`,
+      extra: ticket,
+      members: [ticket.buyer, ticket.agent],
+      observers: staffOf(shop),
+      labels: [ticket.closed ? 'closed' : 'open', `listing:${ticket.listing}`],
+      frozen: ticket.closed,
+    });
+  }
+}
