@@ -71,6 +71,8 @@ struct history {
   message_seq own_kept_seq = 0;
   /// `own_of` is an observer of the group.
   bool observes = false;
+  /// The label list of the group. Only with `own_of`.
+  std::string labels = {};
 
   /// Returns the last message of `own_of` above `own_above`, of any kind, or 0.
   message_seq last_own_seq() const {

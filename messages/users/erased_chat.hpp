@@ -32,7 +32,7 @@ constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
   return put | exists
          | (before
             & (lost_conversations | was_erased | read_only | open | frozen
-               | observed));
+               | observed | labelled));
 }
 
 } // namespace jindou::command::channel_flags

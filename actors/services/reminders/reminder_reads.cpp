@@ -1,6 +1,5 @@
 #include "actors/services/reminders/reminder_reads.hpp"
 
-#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/unread.hpp"
@@ -131,6 +130,7 @@ waiting<result<void>> chat_checker::read_newest() {
   if (!page)
     co_return page.error();
   res_.unread = reading_of(chat, *page).unread;
+  res_.labels = std::move(page->labels);
   if (!page->messages.empty() && !has_two_ends(of_.channel())) {
     const auto group = co_await read_member_facts(call_, of_.channel(), "");
     if (!group)
@@ -260,10 +260,8 @@ waiting<result<unread_chat>> check_with_report(node_call& call, chat_reminder x,
 waiting<result<void>> add_names(node_call& call, reminder& to) {
   std::vector<channel_key> named{profile_of_user(to.uid)};
   std::vector<std::string*> names{&to.name};
-  std::vector<channel_key> channels;
   std::vector<std::size_t> profile_of_chat;
   for (auto& chat : to.chats) {
-    channels.push_back(chat.channel);
     profile_of_chat.push_back(named.size());
     named.push_back(
       has_two_ends(chat.channel)
@@ -282,15 +280,9 @@ waiting<result<void>> add_names(node_call& call, reminder& to) {
     co_return profiles.error();
   for (std::size_t i = 0; i < names.size(); ++i)
     *names[i] = std::move((*profiles)[i].name);
-  auto labels = co_await read_labels(call, std::move(channels));
-  if (!labels)
-    co_return labels.error();
-  for (std::size_t i = 0; i < to.chats.size(); ++i) {
-    auto& chat = to.chats[i];
-    chat.labels = std::move((*labels)[i]);
-    if (!has_two_ends(chat.channel))
+  for (std::size_t i = 0; i < to.chats.size(); ++i)
+    if (auto& chat = to.chats[i]; !has_two_ends(chat.channel))
       chat.extra = std::move((*profiles)[profile_of_chat[i]].extra);
-  }
   co_return result<void>{};
 }
 

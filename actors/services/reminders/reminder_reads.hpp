@@ -22,8 +22,8 @@ waiting<result<unread_chat>> check_chat(node_call& call, chat_reminder x,
 waiting<result<unread_chat>> check_with_report(node_call& call, chat_reminder x,
                                                check_terms terms);
 
-/// Adds the names of the user, the chats and the senders, and the labels and
-/// the `extra` of the groups.
+/// Adds the names of the user, the chats and the senders, and the `extra` of
+/// the groups.
 waiting<result<void>> add_names(node_call& call, reminder& to);
 
 } // namespace jindou::actors::reminders

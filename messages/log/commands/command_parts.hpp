@@ -160,6 +160,8 @@ constexpr std::uint32_t banned_by_moderator = 1'024;
 constexpr std::uint32_t frozen = 2'048;
 /// The group has observers. Without this flag, no code looks for one.
 constexpr std::uint32_t observed = 16'384;
+/// The group has labels, so the reads of other groups need not look for any.
+constexpr std::uint32_t labelled = 4'096;
 
 /// Returns the marks that belong to the bits of `flags`.
 constexpr std::uint32_t marks_of(std::uint32_t flags) {

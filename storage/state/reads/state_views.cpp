@@ -78,6 +78,30 @@ result<void> add_reading(state& of, channel& in, readable_seqs& readable,
   return {};
 }
 
+/// Adds what a row in the list of a user shows of the channel itself.
+result<void> add_facts_of_row(state& of, const channel_row& in,
+                              history_request& to) {
+  if ((in.flags & command::channel_flags::labelled) != 0
+      && !to.range.own_of.empty()) {
+    auto labels = labels_of(of.rows(), in.key);
+    if (!labels)
+      return labels.error();
+    to.so_far.labels = *std::move(labels);
+  }
+  if (!to.range.with_reaction_state)
+    return {};
+  const auto row = reaction_state_of(of, in.key);
+  if (!row)
+    return row.error();
+  to.so_far.last_reaction = row->number;
+  to.so_far.last_mention = row->last_mention;
+  const auto observes = is_observer(of, in, to.range.own_of);
+  if (!observes)
+    return observes.error();
+  to.so_far.observes = *observes;
+  return {};
+}
+
 /// Adds where each message of a page is: in a log row, or in a revision.
 result<void> add_places(state& of, channel& in, read_rows& to) {
   if (to.request->range.with_deleted)
@@ -307,17 +331,8 @@ result<read_rows_ptr> resolve(const history_request_ptr& what, state& of,
   auto& from = **found;
   res->last_seq = from.head.last_seq;
   what->so_far.hidden_to = from.row.hidden_to;
-  if (what->range.with_reaction_state) {
-    const auto row = reaction_state_of(of, key);
-    if (!row)
-      return row.error();
-    what->so_far.last_reaction = row->number;
-    what->so_far.last_mention = row->last_mention;
-    const auto observes = is_observer(of, from.row, what->range.own_of);
-    if (!observes)
-      return observes.error();
-    what->so_far.observes = *observes;
-  }
+  if (auto done = add_facts_of_row(of, from.row, *what); !done)
+    return done.error();
   readable_seqs readable{of, from, lifetimes};
   auto seqs = seqs_in(what->range, from, readable);
   if (!seqs)

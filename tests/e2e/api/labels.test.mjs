@@ -103,10 +103,27 @@ test('a change of labels reaches the devices, and changes nothing else', async (
   await label('a1', labels);
   await node.must('/channel/settings', { ...group('a1'), labels: null });
   assert.deepEqual(await changed(), []);
+  await node.must('/channel', { ...group('a1'), subscribers: ['ann', 'resident'] });
+  assert.deepEqual((await changed()).filter(([, x]) => !x), []);
+  assert.deepEqual((await described()).labels, labels);
   await label('a1', []);
   assert.deepEqual(await changed(), [[['profile'], undefined, 1]]);
   assert.deepEqual(await described(), plain);
   device.close();
+});
+
+test('an observer filters a group without messages, and an erasure removes its labels', async () => {
+  const dan = await user('dan');
+  const observe = () => node.must('/channel/observer_add', { ...group('o1'), observers: ['dan'] });
+  const rows = async (labels) => (await dan.ok('/conversation/page', { labels })).conversations
+    .map((x) => [x.labels, x.observer]);
+  await observe();
+  await node.must('/channel/settings', { ...group('o1'), labels: ['done'], frozen: 1 });
+  assert.deepEqual(await rows(['done']), [[['done'], 1]]);
+  await node.post('/channel/erase', group('o1'));
+  await eventually(async () => (await node.must('/channel/erase_status', group('o1'))).state !== 'hiding', 'the erasure');
+  await observe();
+  assert.deepEqual([await rows(['done']), await rows([])], [[], [[undefined, 1]]]);
 });
 
 test('only the back end sets labels, and only valid ones', async () => {

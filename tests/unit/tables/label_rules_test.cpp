@@ -75,6 +75,20 @@ TEST_F(label_rules_test, marks_each_change_and_no_repetition) {
   EXPECT_FALSE(*node.replica().rows().has<keyed::group_labels_row>(group));
 }
 
+TEST_F(label_rules_test, has_the_flag_exactly_while_it_has_labels) {
+  const auto has_flag = [this] {
+    return (storage::member_facts_of(node.replica(), group, "")->flags
+            & command::channel_flags::labelled)
+           != 0;
+  };
+  raise_level();
+  ASSERT_EQ(put("open"), errc::none);
+  run(command::channel_put{group, command::channel_flags::ban});
+  EXPECT_TRUE(has_flag());
+  ASSERT_EQ(put(""), errc::none);
+  EXPECT_FALSE(has_flag());
+}
+
 TEST_F(label_rules_test, gives_a_group_with_its_own_id_no_roles) {
   raise_level();
   ASSERT_EQ(put("open"), errc::none);

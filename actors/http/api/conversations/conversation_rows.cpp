@@ -6,7 +6,6 @@
 #include "actors/http/api/messages/message_details.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/render_aside.hpp"
-#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "messages/marks/inbox_marks.hpp"
@@ -69,7 +68,9 @@ read_wave(http_call& call, std::string_view uid,
     out.push_back(found[i] ? *std::move(found[i]) : history{});
     // A range that ends at 0 has no end, but the caller saw no message.
     if (wave[i].last == 0 && empty == empty_rows::kept_or_error)
-      out.back() = {.messages = {}, .observes = out.back().observes};
+      out.back() = {.messages = {},
+                    .observes = out.back().observes,
+                    .labels = std::move(out.back().labels)};
   }
   co_return out;
 }
@@ -228,8 +229,6 @@ bool is_full_page(const row_list& x, empty_rows empty) {
 struct rows_of_user {
   std::string_view uid;
   const settings_by_channel* settings;
-  /// The label list of each conversation.
-  std::span<const std::string> labels;
   empty_rows empty;
 };
 
@@ -250,7 +249,7 @@ waiting<errc> add_wave(http_call& call, rows_of_user of,
     if (!row)
       co_return row.error();
     add_settings(*of.settings, wave[i].of, one, *row);
-    add_labels_to_row(of.labels[to.count], *row);
+    add_labels_to_row(one.labels, *row);
     const auto bytes = to.rows.emplace_back(*std::move(row)).size();
     to.bytes += bytes + 1;
     // After a long row of a user, other calls run first.
@@ -266,9 +265,6 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
   std::vector<channel_key> channels(all.size());
   std::ranges::transform(all, channels.begin(),
                          [](const auto& x) { return x.of.channel; });
-  const auto labels = co_await read_labels(call, channels);
-  if (!labels)
-    co_return labels.error();
   const auto settings = co_await read_settings(call, uid, std::move(channels));
   if (!settings)
     co_return settings.error();
@@ -280,8 +276,7 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
                               : histories_at_once;
     const auto wave = std::span{all}.subspan(
       res.count, std::min(most, all.size() - res.count));
-    const auto e
-      = co_await add_wave(call, {uid, &*settings, *labels, empty}, wave, res);
+    const auto e = co_await add_wave(call, {uid, &*settings, empty}, wave, res);
     if (e != errc::none)
       co_return e;
     if (is_page && call.work.bytes_read >= page_read_bytes_enough)

@@ -4,6 +4,7 @@
 #include "messages/pools/views.hpp"
 
 #include <cstddef>
+#include <string>
 #include <vector>
 
 namespace jindou::actors::http {
@@ -16,6 +17,8 @@ struct unread_count {
   /// The last message that can be read, and the last one of any kind.
   message_seq newest = 0;
   message_seq last_seq = 0;
+  /// The label list of the group.
+  std::string labels = {};
 };
 
 /// A conversation in a response, together with the sequence number and id of

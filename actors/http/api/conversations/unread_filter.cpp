@@ -62,7 +62,7 @@ waiting<errc> count_unread(node_call& call, const std::string& uid,
     if (end)
       all[i].unread = {reading_of(all[i].of, *end).unread,
                        is_marked_unread(all[i].of, end->own_seq),
-                       newest_of(*end), end->last_seq};
+                       newest_of(*end), end->last_seq, end->labels};
     else if (!is_down(end.error()))
       co_return end.error();
   }

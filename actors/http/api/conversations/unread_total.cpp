@@ -3,7 +3,6 @@
 #include "actors/http/api/conversations/conversation_endpoints.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "messages/marks/inbox_marks.hpp"
 #include "messages/users/labels.hpp"
@@ -37,11 +36,11 @@ struct unread_sum {
 };
 
 void add_unread_chat(std::string_view uid, const listed_conversation& x,
-                     bool mute, std::string_view labels, unread_sum& to) {
+                     bool mute, unread_sum& to) {
   const auto archived = is_archived(x.of, x.unread.last_seq, mute);
   if (!mute && !archived) {
     to.total.add(x.unread);
-    for (const auto label : labels_in(labels))
+    for (const auto label : labels_in(x.unread.labels))
       to.by_label[std::string{label}].add(x.unread);
   }
   json_object row;
@@ -54,7 +53,7 @@ void add_unread_chat(std::string_view uid, const listed_conversation& x,
     row.number("archived", 1);
   if (x.unread.marked)
     row.number("marked_unread", 1);
-  add_labels(row, labels);
+  add_labels(row, x.unread.labels);
   to.rows.push_back(row.end());
 }
 
@@ -74,21 +73,13 @@ waiting<result<unread_sum>> sum_unread(http_call& call,
   std::ranges::transform(*all, channels.begin(),
                          [](const auto& x) { return x.of.channel; });
   call.renew_deadline();
-  result<std::vector<std::string>> labels
-    = std::vector<std::string>(all->size());
-  if (request.per_chat || request.per_label)
-    labels = co_await read_labels(call, channels);
-  if (!labels)
-    co_return labels.error();
   const auto settings = co_await read_settings(call, uid, std::move(channels));
   if (!settings)
     co_return settings.error();
   unread_sum res;
-  for (std::size_t i = 0; i < all->size(); ++i) {
-    const auto& x = (*all)[i];
+  for (const auto& x : *all) {
     const auto own = settings->find(x.of.channel);
-    add_unread_chat(uid, x, own != settings->end() && own->second.mute,
-                    (*labels)[i], res);
+    add_unread_chat(uid, x, own != settings->end() && own->second.mute, res);
   }
   co_return res;
 }

@@ -11,6 +11,7 @@
 #include "messages/users/labels.hpp"
 #include "messages/users/read_rule.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -76,6 +77,20 @@ waiting<result<void>> add_own_facts_to(http_call& call, const std::string& uid,
   co_return result<void>{};
 }
 
+bool is_labelled(const member_facts& x) {
+  return (x.flags & command::channel_flags::labelled) != 0;
+}
+
+waiting<result<void>> add_labels_to(http_call& call,
+                                    channel_descriptions& all) {
+  auto found = co_await read_labels(call, stored_channels_of(all));
+  if (!found)
+    co_return found.error();
+  for (std::size_t i = 0; i < all.size(); ++i)
+    all[i].labels = std::move((*found)[i]);
+  co_return result<void>{};
+}
+
 waiting<result<channel_descriptions>>
 read_descriptions(http_call& call, const channels_request& request) {
   channel_descriptions res;
@@ -93,16 +108,17 @@ read_descriptions(http_call& call, const channels_request& request) {
     co_return done.error();
   if (auto done = co_await add_roles_to(call, res); !done)
     co_return done.error();
-  auto labels = co_await read_labels(call, stored_channels_of(res));
-  if (!labels)
-    co_return labels.error();
-  const auto facts = co_await call.read_each(std::move(queries));
+  auto facts = co_await call.read_each(queries);
+  if (facts && std::ranges::any_of(*facts, is_labelled)) {
+    if (auto done = co_await add_labels_to(call, res); !done)
+      co_return done.error();
+    facts = co_await call.read_each(std::move(queries));
+  }
   if (!facts)
     co_return facts.error();
   for (std::size_t i = 0; i < res.size(); ++i) {
     res[i].profile = std::move((*profiles)[i]);
     res[i].facts = (*facts)[i];
-    res[i].labels = std::move((*labels)[i]);
   }
   // The check follows the reads, so it returns nothing from after a removal.
   if (!call.caller.is_manager() || checks_login_uid(call, request.uid))

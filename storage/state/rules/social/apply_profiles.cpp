@@ -46,8 +46,16 @@ result<void> social_rules::on(const command::labels_put& x) {
         keyed::put_row(group_labels_row{x.channel, x.labels}));
       !done || res_.error != errc::none)
     return done;
-  if (x.labels.empty())
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  auto& flags = (*found)->row.flags;
+  flags |= command::channel_flags::labelled;
+  if (x.labels.empty()) {
+    flags &= ~command::channel_flags::labelled;
     state_.rows().drop<group_labels_row>(x.channel);
+  }
+  state_.channels().touch(**found);
   if (auto done = marks_.profile(x.channel); !done)
     return done;
   return add_event({.channel = x.channel, .kind = "settings_changed"}, {});

@@ -83,6 +83,16 @@ private:
 
 } // namespace
 
+TEST_F(conversation_endpoints_test,
+       needs_no_query_for_labels_without_a_filter) {
+  has("g", {"a"});
+  node.labels[{2, "g"}] = "open";
+  EXPECT_EQ(sync()[0]["labels"].dump(), R"(["open"])");
+  EXPECT_EQ(post("/conversation/unread", R"({"uid":"u","per_chat":1})").status,
+            200U);
+  EXPECT_EQ(node.label_lookups, 0U);
+}
+
 TEST_F(conversation_endpoints_test, applies_labels_before_the_unread_limit) {
   jindou::test::edit(options.config)->conversation.user_max_count = 3;
   for (int i = 1'000; i < 2'100; ++i)

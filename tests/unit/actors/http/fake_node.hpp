@@ -117,6 +117,8 @@ public:
   std::size_t longest_look = 0;
   /// The number of channels whose subscribers were looked up.
   std::size_t access_checks = 0;
+  /// The number of channels in all `fetch_labels`.
+  std::size_t label_lookups = 0;
   std::vector<proposal> proposals;
   std::size_t longest_proposal = 0;
   system_accounts accounts;
@@ -253,6 +255,7 @@ private:
 
   void on_fetch(fetch_labels& x) {
     const std::scoped_lock guard{mx};
+    label_lookups += x.channels.size();
     std::vector<std::string> res;
     for (const auto& key : x.channels)
       res.push_back(labels[key]);
@@ -325,7 +328,8 @@ private:
       x.answer->answer(stored);
   }
 
-  static history within(history all, const history_range& range) {
+  history within(history all, const history_range& range) {
+    all.labels = labels[range.channel];
     std::erase_if(all.messages, [&](auto& x) { return x.seq < range.first; });
     if (all.messages.size() > range.limit)
       all.messages.resize(range.limit);

@@ -165,8 +165,6 @@ private:
       answer(*facts);
     } else if (const auto* group = std::get_if<fetch_member_facts>(x)) {
       answer(*group);
-    } else if (const auto* labels = std::get_if<fetch_labels>(x)) {
-      labels->answer->answer(std::vector<std::string>(labels->channels.size()));
     } else if (const auto* page = std::get_if<history_request>(x)) {
       answer(*page);
     } else if (const auto* events = std::get_if<fetch_streams>(x)) {
