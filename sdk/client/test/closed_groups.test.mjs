@@ -91,6 +91,22 @@ it('drops the text that it has kept after a removal, when the group is erased', 
   assert.deepEqual([shown(chat, g), chat.chats(), storedText(storage)], [[], [], '']);
 });
 
+it('reports the erasure of a group whose deleted chat is open, and opens the next one', async (t) => {
+  const node = new GroupNode(t);
+  node.set('g', { hidden: true });
+  const chat = await node.start();
+  const removed = [];
+  chat.on('removed', (x) => removed.push(x));
+  chat.summary(g);
+  await Promise.all([chat.open(g), node.pass()]);
+  node.erase('g');
+  reuseId(node, { last_msg_seq: 2 });
+  node.rows.set('g', [row(2, 'new message')]);
+  await node.notify('conversationUpdate', 'g');
+  await Promise.all([chat.open(g), node.pass()]);
+  assert.deepEqual([removed, shown(chat, g)], [[g], ['new message sent']]);
+});
+
 it('sends what was written before the first row of a group whose id was used before', async (t) => {
   const node = new GroupNode(t);
   reuseId(node);

@@ -223,7 +223,8 @@ export class ChatList {
     this.pages.take(chat);
     const loader = this.find(chat);
     if (!loader) return;
-    const wasListed = loader.state.listed;
+    // A deleted chat can be open, and must be opened again after an erasure.
+    const wasShown = loader.state.listed || (why === 'erased' && loader.state.window.loaded);
     loader.state.unlist();
     this.drafted.delete(chatKey(chat));
     if (why !== 'deleted') {
@@ -233,7 +234,7 @@ export class ChatList {
       else if (this.observer.keepsUnsent)
         loader.state.pending.forEach((x, key) => x.state === 'sent' || state.pending.set(key, x));
     }
-    if (wasListed) this.observer.onRemoved(chat, why === 'left');
+    if (wasShown) this.observer.onRemoved(chat, why === 'left');
     this.host.changed();
   }
 
