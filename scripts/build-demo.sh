@@ -31,7 +31,7 @@ scripts app=src/login/main.tsx --define:PARTS_FOLDER='"./"' --outdir="$to"
 
 # The port of the client API serves the folder `client`.
 rm -rf "$to/client"
-scripts jindou-chat=src/main.ts embed=src/embed/main.ts \
+scripts jindou-chat=src/main.ts embed=src/embed/main.ts --define:WITHOUT_DEMO=true \
   --define:PARTS_FOLDER='"./jindou-chat/"' --outdir="$to/client"
 # Every page of a product loads this one. Terser's names and rewrites make it compress better.
 ../node_modules/.bin/terser --compress --mangle --ecma 2020 --output "$to/client/jindou-chat.js" \
@@ -41,7 +41,8 @@ cp static/embed.html "$to/client/"
 # The parts that src/lazy.ts loads. Only the first two have libraries.
 scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --outdir="$to/client/jindou-chat"
 bundle typed=src/text/typed.ts emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts \
-  pictures=src/parts/pictures.ts --format=esm --outdir="$to/client/jindou-chat"
+  pictures=src/parts/pictures.ts link_previews=src/text/link_previews.ts \
+  --format=esm --outdir="$to/client/jindou-chat"
 # English is in every script.
 languages=()
 for file in src/text/languages/*.ts; do

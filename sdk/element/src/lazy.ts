@@ -12,6 +12,7 @@ interface Parts {
   markdown: typeof import('./text/markdown');
   typed: typeof import('./text/typed');
   links: typeof import('./text/links');
+  link_previews: typeof import('./text/link_previews');
   emojis: typeof import('./text/emojis');
   pictures: typeof import('./parts/pictures');
   recorder: typeof import('./conversation/files/recorder');
@@ -58,6 +59,7 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
       markdown: () => import('./text/markdown'),
       typed: () => import('./text/typed'),
       links: () => import('./text/links'),
+      link_previews: () => import('./text/link_previews'),
       emojis: () => import('./text/emojis'),
       pictures: () => import('./parts/pictures'),
       recorder: () => import('./conversation/files/recorder'),

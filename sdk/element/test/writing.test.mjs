@@ -5,7 +5,8 @@ import { setImmediate as turn } from 'node:timers/promises';
 
 import { load } from './load.mjs';
 
-const { firstWebLink, LinkPreviews, previewIn } = await load('text/link_previews.ts');
+const { LinkPreviews, previewIn } = await load('text/link_previews.ts');
+const { firstWebLink } = await load('text/trees.ts');
 const { parseMarkdown } = await load('text/markdown.ts');
 const { mentionIn } = await load('text/mentions.ts');
 

@@ -10,7 +10,6 @@ import type { Toasts } from '../parts/toast';
 import type { Store } from '../store';
 import type { FoundNames } from '../text/found_names';
 import type { Translate } from '../text/language';
-import type { LinkPreviews } from '../text/link_previews';
 import type { Connection } from './connection';
 import type { Feature, Hooks } from './host';
 
@@ -71,7 +70,6 @@ export interface State extends Connection, Dialogs, Toasts {
   shownGroup: Store<ChatId | undefined>;
   foundNames: FoundNames;
   playback: Playback;
-  linkPreviews: LinkPreviews;
   push?: WebPush;
 }
 

@@ -6,7 +6,6 @@ import { createDialogs } from '../parts/dialog';
 import { createToasts } from '../parts/toast';
 import { Store } from '../store';
 import { FoundNames } from '../text/found_names';
-import { LinkPreviews } from '../text/link_previews';
 import type { Connection } from './connection';
 import type { State } from './session';
 
@@ -29,5 +28,4 @@ export const stateOf = (connection: Connection): State => ({
   shownGroup: new Store<ChatId | undefined>(undefined),
   foundNames: new FoundNames(),
   playback: new Playback((x) => connection.chat.fileUrl(x)),
-  linkPreviews: new LinkPreviews(),
 });

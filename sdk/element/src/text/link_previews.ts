@@ -21,17 +21,6 @@ export function previewIn(value: unknown): LinkPreview | null {
     : null;
 }
 
-type Piece = string | { href?: string; children?: readonly Piece[] };
-
-/** Returns the first link to a web page in the pieces of a text, or in the trees of Markdown. */
-export function firstWebLink(pieces: readonly Piece[]): string | undefined {
-  for (const x of pieces.filter((y) => typeof y !== 'string')) {
-    const href = x.href?.startsWith('http') ? x.href : firstWebLink(x.children ?? []);
-    if (href) return href;
-  }
-  return undefined;
-}
-
 interface Request {
   hook: Hook;
   listeners: Set<() => void>;

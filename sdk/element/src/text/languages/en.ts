@@ -1,14 +1,41 @@
 // The English texts. They define the keys, and stand in for a text that a language lacks.
+
+/** The scripts of the client port have no login form. See scripts/build-demo.sh. */
+declare const WITHOUT_DEMO: boolean | undefined;
+
+/** Only the page at /demo/ shows these. */
+const demo = {
+  lightTheme: 'Light theme',
+  darkTheme: 'Dark theme',
+  language: 'Language',
+  secret: 'Demo secret',
+  secretHint: 'Choose any user ID. The secret is in the data directory of the node:',
+  tokenHint: 'A JWT of this user, or the token that your back end has stored with',
+  basicHint: 'Names, pictures and group members need a JWT and the option client-api.addr.',
+  linkHint: 'You can also ask the operator for a login link.',
+  useToken: 'Use a stored token instead',
+  useSecret: 'Use the demo secret instead',
+  logIn: 'Log in',
+  logOut: 'Log out',
+  wrongSecret: 'This is not the secret of this node.',
+  wrongToken: 'The token is wrong, or this user does not exist.',
+  linkFailed: 'This link has expired or is not valid. Ask for a new one.',
+  loginExpired: 'Your login has expired. Log in again.',
+  otherLogin: 'This browser is logged in as {0}.',
+  replacesLogin: 'Another login in this tab logs {0} out.',
+  continueAs: 'Log in as {0}',
+  stayAs: 'Stay logged in as {0}',
+};
+
 export default {
+  ...((typeof WITHOUT_DEMO === 'boolean' ? {} : demo) as typeof demo),
+
   // General
   title: 'jindou chat',
   cancel: 'Cancel',
   close: 'Close',
   save: 'Save',
   retry: 'Try again',
-  lightTheme: 'Light theme',
-  darkTheme: 'Dark theme',
-  language: 'Language',
   today: 'Today',
   yesterday: 'Yesterday',
   you: 'You',
@@ -30,24 +57,7 @@ export default {
 
   // Login and connection
   uid: 'User ID',
-  secret: 'Demo secret',
   token: 'Token',
-  secretHint: 'Choose any user ID. The secret is in the data directory of the node:',
-  tokenHint: 'A JWT of this user, or the token that your back end has stored with',
-  basicHint: 'Names, pictures and group members need a JWT and the option client-api.addr.',
-  linkHint: 'You can also ask the operator for a login link.',
-  useToken: 'Use a stored token instead',
-  useSecret: 'Use the demo secret instead',
-  logIn: 'Log in',
-  logOut: 'Log out',
-  wrongSecret: 'This is not the secret of this node.',
-  wrongToken: 'The token is wrong, or this user does not exist.',
-  linkFailed: 'This link has expired or is not valid. Ask for a new one.',
-  loginExpired: 'Your login has expired. Log in again.',
-  otherLogin: 'This browser is logged in as {0}.',
-  replacesLogin: 'Another login in this tab logs {0} out.',
-  continueAs: 'Log in as {0}',
-  stayAs: 'Stay logged in as {0}',
   connecting: 'Connecting…',
   offline: 'You are offline. Messages will be sent when you are back.',
   rejected: 'The server has rejected your login.',
