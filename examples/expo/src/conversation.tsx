@@ -42,6 +42,7 @@ export function Conversation({ chat, id, onBack }: { chat: Chat; id: ChatId; onB
   const { messages } = useSyncExternalStore(chat.subscribe, () => chat.timeline(id));
   const { name, draft } = useSyncExternalStore(chat.subscribe, () => chat.summary(id));
   const online = useSyncExternalStore(chat.subscribe, () => chat.status === 'online');
+  const right = useSyncExternalStore(chat.subscribe, () => chat.rights(id).send);
   const active = useActive();
   useEffect(() => {
     if (online) chat.open(id).catch(console.warn);
@@ -68,7 +69,8 @@ export function Conversation({ chat, id, onBack }: { chat: Chat; id: ChatId; onB
         onEndReached={() => void chat.loadOlder(id).catch(console.warn)}
         renderItem={({ item }) => <Message chat={chat} message={item} />}
       />
-      <View style={styles.bar}>
+      {right !== 'allowed' && <Text style={styles.row}>You cannot write here ({right}).</Text>}
+      <View style={[styles.bar, right !== 'allowed' && { display: 'none' }]}>
         <Button
           title="Photo"
           onPress={() => void sendPhoto(chat, id).catch((x: Error) => Alert.alert(x.message))}
