@@ -23,6 +23,7 @@ import { chooseSeed } from '../e2e/support/seed.mjs';
 import { clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
+import { checkHiddenUsers, hiddenUserOptions } from './hidden_users.mjs';
 import { users } from './model.mjs';
 import { checkModerator } from './moderator.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
@@ -67,7 +68,7 @@ function fieldsIn(x) {
 
 test('every route that takes a user is covered', () => {
   const takesUser = ({ parameters, requestBody }) =>
-    fieldsIn([parameters, requestBody]).some((x) => /uids?$|^subscribers$/.test(x));
+    fieldsIn([parameters, requestBody]).some((x) => /uids?$|^subscribers$|^observers$/.test(x));
   const described = Object.keys(description.paths)
     .filter((x) => Object.values(description.paths[x]).some(takesUser));
   const demo = readFileSync(new URL('../../actors/http/api/demo/demo_service.cpp',
@@ -182,7 +183,8 @@ async function compare(t, nodes, rules) {
   await w.setUp();
   for (let round = 0; round < rounds; ++round) {
     const joins = Array(6).fill('/channel/subscriber_add');
-    for (const path of w.dice.shuffle([...Object.keys(changes), ...joins])) {
+    // The last change makes sure that the probes meet an observer.
+    for (const path of [...w.dice.shuffle([...Object.keys(changes), ...joins]), '/channel/observer_add']) {
       await w.change(path);
       await w.askLists();
     }
@@ -221,6 +223,11 @@ describe('the model', { concurrency: true }, () => {
     const node = await NodeProcess.startFor(t, ...options);
     await Promise.all(Array.from({ length: 2 * rounds }, (_, i) =>
       checkGroup(node, new Dice(`${seed} class ${i}`), `class${i}`, true)));
+  });
+
+  test('equals a node without the observers and the other tenant', async (t) => {
+    const nodes = await Promise.all([0, 1].map(() => NodeProcess.startFor(t, ...hiddenUserOptions)));
+    await checkHiddenUsers(...nodes);
   });
 
   test('equals three nodes', async (t) => {

@@ -50,6 +50,8 @@ export const blockChanges = {
     const { status } = await w.post(path, { ...x.key, login_uid: uid, emoji: '👍', message_id: x.lastId });
     if (status === 200)
       x.reactions.add(`${x.messages.length} ${uid}`);
+    if (x.observers.has(uid))
+      assert.equal(status, 403, `the observer ${uid} in ${x.id}`);
     if (x.type === 1 || !x.mayRead(uid))
       assert.equal(status, x.mayRead(uid)
         && !x.ends.some((end) => w.model.blocks.get(end).has(uid)) ? 200 : 403, `${uid} in ${x.id}`);

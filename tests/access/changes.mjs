@@ -5,10 +5,11 @@ import assert from 'node:assert/strict';
 import { blockChanges } from './blocks.mjs';
 
 const hasLists = (x) => !x.ends;
+const isGroup = (x) => x.type === 2;
 
 /** Returns a change of a list that names some users in `field`. */
-const listChange = (field, apply) => async (w, path) => {
-  const [channel, uids, reset] = [w.channel(hasLists), w.someUsers(), w.flag()];
+const listChange = (field, apply, wanted = hasLists) => async (w, path) => {
+  const [channel, uids, reset] = [w.channel(wanted), w.someUsers(), w.flag()];
   await w.must(path, { ...channel.key, [field]: uids, reset });
   apply(channel, uids, reset);
 };
@@ -26,7 +27,7 @@ const chatChange = (apply) => async (w, path) => {
 };
 
 async function flagChange(w, path) {
-  const channel = w.channel((x) => x.type === 2);
+  const channel = w.channel(isGroup);
   const disband = w.flag();
   await w.must(path, { ...channel.key, disband });
   channel.disbanded = disband === 1;
@@ -47,7 +48,10 @@ export const changes = {
   '/channel/subscriber_remove':
     listChange('subscribers', (x, uids) => x.unsubscribe(uids)),
   '/channel/subscriber_remove_all':
-    listChange('unused', (x) => x.setSubscribers([])),
+    listChange('unused', (x) => x.subscribe([], true)),
+  '/channel/observer_add': listChange('observers', (x, uids) => x.observe(uids), isGroup),
+  '/channel/observer_remove':
+    listChange('observers', (x, uids) => x.unsubscribe(uids.filter((uid) => x.observers.has(uid))), isGroup),
   '/channel/blacklist_add': listChange('uids', (x, uids) => x.mute(uids)),
   '/channel/blacklist_set': listChange('uids', (x, uids) => x.mute(uids, true)),
   '/channel/blacklist_remove': listChange('uids', (x, uids) => x.unmute(uids)),
@@ -61,7 +65,7 @@ export const changes = {
   '/conversations/delete': chatChange((x, uid) => x.deleteChat(uid)),
 
   async '/channel/delete'(w, path) {
-    const channel = w.channel((x) => x.type === 2);
+    const channel = w.channel(isGroup);
     await w.must(path, channel.key);
     channel.disbanded = true;
     channel.pins.clear();

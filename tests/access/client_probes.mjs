@@ -1,8 +1,9 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
-import { compareFoundChats,
-  compareLink, comparePages, compareSearch, compareUnread, compareUpload, deletion, edit,
-  forwarding, hiddenBy, mayFollow, pinnedTexts, reaction, recentsOf, search, shown, sorted, textOf, textsOf,
+import {
+  compareFoundChats, compareLink, comparePages, compareReader, compareSearch, compareUnread, compareUpload,
+  deletion, edit, forwarding, hiddenBy, mayFollow, mayRecall, pinnedTexts, reaction, recentsOf, search, shown,
+  sorted, textOf, textsOf,
 } from './probes.mjs';
 
 const rowsMax = 100;
@@ -26,7 +27,7 @@ export const clientListProbes = {
   '/conversation/search': (w, path, uid) =>
     compareFoundChats(w, uid, async (x) => (await w.client(uid, path, x)).body),
   '/conversation/unread': (w, path, uid) =>
-    compareUnread(async (name, x) => (await w.client(uid, name, x)).body),
+    compareUnread(w, uid, async (name, x) => (await w.client(uid, name, x)).body),
   '/message/search': async (w, path, uid) => compareSearch(
     (await w.client(uid, path, search)).body,
     w.model.listed(uid).flatMap((x) => shown(w, x, uid))),
@@ -103,8 +104,8 @@ export const clientChannelProbes = {
     (await w.client(uid, path, { ...keyFor(x, uid), ...edit(x, x.mayRead(uid)) })).status,
     x.mayRead(uid) ? 404 : 403],
   '/message/delete': async (w, path, uid, x) => [
-    (await w.client(uid, path, { ...keyFor(x, uid), ...deletion(x.mayRead(uid)) })).status,
-    x.mayRead(uid) ? 200 : 403],
+    (await w.client(uid, path, { ...keyFor(x, uid), ...deletion(mayRecall(x, uid)) })).status,
+    mayRecall(x, uid) ? 200 : 403],
   // A reader's marks would change the counts of other probes.
   '/conversation/settings': async (w, path, uid, x) => [
     await Promise.all([{ draft: `by ${uid}` }, { archived: +!x.mayRead(uid) }, { marked_unread: +!x.mayRead(uid) }]
@@ -118,17 +119,20 @@ export const clientChannelProbes = {
     x.mayRead(uid) ? [`by ${uid}`] : []],
   async '/channel/members'(w, path, uid, x) {
     const { status, body } = await w.client(uid, path, keyFor(x, uid));
-    const members = x.ends ? 400 : sorted(x.subscribers);
+    const members = x.ends ? 400 : sorted(x.members);
     return [body.members?.map((one) => one.uid).filter((one) => one !== 'host') ?? status,
       x.mayRead(uid) ? members : 403];
   },
   // No user of the model has a role in these channels.
-  '/channel/observers': async (w, path, uid, x) =>
-    [(await w.client(uid, path, keyFor(x, uid))).status, x.mayRead(uid) && x.type !== 2 ? 400 : 403],
+  async '/channel/observers'(w, path, uid, x) {
+    const { status, body } = await w.client(uid, path, keyFor(x, uid));
+    const rejection = x.mayRead(uid) && x.type !== 2 ? 400 : 403;
+    return [body.observers ?? status, x.observers.has(uid) ? sorted(x.observers) : rejection];
+  },
   '/file/upload': (w, path, uid, x) =>
     compareUpload(x, uid, w.client(uid, path, { ...keyFor(x, uid), size: 1 })),
   '/file/forward': (w, path, uid, x) =>
-    compareUpload(x, uid, w.client(uid, path, forwarding(x, uid, keyFor(x, uid)))),
+    compareReader(x, uid, w.client(uid, path, forwarding(x, uid, keyFor(x, uid)))),
   '/file/link': (w, path, uid, x) =>
     compareLink(w, x, uid, (keys) => w.client(uid, path, { ...keyFor(x, uid), keys })),
   '/channel/profile': groupChange(() => ({ name: 'mine' })),
@@ -146,6 +150,8 @@ export const clientChannelProbes = {
   async '/channel/receipts'(w, path, uid, x) {
     const { status, body } = await w.client(uid, path, keyFor(x, uid));
     const own = body.receipts?.find((one) => one.uid === uid);
+    if (x.observers.has(uid))
+      return [[status, own], [200, undefined]];
     return [own ? own.joined_after_seq ?? 0 : status, x.mayRead(uid) ? hiddenBy(w, x, uid) : 403];
   },
   '/conversations/clearUnread': chatChange((x, uid) => x.openChat(uid)),

@@ -9,6 +9,8 @@ const live = 9;
 /** `ends` are the two users of a chat. Other channels have `subscribers`. */
 export class Channel {
   subscribers = new Set();
+  /** Those of `subscribers` who only observe the group. */
+  observers = new Set();
   denied = new Set();
   disbanded = false;
   /** The texts of the messages and of the commands, oldest first. */
@@ -41,6 +43,10 @@ export class Channel {
   mayRead(uid) {
     return this.ends?.includes(uid)
       ?? (this.subscribers.has(uid) || uid === this.visitor);
+  }
+
+  get members() {
+    return [...this.subscribers].filter((x) => !this.observers.has(x));
   }
 
   /** True if a manager call that names the channel and `uid` finds it. */
@@ -84,12 +90,20 @@ export class Channel {
     this.subscribers = new Set(uids);
   }
 
+  /** A reset keeps the observers. */
   subscribe(uids, reset) {
-    this.setSubscribers([...reset ? [] : this.subscribers, ...uids]);
+    this.setSubscribers([...reset ? this.observers : this.subscribers, ...uids]);
+    uids.forEach((x) => this.observers.delete(x));
     this.followLists({ open: uids });
   }
 
+  observe(uids) {
+    this.subscribe(uids);
+    uids.forEach((x) => this.observers.add(x));
+  }
+
   unsubscribe(uids) {
+    uids.forEach((x) => this.observers.delete(x));
     this.setSubscribers([...this.subscribers].filter((x) => !uids.includes(x)));
     this.followLists({ drop: uids });
   }
@@ -176,7 +190,7 @@ export class Model {
     for (const x of this.channels)
       x.reactions = new Set([...x.reactions].filter((one) => !one.endsWith(uid)));
     for (const x of this.channels)
-      for (const all of [x.subscribers, x.chats, x.commandChats, x.leavers])
+      for (const all of [x.subscribers, x.observers, x.chats, x.commandChats, x.leavers])
         all.delete(uid);
   }
 }

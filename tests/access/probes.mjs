@@ -21,12 +21,17 @@ export function compareSearch({ total, messages, msg }, visible) {
     [visible.length, []]];
 }
 
-/** The model does not know who may send. tests/e2e/api/files.test.mjs checks that. */
-export async function compareUpload(x, uid, call) {
+/** The model does not know which members may send. tests/e2e/api/files.test.mjs checks that. */
+export async function compareReader(x, uid, call) {
   const { status, body } = await call;
   return [status === 200 || body.code === 'not_allowed' ? 'reader' : body.code,
     x.mayRead(uid) ? 'reader' : 'channel_not_accessible'];
 }
+
+export const compareUpload = async (x, uid, call) =>
+  x.observers.has(uid) ? [(await call).status, 403] : compareReader(x, uid, call);
+
+export const mayRecall = (x, uid) => x.mayRead(uid) && !x.observers.has(uid);
 
 /** Returns the fields that forward the file of `x`, which `chat` names, to the user's own chat. */
 export const forwarding = (x, uid, chat) => ({ channel_id: uid, channel_type: 1, key: x.fileKey,
@@ -73,12 +78,15 @@ export async function compareFoundChats(w, uid, ask) {
   return [sorted(found), sorted(listed.map((x) => `${x.type}/${idOf(x)}`))];
 }
 
-/** The counts are those of the list of chats, which has its own probe. */
-export async function compareUnread(ask) {
+/** The counts are those of the list of chats, which has its own probe, without the observed groups. */
+export async function compareUnread(w, uid, ask) {
+  const isObserved = (row) => w.model.channels.some((x) => x.id === row.channel_id && x.observers.has(uid));
+  const listed = await ask('/conversation/sync', { msg_count: 1 });
   const countsOf = (rows) => sorted(rows.filter((x) => x.unread > 0)
     .map((x) => `${x.channel_type}/${x.channel_id}: ${x.unread}`));
-  return [countsOf((await ask('/conversation/unread', { per_chat: 1 })).conversations),
-    countsOf(await ask('/conversation/sync', { msg_count: 1 }))];
+  const { conversations } = await ask('/conversation/unread', { per_chat: 1 });
+  return [[countsOf(conversations), listed.map((x) => x.observer === 1)],
+    [countsOf(listed.filter((x) => !isObserved(x))), listed.map(isObserved)]];
 }
 
 /** The calls that choose the channels themselves. */
@@ -96,7 +104,7 @@ export const listProbes = {
   '/conversation/search': (w, path, uid) =>
     compareFoundChats(w, uid, (x) => w.must(path, { uid, ...x })),
   '/conversation/unread': (w, path, uid) =>
-    compareUnread((name, x) => w.must(name, { uid, ...x })),
+    compareUnread(w, uid, (name, x) => w.must(name, { uid, ...x })),
   '/conversation/channels': async (w, path, uid) => [
     (await w.must(path, { uid })).map((x) => x.channel_id).sort(),
     w.model.listed(uid).map((x) => x.id).sort()],
@@ -223,7 +231,7 @@ export const channelProbes = {
   '/file/upload': (w, path, uid, x) =>
     compareUpload(x, uid, w.post(path, { ...named(x, uid), size: 1 })),
   '/file/forward': (w, path, uid, x) =>
-    compareUpload(x, uid, w.post(path, { ...forwarding(x, uid, x.key), login_uid: uid })),
+    compareReader(x, uid, w.post(path, { ...forwarding(x, uid, x.key), login_uid: uid })),
   '/file/link': (w, path, uid, x) =>
     compareLink(w, x, uid, (keys) => w.post(path, { ...named(x, uid), keys })),
   // The stored id of a one-to-one chat is rejected.
@@ -253,6 +261,6 @@ export const channelProbes = {
     (await w.demo(path, uid, { ...named(x, 'ann'), ...edit(x, mayFollow(x, uid)) })).status,
     mayFollow(x, uid) ? 404 : 403],
   '/demo/recall': async (w, path, uid, x) => [
-    (await w.demo(path, uid, { ...named(x, 'ann'), ...deletion(x.mayRead(uid)) })).status,
-    x.mayRead(uid) ? 200 : 403],
+    (await w.demo(path, uid, { ...named(x, 'ann'), ...deletion(mayRecall(x, uid)) })).status,
+    mayRecall(x, uid) ? 200 : 403],
 };
