@@ -39,7 +39,7 @@ async function compareWithModel(t, isClosed, rounds) {
   for (let round = 1; round <= rounds; ++round) {
     await run.round(round);
     if (round % 3 === 1)
-      await run.eraseUser();
+      await run.erase();
     if (round % 2 === 0)
       await run.loseResponses();
   }

@@ -4,8 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { reasons } from './driver.mjs';
 import { compareExportedMarks, compareInbox } from './inbox.mjs';
-import { keywords, markersIn, mentionsIn, ownersIn, payloadOf, plain } from './texts.mjs';
+import { allLabels, groupMarksIn, keywords, markersIn, markOfGroup, mentionsIn, ownersIn, payloadOf, plain }
+  from './texts.mjs';
 
 /** The time that the manual states for the erasure of old payloads. */
 const erasureMs = 60_000;
@@ -33,13 +35,13 @@ const wantedRow = (x) => [wanted(x), ...[...x.reactions.values()]
 
 /** The types of export lines that the model predicts. */
 const modelled = ['user', 'device', 'conversation', 'membership', 'message', 'reaction', 'mention',
-  'pinned_message'];
+  'pinned_message', 'observer'];
 
 const storedName = (x) => x.channel_id.split('@').sort().join('@');
 
 export class Checker {
-  constructor({ model, driver, isClosed, devices }, node, dice) {
-    Object.assign(this, { model, driver, isClosed, devices, node, dice });
+  constructor({ model, driver, isClosed, devices, reached }, node, dice) {
+    Object.assign(this, { model, driver, isClosed, devices, reached, node, dice });
   }
 
   /** Without a `node`, each request goes to any node. */
@@ -68,16 +70,42 @@ export class Checker {
       await this.reactions(channel, 0);
       await this.reactions(channel, this.dice.pick(channel.reactions)?.seq ?? 0);
       await this.receipts(channel);
+      if (channel.groupId)
+        await this.group(channel);
     }
     for (const uid of [...users, ...erased.slice(-2)]) {
+      const labels = this.someLabels(uid);
       await this.conversations(uid);
-      await compareInbox(this, uid, this.devices);
+      await compareInbox(this, uid, this.devices, labels);
       await this.export(uid);
       pages.push(await this.search(uid, 'zq', {}),
         await this.search(uid, this.dice.pick(keywords),
-          { from: this.dice.pick([undefined, ...users]) }));
+          { from: this.dice.pick([undefined, ...users]), labels: this.dice.pick([undefined, labels]) }));
     }
     return pages;
+  }
+
+  /** Returns one or two labels for a filter, if possible those of a group that the user has not read. */
+  someLabels(uid) {
+    const { dice } = this;
+    const group = dice.pick(this.model.groups.filter((x) => x.labels.length > 0 && x.unread(uid) > 0));
+    return dice.shuffle(group?.labels ?? allLabels).slice(0, dice.pick([1, 2]));
+  }
+
+  async group(channel) {
+    const group = { channel_id: channel.groupId, channel_type: 2 };
+    const [row] = (await this.ask('/channel/get', { channels: [group] })).channels;
+    const { members } = await this.ask('/channel/members', group);
+    const { observers } = await this.ask('/channel/observers', group);
+    this.same([row.labels ?? [], !!row.frozen, row.generation ?? 0, members.map((x) => x.uid), observers],
+      [channel.labels, channel.frozen, channel.generation, channel.members.toSorted(),
+        channel.observers.toSorted()], `group ${channel.name}`);
+    if (!channel.frozen)
+      return;
+    const { reason } = await this.driver.send(channel.as(), 'late', payloadOf(''),
+      { rejection: reasons.frozen, at: this.node });
+    this.same(reason, reasons.frozen, `the SEND to the frozen group ${channel.name}`);
+    this.reached.add('a SEND to a frozen group on each node');
   }
 
   async history(channel, up, tombstones) {
@@ -155,7 +183,7 @@ export class Checker {
     const { receipts } = await this.ask('/channel/receipts', channel.as());
     this.same(Object.fromEntries(receipts.map((x) =>
       [x.uid, { read: x.read_seq, delivered: x.delivered_seq }])),
-    Object.fromEntries(channel.receipts), `receipts of ${channel.name}`);
+    Object.fromEntries(channel.members.map((x) => [x, channel.receipts.get(x)])), `receipts of ${channel.name}`);
   }
 
   async conversations(uid) {
@@ -181,7 +209,7 @@ export class Checker {
     for (let page = 1; (page - 1) * limit <= expected.length; ++page) {
       const { total, messages } = await this.driver.until(
         '/plugins/wk.plugin.search/usersearch', { uid, limit, page,
-          ...filter.channel?.as(uid), from_uid: filter.from,
+          ...filter.channel?.as(uid), from_uid: filter.from, labels: filter.labels,
           payload: { content: keyword } }, (x) => !x.incomplete, this.node);
       this.same([total, messages.length], [expected.length,
         Math.min(limit, expected.length - hits.length)], `${what}, page ${page}`);
@@ -215,7 +243,8 @@ export class Checker {
       ...model.users.includes(uid) ? ['user', 'device'] : [],
       ...model.channelsOf(uid).flatMap((c) => [`conversation ${c.name}`,
         // In a closed service, the user is also on the allow list of each peer.
-        ...c.groupId || this.isClosed ? [`membership ${c.as(uid).channel_id}`] : [],
+        ...c.groupId || this.isClosed
+          ? [`${c.observers.includes(uid) ? 'observer' : 'membership'} ${c.as(uid).channel_id}`] : [],
         ...c.reactions.filter((x) => x.uid === uid)
           .map((x) => `reaction ${c.name} ${x.message.seq} ${x.emoji}`.trim()),
         ...c.pins.filter((x) => x.pinnedBy === uid).map((x) => `pinned_message ${c.name} ${x.seq}`),
@@ -236,10 +265,12 @@ export class Checker {
       .flatMap((x) => findIn(readFileSync(join(dataFolder, x), 'latin1'))));
   }
 
-  /** After the erasures, only the other users have reactions, drafts or names in a file. */
+  /** After the erasures, only the other users and groups have reactions, drafts, names or labels in a file. */
   ownTexts() {
     this.same([...this.markersOnDisk('', ownersIn)].sort(), [...this.model.users].sort(),
       'the users with own texts in the files');
+    this.same([...this.markersOnDisk('', groupMarksIn)].sort(), this.model.groups.map(markOfGroup).sort(),
+      'the groups with own texts in the files');
   }
 
   /** Waits until the store and the index have exactly the live texts. */

@@ -9,6 +9,9 @@ import { Dice } from '../rig.mjs';
 
 const patienceMs = 60_000;
 
+/** The reason codes of a SENDACK. */
+export const reasons = { success: 1, frozen: 11, observer: 13 };
+
 /** The API also reports a failure of the node with status 400. */
 const isKnown = (status) => [200, 202, 403, 404, 409, 422].includes(status);
 
@@ -85,8 +88,8 @@ export class Driver {
       }, at)).body;
   }
 
-  /** Sends a SEND until it is acknowledged, and returns its id and seq. */
-  send({ login_uid: uid, channel_id: to, channel_type: type }, number, payload) {
+  /** Sends a SEND until it succeeds or gets the reason `rejection`. Returns its reason, id and seq. */
+  send({ login_uid: uid, channel_id: to, channel_type: type }, number, payload, { rejection, at } = {}) {
     return this.persist(`the SEND ${number}`, async (node) => {
       const client = await this.#client(node, uid);
       if (client.closed)
@@ -97,9 +100,10 @@ export class Driver {
       const { reason, id, seq } = await eventually(() =>
         client.acks.find((x) => x.clientSeq === sent) ?? client.closed,
       `the SENDACK of ${number}`, patienceMs);
-      this.unknown += reason !== 1;
-      return { known: reason === 1, reason, id: String(id), seq };
-    });
+      const known = reason === reasons.success || (rejection !== undefined && reason === rejection);
+      this.unknown += !known;
+      return { known, reason, id: String(id), seq };
+    }, at);
   }
 
   stop() {

@@ -1,6 +1,9 @@
-// Compares the pins, the archive and the unread marks of one node with the model.
+// Compares the pins, the archive, the unread marks and the filtered lists of one node with the model.
 
-const stateOf = (row) => ({ archived: !!row.archived, marked: !!row.marked_unread });
+const stateOf = (row) => ({ archived: !!row.archived, marked: !!row.marked_unread,
+  labels: row.labels ?? [], observer: !!row.observer, generation: row.generation ?? 0 });
+const wantedState = (c, uid) => ({ archived: c.marksOf(uid).archived, marked: c.isMarked(uid),
+  labels: c.labels, observer: c.observers.includes(uid), generation: c.generation });
 
 const wantedPins = (channel) => channel.pins.map((x) => [x.id, x.version, x.pinnedBy]);
 
@@ -25,40 +28,52 @@ async function catchUp(check, uid, device = { cursor: '', chats: {} }) {
       const old = chats[channel_id] ?? { pins: [] };
       const pins = version === old.version ? old.pins
         : await readPins(check, { login_uid: uid, channel_id, channel_type });
-      chats[channel_id] = { ...stateOf(row), version, pins };
+      chats[channel_id] = { state: stateOf(row), version, pins };
     }
   }
   return { cursor, chats };
 }
 
-async function compareLists(check, uid, channels) {
+/** A chat that the user only observes is in no count, and not among the unread chats. */
+async function compareLists(check, uid, labels) {
+  const channels = check.model.channelsOf(uid).filter((c) => c.hasLabels(labels));
   const inbox = channels.filter((c) => !c.marksOf(uid).archived);
-  const unreadOf = (c) => Math.max(c.unread(uid), Number(c.isMarked(uid)));
+  const unreadOf = (c) => c.observers.includes(uid) ? 0 : Math.max(c.unread(uid), Number(c.isMarked(uid)));
+  const whose = `${uid} with the labels [${labels}]`;
   const lists = { inbox, unread: inbox.filter((c) => unreadOf(c) > 0),
     archived: channels.filter((c) => !inbox.includes(c)) };
-  for (const [filter, expected] of Object.entries(lists)) {
+  const filters = Object.entries(lists);
+  for (const [filter, expected] of labels.length > 0 ? [check.dice.pick(filters)] : filters) {
     const ids = [];
     for (let page = { more: 1 }; page.more; ids.push(...page.conversations.map((x) => x.channel_id)))
-      page = await check.ask('/conversation/page', { uid, filter, after: page.next, limit: 2 });
-    check.same(ids.sort(), expected.map((c) => c.as(uid).channel_id).sort(), `${filter} chats of ${uid}`);
+      page = await check.ask('/conversation/page', { uid, filter, labels, after: page.next, limit: 2 });
+    check.same(ids.sort(), expected.map((c) => c.as(uid).channel_id).sort(), `${filter} chats of ${whose}`);
   }
-  check.same((await check.ask('/conversation/unread', { uid })).unread,
-    inbox.filter((c) => !c.marksOf(uid).mute).reduce((sum, c) => sum + unreadOf(c), 0),
-    `unread total of ${uid}`);
+  const counted = lists.unread.filter((c) => !c.marksOf(uid).mute);
+  const countOf = (some) => ({ unread: some.reduce((sum, c) => sum + unreadOf(c), 0), chats: some.length });
+  check.same(await check.ask('/conversation/unread', { uid, labels, per_label: 1 }), { ...countOf(counted),
+    labels: [...new Set(counted.flatMap((c) => c.labels))].sort()
+      .map((label) => ({ label, ...countOf(counted.filter((c) => c.hasLabels([label]))) })) },
+  `unread counts of ${whose}`);
+  if (labels.length > 0 && counted.length > 0)
+    check.reached.add('an unread chat in a filter by labels');
+  if (inbox.some((c) => c.observers.includes(uid) && c.unread(uid) > 0 && !c.marksOf(uid).mute))
+    check.reached.add('an unread chat of an observer');
 }
 
 /** `devices` has a device for each user and node, which lasts from one comparison to the next. */
-export async function compareInbox(check, uid, devices) {
+export async function compareInbox(check, uid, devices, labels) {
   const key = `${uid} ${check.node.id}`;
   const channels = check.model.channelsOf(uid);
   const device = await catchUp(check, uid, devices.get(key));
   devices.set(key, device);
   check.same(Object.fromEntries(Object.entries(device.chats)
-    .map(([id, { archived, marked, pins }]) => [id, { archived, marked, pins }])),
+    .map(([id, { state, pins }]) => [id, { ...state, pins }])),
   Object.fromEntries(channels.map((c) => [c.as(uid).channel_id,
-    { archived: c.marksOf(uid).archived, marked: c.isMarked(uid), pins: wantedPins(c) }])),
+    { ...wantedState(c, uid), pins: wantedPins(c) }])),
   `catch-up of ${uid}`);
-  await compareLists(check, uid, channels);
+  await compareLists(check, uid, []);
+  await compareLists(check, uid, labels);
 }
 
 /** A mark that a later message has ended can keep its row, so the export may have more. */

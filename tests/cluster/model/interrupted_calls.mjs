@@ -2,7 +2,12 @@
 // Each may have taken effect or not, but none may stay half done.
 import { eventually } from '../../e2e/support/node_process.mjs';
 
-const lanes = 12;
+const lanes = 8;
+
+async function isListed(driver, group, uid) {
+  const chats = await driver.ok('/conversation/sync', { uid, msg_count: 1 });
+  return chats.some((x) => x.channel_id === group.channel_id);
+}
 
 /**
  * The calls that write to the Raft groups of both a channel and a user. `halves`
@@ -14,9 +19,14 @@ const kinds = {
       [`/channel/subscriber_${on ? 'add' : 'remove'}`, { ...group, subscribers: [uid] }],
     async halves(driver, group, uid) {
       const { members } = await driver.ok('/channel/members', group);
-      const chats = await driver.ok('/conversation/sync', { uid, msg_count: 1 });
-      return [members.some((x) => x.uid === uid),
-        chats.some((x) => x.channel_id === group.channel_id)];
+      return [members.some((x) => x.uid === uid), await isListed(driver, group, uid)];
+    },
+  },
+  observer: {
+    write: (group, uid, on) => [`/channel/observer_${on ? 'add' : 'remove'}`, { ...group, observers: [uid] }],
+    async halves(driver, group, uid) {
+      const { observers } = await driver.ok('/channel/observers', group);
+      return [observers.includes(uid), await isListed(driver, group, uid)];
     },
   },
   mute: {

@@ -11,12 +11,18 @@ export class Channel {
   changes = 0;
   /** Maps each user who has a conversation to the last number read. */
   readTo = new Map();
-  /** Maps each member to the positions that /message/readed has stored. */
+  /** Maps each reader to the positions that /message/readed has stored while the user was a member. */
   receipts = new Map();
   /** The highest reaction number that a call has returned. */
   lastReaction = 0;
   /** Maps a uid to the result of `marksOf`. */
   marks = new Map();
+  /** They have a conversation, but are not among the `members`. */
+  observers = [];
+  labels = [];
+  frozen = false;
+  /** The number of erasures of the group. */
+  generation = 0;
 
   /** A channel without a `groupId` is a one-to-one chat. */
   constructor(members, groupId) {
@@ -32,6 +38,10 @@ export class Channel {
       channel_id: this.groupId ?? this.members.find((x) => x !== uid) };
   }
 
+  get readers() { return [...this.members, ...this.observers]; }
+
+  hasLabels(wanted = []) { return wanted.every((x) => this.labels.includes(x)); }
+
   get last() { return this.messages.length; }
 
   /** The messages that history shows if it is asked for tombstones. */
@@ -41,12 +51,25 @@ export class Channel {
 
   isLive(x) { return x.seq > this.hiddenTo && !x.deleted; }
 
-  join(uid) {
-    this.members.push(uid);
-    this.receipts.set(uid, { read: 0, delivered: 0 });
-    if (this.groupId)
-      this.readTo.set(uid, this.last);
+  /** A user who moves between the members and the observers keeps all positions. */
+  #enter(list, uid) {
+    if (!this.readers.includes(uid)) {
+      this.receipts.set(uid, { read: 0, delivered: 0 });
+      if (this.groupId)
+        this.readTo.set(uid, this.last);
+    }
+    this.#leave(uid);
+    this[list].push(uid);
   }
+
+  #leave(uid) {
+    this.members = this.members.filter((x) => x !== uid);
+    this.observers = this.observers.filter((x) => x !== uid);
+  }
+
+  join(uid) { this.#enter('members', uid); }
+
+  observe(uid) { this.#enter('observers', uid); }
 
   /** `fields` has id, from, number (the client's), text, began and ended. */
   append(fields) {
@@ -100,6 +123,8 @@ export class Channel {
     const raise = (old, ...to) => Math.max(old, Math.min(Math.max(...to), this.last));
     const old = this.receipts.get(uid);
     this.readTo.set(uid, raise(this.readTo.get(uid), read));
+    if (this.observers.includes(uid))
+      return;
     this.receipts.set(uid,
       { read: raise(old.read, read), delivered: raise(old.delivered, read, delivered) });
   }
@@ -144,8 +169,15 @@ export class Channel {
     // The erasure takes reaction numbers too.
     this.mayHaveSkipped = true;
     this.receipts.delete(uid);
-    this.members = this.members.filter((x) => x !== uid);
+    this.#leave(uid);
     this.readTo.delete(uid);
+  }
+
+  /** The erasure of the group. Only its sequence and reaction numbers continue. */
+  wipe(generation) {
+    this.keep(0);
+    Object.assign(this, { members: [], observers: [], labels: [], frozen: false, generation });
+    [this.readTo, this.receipts, this.marks].forEach((x) => x.clear());
   }
 }
 
@@ -160,20 +192,22 @@ export class Model {
   users = [];
   erased = [];
 
+  get groups() { return this.channels.filter((x) => x.groupId); }
+
   channelsOf(uid) {
     return this.channels.filter((x) => x.readTo.has(uid));
   }
 
   erase(uid) {
-    for (const x of this.channels.filter((c) => c.members.includes(uid)))
+    for (const x of this.channels.filter((c) => c.readers.includes(uid)))
       x.erase(uid);
     this.users = this.users.filter((x) => x !== uid);
     this.erased.push(uid);
   }
 
-  /** Returns the hits in no order. `filter` can have `channel` and `from`. */
-  search(uid, keyword, { channel, from }) {
-    return this.channelsOf(uid).filter((c) => !channel || c === channel)
+  /** Returns the hits in no order. `filter` can have `channel`, `from` and `labels`. */
+  search(uid, keyword, { channel, from, labels }) {
+    return this.channelsOf(uid).filter((c) => (!channel || c === channel) && c.hasLabels(labels))
       .flatMap((c) => c.live).filter((x) => (!from || x.from === from)
         && matches(x.streamed ?? x.text, keyword));
   }

@@ -3,7 +3,7 @@
 import { storedToken } from '../../e2e/support/client_api.mjs';
 import { Dice } from '../rig.mjs';
 import { Checker } from './checks.mjs';
-import { base64, keywords, ownText, payloadOf, textOf } from './texts.mjs';
+import { base64, keywords, markOfGroup, ownText, payloadOf, textOf } from './texts.mjs';
 
 /** What a channel does in each round, in random order. */
 export const deck = ['send', 'send', 'send', 'send', 'post', 'post', 'stream',
@@ -20,14 +20,14 @@ export class Operations {
 
   /** `index` is unique among the channels. */
   constructor(run, channel, index) {
-    Object.assign(this, { channel, driver: run.driver, model: run.model });
+    Object.assign(this, { channel, driver: run.driver, model: run.model, reached: run.reached });
     this.dice = new Dice(`channel ${index} ${run.seed}`);
     this.check = new Checker(run, undefined, this.dice);
     this.names = index * 100_000;
   }
 
   newText() {
-    const names = [...this.channel.members, 'all'].filter(() => this.dice.chance(0.3));
+    const names = [...this.channel.readers, 'all'].filter(() => this.dice.chance(0.3));
     return [textOf(++this.names, this.dice), ...names].join(' @');
   }
 
@@ -47,13 +47,12 @@ export class Operations {
     return this.channel.append({ ...draft, id, ended: Date.now() });
   }
 
-  /** Sends as a client. The result has the id and the seq of the SENDACK. */
-  transmit({ from, number, text }) {
-    return this.driver.send(this.channel.as(from), number, payloadOf(text));
+  /** Sends as a client. The result has the reason, the id and the seq of the SENDACK. */
+  transmit({ from, number, text }, rejection) {
+    return this.driver.send(this.channel.as(from), number, payloadOf(text), { rejection });
   }
 
-  async send() {
-    const draft = this.draft();
+  async send(draft = this.draft()) {
     const { id, seq } = await this.transmit(draft);
     const x = this.append(draft, id);
     this.check.same(seq, x.seq, `seq of ${x.number}`);
@@ -63,7 +62,7 @@ export class Operations {
   /** A retry changes nothing, whatever has happened to its message. */
   async resend() {
     const x = this.dice.pick(
-      this.sends.filter((y) => this.model.users.includes(y.from)));
+      this.sends.filter((y) => this.channel.members.includes(y.from)));
     if (!x)
       return;
     const { id, seq } = await this.transmit(x);
@@ -181,7 +180,7 @@ export class Operations {
   }
 
   async clearUnread() {
-    const uid = this.dice.pick(this.channel.members);
+    const uid = this.dice.pick(this.channel.readers);
     await this.driver.ok('/conversations/clearUnread',
       { ...this.channel.as(uid), uid });
     this.channel.readTo.set(uid, this.channel.last);
@@ -191,7 +190,7 @@ export class Operations {
   /** The positions can be below the stored ones, or beyond the last message. */
   async mark() {
     const { channel, dice } = this;
-    const uid = dice.pick(channel.members);
+    const uid = dice.pick(channel.readers);
     const [read, delivered] = [0, 0].map(() =>
       Math.max(0, channel.last + dice.pick([-99, -5, -3, -2, -1, 0, 3])));
     const { channel_id, channel_type } = channel.as(uid);
@@ -216,6 +215,8 @@ export class Operations {
     const old = x.reactions.get(uid) ?? { emoji: '', seq: 0 };
     if (!channel.isLive(x))
       return this.check.same(body.code, 'message_not_found', what);
+    if (emoji && channel.observers.includes(uid))
+      return this.check.same(body.code, 'observer_only', what);
     if (old.emoji === emoji)
       return this.check.same(body.seq, old.seq, what);
     const next = channel.lastReaction + 1;
@@ -248,7 +249,7 @@ export class Operations {
   /** Archives or mutes the chat or marks it as unread, or ends that. */
   async sort() {
     const { channel, dice } = this;
-    const uid = dice.pick(channel.members);
+    const uid = dice.pick(channel.readers);
     const names = dice.shuffle(['archived', 'mute', 'marked_unread']).slice(0, dice.pick([1, 1, 2]));
     const change = Object.fromEntries(names.map((x) => [x, dice.chance(0.7) ? 1 : 0]));
     await this.driver.ok('/conversation/settings', { ...channel.as(uid), uid, ...change });
@@ -260,13 +261,14 @@ export class Operations {
 
   /** Only the check of the files reads it. */
   saveDraft() {
-    const uid = this.dice.pick(this.channel.members);
-    return this.driver.ok('/conversation/settings',
-      { ...this.channel.as(uid), uid, draft: ownText(uid, ++this.names) });
+    const { channel } = this;
+    const uid = this.dice.pick(channel.readers);
+    const draft = ownText(uid, ++this.names) + (channel.groupId ? markOfGroup(channel) : '');
+    return this.driver.ok('/conversation/settings', { ...channel.as(uid), uid, draft });
   }
 
   search() {
-    return this.check.search(this.dice.pick(this.channel.members),
+    return this.check.search(this.dice.pick(this.channel.readers),
       this.dice.pick(keywords), { channel: this.channel });
   }
 

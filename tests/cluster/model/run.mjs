@@ -9,6 +9,7 @@ import { Dice } from '../rig.mjs';
 import { AbandonedCalls } from './abandoned_calls.mjs';
 import { Checker } from './checks.mjs';
 import { Driver } from './driver.mjs';
+import { groupDeck, GroupOperations } from './group_operations.mjs';
 import { InterruptedCalls } from './interrupted_calls.mjs';
 import { Channel, Model } from './model.mjs';
 import { deck, Operations } from './operations.mjs';
@@ -18,6 +19,11 @@ export const groups = 3;
 
 /** The member who reads the groups in the checks, and is never erased. */
 const reader = 'reader';
+
+/** A run must get to each of these, or else some of its checks have compared nothing. */
+const cases = ['new labels', 'an unread chat in a filter by labels', 'a member becomes an observer',
+  'an observer becomes a member', 'an unread chat of an observer', 'a freeze during SENDs',
+  'a SEND to a frozen group on each node', 'the erasure of a group with messages', 'the reuse of an id'];
 
 /** The failures. Each gets a promise for the end of the round's operations. */
 const failures = {
@@ -70,6 +76,8 @@ export class Run {
   /** The log output of the earlier processes of the nodes. */
   logs = '';
   done = 0;
+  /** Those of `cases` that have happened. */
+  reached = new Set();
   #failures = [];
 
   /**
@@ -79,6 +87,7 @@ export class Run {
   constructor(cluster, { seed, withSnapshots, isClosed, say }) {
     Object.assign(this, { cluster, seed, withSnapshots, isClosed, say });
     this.dice = new Dice(`run ${seed}`);
+    this.groupDice = new Dice(`groups ${seed}`);
     this.driver = new Driver(cluster, seed);
     this.abandoned = new AbandonedCalls(this);
     this.interrupted = new InterruptedCalls(this);
@@ -97,7 +106,7 @@ export class Run {
       await this.driver.ok('/channel',
         { channel_id: id, channel_type: 2, subscribers: [reader] });
       await this.driver.ok('/channel/role', { channel_id: id, channel_type: 2, member_uid: reader, role: 2 });
-      await this.addChannel(new Channel([reader], id));
+      await (await this.addChannel(new Channel([reader], id))).describe();
     }
     for (const uid of ['ann', 'ben', 'cem'])
       await this.addUser(uid);
@@ -113,12 +122,8 @@ export class Run {
     await driver.ok('/channel/profile',
       { channel_id: uid, channel_type: 1, name: ownText(uid, 'name') });
     model.users.push(uid);
-    for (const group of model.channels.filter((x) => x.groupId)) {
-      await driver.ok('/channel/subscriber_add',
-        { ...group.as(), subscribers: [uid] });
-      await driver.ok('/channel/role', { ...group.as(), member_uid: uid, role: 2 });
-      group.join(uid);
-    }
+    for (const group of model.groups)
+      await this.operations.get(group).addMember(uid);
     // This call creates no conversations, so the first message must do that.
     const contacts = [...others, uid];
     for (const owner of this.isClosed && others.length > 0 ? contacts : [])
@@ -128,12 +133,14 @@ export class Run {
       await this.addChannel(new Channel([other, uid]));
   }
 
+  /** Returns the operations of the channel. */
   async addChannel(channel) {
-    const operations = new Operations(this, channel, this.operations.size);
+    const operations = new (channel.groupId ? GroupOperations : Operations)(this, channel, this.operations.size);
     this.model.channels.push(channel);
     this.operations.set(channel, operations);
     await operations.send();
     this.cursors.set(channel, [await this.cursorOf(channel)]);
+    return operations;
   }
 
   async cursorOf(channel) {
@@ -155,6 +162,14 @@ export class Run {
     await this.compare();
   }
 
+  /** Adds the operations of a group. Between the rounds, it is frozen. */
+  withGroupDeck(names) {
+    const res = [...names];
+    for (const name of groupDeck)
+      res.splice(this.groupDice.between(0, res.length), 0, name);
+    return ['thaw', ...res, 'freeze'];
+  }
+
   /** All channels work at once. One is purged, and one gets a policy. */
   round(number) {
     const { dice } = this;
@@ -163,7 +178,7 @@ export class Run {
       const names = dice.shuffle(deck);
       if (i < 2)
         names.splice(dice.between(6, deck.length), 0, ['purge', 'retain'][i]);
-      for (const name of names) {
+      for (const name of channel.groupId ? this.withGroupDeck(names) : names) {
         await this.operations.get(channel)[name]();
         ++this.done;
       }
@@ -183,20 +198,28 @@ export class Run {
     await this.compare();
   }
 
-  /** Erases a user and adds another one. */
-  async eraseUser() {
-    const { model, driver, dice } = this;
+  async eraseUser(uid) {
+    const { status } = await this.driver.call('/user/erase', { uid });
+    assert.ok([200, 202].includes(status), `/user/erase: ${status}`);
+    if (status === 202) {
+      await this.driver.until('/user/erase_status', { uid },
+        (x) => ['erasing', 'done'].includes(x.state));
+    }
+    this.model.erase(uid);
+  }
+
+  /** Erases a user and a group at the same time. Then it uses the group's id again, and adds a user. */
+  async erase() {
+    const { model, dice } = this;
     const uid = dice.pick(model.users.filter((x) => x !== reader));
+    const group = this.groupDice.pick(model.groups);
+    const operations = this.operations.get(group);
     const work = (async () => {
-      const { status } = await driver.call('/user/erase', { uid });
-      assert.ok([200, 202].includes(status), `/user/erase: ${status}`);
-      if (status === 202) {
-        await driver.until('/user/erase_status', { uid },
-          (x) => ['erasing', 'done'].includes(x.state));
-      }
-      model.erase(uid);
+      await Promise.all([this.eraseUser(uid), operations.erase()]);
+      await operations.reuse(reader);
+      this.cursors.set(group, [await this.cursorOf(group)]);
     })();
-    await this.withFailure(`erasure of ${uid}`, work, sleep(dice.between(0, 100)));
+    await this.withFailure(`erasure of ${uid} and ${group.name}`, work, sleep(dice.between(0, 100)));
     await this.addUser(`user${model.erased.length}`);
   }
 
@@ -227,8 +250,11 @@ export class Run {
     for (const uid of this.model.erased)
       await this.driver.until('/user/erase_status', { uid },
         (x) => x.state === 'done');
+    for (const group of this.model.groups.filter((x) => x.generation > 0))
+      await this.driver.until('/channel/erase_status', group.as(), (x) => x.state === 'done');
     this.checkers().forEach((x) => x.ownTexts());
     await this.compare();
+    assert.deepEqual(cases.filter((x) => !this.reached.has(x)), [], 'the run has missed cases');
     for (const node of this.cluster.nodes)
       await node.stop();
     assert.deepEqual(markersIn(this.allLogs()), [], 'a log has a payload');

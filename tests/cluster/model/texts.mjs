@@ -20,6 +20,12 @@ export function payloadOf(content) {
 export const ownText = (uid, text) => `<own ${uid} ${text}>`;
 export const ownersIn = (text) => text.match(/(?<=<own )\w+/g) ?? [];
 
+/** Marks a name, a label or a draft as the data of one generation of a group. */
+export const markOfGroup = (x) => `<group:${x.groupId}:${x.generation}>`;
+export const groupMarksIn = (text) => text.match(/<group:\w+:\d+>/g) ?? [];
+
+export const allLabels = ['open', 'open:2', 'building:7'];
+
 export const base64 = (text) => Buffer.from(text).toString('base64');
 export const plain = (coded) => Buffer.from(coded, 'base64').toString();
 
