@@ -31,6 +31,8 @@ constexpr std::pair<const char*, const char*> throw_away_defaults[]{
   {"rates.new-contacts-per-day", "0"},
   {"rates.user-per-second", "0"},
   {"webhook.msg-notify-event-push-interval", "10ms"},
+  // A successful start prints no warning, also with a low `ulimit -n`.
+  {"gateway.connections-max", "1000"},
   {"log.level", "warn"},
 };
 
