@@ -10,6 +10,9 @@ from collections.abc import Iterable, Mapping
 
 from ._encoding import Json
 
+LABELS_MAX = 10
+LABEL_BYTES_MAX = 64
+NOT_IN_LABEL = r"[\s\ufeff\x00-\x1f\x7f-\x9f]"
 UID_BYTES_MAX = 1024
 
 
@@ -80,7 +83,16 @@ def uids_in(name: str, values: object) -> list[str]:
 
 
 def labels_in(values: object) -> list[str]:
-    return _names_in("label", "labels", values)
+    """The node would reject a label only after the first changes of the group."""
+    labels = _names_in("label", "labels", values)
+    for label in labels:
+        if re.search(NOT_IN_LABEL, label) or len(label.encode()) > LABEL_BYTES_MAX:
+            raise ValueError(
+                f"{json.dumps(label[:100], ensure_ascii=False)} is no label: a label has at most "
+                f"{LABEL_BYTES_MAX} bytes, without white space and control characters")
+    if len(labels) > LABELS_MAX:
+        raise ValueError(f"a group has at most {LABELS_MAX} labels")
+    return labels
 
 
 def check_can_log_in(uids: Iterable[str]) -> None:

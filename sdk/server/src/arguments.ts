@@ -73,7 +73,20 @@ export const uidsIn = namesIn('uid');
 
 export const optionalUids = optional(uidsIn);
 
-export const optionalLabels = optional(namesIn('label'));
+const [labelsMax, labelBytesMax] = [10, 64];
+
+/** The node would reject a label only after the first changes of the group. */
+export const optionalLabels = optional((name, values) => {
+  const labels = namesIn('label')(name, values);
+  const wrong = labels.find((x) => /[\s\p{Cc}]/u.test(x) || utf8(x).length > labelBytesMax);
+  if (wrong !== undefined)
+    throw new TypeError(
+      `${JSON.stringify(wrong.slice(0, 100))} is no label: a label has at most ${labelBytesMax} ` +
+        'bytes, without white space and control characters',
+    );
+  if (labels.length > labelsMax) throw new TypeError(`a group has at most ${labelsMax} labels`);
+  return labels;
+});
 
 const uidBytesMax = 1024;
 

@@ -108,6 +108,15 @@ export const scenarios = {
     assert.equal(await says(resident, id), reason.frozen);
   },
 
+  async 'writes nothing if a label is invalid'({ chat, named }) {
+    const set = (labels) => chat.groups.set(named('ticket'), { name: 'A', frozen: true, labels });
+    for (const label of ['Main Street', 'a\u00a0b', 'a\nb', '楼'.repeat(22)])
+      await assert.rejects(set(['open', label]), (x) => x.message.includes(`${JSON.stringify(label)} is no label`));
+    await assert.rejects(set([...'abcdefghijk']), /at most 10 labels/);
+    assert.ok(!await chat.groups.get(named('ticket')));
+    assert.equal(await set([...'abcdefghi', 'x'.repeat(64)]), true);
+  },
+
   async 'lists groups and users by a prefix, and erases a group'({ chat, named }) {
     const [first, second, other] = ['acme:1', 'acme:2', 'acme2:1'].map(named);
     await Promise.all([first, second, other].map((id) => chat.groups.add(id, [`${id}-user`])));
