@@ -1,7 +1,7 @@
 // Runs the code of the page about tickets with the packed libraries. Only addresses are replaced.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'node:test';
 import { promisify } from 'node:util';
@@ -40,14 +40,17 @@ it('exports and erases one customer', async (t) => {
 chat = jindou.Jindou("${managerUrl}", token="${managerToken}")\n${code}`], { env: pythonEnv });
   await printedBy('save_ticket(chat, agent="acme:omar", closed=True)');
   await chat.groups.set('acme2:t-1', { members: ['acme2:bob'] });
-  await chat.send({ group: 'acme:t-1001', text: 'Closed' });
+  const payload = await chat.files.upload(Buffer.from('80 euros'), { name: 'quote.txt', group: 'acme:t-1001' });
+  const quote = await chat.send({ group: 'acme:t-1001', payload });
   // These need more than one page of the export.
   await Promise.all(Array.from({ length: 120 }, () => chat.send({ sender: 'acme:mara', to: 'acme:omar', text: 'x'.repeat(20_000) })));
 
-  const [group, message, ...lines] = (await printedBy('export_customer(chat, "acme", sys.stdout)'))
+  const folder = temporaryFolder(t);
+  const [group, message, ...lines] = (await printedBy(`export_customer(chat, "acme", sys.stdout, "${folder}")`))
     .trim().split('\n').map((x) => JSON.parse(x));
-  assert.deepEqual([group.members, group.observers, group.labels, group.frozen, JSON.parse(atob(message.payload)).content],
-    [['acme.rita', 'acme:omar'], ['acme:mara'], ['building:7', 'closed'], true, 'Closed']);
+  assert.deepEqual([group.members, group.observers, group.labels, group.frozen, JSON.parse(atob(message.payload)).name],
+    [['acme.rita', 'acme:omar'], ['acme:mara'], ['building:7', 'closed'], true, 'quote.txt']);
+  assert.deepEqual([group.type, message.type, readFileSync(join(folder, quote), 'utf8')], ['group', 'group_message', '80 euros']);
   const count = (type) => lines.filter((x) => x.type === type).length;
   assert.deepEqual([count('end'), count('message'), count('more') > 0], [3, 240, true]);
 
