@@ -38,6 +38,35 @@ void revoke_evidence(const keyed::description& of, const row_values& row,
     out.commands.emplace_back(std::move(res));
 }
 
+/// Returns the id of the report whose chat or target this row names.
+std::optional<std::string> report_named_by(const keyed::description& of,
+                                           const row_values& row) {
+  if (of.id != keyed::report_part_row::declared.id)
+    return std::nullopt;
+  auto copy = row;
+  auto part = keyed::take_row<keyed::report_part_row>(copy);
+  if (part.place > keyed::report_place::target)
+    return std::nullopt;
+  return std::move(part.id);
+}
+
+/// The messages in a report do not name their chat.
+template <class Row>
+void drop_copied_messages(user_scan& scan, const std::string& report,
+                          removal_step& out) {
+  const auto& of = keyed::description_of<Row>;
+  const auto all = scan.or_absent(scan.rows().list(rows_with<Row>(report)));
+  scan.count_reads(1);
+  for (const auto& x : all) {
+    if (x.place < keyed::report_place::message)
+      continue;
+    const auto row = keyed::values_of(x);
+    revoke_evidence<Row>(of, row, out);
+    out.commands.push_back(plain_removal_of(of, row));
+    ++out.rows;
+  }
+}
+
 } // namespace
 
 std::vector<const keyed::description*> tables_naming_channels() {
@@ -100,6 +129,7 @@ bool group_removal::is_full(const removal_step& x) const {
 bool group_removal::visit_range(row_range& range, removal_step& out) {
   const auto& of = *range.of;
   auto past_notes = false;
+  std::optional<std::string> report;
   auto drop = [&](const row_values& row) {
     past_notes
       = of.id == table::control
@@ -109,10 +139,21 @@ bool group_removal::visit_range(row_range& range, removal_step& out) {
       revoke_evidence<keyed::report_copy_row>(of, row, out);
       out.commands.push_back(*std::move(x));
       ++out.rows;
+      report = report_named_by(of, row);
     }
-    return !past_notes && !is_full(out);
+    return !past_notes && !report && !is_full(out);
   };
-  return !is_full(out) && (scan_.visit_rows(range, drop) || past_notes);
+  const auto is_finished
+    = !is_full(out) && (scan_.visit_rows(range, drop) || past_notes);
+  if (report) {
+    // The name goes last, so that a repeated round finds the report again.
+    auto name = std::move(out.commands.back());
+    out.commands.pop_back();
+    drop_copied_messages<keyed::report_part_row>(scan_, *report, out);
+    drop_copied_messages<keyed::report_copy_row>(scan_, *report, out);
+    out.commands.push_back(std::move(name));
+  }
+  return is_finished;
 }
 
 std::optional<command::any>

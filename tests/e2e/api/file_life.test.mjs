@@ -170,7 +170,7 @@ function describeStore(kind) {
     const [sent, logo, reported, copied] =
       await Promise.all(['ann', 'ann', 'cem', 'ann'].map((uid) => upload(uid, group)));
     await node.must('/channel/profile', { ...group, logo: logo.key });
-    await report('ben', await send('cem', group, reported.key));
+    const report_id = await report('ben', await send('cem', group, reported.key));
     for (const file of [sent, copied])
       await send('ann', group, file.key);
     assert.equal(await forward('ben', copied.key, group, other), '200');
@@ -184,6 +184,7 @@ function describeStore(kind) {
     assert.deepEqual(await Promise.all([sent, logo, reported].map((x) => isStored(x.url))),
       [false, false, false]);
     assert.ok(await isStored(await linkOf(other, copied.key)));
+    assert.doesNotMatch(JSON.stringify(await node.must('/report/get', { report_id })), /payload/);
   });
 
   it('returns the size of the upload, also for a forward and a logo', async () => {

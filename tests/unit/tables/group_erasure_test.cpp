@@ -278,12 +278,13 @@ TEST_F(group_erasure_test, revokes_its_holds_and_leaves_a_forwarded_copy) {
   run(command::hold_put{{key, {keyed::holder_kind::report, report}}, 5});
   run(command::report_put{.id = report,
                           .reporter = "ben",
-                          .parts = {{.place = keyed::report_place::message,
-                                     .channel = team,
+                          .parts = {{.channel = team},
+                                    {.place = keyed::report_place::message,
                                      .file_keys = key + ' '}}});
   erase_team();
   EXPECT_EQ(count("file_hold WHERE revoked = 2 AND phase = 2"), 3);
   EXPECT_EQ(count("file_hold WHERE revoked = 0"), 1);
+  EXPECT_EQ(count("report_part"), 0);
 }
 
 TEST_F(group_erasure_test, lists_the_groups_that_have_data) {
