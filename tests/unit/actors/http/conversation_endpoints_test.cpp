@@ -97,6 +97,9 @@ TEST_F(conversation_endpoints_test, applies_labels_before_the_unread_limit) {
   jindou::test::edit(options.config)->conversation.user_max_count = 3;
   for (int i = 1'000; i < 2'100; ++i)
     has("g" + std::to_string(i), {"a", "a"});
+  // A short page of the fake node has the oldest messages.
+  for (auto& [key, x] : node.stored_in)
+    x.messages.erase(x.messages.begin());
   node.labels[{2, "g1000"}] = "b:7 open";
   node.labels[{2, "g1499"}] = "b:7 b:8 open";
   node.labels[{2, "g1500"}] = "b:7";
