@@ -70,6 +70,7 @@ std::string readers() {
             || x.path == "messages/log/state/retention.cpp"
             || x.path == "messages/moderation/send_rules.cpp"
             || x.path == "messages/users/exempt_users.hpp"
+            || x.path == "messages/users/tenants.cpp"
             || starts_with(x.path, "cluster/")))
       all += x.text;
   return all;
