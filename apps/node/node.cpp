@@ -345,12 +345,8 @@ void node::stop() {
   impl_->stop();
 }
 
-void node::announce() const {
-  impl_->announce();
-}
-
-banner_facts node::facts() const {
-  return impl_->facts();
+void node::announce(banner_printer print) const {
+  impl_->announce(print);
 }
 
 std::string node::ports() const {

@@ -13,6 +13,11 @@
 
 namespace jindou::app {
 
+/// Writes the banner for operators to standard output.
+void print_banner(const option_values& chosen, const banner_facts& x);
+
+using banner_printer = decltype(&print_banner);
+
 /// One node, and the only class that knows all rooms.
 /// Built from the disk up: store, log writer, applier, raft host, pushers,
 /// directories, links, HTTP, and the listeners for clients last; torn down in
@@ -41,10 +46,7 @@ public:
   void stop();
 
   /// Prints where it is reached and how to send a first message.
-  void announce() const;
-
-  /// Returns what `announce` prints.
-  banner_facts facts() const;
+  void announce(banner_printer print = print_banner) const;
 
   /// Returns the ports of all listeners as text, to detect that they changed.
   std::string ports() const;

@@ -63,8 +63,7 @@ public:
 
   result<void, start_error> build(const std::function<void()>& before_serving);
   void stop();
-  banner_facts facts() const;
-  void announce() const;
+  void announce(banner_printer print) const;
   std::string ports() const;
   request poll();
   void reload(const configs::options& given);

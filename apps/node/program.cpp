@@ -254,7 +254,7 @@ public:
     end_watch();
     if (!started)
       return failed(started.error());
-    announce();
+    running_->announce(chosen_.is_throw_away ? print_throw_away : print_banner);
     for (auto& warning : option_warnings(chosen_))
       spdlog::warn("[option-doubtful] {}", warning);
     state_ = service::member_state{clock::now()};
@@ -274,15 +274,6 @@ private:
   static constexpr int restarts_max = 3;
 
   static constexpr std::chrono::milliseconds parent_check_interval{100};
-
-  void announce() const {
-    if (!chosen_.is_throw_away)
-      return running_->announce();
-    // The parent can have ended before this process noted it.
-    const auto line = throw_away_line(chosen_, running_->facts());
-    if (std::fputs(line.c_str(), stdout) < 0 || std::fflush(stdout) != 0)
-      end_at_once(configs::exit_failed);
-  }
 
   /// Ends a throw-away node without a parent, whose data nobody needs. Returns
   /// the pause until the next check.

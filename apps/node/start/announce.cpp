@@ -49,7 +49,12 @@ std::string whole_banner(banner_facts x, const option_values& chosen) {
 
 } // namespace
 
-banner_facts node::impl::facts() const {
+void print_banner(const option_values& chosen, const banner_facts& x) {
+  std::fputs(whole_banner(x, chosen).c_str(), stdout);
+  std::fflush(stdout);
+}
+
+void node::impl::announce(banner_printer print) const {
   banner_facts x;
   x.version = configs::version;
   x.quick_build = is_quick_build;
@@ -83,13 +88,7 @@ banner_facts node::impl::facts() const {
   x.console_off = why_console_is_off(*config_);
   x.receives_move = config_->node.receive_move;
   x.start_ms = ms_since(started_);
-  return x;
-}
-
-void node::impl::announce() const {
-  const auto x = facts();
-  std::fputs(whole_banner(x, *config_).c_str(), stdout);
-  std::fflush(stdout);
+  print(*config_, x);
   if (!member_)
     spdlog::info("[node-ready] node {} took {:.0f} ms to start",
                  replicas_->node(), x.start_ms);

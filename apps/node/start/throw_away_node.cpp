@@ -2,11 +2,14 @@
 
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/start/secret_file.hpp"
+#include "apps/node/sudden_end.hpp"
+#include "configs/src/command_line.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
 #include <fcntl.h>
 #include <filesystem>
@@ -117,30 +120,31 @@ bool throw_away_node::is_orphan() const {
   return getppid() != parent_;
 }
 
-std::string throw_away_line(const option_values& chosen,
-                            const banner_facts& x) {
+void print_throw_away(const option_values& chosen, const banner_facts& x) {
   std::error_code ignored;
   // Without a webhook, the node has not created this secret.
   const auto signing = secret_or_empty(chosen.webhook.secret_file, secret_of);
-  return wire::json_object{}
-           .text("version", x.version)
-           .number("pid", static_cast<std::uint64_t>(getpid()))
-           .text("data_dir",
-                 std::filesystem::absolute(x.data_dir, ignored).string())
-           .text("manager_url", "http://" + x.http)
-           .text("manager_token", x.token_given ? given_manager_token(chosen)
-                                                : secret_or_empty(x.token_file))
-           .text("public_url", chosen.node.public_url)
-           .text("tcp_addr", x.tcp)
-           .text("ws_url", "ws://" + x.ws)
-           .text("jwt_secret", secret_or_empty(chosen.jwt.secret_file))
-           .text("webhook_secret", signing)
-           .text("monitor_url", "http://" + x.monitor)
-           .text("shell_addr", x.inspection)
-           .text("shell_secret",
-                 secret_or_empty(secret_dir_of(chosen) + "/operate.secret"))
-           .end()
-         + '\n';
+  const auto line
+    = wire::json_object{}
+        .text("version", x.version)
+        .number("pid", static_cast<std::uint64_t>(getpid()))
+        .text("data_dir",
+              std::filesystem::absolute(x.data_dir, ignored).string())
+        .text("manager_url", "http://" + x.http)
+        .text("manager_token", x.token_given ? given_manager_token(chosen)
+                                             : secret_or_empty(x.token_file))
+        .text("public_url", chosen.node.public_url)
+        .text("tcp_addr", x.tcp)
+        .text("ws_url", "ws://" + x.ws)
+        .text("jwt_secret", secret_or_empty(chosen.jwt.secret_file))
+        .text("webhook_secret", signing)
+        .text("monitor_url", "http://" + x.monitor)
+        .text("shell_addr", x.inspection)
+        .text("shell_secret",
+              secret_or_empty(secret_dir_of(chosen) + "/operate.secret"))
+        .end();
+  if (std::puts(line.c_str()) < 0 || std::fflush(stdout) != 0)
+    end_at_once(configs::exit_failed);
 }
 
 } // namespace jindou::app

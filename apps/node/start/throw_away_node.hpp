@@ -45,7 +45,9 @@ private:
   int to_remover_ = -1;
 };
 
-/// Returns the line of JSON with the addresses and secrets of a started node.
-std::string throw_away_line(const option_values& chosen, const banner_facts& x);
+/// Prints the line of JSON with the addresses and secrets of a started node. It
+/// ends the process if nobody reads that, because the parent can have ended
+/// before this process noted it.
+void print_throw_away(const option_values& chosen, const banner_facts& x);
 
 } // namespace jindou::app
