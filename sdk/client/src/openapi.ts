@@ -1775,6 +1775,7 @@ export interface operations {
                             readonly mute: number;
                             readonly unread: number;
                         }[];
+                        readonly incomplete?: number;
                         readonly labels?: readonly {
                             readonly chats: number;
                             readonly label: string;
