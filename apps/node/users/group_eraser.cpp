@@ -255,7 +255,7 @@ group_eraser::outcome group_eraser::confirm_and_end() {
     if ((!is_done && !x.is_leftover())
         || !context_.node().slots().cache_validity->leads(x.home))
       continue;
-    ended += is_done ? 1 : 0;
+    ended += static_cast<std::size_t>(is_done);
     for (const auto& one : x.removal())
       commands.add(home, one);
   }

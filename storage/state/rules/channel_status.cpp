@@ -25,6 +25,10 @@ bool is_frozen(const channel_row& x) {
   return (x.flags & command::channel_flags::frozen) != 0;
 }
 
+bool is_frozen_for(const channel_row& x, const command::append_message& body) {
+  return is_frozen(x) && (body.flags & command::append_flags::of_back_end) == 0;
+}
+
 result<errc> check_not_frozen(state& in, const channel_key& channel) {
   const auto found = in.channels().find(channel.type, channel.id);
   if (!found)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/log/commands/command.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>
@@ -13,6 +14,9 @@ result<void> note_status(state& in, raft::log_index index, const channel_row& x,
                          std::uint32_t before);
 
 bool is_frozen(const channel_row& x);
+
+/// True if a freeze of the channel forbids this message or edit.
+bool is_frozen_for(const channel_row& x, const command::append_message& body);
 
 /// Checks the change of a user, if the command's rule has not read the channel.
 /// Returns `errc::frozen` or `errc::none`.

@@ -123,20 +123,17 @@ result<void> applying::on(const command::append_message& x) {
   if (const auto why = why_not_stored(x, to); why != errc::none)
     return refuse(why);
   auto hash = hashes_of(x, to);
-  if (to != nullptr) {
-    auto dup = is_duplicate(*to, x, hash);
-    if (!dup)
-      return dup.error();
-    if (*dup)
-      return {};
-    // The channel actor has checked this, but perhaps before the freeze.
-    if (is_frozen(to->row)
-        && (x.flags & command::append_flags::of_back_end) == 0)
-      return refuse(errc::frozen);
-  } else if (state_.mark().next_chan <= chan_no_max) {
+  auto dup = to != nullptr ? is_duplicate(*to, x, hash) : result<bool>{false};
+  if (!dup)
+    return dup.error();
+  if (*dup)
+    return {};
+  // The channel actor has checked this, but perhaps before the freeze.
+  if (to != nullptr && is_frozen_for(to->row, x))
+    return refuse(errc::frozen);
+  if (to == nullptr && state_.mark().next_chan <= chan_no_max)
     to = state_.channels().make({x.channel_type, std::string{x.channel_id}},
                                 head_.time);
-  }
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
   if (auto noted = note_kept_unread(state_, *to, x); !noted)

@@ -130,10 +130,10 @@ result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
 result<void> reaction_rules::on(const command::reaction_put& x) {
   if (x.uid.empty() || x.emoji.size() > reaction::emoji_bytes_max)
     return refuse(errc::invalid_argument);
-  if (x.by_user)
-    if (const auto why = check_not_frozen(state_, x.channel);
-        !why || *why != errc::none)
-      return why ? refuse(*why) : why.error();
+  const auto why = x.by_user ? check_not_frozen(state_, x.channel)
+                             : result<errc>{errc::none};
+  if (!why || *why != errc::none)
+    return why ? refuse(*why) : why.error();
   const auto exists = has_message(state_, x.channel, x.seq);
   if (!exists)
     return exists.error();

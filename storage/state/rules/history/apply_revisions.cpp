@@ -137,8 +137,7 @@ result<void> revision_rules::repeat_edit(const command::message_edit& x,
 
 result<void> revision_rules::edit(channel& in, const command::message_edit& x,
                                   const command::append_message& body) {
-  if (is_frozen(in.row)
-      && (body.flags & command::append_flags::of_back_end) == 0)
+  if (is_frozen_for(in.row, body))
     return refuse(errc::frozen);
   auto old = state_.rows().find<revision_row>(in.row.chan_no, x.seq);
   if (!old)
