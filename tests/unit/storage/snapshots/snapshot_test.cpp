@@ -100,12 +100,16 @@ protected:
         keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::push_options_put{{"ben", "id"}, {true}}));
     source.run(source.make(command::push_claim{{"id", "ben"}}));
-    source.run(source.make(command::observers_add{group, {"dan"}}));
     source.run(source.make(command::reminders_put{{{"ben", group, 0, 5}}}));
-    source.run(source.make(command::labels_put{group, "open"}));
+    add_ticket(group);
     add_finished_stream(group);
     add_files(group);
     add_evidence(group);
+  }
+
+  void add_ticket(const channel_key& group) {
+    source.run(source.make(command::observers_add{group, {"dan"}}));
+    source.run(source.make(command::labels_put{group, "open"}));
   }
 
   void add_evidence(const channel_key& group) {
