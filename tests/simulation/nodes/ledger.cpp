@@ -20,7 +20,7 @@ namespace {
 /// The test hides the serial number of each channel change in the channel's
 /// flags, to tell later which change a replica has. This many low bits stay
 /// reserved for the real flags.
-constexpr unsigned flag_bits = 12;
+constexpr unsigned flag_bits = 17;
 
 } // namespace
 
