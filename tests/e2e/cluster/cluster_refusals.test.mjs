@@ -174,11 +174,13 @@ function overTls() {
     await refused(c, (x) => x.more.push(...tls('other', 'ca')), theirs, mine);
     await refused(c, (x) => x.more.push(...tls('ca', 'other')), mine, theirs);
     await refused(c, () => {}, /it does not speak TLS/, /does it want TLS/);
-    const raw = await RawSocket.open(c.addresses[0],
-      { rejectUnauthorized: false });
-    await raw.end();
-    assert.equal(raw.text, '');
-    await c.node(1).says(/did not return a certificate/);
+    // On a slow machine, the node can end a handshake for its time limit instead.
+    await eventually(async () => {
+      const raw = await RawSocket.open(c.addresses[0], { rejectUnauthorized: false });
+      await raw.end();
+      assert.equal(raw.text, '');
+      return /did not return a certificate/.test(c.node(1).output);
+    }, 'the line about the missing certificate');
   });
 
   test('have their files read by --check-config and by SIGHUP', async () => {

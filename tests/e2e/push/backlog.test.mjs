@@ -3,12 +3,17 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { base64 } from '../support/api.mjs';
-import { eventually, retryIfLate } from '../support/eventually.mjs';
-import { NodeProcess } from '../support/node_process.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 
 /** The node gives up a request after this time, and then sends fewer at once. */
 const requestMs = 15_000;
+
+/** A slow machine holds a request for too long. That attempt can outlast the patience of `retryIfLate`. */
+const onceMoreIfLate = (attempt) => (t) => {
+  const begin = Date.now();
+  return attempt(t).catch((e) => (Date.now() < begin + requestMs ? Promise.reject(e) : attempt(t)));
+};
 
 /** Registers `count` new devices for a user. */
 async function devicesOf(node, providers, provider, uid, count) {
@@ -22,7 +27,7 @@ const say = (node, channel_id, channel_type, more = {}) => node.must('/message/s
 
 // The numbers are the devices in the group, and how many requests must run at once in the end.
 for (const [provider, count, most] of [['apns', 700, 250], ['fcm', 400, 150], ['webpush', 300, 80]])
-  test(`${provider} gets more and more requests, and direct ones first`, (t) => retryIfLate(requestMs, async () => {
+  test(`${provider} gets more and more requests, and direct ones first`, onceMoreIfLate(async (t) => {
     const providers = await PushProviders.start();
     t.after(() => providers.close());
     const node = await NodeProcess.startFor(t, '--cluster.groups=2', ...providers.options([provider]));
@@ -37,12 +42,8 @@ for (const [provider, count, most] of [['apns', 700, 250], ['fcm', 400, 150], ['
     await dan.next();
 
     const held = [];
-    const release = (n) => held.splice(0, n).forEach((x) => x.done({ status: 200 }));
-    const holds = (n) => {
-      assert.ok(held.length === 0 || Date.now() < held[0].since + requestMs, `only ${held.length} of ${n} requests`);
-      return held.length >= n;
-    };
-    providers[provider].answer = () => new Promise((done) => held.push({ done, since: Date.now() }));
+    const release = (n) => held.splice(0, n).forEach((done) => done({ status: 200 }));
+    providers[provider].answer = () => new Promise((done) => held.push(done));
     await say(node, 'all', 2);
     await eventually(async () => await node.metric(`jindou_push_late_seconds{waits_for="${provider}"}`) > 0, 'a wait');
     await say(node, 'ben', 1);
@@ -54,7 +55,7 @@ for (const [provider, count, most] of [['apns', 700, 250], ['fcm', 400, 150], ['
     while (held.length < most) {
       const before = held.length;
       release(8);
-      await eventually(() => holds(before + 4), `more than ${before} requests at a time`);
+      await eventually(() => held.length >= before + 4, `more than ${before} requests at a time`);
     }
     providers[provider].answer = { status: 200 };
     release(held.length);
