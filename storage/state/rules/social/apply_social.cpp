@@ -32,7 +32,7 @@ bool may_affect_roles(const cut_row& mark, const record::head& head) {
 }
 
 /// Only the back end changes the observers. `errc::vetoed` reveals none,
-/// because whoever may change the members also sees them.
+/// because a user who may change the members can also list the observers.
 /// Shape: the group exists.
 result<errc> check_no_observer(state& in, const channel_key& group,
                                const std::vector<std::string>& uids) {
