@@ -38,7 +38,8 @@ constexpr feature_level fifth_feature_level = 5;
 /// and rules in every group.
 constexpr feature_level sixth_feature_level = 6;
 
-/// The level that all work after release 0.7.0 shares, until the next release.
+/// The level of release 0.8.0. It adds threads, presses on cards, labels,
+/// observers, frozen groups and the erasure of groups.
 constexpr feature_level seventh_feature_level = 7;
 
 /// The highest level that this program knows. A feature asks for its own level
