@@ -37,9 +37,11 @@ std::size_t held_bytes_of(const channel_key& channel, const uid_parts& parts) {
 
 offline_feed::offline_feed(const feed_services& services,
                            const std::vector<log_cursor>& at_start,
-                           session_ledger* sessions, delivery_history* history)
+                           session_ledger* sessions, delivery_history* history,
+                           task_inbox* inbox)
     : services_(services),
       history_(*history),
+      inbox_(*inbox),
       offline_(sessions, history),
       log_(services, hook::offline, at_start,
            [this](const log_page& x) { on_page(x); }),
@@ -132,6 +134,7 @@ void offline_feed::add(const push_content& content,
 }
 
 void offline_feed::on_page(const log_page& page) {
+  inbox_.run();
   services_.stats->add(counter::webhook_offline_dropped, page.damaged);
   services_.stats->add(counter::webhook_service_losses, page.damaged);
   for (const auto& one : page.messages) {
@@ -185,6 +188,7 @@ void offline_feed::begin(const report_ptr& x) {
   ++in_flight_;
   lists_.find(list_owner_of(x->channel), [this, x](const auto& found) {
     --in_flight_;
+    inbox_.run();
     if (!found)
       on_failure(x, 0);
     else if (!shed(*x))

@@ -3,6 +3,7 @@
 #include "actors/http/webhooks/presence/offline_receivers.hpp"
 #include "actors/http/webhooks/receiver_split.hpp"
 #include "actors/http/webhooks/retry_pace.hpp"
+#include "actors/http/webhooks/task_inbox.hpp"
 #include "actors/services/log_feeds/log_follower.hpp"
 #include "actors/services/log_feeds/receiver_lists.hpp"
 #include "actors/services/log_feeds/shared_lag.hpp"
@@ -26,9 +27,13 @@ public:
   /// enough for about 7,000 short messages.
   static constexpr std::size_t bytes_max = 4 << 20;
 
+  /// `inbox` holds what `sessions` and `history` do not know yet. A read of the
+  /// store can be newer than the last step, so the feed runs the inbox before
+  /// it compares such a read with them.
   offline_feed(const feed_services& services,
                const std::vector<log_cursor>& at_start,
-               session_ledger* sessions, delivery_history* history);
+               session_ledger* sessions, delivery_history* history,
+               task_inbox* inbox);
 
   /// Queues `msg.offline` requests for messages that are not in the Raft log,
   /// or whose receivers are not in the log.
@@ -103,6 +108,7 @@ private:
 
   const feed_services& services_;
   delivery_history& history_;
+  task_inbox& inbox_;
   offline_receivers offline_;
   log_follower log_;
   receiver_lists lists_;

@@ -73,8 +73,9 @@ reporter::reporter(service_context& context, feed_services of,
     if (!all.has(which))
       add<position_eraser>(which, services(), which, groups);
     else if (which == hook::offline)
-      memory_->offline = add<offline_feed>(
-        which, services(), groups, &memory_->sessions, &memory_->history);
+      memory_->offline
+        = add<offline_feed>(which, services(), groups, &memory_->sessions,
+                            &memory_->history, &memory_->inbox);
     else if (reports_changes(which))
       add<change_feed>(which, services(), which, groups);
     else

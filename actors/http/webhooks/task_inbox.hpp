@@ -23,7 +23,7 @@ public:
   bool add(std::function<void()> task, bool is_urgent);
 
   /// Runs the queued tasks. If one throws, the next call runs those behind it.
-  /// Only the reporter may call it.
+  /// Only the reporter and its feeds may call it, and never from a task.
   void run();
 
 private:

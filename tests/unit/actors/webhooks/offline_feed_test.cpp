@@ -7,17 +7,21 @@ namespace jindou::actors::webhooks {
 class offline_feed_test : public feed_world {
 protected:
   offline_feed_test() {
+    inbox.wake = [] {};
     start();
   }
 
   void start() {
     sessions = {};
     history = delivery_history{history_bytes_max};
-    const auto at_once = [](const auto& f) { f(); };
-    inlet
-      = std::make_unique<presence_inlet>(at_once, at_once, sessions, history);
+    const auto queue = [this](const auto& f) {
+      inbox.add(f, true);
+      if (!is_inbox_late)
+        inbox.run();
+    };
+    inlet = std::make_unique<presence_inlet>(queue, queue, sessions, history);
     restart(std::make_unique<offline_feed>(services, logs_now(hook::offline),
-                                           &sessions, &history));
+                                           &sessions, &history, &inbox));
   }
 
   logged_message& deliver(const char* number, channel_key to, group_id in = 1) {
@@ -78,6 +82,9 @@ protected:
   std::size_t history_bytes_max = delivery_history::default_bytes_max;
   session_ledger sessions;
   delivery_history history;
+  task_inbox inbox;
+  /// Tasks wait as if they had arrived after the reporter began its step.
+  bool is_inbox_late = false;
   std::unique_ptr<presence_inlet> inlet;
   /// A payload whose JSON takes a quarter of `offline_feed::bytes_max`.
   const std::string large = std::string(offline_feed::bytes_max / 16 * 3, 'x');
@@ -119,6 +126,28 @@ TEST_F(offline_feed_test, does_not_read_a_log_without_new_entries) {
   deliver("a", {channel_type::person, "ann@ben"});
   EXPECT_EQ(reads_while_idle(), 0U);
   EXPECT_EQ(receivers_of({channel_type::person, "ann@ben"}), texts{"ben"});
+}
+
+TEST_F(offline_feed_test, reports_a_message_that_is_newer_than_the_step) {
+  const channel_key chat{channel_type::person, "ann@ben"};
+  phone("ann", true);
+  phone("ben", true);
+  EXPECT_EQ(receivers_of(chat), texts{"no report"});
+  phone("ben", false);
+  is_inbox_late = true;
+  EXPECT_EQ(receivers_of(chat), texts{"ben"});
+}
+
+TEST_F(offline_feed_test, undoes_a_list_change_that_is_newer_than_the_step) {
+  change_members({"ben"}, {});
+  status = 503;
+  deliver("m", team);
+  pass(100);
+  is_inbox_late = true;
+  change_members({"cat"}, {"ben"});
+  status = 200;
+  pass(5'000);
+  EXPECT_EQ(named_in("m"), texts{"ben"});
 }
 
 TEST_F(offline_feed_test, passes_a_chat_by_who_was_online_at_its_delivery) {
