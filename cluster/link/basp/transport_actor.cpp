@@ -11,6 +11,7 @@
 #include <caf/event_based_actor.hpp>
 #include <caf/io/network/default_multiplexer.hpp>
 #include <caf/io/system_messages.hpp>
+#include <caf/logger.hpp>
 #include <caf/send.hpp>
 
 #include <algorithm>
@@ -189,6 +190,10 @@ void transport_actor::on_exit() {
     socket.close_now();
   sockets_.clear();
   transport_.reset();
+  // A receiver may have spawned an actor of the node's system on this thread.
+  // The thread then holds that system's logger, and the destructor of that
+  // system would wait for it forever.
+  caf::logger::set_current_actor_system(&system());
 }
 
 bool transport_actor::cleanup(caf::error&& reason, caf::execution_unit* host) {

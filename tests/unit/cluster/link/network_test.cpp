@@ -2,7 +2,11 @@
 #include "cluster/link/basp/network.hpp"
 #include "cluster/link/frame.hpp"
 
+#include <caf/actor_system.hpp>
+#include <caf/actor_system_config.hpp>
+#include <caf/event_based_actor.hpp>
 #include <caf/io/network/native_socket.hpp>
+#include <caf/logger.hpp>
 #include <gtest/gtest.h>
 
 #include <condition_variable>
@@ -22,6 +26,7 @@ protected:
     std::vector<int> kinds;
     /// The list that the node has committed, and the last one from a peer.
     member_list_ptr list, learned;
+    std::function<void()> on_batch = [] {};
     std::unique_ptr<network> net;
   };
 
@@ -41,6 +46,7 @@ protected:
     };
     auto on_batch = [this, &x](const peer::batch& got) {
       std::lock_guard guard{mutex};
+      x.on_batch();
       for (auto& one : got.records)
         x.kinds.push_back(one.body.size() == large.size() ? one.kind : -1);
       changed.notify_all();
@@ -104,6 +110,23 @@ TEST_F(network_test, writes_the_last_batch_before_it_closes) {
   b.net = nullptr;
   EXPECT_TRUE(
     comes_true([this] { return a.kinds.size() == 1 && !a.state.up; }));
+}
+
+TEST_F(network_test, releases_a_system_in_which_a_receiver_has_spawned) {
+  caf::actor_system_config without_threads;
+  without_threads.set("scheduler.policy", caf::atom("testing"));
+  caf::actor_system of_node{without_threads};
+  caf::logger::set_current_actor_system(nullptr);
+  const auto holders = of_node.logger().get_reference_count();
+  a.on_batch = [&of_node] { of_node.spawn<caf::lazy_init>([] {}); };
+  ASSERT_TRUE(comes_true([this] { return b.state.up; }));
+  peer::batch one{1, 1};
+  one.records.push_back({7, peer::lane::control, share(std::string{"hi"})});
+  b.port->sender()({one});
+  EXPECT_TRUE(comes_true([this] { return !a.kinds.empty(); }));
+  a.net->close();
+  EXPECT_EQ(of_node.logger().get_reference_count(), holders);
+  a.net = nullptr; // After a failure, `of_node` would wait for its thread.
 }
 
 TEST_F(network_test, dials_again_when_the_other_node_is_back) {
