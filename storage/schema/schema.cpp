@@ -44,6 +44,8 @@ constexpr std::array all_migrations{
   migration{11},
   // Feature level 7. This step also runs while the node serves requests.
   migration{12},
+  // Feature level 8. This step also runs while the node serves requests.
+  migration{13},
 };
 
 static_assert(std::ssize(all_migrations) == version);
