@@ -75,3 +75,4 @@ endif()
 include(package) # make deb
 enable_testing()
 add_subdirectory(tests)
+jindou_edited_sources_alone()

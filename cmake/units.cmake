@@ -55,3 +55,18 @@ function(jindou_units_by_folder target)
     set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${unit})
   endforeach()
 endfunction()
+
+# Compiles the sources that are being edited one by one, which takes seconds instead of a minute.
+# scripts/build/edited-sources.sh writes the list. Call this after the tests have been added.
+function(jindou_edited_sources_alone)
+  set(list "${CMAKE_BINARY_DIR}/edited-sources")
+  if(NOT EXISTS "${list}")
+    return()
+  endif()
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${list}")
+  file(STRINGS "${list}" sources)
+  foreach(source IN LISTS sources)
+    set_source_files_properties("${PROJECT_SOURCE_DIR}/${source}" DIRECTORY . tests
+                                PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  endforeach()
+endfunction()

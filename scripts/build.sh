@@ -8,10 +8,15 @@ preset=${1:-release}
 [ $# -eq 0 ] || shift
 scripts/install.sh build
 [[ $preset != asan && $preset != sanitize ]] || scripts/install.sh sanitizers
+[ "$preset" = release ] && folder=build || folder=build/$preset
+mkdir -p "$folder"
+# Two builds in one folder would overwrite each other's files.
+exec 9>"$folder/build.lock"
+flock 9
+[ "$preset" != release ] || scripts/build/edited-sources.sh "$folder"
 said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 # In a folder of another compiler CMake forgets the preset along with its cache.
 [[ $said != *'cache to be deleted'* ]] || cmake --preset "$preset" >/dev/null
-[ "$preset" = release ] && folder=build || folder=build/$preset
 scripts/build/clean-if-headers-changed.sh "$folder"
 case $preset in # for its largest units
   asan) megabytes=3900 ;;
