@@ -321,7 +321,7 @@ void session_port::answer_all(const user_batch& x, errc outcome) {
     if (auto* f = std::get_if<wire::send_frame>(&e)) {
       auto id = loop_->options().next_message_id();
       auto ack = sendack_of(*f, id, why);
-      traces.refused(id_, f->client_seq, id, outcome);
+      traces.refused(id_, *f, id, outcome);
       loop_->options().user_events->record(
         rejected_send_event(*this, *f, id, outcome));
       append_frame(*who, ws, ack, out, request(f->client_seq));

@@ -50,6 +50,8 @@ struct submit_item {
   std::uint64_t sent_checksum = 0;
   /// What the user actor has parsed of `payload`, or null.
   std::shared_ptr<const moderation::payload_reading> reading = {};
+  /// Identifies the message in the traces, together with its connection.
+  std::uint32_t trace_no = 0;
 
   // -- the answer
   // --------------------------------------------------------------

@@ -33,6 +33,7 @@ enum class trace_event : std::uint8_t {
   reset,     ///< A command replaces more subscribers than a record can name.
   gap,       ///< The records about earlier messages are incomplete.
   late,      ///< A message was stored after its sender got an error.
+  marks,     ///< A SEND was the command `markRead`, and so no message.
 };
 
 /// One trace record. Its content is a sequence of 64-bit words, whose meaning

@@ -54,8 +54,7 @@ trace_word short_time(std::int64_t us) {
 }
 
 trip_id trip_of(const submit_batch& x, const submit_item& item) {
-  return x.from ? actors::trip_of(x.from->id(), item.client_seq)
-                : trip_over_http(item.client_msg_no);
+  return actors::trip_of(x.from ? x.from->id() : 0, item.trace_no);
 }
 
 /// Splits `all` into parts that each fit into one record, and calls `f` for
@@ -79,12 +78,13 @@ std::size_t ids_of(const push_content& x) {
 
 } // namespace
 
-trip_id trip_of(connection_id from, std::uint32_t client_seq) {
-  return (from << 32 | client_seq) & ~http_bit;
+trip_id trip_of(connection_id from, std::uint32_t trace_no) {
+  return from == 0 ? http_bit | trace_no : (from << 32 | trace_no) & ~http_bit;
 }
 
-trip_id trip_over_http(std::string_view client_msg_no) {
-  return hash64{}.add(clipped(client_msg_no)).value() | http_bit;
+std::uint32_t trace_no_of(const wire::send_frame& x) {
+  const auto chat = hash_of_channel(x.channel_type, x.channel_id);
+  return static_cast<std::uint32_t>(chat) + x.client_seq;
 }
 
 traces_ptr no_traces() {
@@ -108,7 +108,7 @@ void traces::read(connection_id from, const user_batch& x,
     auto number = clipped(f->client_msg_no);
     auto n = words_for(uid.size() + id.size() + number.size());
     memory_.put(trace_event::read, now, 2 + n, [&](trace_word* to) {
-      to[0] = trip_of(from, f->client_seq);
+      to[0] = trip_of(from, trace_no_of(*f));
       to[1] = short_time(now - since_us) << 32
               | trace_word{f->channel_type} << 24 | uid.size() << 16
               | id.size() << 8 | number.size();
@@ -117,23 +117,28 @@ void traces::read(connection_id from, const user_batch& x,
   }
 }
 
-void traces::read_over_http(const submit_batch& x) {
+void traces::read_over_http(submit_batch& x) {
   if (!memory_.is_on())
     return;
   auto now = steady_us();
   auto uid = clipped(x.from_uid);
   auto id = clipped(x.channel.id);
   for (auto& item : x.items) {
+    item.trace_no = last_http_no_.fetch_add(1, std::memory_order_relaxed);
     auto number = clipped(item.client_msg_no);
     auto n = words_for(uid.size() + id.size() + number.size());
     memory_.put(trace_event::read, now, 2 + n, [&](trace_word* to) {
-      to[0] = trip_over_http(item.client_msg_no);
+      to[0] = trip_of(x, item);
       to[1] = trace_word{x.channel.type} << 24 | uid.size() << 16
               | id.size() << 8 | number.size();
       write_texts(to + 2, n, uid, id, number);
     });
   }
   submitted(x, now);
+}
+
+void traces::took_marks(connection_id from, const wire::send_frame& x) {
+  note(trace_event::marks, trip_of(from, trace_no_of(x)));
 }
 
 void traces::submitted(const submit_batch& x, std::int64_t taken_us) {
@@ -172,8 +177,7 @@ void traces::answered(connection_id from, std::span<const submit_item> items,
       trace_event::answered, now, 1 + 3 * part.size(), [&](trace_word* to) {
         *to = committed_us == 0 ? 0 : 1 + short_time(now - committed_us);
         for (auto& x : part) {
-          *++to = from != 0 ? actors::trip_of(from, x.client_seq)
-                            : trip_over_http(x.client_msg_no);
+          *++to = trip_of(from, x.trace_no);
           *++to = x.message_id;
           *++to = x.seq << 16 | trace_word{x.flags.no_persist} << 8
                   | trace_word{x.flags.sync_once} << 9
@@ -193,13 +197,13 @@ void traces::answered_over_http(const submit_batch& x, errc outcome) {
   answered(0, items);
 }
 
-void traces::refused(connection_id from, std::uint32_t client_seq,
+void traces::refused(connection_id from, const wire::send_frame& x,
                      message_id id, errc why) {
-  submit_item x;
-  x.client_seq = client_seq;
-  x.message_id = id;
-  x.verdict = why;
-  answered(from, {&x, 1});
+  submit_item item;
+  item.trace_no = trace_no_of(x);
+  item.message_id = id;
+  item.verdict = why;
+  answered(from, {&item, 1});
 }
 
 void traces::stored_late(message_id reported, message_id stored) {

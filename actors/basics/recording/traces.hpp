@@ -6,6 +6,7 @@
 #include "messages/pools/push.hpp"
 #include "messages/pools/user.hpp"
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -20,14 +21,16 @@ namespace jindou::actors {
 /// message number.
 constexpr std::size_t traced_name_bytes = 120;
 
-/// Identifies a message in the traces until it has a message id. For a SEND, it
-/// consists of the lowest 31 bits of the connection id and the client seq. So
-/// it can be compared with a connection id, but the full connection id cannot
-/// be recovered. For an HTTP message, it is a hash of the client message
-/// number.
+/// Identifies a message in the traces until it has a message id. It consists of
+/// `submit_item::trace_no` and the lowest 31 bits of the connection id, which
+/// is 0 for HTTP. So it can be compared with a connection id, but the full
+/// connection id cannot be recovered.
 using trip_id = std::uint64_t;
-trip_id trip_of(connection_id from, std::uint32_t client_seq);
-trip_id trip_over_http(std::string_view client_msg_no);
+trip_id trip_of(connection_id from, std::uint32_t trace_no);
+
+/// Returns the `trace_no` of a SEND. It depends on the channel, because a
+/// client can use one client seq in several chats.
+std::uint32_t trace_no_of(const wire::send_frame& x);
 
 /// Records the progress of every message. The code calls one function at each
 /// step of a message, and the function writes a short record. Records contain
@@ -48,8 +51,12 @@ public:
   void read(connection_id from, const user_batch& x, std::int64_t since_us);
 
   /// Records that messages from the HTTP API enter the queue of the channel
-  /// actor.
-  void read_over_http(const submit_batch& x);
+  /// actor. It gives each of them a new `trace_no`.
+  void read_over_http(submit_batch& x);
+
+  /// Records that the SEND `x` is no message, but the command `markRead`. Its
+  /// response is delayed on purpose, so its trace ends here.
+  void took_marks(connection_id from, const wire::send_frame& x);
 
   /// Records that the messages in `x` enter the queue of the channel actor.
   /// `taken_us` is the time when the user actor started to process them.
@@ -71,7 +78,7 @@ public:
   void answered_over_http(const submit_batch& x, errc outcome);
 
   /// Records that a SEND was rejected before the user actor processed it.
-  void refused(connection_id from, std::uint32_t client_seq, message_id id,
+  void refused(connection_id from, const wire::send_frame& x, message_id id,
                errc why);
 
   /// The result of a push to one connection.
@@ -123,6 +130,7 @@ private:
                  std::span<const std::string> uids);
 
   trace_memory memory_;
+  std::atomic<std::uint32_t> last_http_no_{0};
 };
 
 using traces_ptr = std::shared_ptr<traces>;

@@ -4,7 +4,9 @@
 #include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -87,6 +89,7 @@ message_traces::message_traces(const trace_memory::view& from,
   by_id_ = key_index{reads_.size() + late.size(), seed};
   begin();
   each([&](const trace& x) { follow(x); });
+  follow_reused();
   // Several threads write to one connection, and each has its own records.
   for (auto& [connection, times] : written_)
     std::sort(times.begin(), times.end());
@@ -131,38 +134,23 @@ void message_traces::begin() {
   std::sort(reused_.begin(), reused_.end());
 }
 
-/// Returns the message with the temporary trace id `trip`, or nullptr. Several
-/// messages can have the same id, because a client can reuse a client seq or
-/// message number. So the function chooses the last one that the node received
-/// at or before `at_us`.
-message_progress* message_traces::find(trip_id trip, std::int64_t at_us) {
-  const auto i = by_trip_.find(trip);
-  if (i == key_index::none)
-    return nullptr;
-  if (i != reused_trip)
-    return all_[i].end_of(stage::read) <= at_us ? &all_[i] : nullptr;
-  const auto later = std::upper_bound(reused_.begin(), reused_.end(),
-                                      std::tuple{trip, at_us, all_.size()});
-  if (later == reused_.begin())
-    return nullptr;
-  auto& last = all_[std::get<2>(*std::prev(later))];
-  return last.trip == trip ? &last : nullptr;
+stage message_traces::trace_step::ends() const {
+  if (what == trace_event::submitted)
+    return stage::permission;
+  return what == trace_event::proposed ? stage::channel_queue : stage::apply;
 }
 
 void message_traces::follow(const trace& x) {
   switch (x.what) {
   case trace_event::submitted:
-    follow_submitted(x);
+    follow_trips(x, 1, x.at_us - static_cast<std::int64_t>(x.words[0]));
     break;
   case trace_event::proposed:
-    for (auto trip : x.words)
-      by_trip_.prefetch(trip);
-    for (auto trip : x.words)
-      if (auto* p = find(trip, x.at_us))
-        p->end_of(stage::channel_queue) = x.at_us;
+  case trace_event::marks:
+    follow_trips(x, 0, 0);
     break;
   case trace_event::answered:
-    answer(x);
+    follow_answers(x);
     break;
   case trace_event::written:
   case trace_event::too_slow:
@@ -174,42 +162,83 @@ void message_traces::follow(const trace& x) {
   }
 }
 
-void message_traces::follow_submitted(const trace& x) {
-  const auto taken_us = x.at_us - static_cast<std::int64_t>(x.words[0]);
-  for (auto trip : x.words.subspan(1))
+/// The words of `x` from `first` on are temporary trace ids.
+void message_traces::follow_trips(const trace& x, std::size_t first,
+                                  std::int64_t earlier_us) {
+  for (auto trip : x.words.subspan(first))
     by_trip_.prefetch(trip);
-  for (auto trip : x.words.subspan(1)) {
-    if (auto* p = find(trip, taken_us))
-      p->end_of(stage::user_queue) = taken_us;
-    if (auto* p = find(trip, x.at_us))
-      p->end_of(stage::permission) = x.at_us;
-  }
+  for (auto trip : x.words.subspan(first))
+    take({x.what, x.at_us, earlier_us, {trip}});
 }
 
-void message_traces::answer(const trace& x) {
-  answers_trace all{x};
+void message_traces::follow_answers(const trace& x) {
+  const answers_trace all{x};
   for (const auto& one : all.items) {
     by_trip_.prefetch(one.trip);
     by_id_.prefetch(one.id);
   }
-  for (auto& one : all.items) {
-    auto* p = find(one.trip, x.at_us);
-    if (p == nullptr || p->is_answered())
-      continue;
-    p->end_of(stage::log) = all.committed_us;
-    p->end_of(stage::apply) = x.at_us;
-    p->id = one.id;
-    p->seq = one.seq;
-    p->verdict = one.verdict;
-    p->cause = one.cause;
-    p->no_persist = one.no_persist;
-    p->sync_once = one.sync_once;
-    auto& known = by_id_[one.id];
-    // A duplicate SEND gets the message id of the original. The id must map to
-    // the SEND that got its response first.
-    if (known == key_index::none || all_[known].end_of(stage::apply) > x.at_us)
-      known = static_cast<std::uint32_t>(p - all_.data());
+  for (const auto& one : all.items)
+    take({x.what, x.at_us, all.committed_us, one});
+}
+
+void message_traces::take(const trace_step& x) {
+  const auto i = by_trip_.find(x.of.trip);
+  if (i == reused_trip)
+    reused_steps_.push_back(x);
+  else if (i != key_index::none && all_[i].end_of(stage::read) <= x.at_us)
+    add_step(i, x);
+}
+
+/// A client can repeat a client seq before it has a response. A channel keeps
+/// the order of a sender, so each step belongs to the oldest SEND that lacks
+/// it.
+void message_traces::follow_reused() {
+  std::ranges::stable_sort(reused_steps_, {}, [](const trace_step& x) {
+    return std::tuple{x.of.trip, x.at_us, x.ends()};
+  });
+  // For each stage, the first entry of `reused_` that may still lack it.
+  std::array<std::size_t, stages> oldest{};
+  for (const auto& x : reused_steps_) {
+    const auto was_read = [&](std::size_t i) {
+      return i < reused_.size()
+             && reused_[i] <= std::tuple{x.of.trip, x.at_us, all_.size()};
+    };
+    auto& i = oldest.at(static_cast<std::size_t>(x.ends()));
+    for (; was_read(i); ++i) {
+      const auto& [trip, read_us, index] = reused_[i];
+      // The step of an older SEND may be among the dropped records.
+      const auto is_lost = read_us < from_.exact_since_us && was_read(i + 1);
+      if (trip == x.of.trip && !is_lost && all_[index].end_of(x.ends()) == 0
+          && !all_[index].is_answered()) {
+        add_step(index, x);
+        break;
+      }
+    }
   }
+}
+
+void message_traces::add_step(std::size_t i, const trace_step& x) {
+  auto& p = all_[i];
+  if (p.end_of(x.ends()) != 0)
+    return;
+  p.end_of(x.ends()) = x.at_us;
+  p.is_marks = p.is_marks || x.what == trace_event::marks;
+  if (x.what == trace_event::submitted && p.end_of(stage::read) <= x.earlier_us)
+    p.end_of(stage::user_queue) = x.earlier_us;
+  if (x.what != trace_event::answered)
+    return;
+  p.end_of(stage::log) = x.earlier_us;
+  p.id = x.of.id;
+  p.seq = x.of.seq;
+  p.verdict = x.of.verdict;
+  p.cause = x.of.cause;
+  p.no_persist = x.of.no_persist;
+  p.sync_once = x.of.sync_once;
+  auto& known = by_id_[p.id];
+  // A duplicate SEND gets the message id of the original. The id must map to
+  // the SEND that got its response first.
+  if (known == key_index::none || all_[known].end_of(stage::apply) > x.at_us)
+    known = static_cast<std::uint32_t>(i);
 }
 
 /// Applies a `late` trace record.
@@ -247,7 +276,8 @@ std::int64_t message_traces::written_us(const push_trace& x) const {
   auto last = x.since_us;
   for (const auto& one : x.to) {
     auto ends = written_.find(one.to);
-    if (ends == written_.end())
+    // A connection that has not taken the push can close much later.
+    if (one.how != traces::push::done || ends == written_.end())
       continue;
     // Find the first time that the connection finished writing after the push
     // began. That write may already have included the message.
@@ -261,6 +291,11 @@ std::int64_t message_traces::written_us(const push_trace& x) const {
 
 // -- the results --------------------------------------------------------------
 
+std::size_t message_traces::size() const {
+  return static_cast<std::size_t>(
+    std::ranges::count(all_, false, &message_progress::is_marks));
+}
+
 message_trace message_traces::with_names(std::size_t i) const {
   const read_trace in{reads_[i]};
   return {all_[i], std::string{in.from_uid}, channel_of(in),
@@ -271,7 +306,8 @@ std::vector<message_trace> message_traces::all() const {
   std::vector<message_trace> res;
   res.reserve(all_.size());
   for (std::size_t i = 0; i < all_.size(); ++i)
-    res.push_back(with_names(i));
+    if (!all_[i].is_marks)
+      res.push_back(with_names(i));
   return res;
 }
 
@@ -287,7 +323,8 @@ std::vector<message_trace> message_traces::slowest(std::size_t limit,
                                                    std::int64_t now_us) const {
   first_few<std::int64_t, std::size_t> best{limit};
   for (std::size_t i = 0; i < all_.size(); ++i)
-    if (const auto rank = -all_[i].total_until_us(now_us); best.wants(rank))
+    if (const auto rank = -all_[i].total_until_us(now_us);
+        !all_[i].is_marks && best.wants(rank))
       best.add(rank, i);
   std::vector<message_trace> res;
   for (auto i : best.take())

@@ -54,6 +54,8 @@ struct message_progress {
   rejection_cause cause = rejection_cause::none;
   bool no_persist = false;
   bool sync_once = false;
+  /// True if the SEND has turned out to be the command `markRead`.
+  bool is_marks = false;
 
   std::int64_t& end_of(stage x) {
     return ended_us[static_cast<std::size_t>(x)];
@@ -108,9 +110,7 @@ public:
   /// Builds the traces of all messages of one channel.
   message_traces(const trace_memory::view& from, const channel_key& channel);
 
-  std::size_t size() const {
-    return all_.size();
-  }
+  std::size_t size() const;
 
   std::vector<message_trace> all() const;
 
@@ -124,14 +124,29 @@ public:
                                      std::int64_t now_us) const;
 
 private:
+  /// What one trace record says about one message.
+  struct trace_step {
+    trace_event what = trace_event::submitted;
+    std::int64_t at_us = 0;
+    /// When the user actor took the message, or when the log committed it.
+    std::int64_t earlier_us = 0;
+    /// Only a response has more than `trip`.
+    answer_trace of = {};
+
+    /// The stage that this step ends.
+    stage ends() const;
+  };
+
   void begin();
   void follow(const trace& x);
-  void follow_submitted(const trace& x);
-  void answer(const trace& x);
+  void follow_trips(const trace& x, std::size_t first, std::int64_t earlier_us);
+  void follow_answers(const trace& x);
+  void take(const trace_step& x);
+  void follow_reused();
+  void add_step(std::size_t i, const trace_step& x);
   void rename(message_id reported, message_id stored);
   void push(const trace& x);
   std::int64_t written_us(const push_trace& x) const;
-  message_progress* find(trip_id trip, std::int64_t at_us);
   message_trace with_names(std::size_t i) const;
 
   /// Keeps the records of `reads_` alive.
@@ -143,6 +158,8 @@ private:
   /// that id. These are in `reused_`, sorted by id, time of the read and index.
   key_index by_trip_;
   std::vector<std::tuple<trip_id, std::int64_t, std::size_t>> reused_;
+  /// The steps of the messages in `reused_`.
+  std::vector<trace_step> reused_steps_;
   key_index by_id_;
   /// For each connection, the times when it finished writing or was closed, in
   /// ascending order.

@@ -103,6 +103,8 @@ void tapped::read(const trace& x) {
     read_trips(x, 1, "submitted to the channel");
   else if (x.what == trace_event::proposed)
     read_trips(x, 0, "proposed to the log");
+  else if (x.what == trace_event::marks)
+    read_trips(x, 0, "taken as read marks");
   else if (x.what == trace_event::answered)
     read_answers(x);
   else if (x.what == trace_event::pushed)

@@ -1,5 +1,6 @@
 // Builds the chains of a user, and has the handlers of the OnSend chain.
 
+#include "actors/basics/recording/traces.hpp"
 #include "actors/pools/channel/permission.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/pools/user/user_jwt.hpp"
@@ -95,6 +96,7 @@ submit_item item_of(const wire::send_frame& f) {
   res.topic = f.topic;
   res.stream_no = f.stream_no;
   res.payload = f.payload;
+  res.trace_no = trace_no_of(f);
   return res;
 }
 

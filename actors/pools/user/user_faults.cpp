@@ -1,6 +1,7 @@
 // What becomes of events whose handler threw.
 
 #include "actors/basics/log.hpp"
+#include "actors/basics/recording/traces.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
@@ -63,6 +64,7 @@ void user_state::set_aside(const sending& failed, std::string_view why) {
   submit_item item;
   item.flags = frame.flags;
   item.client_seq = frame.client_seq;
+  item.trace_no = trace_no_of(frame);
   item.verdict = errc::quarantined;
   item.message_id = services_->ids->next(services_->now_ms());
   services_->user_events->record(rejected_send_event(

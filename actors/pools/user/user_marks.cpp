@@ -81,6 +81,7 @@ step mark_handler::run(sending& x) {
     }
     const auto& from = x.from->content.from;
     auto answer = sendack_for(services, from, frame);
+    services.traces->took_marks(from->id(), frame);
     x.remove(i);
     if (!marks)
       answer->answer(marks.error());

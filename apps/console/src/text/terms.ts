@@ -75,6 +75,7 @@ export const tapEvents = {
   'submitted to the channel': ['Passed to the channel', '提交给频道'],
   'proposed to the log': ['Proposed to the Raft log', '提交给 Raft 日志'],
   answered: ['Responded to the sender', '已答复发送方'],
+  'taken as read marks': ['Taken as read marks', '作为已读标记处理'],
   pushed: ['Pushed', '已推送'],
   'push queue full': ['Push queue full', '推送队列已满'],
   acknowledged: ['Acknowledged', '已确认'],

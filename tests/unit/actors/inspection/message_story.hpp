@@ -6,6 +6,7 @@
 #include "messages/log/commands/command.hpp"
 #include "tests/support/recording_session.hpp"
 
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
@@ -38,10 +39,12 @@ public:
     f.channel_id = channel;
     f.channel_type = type;
     f.payload = "a secret";
+    trace_nos[seq] = actors::trace_no_of(f);
     user_batch x{"u1", nullptr, {}, {f}};
     to.read(sender->id(), x, actors::steady_us());
   }
 
+  /// Returns the batch of the last SEND with the client seq `seq`.
   submit_batch batch(std::uint32_t seq, message_id id = 0,
                      errc verdict = errc::none) const {
     submit_batch x;
@@ -50,6 +53,7 @@ public:
     x.from = sender;
     submit_item item;
     item.client_seq = seq;
+    item.trace_no = trace_nos.contains(seq) ? trace_nos.at(seq) : 0;
     item.message_id = id;
     item.seq = verdict == errc::none ? id % 1'000 : 0;
     item.verdict = verdict;
@@ -86,6 +90,7 @@ public:
   std::shared_ptr<recording_session> sender
     = std::make_shared<recording_session>(1, io);
   wire::header_flags flags;
+  std::map<std::uint32_t, std::uint32_t> trace_nos;
   traces to;
 };
 

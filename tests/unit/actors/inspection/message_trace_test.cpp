@@ -108,6 +108,72 @@ TEST_F(message_trace_test, separates_messages_with_the_same_client_seq) {
   EXPECT_EQ(found[1].id, 2'002u);
 }
 
+TEST_F(message_trace_test, ends_each_of_several_open_sends_with_one_seq) {
+  read(7, "first");
+  read(7, "second");
+  to.submitted(batch(7), actors::steady_us());
+  to.submitted(batch(7), actors::steady_us());
+  std::thread{[this] { answer(7, 2'001); }}.join();
+  EXPECT_EQ(all().at(0).id, 2'001u);
+  EXPECT_EQ(all().at(1).reached(), stage::channel_queue);
+  const auto before = actors::steady_us();
+  while (actors::steady_us() == before)
+    continue;
+  answer(7, 2'002);
+  EXPECT_EQ(all().at(0).id, 2'001u);
+  EXPECT_EQ(all().at(1).id, 2'002u);
+}
+
+TEST_F(message_trace_test, separates_two_chats_with_the_same_client_seq) {
+  read(7, "n");
+  read(7, "n", "g2");
+  answer(7, 2'002);
+  EXPECT_FALSE(
+    (message_traces{to.look(), {2, "g1"}}.all().at(0).is_answered()));
+  EXPECT_EQ((message_traces{to.look(), {2, "g2"}}.all().at(0).id), 2'002u);
+}
+
+TEST_F(message_trace_test, separates_http_messages_with_the_same_number) {
+  auto first = batch(0, 2'001);
+  first.from = nullptr;
+  first.items.front().client_msg_no = "key";
+  auto second = first;
+  second.channel.id = "g2";
+  second.items.front().message_id = 2'002;
+  to.read_over_http(first);
+  to.read_over_http(second);
+  to.answered_over_http(second, errc::none);
+  EXPECT_FALSE(
+    (message_traces{to.look(), {2, "g1"}}.all().at(0).is_answered()));
+  to.answered_over_http(first, errc::none);
+  EXPECT_EQ(all().at(0).id, 2'001u);
+  EXPECT_EQ(all().at(1).id, 2'002u);
+}
+
+TEST_F(message_trace_test, does_not_list_read_marks_as_a_message) {
+  read(7, "marks");
+  read(8, "message");
+  wire::send_frame marks;
+  marks.client_seq = 7;
+  marks.channel_id = "g1";
+  marks.channel_type = channel_type::group;
+  to.took_marks(sender->id(), marks);
+  EXPECT_EQ(only().client_msg_no, "message");
+  const message_traces found{to.look(), {2, "g1"}};
+  EXPECT_EQ(found.size(), 1u);
+  EXPECT_EQ(found.slowest(9, actors::steady_us()).size(), 1u);
+}
+
+TEST_F(message_trace_test, does_not_wait_for_a_connection_that_is_closing) {
+  accept(7, "n7", 2'001);
+  push(2'001, {{5, traces::push::gone}});
+  const auto pushed = only().end_of(stage::write);
+  while (actors::steady_us() <= pushed)
+    continue;
+  to.note(trace_event::closed, 5, "u2");
+  EXPECT_EQ(only().end_of(stage::write), pushed);
+}
+
 TEST_F(message_trace_test, joins_many_messages_of_which_some_reuse_a_seq) {
   for (std::uint32_t i = 0; i < 3'000; ++i) {
     const auto before = actors::steady_us();
