@@ -5,11 +5,16 @@
 #include "actors/inspection/port/survey.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/stored_messages/message_tables.hpp"
+#include "actors/inspection/stored_messages/stream_facts.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/log/queries/look_up.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/search/search_payload.hpp"
 #include "messages/tables/feature_rows.hpp"
 
+#include <algorithm>
 #include <optional>
+#include <string>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -35,6 +40,8 @@ waiting<result<history>> read_with_deleted(shell_call& call,
 struct named_message {
   table facts;
   std::optional<stored_message> found = {};
+  /// It is set for a streamed message that is not deleted.
+  std::optional<streamed_answer> streamed = {};
 };
 
 /// Reads the message in the second argument.
@@ -49,8 +56,17 @@ read_named_message(shell_call& call, const channel_key& channel) {
   if (!x)
     co_return failed_read(x.error());
   named_message res{state_table(channel, seq, *x)};
-  if (!x->messages.empty())
-    res.found = x->messages.front();
+  if (x->messages.empty())
+    co_return res;
+  res.found = x->messages.front();
+  if (res.found->deleted || !search::has_streams(res.found->body))
+    co_return res;
+  fetch_streams query{
+    channel, {std::string{res.found->body.client_msg_no}}, {}, {seq}};
+  auto streams = co_await call.read(std::move(query));
+  if (!streams)
+    co_return failed_read(streams.error());
+  res.streamed.emplace(std::move(streams->front()));
   co_return res;
 }
 
@@ -128,6 +144,8 @@ waiting<table> run_message(shell_call& call, const channel_key& channel) {
     co_return x.error();
   if (const auto& found = x->found) {
     add_metadata(x->facts, *found);
+    if (x->streamed)
+      x->streamed->add_state(x->facts, 0);
     if (const auto e
         = co_await add_pin_facts(call, channel, found->seq, x->facts);
         e != errc::none)
@@ -159,6 +177,37 @@ table without_payload(const shell_call& call, const channel_key& channel,
   return with_stale_fact(call, std::move(res));
 }
 
+/// A large payload leaves this much for the beginning of a streamed text. The
+/// response then still fits the shell's limit.
+constexpr std::size_t streamed_part_bytes_min = 16 << 10;
+
+/// Adds the part that `--stream` and `--offset` choose.
+/// Errors: returns what is wrong with these options, or else an empty text.
+std::string_view add_content(named_message& x, const stored_message& found,
+                             const request& asked) {
+  const auto offset = static_cast<std::size_t>(asked.number("offset", 0));
+  const auto number = static_cast<std::size_t>(asked.number("stream", 0));
+  if (number != 0) {
+    if (!x.streamed || number > x.streamed->count())
+      return "the message has no such stream";
+    x.streamed->add_state(x.facts, number - 1);
+    if (!x.streamed->add_text(x.facts, number - 1, offset, payload_part_bytes))
+      return "--offset is after the end of the stream";
+    return {};
+  }
+  const auto size = found.body.payload.size();
+  if (offset > size)
+    return "--offset is after the end of the payload";
+  add_payload(x.facts, found, offset);
+  if (x.streamed) {
+    const auto left = payload_part_bytes - std::min(size, payload_part_bytes);
+    x.streamed->add_state(x.facts, 0);
+    x.streamed->add_text(x.facts, 0, 0,
+                         std::max(left, streamed_part_bytes_min));
+  }
+  return {};
+}
+
 waiting<table> run_payload(shell_call& call, const channel_key& channel) {
   if (!call.of.config->inspection.payloads_on)
     co_return without_payload(
@@ -176,13 +225,9 @@ waiting<table> run_payload(shell_call& call, const channel_key& channel) {
                              "may have deleted the message"),
       "unavailable");
   if (const auto& found = x->found; found && !found->deleted) {
-    const auto offset
-      = static_cast<std::size_t>(call.asked.number("offset", 0));
-    if (offset > found->body.payload.size())
-      co_return ended(outcome::usage,
-                      "--offset is after the end of the payload");
+    if (const auto why = add_content(*x, *found, call.asked); !why.empty())
+      co_return ended(outcome::usage, std::string{why});
     note_payload_read(call, channel, found->seq);
-    add_payload(x->facts, *found, offset);
   }
   co_return with_stale_fact(call, std::move(x->facts));
 }
@@ -220,8 +265,8 @@ void add_message_commands(registry& to, const node_parts& of) {
                    "List the messages after this sequence number"}};
   to.add(std::move(page));
   auto one = message_command(of, "message", run_message);
-  one.sentence
-    = "Show a stored message and the time of each stage on all nodes";
+  one.sentence = "Show a stored message, the state of its stream or press, and "
+                 "the time of each stage on all nodes";
   one.example = "message g1/2 120";
   one.limit = rows_max;
   one.options = {{"trace", type::text, 1, 20,
@@ -230,10 +275,13 @@ void add_message_commands(registry& to, const node_parts& of) {
   to.add(std::move(one));
   auto payload = message_command(of, "payload", run_payload);
   payload.needs = role::operate;
-  payload.sentence = "Show the payload of a stored message, and log the read";
+  payload.sentence = "Show the payload of a stored message and the text of a "
+                     "streamed answer, and log the read";
   payload.example = "payload g1/2 120";
   payload.options = {{"offset", type::number, 0, INT32_MAX,
-                      "Begin at this byte of the payload"}};
+                      "Begin at this byte of the payload, or of the stream"},
+                     {"stream", type::number, 1, streams_per_message_max,
+                      "Show only the stream with this number"}};
   to.add(std::move(payload));
 }
 

@@ -206,25 +206,30 @@ void add_stages(table& to, const std::vector<node_answer>& all) {
     {{"trace", trace}, {"origin", origin, kind::number}, {"silent", silent}});
 }
 
-void add_payload(table& to, const stored_message& x, std::size_t offset) {
-  const auto rest = x.body.payload.substr(offset);
-  const auto whole = x.body.payload;
+encoded_part part_at(std::string_view whole, std::size_t offset,
+                     std::size_t bytes_max) {
+  const auto rest = whole.substr(offset);
   // The offset can be inside a character.
   const auto is_text = whole.find('\0') == std::string_view::npos
                        && utf8_prefix_size(whole) == whole.size()
                        && utf8_prefix_size(rest) == rest.size();
-  auto part = rest.substr(0, payload_part_bytes);
+  auto part = rest.substr(0, bytes_max);
   if (is_text)
     part = part.substr(0, utf8_prefix_size(part));
-  const auto next = part.size() < rest.size() ? offset + part.size() : 0;
+  return {is_text ? "utf8" : "base64",
+          is_text ? std::string{part} : wire::base64_encode(as_bytes(part)),
+          part.size() < rest.size() ? offset + part.size() : 0};
+}
+
+void add_payload(table& to, const stored_message& x, std::size_t offset) {
+  auto part = part_at(x.body.payload, offset, payload_part_bytes);
   to.facts.insert(to.facts.end(),
                   {{"version", std::to_string(x.version), kind::number},
                    {"size", payload_size_of(x), kind::bytes},
                    {"offset", std::to_string(offset), kind::number},
-                   {"encoding", is_text ? "utf8" : "base64"},
-                   {"payload", is_text ? std::string{part}
-                                       : wire::base64_encode(as_bytes(part))},
-                   {"next", unless_zero(next)}});
+                   {"encoding", std::move(part.encoding)},
+                   {"payload", std::move(part.text)},
+                   {"next", unless_zero(part.next)}});
 }
 
 } // namespace jindou::actors::inspection

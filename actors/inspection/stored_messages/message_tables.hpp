@@ -46,6 +46,19 @@ void add_stages(table& to, const std::vector<node_answer>& all);
 /// many, which must fit the shell's limit of 1 MiB.
 constexpr std::size_t payload_part_bytes = 128 << 10;
 
+/// A part of a payload or of a streamed text, as a response holds it.
+struct encoded_part {
+  /// It is `utf8` or `base64`.
+  std::string encoding;
+  std::string text;
+  /// The offset of the next part, or 0 if this is the last one.
+  std::size_t next = 0;
+};
+
+/// Shape: `offset` is at most the size of `whole`.
+encoded_part part_at(std::string_view whole, std::size_t offset,
+                     std::size_t bytes_max);
+
 /// Adds the part of a payload that begins at `offset`.
 /// Shape: `offset` is at most the size of the payload.
 void add_payload(table& to, const stored_message& x, std::size_t offset);

@@ -197,7 +197,7 @@ test('a rejected call names its channel, field or limit until an erasure', async
 
 test('the manual has each state of the console', () => {
   const states = /^ {2}(\w+): \[\s*\[\s*'(.*?)'/gm;
-  const all = [...read('apps/console/src/text/social.ts').matchAll(states)];
+  const all = ['social', 'answers'].flatMap((x) => [...read(`apps/console/src/text/${x}.ts`).matchAll(states)]);
   assert.ok(all.length > 20);
   for (const [, word, title] of all)
     assert.ok(manual.includes(`| ${title} | \`${word}\` |`), word);

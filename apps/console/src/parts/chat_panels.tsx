@@ -3,10 +3,10 @@ import { usePages } from '../api/paging';
 import { every, useCommand } from '../api/polling';
 import type { Row, Table } from '../api/table';
 import { channelWord, option, userWord } from '../api/words';
-import { lookUp, say, t } from '../text/language';
+import { t } from '../text/language';
 import { chatStates } from '../text/social';
-import { Badge, State } from './badge';
 import { Filter } from './choice';
+import { Explained } from './explained';
 import { type Custom, type Item, List } from './list';
 import { Empty, Panel } from './panel';
 import { Text } from './text';
@@ -22,25 +22,13 @@ export interface Chat {
 const lineOf = (command: string, { channel, uid, seq }: Chat) =>
   `${command} ${channelWord(channel)}${uid ? ` ${userWord(uid)}` : ''}${option('seq', seq)}`;
 
-function Explained({ word, brief }: { word?: string; brief?: boolean }) {
-  const known = lookUp(chatStates, word);
-  if (!known) return <State word={word} />;
-  const [title, meaning, tone] = known;
-  return (
-    <>
-      <Badge tone={tone}>{say(title)}</Badge>
-      {!brief && <span class="detail">{say(meaning)}</span>}
-    </>
-  );
-}
-
 function Rows({ table, columns, empty }: { table: Table; columns: Item[]; empty: string }) {
   const { obstacle, channel } = table.facts;
   return (
     <>
       {obstacle && (
         <p class="notice">
-          <Explained word={obstacle} />
+          <Explained among={chatStates} word={obstacle} />
         </p>
       )}
       {table.rows.length === 0 ? (
@@ -52,7 +40,11 @@ function Rows({ table, columns, empty }: { table: Table; columns: Item[]; empty:
   );
 }
 
-const state: Custom = { name: 'state', wide: true, show: (x) => <Explained word={x.state} /> };
+const state: Custom = {
+  name: 'state',
+  wide: true,
+  show: (x) => <Explained among={chatStates} word={x.state} />,
+};
 
 const rejection = (x: Row) =>
   x.cause && (
@@ -68,7 +60,11 @@ export function Reactions(chat: Chat) {
   const answer = useCommand(`${lineOf('reactions', chat)} --limit 1000`, every.slow);
   const columns: Item[] = chat.uid
     ? ['time', 'seq', state, { name: 'reason', wide: true, show: rejection }]
-    : ['time', 'uid', { name: 'state', show: (x) => <Explained word={x.state} brief /> }];
+    : [
+        'time',
+        'uid',
+        { name: 'state', show: (x) => <Explained among={chatStates} word={x.state} brief /> },
+      ];
   return (
     <Panel id="reactions" title={t('reactions')} hint={t('reactionsHint')} answer={answer}>
       {(table) => (

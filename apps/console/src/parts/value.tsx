@@ -93,6 +93,7 @@ const texts: Record<string, Show> = {
   upgraded: flag(),
   finalized: flag(),
   user_group: flag(),
+  stream_private: flag(),
   hide_presence: flag(),
   hide_read_marks: flag(),
 };

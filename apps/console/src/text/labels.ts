@@ -1,4 +1,5 @@
 // The console's own texts: titles, buttons and explanations.
+import { answers } from './answers';
 import { changes } from './changes';
 import { files } from './files';
 import type { Phrase } from './language';
@@ -7,6 +8,7 @@ import { social } from './social';
 import { support } from './support';
 
 export const labels = {
+  ...answers,
   ...changes,
   ...files,
   ...reports,

@@ -133,6 +133,12 @@ export const names = {
 
   // Messages
   seq: ['Seq', '序号'],
+  streams: ['Streams', '流数量'],
+  stream_ended: ['Ended', '结束时间'],
+  stream_size: ['Size of the text', '文本大小'],
+  stream_key: ['Key of the stream', '流的键'],
+  stream_private: ['Hidden from users', '对用户隐藏'],
+  stream_error: ['Error', '错误'],
   message_id: ['Message id', '消息 ID'],
   number: ['Client message number', '客户端消息编号'],
   from: ['Sender', '发送方'],

@@ -35,7 +35,7 @@ export const social = {
   memberUid: ['Uid of a member', '成员的 UID'],
 } as const satisfies Record<string, Phrase>;
 
-type Explanation = [title: Phrase, meaning: Phrase, tone: Tone];
+export type Explanation = [title: Phrase, meaning: Phrase, tone: Tone];
 
 /** The column `state` and the fact `obstacle` of `reactions`, `receipts` and `presence`. */
 export const chatStates: Record<string, Explanation> = {
