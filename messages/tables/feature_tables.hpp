@@ -70,7 +70,7 @@ using feature_tables = table_list<
   inbox_mark_row, reminder_row, reminder_due_row, group_rules_row,
   silence_by_user_row, kept_unread_row, draft_reply_row, observer_row,
   group_labels_row, erased_group_row, thread_reply_row, thread_row,
-  reply_root_row, first_press_row>;
+  reply_root_row, first_press_row, promotion_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

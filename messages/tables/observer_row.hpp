@@ -45,4 +45,33 @@ struct observer_row {
   }
 };
 
+/// When an observer last became a member. The `join_row` then still has the
+/// start of the observation, which plain members must not learn. So for them
+/// the later of the two rows counts, and this one can outlive the membership.
+struct promotion_row {
+  channel_key channel;
+  std::string uid;
+  /// As in `join_row`.
+  message_seq after_seq = 0;
+  std::uint64_t joined_at_ms = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(70),
+    .name = "promotion",
+    .key_columns = 3,
+    .owned_by = owner::channel,
+    .level = eighth_feature_level,
+    .goes_at = message_stage::never,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"channel_type"}, x.channel.type);
+    f({"channel_id", content::channel_id}, x.channel.id);
+    // The export already has the time of the membership.
+    f({"uid", content::other_uid}, x.uid);
+    f({"after_seq"}, x.after_seq);
+    f({"joined_at_ms"}, x.joined_at_ms);
+  }
+};
+
 } // namespace jindou::keyed
