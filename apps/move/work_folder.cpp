@@ -58,7 +58,10 @@ void work_folder::save_state(const old_state& x) const {
 
 void work_folder::remove_state() const {
   std::error_code ignored;
-  std::filesystem::remove(path_ / state_name, ignored);
+  const auto file = path_ / state_name;
+  std::filesystem::remove(file, ignored);
+  // A run that was killed in `save_state` has left the tokens there too.
+  std::filesystem::remove(file.string() + ".new", ignored);
 }
 
 bool work_folder::save(const std::string& name, const std::string& why,

@@ -208,12 +208,17 @@ result<void> make_copy_folder(const std::string& dir) {
   return {};
 }
 
+std::string copy_mark_path(const std::string& dir) {
+  return dir + "/unfinished";
+}
+
 void drop_copy(const std::string& dir) {
   ::unlink(copy_manifest_path(dir).c_str()); // the last thing written
   for (auto suffix : {"", "-wal", "-shm"})   // of who has looked into it
     ::unlink((copy_store_path(dir) + suffix).c_str());
   drop_secrets(dir);
   drop_copied_files(dir);
+  ::unlink(copy_mark_path(dir).c_str());
 }
 
 void drop_copied_files(const std::string& dir) {

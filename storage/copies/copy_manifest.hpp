@@ -99,6 +99,9 @@ result<copy_manifest> verify_copy(const std::string& dir,
 /// Errors: `fault::foreign` if something lies in it, `readonly`, `io`.
 result<void> make_copy_folder(const std::string& dir);
 
+/// Returns the file that marks a backup which a node is writing.
+std::string copy_mark_path(const std::string& dir);
+
 /// Takes out what a failed backup left, so that the directory will do again.
 void drop_copy(const std::string& dir);
 

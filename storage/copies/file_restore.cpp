@@ -4,6 +4,7 @@
 #include "storage/plain_file.hpp"
 #include "storage/start/store_start.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <unistd.h>
@@ -27,24 +28,33 @@ public:
     // nop
   }
 
+  incoming_files(const incoming_files&) = delete;
+  incoming_files& operator=(const incoming_files&) = delete;
+
+  /// Removes the copies of a batch that an error has ended.
+  ~incoming_files() {
+    for (const auto& key : keys_)
+      ::unlink(draft_path(key).c_str());
+  }
+
   /// Returns false if the source is not the file that `x` describes.
   result<bool> add(const std::string& source, const listed_file& x) {
-    const auto draft = draft_path(keys_.size());
+    const auto draft = draft_path(x.key);
     if (auto done = make_folders_for(draft); !done)
       return done.error();
     ::unlink(draft.c_str()); // of an interrupted restore
     const auto copied = copy_summed(
       source, draft, [](byte_span, std::uint64_t) { return result<void>{}; });
+    if (!copied || copied->unreadable || copied->sum != x.sum)
+      ::unlink(draft.c_str());
     if (!copied)
       return copied.error();
     // Wrong permissions are no corruption, and the operator can correct them.
     if (const auto& why = copied->unreadable;
         why && why->what == fault::readonly)
       return *why;
-    if (copied->unreadable || copied->sum != x.sum) {
-      ::unlink(draft.c_str());
+    if (copied->unreadable || copied->sum != x.sum)
       return false;
-    }
     keys_.push_back(x.key);
     if (keys_.size() == restored_files_per_sync)
       if (auto done = move_in(); !done)
@@ -71,8 +81,8 @@ private:
     // a file whose hold ends between this read and the move.
     if (holds_ != nullptr)
       holds_->refresh();
-    for (std::size_t i = 0; i < keys_.size(); ++i)
-      if (auto done = place(draft_path(i), keys_[i]); !done)
+    for (const auto& key : keys_)
+      if (auto done = place(draft_path(key), key); !done)
         return done;
     keys_.clear();
     return {};
@@ -95,8 +105,11 @@ private:
     return {};
   }
 
-  std::string draft_path(std::size_t i) const {
-    return dir_ + "/.incoming/" + name_ + '-' + std::to_string(i);
+  /// The name begins like that of an upload of this key. So a running node
+  /// deletes the copy of a killed restore together with the file.
+  std::string draft_path(std::string key) const {
+    std::ranges::replace(key, '/', '-');
+    return dir_ + "/.incoming/" + key + '_' + name_;
   }
 
   std::string dir_;

@@ -103,7 +103,6 @@ bool holds_store(const std::string& path) {
 /// Makes the sign by which starts know that there is to be a store. What an
 /// interrupted restore left gives way.
 result<void> begin(const std::string& path, const std::string& data_dir) {
-  drop_log(path);
   ::unlink(path.c_str());
   auto sign = plain_file::open(path, plain_file::mode::create);
   if (!sign)
@@ -181,11 +180,8 @@ result<restored_store> restore(const std::string& backup_dir,
   if (auto done = begin(path, data_dir); !done)
     return done.error();
   auto res = fill(*folder, {backup_dir, data_dir, files_dir}, progress, to);
-  if (!res) { // the sign stays, but takes no space
-    drop_log(path);
-    std::error_code ignored;
-    fs::resize_file(path, 0, ignored);
-  }
+  if (!res)
+    static_cast<void>(folder->remove_drafts()); // A start tries again.
   return res;
 }
 

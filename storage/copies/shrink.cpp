@@ -96,15 +96,12 @@ result<shrunk_store> shrink(const std::string& data_dir) {
   auto folder = data_folder::open(data_dir);
   if (!folder)
     return folder.error();
-  auto draft = data_dir + "/store.shrinking";
-  // An interrupted run may have left these temporary files.
-  for (const auto* x : {"", "-journal"})
-    ::unlink((draft + x).c_str());
+  const auto draft = folder->shrinking_path();
   auto size = make_draft(path, draft, old);
   auto done = size ? sync_folder(data_dir) : result<void>{size.error()};
   if (done && std::rename(draft.c_str(), path.c_str()) != 0)
     done = system_error(errno, "rename " + draft);
-  ::unlink(draft.c_str());
+  static_cast<void>(folder->remove_drafts()); // A start tries again.
   if (done)
     done = sync_folder(data_dir);
   if (!done)

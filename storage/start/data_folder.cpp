@@ -12,6 +12,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 #include <utility>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -57,6 +58,8 @@ result<data_folder> data_folder::open(const std::string& path) {
     return done.error();
   data_folder res{path};
   if (auto done = res.lock(); !done)
+    return done.error();
+  if (auto done = res.remove_drafts(); !done)
     return done.error();
   res.share_reserve();
   return res;
@@ -176,6 +179,20 @@ result<void> data_folder::leave_sign() {
   return sync_folder(path_);
 }
 
+result<void> data_folder::remove_drafts() const {
+  const auto restoring = restoring_path();
+  std::vector names{shrinking_path()};
+  for (const auto* x : {"-journal", "-wal", "-shm"})
+    names.insert(names.end(), {shrinking_path() + x, restoring + x});
+  for (const auto& x : names)
+    if (::unlink(x.c_str()) != 0 && errno != ENOENT)
+      return system_error(errno, "remove " + x);
+  // The empty file still keeps a node from starting with a new store.
+  if (::truncate(restoring.c_str(), 0) != 0 && errno != ENOENT)
+    return system_error(errno, "truncate " + restoring);
+  return {};
+}
+
 std::string data_folder::made_path() const {
   return path_ + "/store.made";
 }
@@ -190,6 +207,10 @@ std::string data_folder::store_path() const {
 
 std::string data_folder::restoring_path() const {
   return path_ + "/store.restoring";
+}
+
+std::string data_folder::shrinking_path() const {
+  return path_ + "/store.shrinking";
 }
 
 } // namespace jindou::storage

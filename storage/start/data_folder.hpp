@@ -10,6 +10,7 @@ namespace jindou::storage {
 /// alone, with a reserve of disk space for bad days.
 class data_folder {
 public:
+  /// It also calls `remove_drafts`.
   /// Errors: `fault::locked` when another process has it, `fault::readonly`,
   ///         `fault::full`, `fault::io`.
   static result<data_folder> open(const std::string& path);
@@ -63,6 +64,13 @@ public:
   /// Where a restore builds the store; there only while one is under way, or
   /// when one was interrupted.
   std::string restoring_path() const;
+
+  /// Where a shrink builds the store.
+  std::string shrinking_path() const;
+
+  /// Removes the data that a failed or interrupted shrink or restore has left,
+  /// because no erasure reaches it.
+  result<void> remove_drafts() const;
 
 private:
   explicit data_folder(std::string path) : path_(std::move(path)) {

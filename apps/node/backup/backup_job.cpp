@@ -2,6 +2,7 @@
 
 #include "apps/node/start/store_fault.hpp"
 #include "messages/actors.hpp"
+#include "storage/copies/running_backup.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/plain_file.hpp"
 
@@ -95,11 +96,15 @@ storage::result<void> backup_job::check_space() const {
 
 void backup_job::run(std::stop_token stop) {
   stop_ = std::move(stop);
+  const auto& data_dir = parts_.config->node.data_dir;
+  storage::note_running_backup(data_dir, state_.dir);
   try {
     const auto done = make();
+    if (!done)
+      storage::drop_copy(state_.dir);
+    storage::forget_running_backup(data_dir, state_.dir);
     if (done)
       return succeed();
-    storage::drop_copy(state_.dir);
     fail(words_of(done.error()));
   } catch (...) {
     storage::drop_copy(state_.dir);

@@ -1,6 +1,7 @@
 #include "apps/node/backup/backup_runner.hpp"
 
 #include "apps/node/start/start_deadline.hpp"
+#include "storage/copies/running_backup.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -24,6 +25,18 @@ backup_runner::backup_runner(actors::service_context& context,
   context_.set_backlog(0);
 }
 
+actors::waiting<void> backup_runner::remove_interrupted() {
+  auto job = [data_dir = parts_.config->node.data_dir](const std::stop_token&) {
+    if (const auto dir = storage::remove_interrupted_backup(data_dir);
+        !dir.empty())
+      spdlog::warn("[backup-interrupted] the node ended during a backup into "
+                   "{}, and has now removed that incomplete copy",
+                   dir);
+  };
+  co_await context_.run_blocking(std::move(job));
+  has_removed_interrupted_ = true;
+}
+
 std::string backup_runner::start(const std::string& dir, end_handler then) {
   if (dir.empty() || dir[0] != '/')
     return "dir must be an absolute path of the node";
@@ -39,6 +52,8 @@ std::string backup_runner::start(const std::string& dir, end_handler then) {
 
 actors::waiting<void> backup_runner::run(std::shared_ptr<backup_job> job,
                                          end_handler then) {
+  while (!has_removed_interrupted_)
+    co_await context_.sleep_for(std::chrono::milliseconds{10});
   auto prepare = [job](const std::stop_token&) { return job->prepare(); };
   if (co_await context_.run_blocking(std::move(prepare))) {
     // Without a majority the copy is made all the same: it is how the last

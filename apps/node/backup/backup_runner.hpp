@@ -18,6 +18,10 @@ public:
 
   backup_runner(actors::service_context& context, backup_parts parts);
 
+  /// Removes the backup that the node was writing when it was killed. No backup
+  /// begins before this has ended.
+  actors::waiting<void> remove_interrupted();
+
   /// Begins a backup into an absolute path. Returns why it cannot, or "". Only
   /// a scheduled backup has a `then`.
   std::string start(const std::string& dir, end_handler then = {});
@@ -33,6 +37,7 @@ private:
 
   actors::service_context& context_;
   backup_parts parts_;
+  bool has_removed_interrupted_ = false;
 };
 
 } // namespace jindou::app

@@ -91,6 +91,7 @@ actors::waiting<void> backup_scheduler::keep_space_for_messages() const {
 
 actors::waiting<void> backup_scheduler::run() {
   context_.start(keep_space_for_messages());
+  co_await runner_.remove_interrupted();
   for (;;) {
     const auto pause = co_await step(backup_clock_s());
     co_await context_.wait_for_work(context_.now() + pause);

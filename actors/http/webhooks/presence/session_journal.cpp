@@ -54,8 +54,13 @@ bool write_at(int fd, std::size_t offset, byte_span bytes) {
 bool replace_file(const std::string& path, byte_span bytes) {
   auto draft = path + ".new";
   auto fill = [&](int fd) { return write_at(fd, 0, bytes) && fsync(fd) == 0; };
-  return with_file(draft, O_WRONLY | O_CREAT | O_TRUNC, fill)
-         && std::rename(draft.c_str(), path.c_str()) == 0;
+  if (with_file(draft, O_WRONLY | O_CREAT | O_TRUNC, fill)
+      && std::rename(draft.c_str(), path.c_str()) == 0)
+    return true;
+  const auto failure = errno;
+  ::unlink(draft.c_str()); // It has uids.
+  errno = failure;
+  return false;
 }
 
 byte_vector records_of_logins(const std::vector<online_session>& all) {

@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <fstream>
@@ -356,7 +357,9 @@ TEST_F(file_backup_test, restores_missing_files_and_deletes_none) {
   const auto later = key('9', '9', '9');
   write(to + b, "second");
   write(to + later, "later");
-  write(to + ".incoming/restored-0", "of an interrupted restore");
+  auto draft = a;
+  std::ranges::replace(draft, '/', '-');
+  write(to + ".incoming/" + draft + "_restored", "of an interrupted restore");
   const auto done = restore_files(dir(1), listed(1), to, go_on);
   ASSERT_TRUE(done);
   EXPECT_EQ((std::vector{done->added, done->kept, done->corrupt}),
@@ -364,6 +367,14 @@ TEST_F(file_backup_test, restores_missing_files_and_deletes_none) {
   EXPECT_EQ(read(to + a), read(live(a)));
   EXPECT_EQ(read(to + b) + read(to + later), "secondlater");
   EXPECT_FALSE(fs::exists(to + c));
+  EXPECT_TRUE(fs::is_empty(to + ".incoming"));
+}
+
+TEST_F(file_backup_test, a_failed_restore_leaves_no_copy) {
+  back_up(1);
+  const auto to = folder / "restored/";
+  EXPECT_FALSE(
+    restore_files(dir(1), listed(1), to, [](auto, auto) { return false; }));
   EXPECT_TRUE(fs::is_empty(to + ".incoming"));
 }
 
