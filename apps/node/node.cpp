@@ -12,57 +12,10 @@
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
-#include <algorithm>
-#include <thread>
+#include <memory>
+#include <utility>
 
 namespace jindou::app {
-
-namespace {
-
-void end_actor(const sweeper_actor& x) {
-  if (x)
-    caf::anon_send_exit(x, caf::exit_reason::user_shutdown);
-}
-
-/// Ends the actors of a directory and waits until they are gone, for as long as
-/// a handler may take.
-template <class Directory>
-void end_all(const std::shared_ptr<Directory>& of) {
-  if (!of)
-    return;
-  auto all = of->close();
-  for (auto& x : all)
-    caf::anon_send_exit(x.handle, caf::exit_reason::user_shutdown);
-  auto until = std::chrono::steady_clock::now() + limits::handler_time_max;
-  for (auto& x : all)
-    while (!x.lease->closed() && std::chrono::steady_clock::now() < until)
-      std::this_thread::sleep_for(std::chrono::milliseconds{1});
-}
-
-/// Returns false if requests were still in progress at `deadline`.
-bool wait_until_quiet(std::chrono::steady_clock::time_point deadline,
-                      const auto&... pools) {
-  while (((pools->depth() > 0) || ...)) {
-    if (std::chrono::steady_clock::now() >= deadline)
-      return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds{5});
-  }
-  return true;
-}
-
-void close_if_present(const auto& part) {
-  if (part)
-    part->close();
-}
-
-void stop_if_present(const auto& x) {
-  if (x)
-    x->stop();
-}
-
-} // namespace
-
-using namespace std::chrono_literals;
 
 // -- start --------------------------------------------------------------------
 
@@ -236,94 +189,6 @@ node::request node::impl::poll() {
   return requested_;
 }
 
-// -- stop ---------------------------------------------------------------------
-
-/// True if this node can serve its clients, and another member can take them.
-bool node::impl::serves_with_peers() const {
-  return member_ && replicas_->slots()->cache_validity->serves()
-         && std::ranges::any_of(peers_->status().links, &peer::link_status::up);
-}
-
-void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
-  stopping_ = true;
-  stop_services(services_.get(), actors::node_part::listeners, deadline);
-  spdlog::info("[node-stopping] node is shutting down and finishing the "
-               "requests in progress");
-  auto in_waves = gateway_ && serves_with_peers();
-  if (gateway_)
-    gateway_->stop_accepting();
-  if (gateway_ && !in_waves)
-    gateway_->stop_reading();
-  // A node that joins or was removed leads no group.
-  if (member_ && requested_ == request::none) {
-    back_end_.drain(deadline); // the next leaders go on from its positions
-    member_->hand_over();
-  }
-  if (in_waves) // The other half is for the last responses and for HTTP.
-    gateway_->close_in_waves(ms(deadline - std::chrono::steady_clock::now())
-                               / 2,
-                             [this] { return serves_with_peers(); });
-  if (client_api_)
-    client_api_->begin_stop(); // The listeners share the time.
-  if (moderators_)
-    moderators_->begin_stop();
-  if (http_)
-    http_->stop();
-  if (moderators_)
-    moderators_->stop();
-  if (client_api_)
-    client_api_->stop();
-  auto quiet
-    = !users_ || wait_until_quiet(deadline, users_, channels_, pushers_);
-  if (!gateway_)
-    return;
-  // After the waves, each session closes itself behind its last response.
-  if (!in_waves || !quiet)
-    gateway_->close_all(wire::reason::unknown, {}, 0ms);
-  gateway_->join(2s);
-}
-
-void node::impl::stop() {
-  if (std::exchange(stopped_, true) || !system_)
-    return;
-  auto deadline = std::chrono::steady_clock::now()
-                  + ms(config_->node.shutdown_time) * 8 / 10;
-  stop_serving(deadline);
-  if (shell_relay_)
-    shell_relay_->answer_by(nullptr);
-  shells_ = nullptr; // its answers come from what ends now
-  // Watching must store "last seen", also if the clients have used up the time.
-  stop_services(services_.get(), actors::node_part::pools,
-                std::max(deadline, std::chrono::steady_clock::now() + 2s));
-  end_actor(std::exchange(sweeper_, nullptr));
-  change_router_->close();
-  jwt_.close();
-  end_all(users_);
-  end_all(channels_);
-  back_end_.drain(deadline); // the log-outs
-  stop_services(services_.get(), actors::node_part::store, deadline);
-  services_ = nullptr;
-  close_if_present(actions_);
-  back_end_.close();
-  presence_ = nullptr;
-  port_ = nullptr;
-  probe_ = nullptr;
-  http_probe_ = nullptr;
-  stop_if_present(pushers_);
-  if (replicas_)
-    replicas_->stop(*system_);
-  close_if_present(member_);
-  close_if_present(peers_); // of a start that failed; receivers hold actors
-  for (auto* listener : {&http_, &client_api_, &moderators_})
-    listener->reset();
-  user_services_ = nullptr;
-  channel_services_ = nullptr;
-  replicas_ = nullptr;
-  pushers_ = nullptr;
-  system_ = nullptr; // waits for its actors
-  spdlog::info("[node-stopped] node has written all data and stopped");
-}
-
 // -- the node -----------------------------------------------------------------
 
 node::node(std::unique_ptr<impl> x) : impl_(std::move(x)) {
@@ -343,6 +208,10 @@ node::start(const configs::options& chosen,
 
 void node::stop() {
   impl_->stop();
+}
+
+std::function<std::string()> node::shutdown_state() const {
+  return [of = impl_->progress()] { return of->awaited(); };
 }
 
 void node::announce(banner_printer print) const {

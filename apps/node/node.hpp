@@ -45,6 +45,10 @@ public:
   /// are told, outboxes are flushed, the store is closed.
   void stop();
 
+  /// Returns a function that says what `stop` is waiting for. Any thread may
+  /// call that, also after the node is gone.
+  std::function<std::string()> shutdown_state() const;
+
   /// Prints where it is reached and how to send a first message.
   void announce(banner_printer print = print_banner) const;
 

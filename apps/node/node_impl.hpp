@@ -18,6 +18,7 @@
 #include "apps/node/monitoring/certificate_ends.hpp"
 #include "apps/node/monitoring/scheduler_probe.hpp"
 #include "apps/node/node.hpp"
+#include "apps/node/shutdown_progress.hpp"
 #include "apps/node/start/banner.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
@@ -70,6 +71,10 @@ public:
   bool lives();
   std::string not_ready() const;
 
+  std::shared_ptr<const shutdown_progress> progress() const {
+    return progress_;
+  }
+
 private:
   void complete(actors::user_services& x) override {
     x.tokens = tokens_;
@@ -111,6 +116,10 @@ private:
   void start_history();
   void look_at_resources();
   void stop_serving(std::chrono::steady_clock::time_point deadline);
+  void stop_services_of(actors::node_part part,
+                        std::chrono::steady_clock::time_point deadline);
+  void stop_http();
+  void stop_replicas();
   bool serves_with_peers() const;
 
   configs::node_config caf_config_;
@@ -171,6 +180,8 @@ private:
   std::atomic<bool> stopping_{false};
   request requested_ = request::none;
   bool stopped_ = false;
+  std::shared_ptr<shutdown_progress> progress_
+    = std::make_shared<shutdown_progress>();
 };
 
 /// Returns "" if the console is on.

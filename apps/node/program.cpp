@@ -12,6 +12,7 @@
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
+#include "apps/node/signal_watch.hpp"
 #include "apps/node/start/service_notice.hpp"
 #include "apps/node/start/start_advice.hpp"
 #include "apps/node/start/start_check.hpp"
@@ -22,7 +23,6 @@
 #include "configs/src/logging.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
-#include "messages/scheduling/thread_names.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -35,7 +35,6 @@
 #include <optional>
 #include <set>
 #include <sys/stat.h>
-#include <thread>
 #include <variant>
 
 namespace jindou::app {
@@ -87,25 +86,6 @@ result<void, configs::config_error> check_further(const configs::options& x,
   return preview_start(x, warn);
 }
 
-/// Returns the signals that stop the node: SIGTERM and SIGINT.
-sigset_t end_signals() {
-  sigset_t set;
-  sigemptyset(&set);
-  sigaddset(&set, SIGTERM);
-  sigaddset(&set, SIGINT);
-  return set;
-}
-
-/// Blocks SIGTERM, SIGINT and SIGHUP in this thread and in all threads that it
-/// starts later, so that the main thread can wait for them. Returns that set.
-sigset_t block_signals() {
-  auto set = end_signals();
-  sigaddset(&set, SIGHUP);
-  pthread_sigmask(SIG_BLOCK, &set, nullptr);
-  std::signal(SIGPIPE, SIG_IGN);
-  return set;
-}
-
 timespec timespec_of(std::chrono::nanoseconds x) {
   constexpr std::int64_t second = 1'000'000'000;
   return {x.count() / second, x.count() % second};
@@ -153,42 +133,6 @@ void reload(const option_reader& read, node& running,
   spdlog::error("[node-reload-failed] reload failed, the previous "
                 "configuration is still in use: {}",
                 text);
-}
-
-/// Starts a thread that lets SIGTERM and SIGINT end the process immediately,
-/// until `started` is ready. That is safe, because the node has not
-/// acknowledged anything yet.
-std::thread watch_start(std::future<void> started) {
-  // Install handlers, because process 1 of a container ignores these signals by
-  // default.
-  for (auto s : {SIGTERM, SIGINT})
-    std::signal(s, [](int got) { std::_Exit(128 + got); });
-  return std::thread{[started = std::move(started)] {
-    scheduling::name_this_thread("start-signals");
-    auto set = end_signals();
-    pthread_sigmask(SIG_UNBLOCK, &set, nullptr);
-    started.wait();
-  }};
-}
-
-/// Starts a thread that ends the process immediately if a second SIGTERM or
-/// SIGINT arrives, or if the shutdown exceeds `budget`. That is safe, because
-/// acknowledged data is already on disk. SIGHUP, for example from a closed
-/// terminal or from log rotation, does not end the process.
-void watch_stop(std::chrono::nanoseconds budget) {
-  std::thread{[set = end_signals(), budget] {
-    scheduling::name_this_thread("stop-signals");
-    using clock = std::chrono::steady_clock;
-    auto end = clock::now() + budget + std::chrono::seconds{1};
-    int got = -1;
-    // Wait in a loop, because SIGCONT or an attaching debugger interrupts the
-    // wait.
-    while (got < 0 && clock::now() < end) {
-      timespec limit{1, 0};
-      got = sigtimedwait(&set, nullptr, &limit);
-    }
-    std::_Exit(got > 0 ? 128 + got : configs::exit_failed);
-  }}.detach();
 }
 
 /// Reports a configuration error while there is no log, and returns the exit
@@ -262,7 +206,7 @@ public:
       if (auto done = restart(); !done)
         return failed(done.error());
     service::stopping();
-    watch_stop(chosen_.node.shutdown_time);
+    watch_stop(chosen_.node.shutdown_time, running_->shutdown_state());
     running_->stop();
     return configs::exit_ok;
   }

@@ -108,7 +108,9 @@ struct exception {
 };
 
 const std::vector<exception> exceptions{
-  {"apps/node/program.cpp", "std::thread",
+  {"apps/node/signal_watch.hpp", "std::thread",
+   "the caller ends the thread that watches the start"},
+  {"apps/node/signal_watch.cpp", "std::thread",
    "a signal must end a start or a stop that hangs"},
   {"apps/node/commands/check_and_export.cpp", "std::thread",
    "an offline command has no actors, and checks pages beside the messages"},
@@ -227,7 +229,7 @@ const std::vector<exception> exceptions{
    "a blocking job limits the rate at which it reads a backup"},
   {"apps/node/commands/backup_commands.cpp", "::sleep_for",
    "a command asks a node now and then how far it is"},
-  {"apps/node/node.cpp", "::sleep_for",
+  {"apps/node/node_stop.cpp", "::sleep_for",
    "the main thread waits for queues to empty, with a deadline"},
   {"apps/node/replicas/local_replicas.cpp", "::sleep_for",
    "the main thread waits for the groups to elect themselves"},

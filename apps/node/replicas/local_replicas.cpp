@@ -223,24 +223,26 @@ local_replicas::quarantine_orders() const {
   };
 }
 
-void local_replicas::stop(caf::actor_system& system) {
+void local_replicas::stop(caf::actor_system& system,
+                          const std::function<void(const char*)>& on_wait) {
   caf::scoped_actor self{system};
   slots_ = nullptr;
   port_ = nullptr;
-  auto end = [&self](auto& hdl) {
+  auto end = [&](auto& hdl, const char* name) {
     if (!hdl)
       return;
+    on_wait(name);
     self->monitor(hdl);
     self->send_exit(hdl, caf::exit_reason::user_shutdown);
     self->receive([](const caf::down_msg&) {});
     hdl = nullptr;
   };
-  end(host_);
-  end(snapshot_reader_);
-  end(applier_);
+  end(host_, "Raft");
+  end(snapshot_reader_, "the reader of snapshots");
+  end(applier_, "the applier");
   for (auto& hdl : readers_)
-    end(hdl);
-  end(writer_);
+    end(hdl, "a read of the store");
+  end(writer_, "the last write to the store");
 }
 
 } // namespace jindou::app

@@ -157,8 +157,10 @@ public:
   std::function<void(quarantine_order_ptr)> quarantine_orders() const;
 
   /// Ends the actors from the host down to the writer, each when it has
-  /// finished.
-  void stop(caf::actor_system& system);
+  /// finished. `on_wait` gets a literal that names the next one.
+  void stop(
+    caf::actor_system& system,
+    const std::function<void(const char*)>& on_wait = [](auto) {});
 
 private:
   local_replicas() = default;

@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { Client } from '../support/client5.mjs';
 import { NodeProcess, eventually, retryIfLate } from '../support/node_process.mjs';
 import { RawSocket } from '../support/raw_socket.mjs';
+import { ask } from '../support/shell.mjs';
 
 const pairs = 8;
 
@@ -191,6 +192,22 @@ test('callers who ask half or read no answer do not hold up a stop', (t) =>
     await new Promise((done) => setTimeout(done, 1_000)); // Its buffers fill up.
     await node.stop();
   }));
+
+test('a stop that exceeds its time logs what it was waiting for', async (t) => {
+  const node = new NodeProcess(['--cluster.groups=2', '--node.shutdown-time=5s']);
+  t.after(() => node.discard());
+  const trigger = join(node.dataFolder, 'trigger');
+  node.obey(trigger, join(node.dataFolder, 'admin-actions'));
+  writeFileSync(trigger, 'hang');
+  // On a busy machine, the time can end before the stop has reached that service.
+  await retryIfLate(5_000, async () => {
+    await node.run();
+    await ask(node, 'ban mallory');
+    await eventually(() => existsSync(join(node.dataFolder, 'admin-actions.new')), 'the write');
+    await assert.rejects(node.stop(), /"code":1\b/);
+    assert.match(node.output, /\[shutdown-late\] .* waiting for the service admin-actions\./);
+  });
+});
 
 test('SIGKILL under load loses nothing', async () => {
   await loseNothing((node) => node.kill());
