@@ -48,9 +48,10 @@ configuration:
   --throw-away         Run a node for tests: with free ports on loopback, a
                        temporary data directory and the defaults of
                        node.public-url, but without backups or rate limits. It
-                       ignores the environment, and prints its addresses and
-                       secrets as one line of JSON. It ends with its parent
-                       process, and removes its data directory.
+                       ignores the environment, and the paths, addresses and
+                       secrets of --config-file. It prints its own as one line
+                       of JSON. It ends with its parent process, and removes
+                       its data directory.
 
 flags of WuKongIM v2 (only with --wukongim):
   --config FILE        Read FILE instead of $HOME/wukongim/wk.yaml.

@@ -143,6 +143,8 @@ configuration load(const sources& from) {
     res.apply(v2->defaults);
   if (auto path = config_file_of(from))
     load_file(*path, res);
+  if (from.throw_away)
+    keep_only_rules(res);
   if (v2)
     res.apply(v2->given);
   res.apply(assignments_of(from.variables));

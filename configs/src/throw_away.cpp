@@ -3,7 +3,10 @@
 #include "configs/src/address.hpp"
 #include "configs/src/public_url.hpp"
 
+#include <algorithm>
+#include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 namespace jindou::configs {
@@ -36,6 +39,41 @@ constexpr std::pair<const char*, const char*> throw_away_defaults[]{
   {"log.level", "warn"},
 };
 
+/// The only texts that a file can set. Any other one can name a folder, a
+/// server or a secret, so a new option is safe without a change here.
+constexpr std::string_view rule_texts[]{
+  "auth.client-commands",
+  "auth.visitors-suffix",
+  "client-api.history",
+  "client-api.tenant-separator",
+  "http.manager-uid",
+  "log.format",
+  "log.level",
+  "log.levels.actors",
+  "log.levels.cluster",
+  "log.levels.node",
+  "log.levels.storage",
+  "moderation.channel-types",
+  "moderation.reserved-types",
+  "rates.exempt-uids",
+  "search.keys",
+  "webhook.focus-events",
+};
+
+/// The numbers and switches that need an ignored text, or that suit only the
+/// machine and the data of the real node.
+constexpr std::string_view real_node_settings[]{
+  "client-api.tls-on",      "console.on",
+  "jwt.iat-backdate",       "node.receive-move",
+  "storage.free-bytes-min", "storage.reserve-bytes",
+};
+
+bool is_rule_option(const std::string& key, const field& place) {
+  return std::holds_alternative<std::string*>(place)
+           ? std::ranges::count(rule_texts, key) != 0
+           : std::ranges::count(real_node_settings, key) == 0;
+}
+
 void assign_throw_away(configuration& x, const char* key, std::string text) {
   const assignment one{
     find_option(key), std::move(text), {origin::kind::flag, throw_away_flag}};
@@ -53,6 +91,29 @@ config_error unfit_for_throw_away(std::string key, const char* text) {
 }
 
 } // namespace
+
+void keep_only_rules(configuration& x) {
+  option_values plain;
+  std::string ignored;
+  for (const auto& one : option_table()) {
+    const auto key = full_name(one);
+    const auto place = one.place(x.values);
+    if (is_rule_option(key, place))
+      continue;
+    x.origins.erase(key);
+    const auto reset = [&]<class Value>(Value* to) {
+      const auto& usual = *std::get<Value*>(one.place(plain));
+      return std::exchange(*to, usual) != usual;
+    };
+    if (std::visit(reset, place))
+      ignored += (ignored.empty() ? "" : ", ") + key;
+  }
+  if (!ignored.empty())
+    x.values.warnings.push_back(
+      "--throw-away ignores these options of the file, because they can belong "
+      "to a real node: "
+      + ignored + ". Give those that your tests need as flags");
+}
 
 void apply_throw_away_defaults(configuration& x, const throw_away_place& at) {
   x.values.is_throw_away = true;

@@ -21,6 +21,11 @@ struct throw_away_place {
 /// Only `--throw-away` calls it.
 using place_finder = std::function<throw_away_place()>;
 
+/// The configuration file can be that of a real node. This resets each of its
+/// options that can name a folder, a server or a secret, and adds a warning.
+/// Shape: only the file has been loaded.
+void keep_only_rules(configuration& x);
+
 /// Assigns the options that are not set. It comes before the defaults of
 /// `node.public-url`, which leave these values alone.
 void apply_throw_away_defaults(configuration& x, const throw_away_place& at);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmdirSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { createInterface } from 'node:readline';
 import { it } from 'node:test';
 
 import { within } from '../support/deadline.mjs';
+import { temporaryFolder } from '../support/documented_node.mjs';
 import { nowInSeconds, signJwt } from '../support/jwt.mjs';
 import { binFolder, eventually } from '../support/node_process.mjs';
 import { textPayload } from '../support/pushes.mjs';
@@ -54,6 +55,9 @@ it('prints all that a test needs, and removes its directory before it exits', as
   }, 'the webhooks');
   assert.ok(signatures[0] && node.webhook_secret);
 
+  const manual = readFileSync(new URL('../../../docs/reference/libraries.md', import.meta.url), 'utf8');
+  assert.deepEqual(Object.keys(node).filter((x) => !manual.includes(`\`${x}\``)), ['child']);
+
   assert.ok(existsSync(node.data_dir));
   node.child.kill();
   assert.deepEqual(await within(once(node.child, 'exit'), 'the exit'), [0, null]);
@@ -81,6 +85,21 @@ it('removes its directory after SIGKILL', async (t) => {
   node.child.kill('SIGKILL');
   await within(once(node.child, 'close'), 'the end of the node');
   assert.ok(!existsSync(node.data_dir));
+});
+
+it('leaves the folders and secrets of a configuration file alone', async (t) => {
+  const real = temporaryFolder(t);
+  mkdirSync(join(real, 'files/.incoming'), { recursive: true });
+  writeFileSync(join(real, 'files/.incoming/upload'), 'half');
+  writeFileSync(join(real, 'node.conf'), `[node]\ndata-dir = "${real}"\n[files]\ndir = "${real}/files"
+[backup]\ndir = "${real}/backups"\n[inspection]\nsecret-dir = "${real}"\n[log]\nfile = "${real}/log"
+[http]\nmanager-token = "the-token-of-the-real-node"\n`, { mode: 0o600 });
+  const before = readdirSync(real, { recursive: true });
+  const node = await start(t, program, [...flags, `--config-file=${real}/node.conf`]);
+  assert.notEqual(node.manager_token, 'the-token-of-the-real-node');
+  node.child.kill();
+  await within(once(node.child, 'close'), 'the exit');
+  assert.deepEqual(readdirSync(real, { recursive: true }), before);
 });
 
 it('rejects a directory that exists, and leaves it', () => {

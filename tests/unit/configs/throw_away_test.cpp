@@ -1,8 +1,10 @@
 #include "configs/src/command_line.hpp"
 #include "configs/src/throw_away.hpp"
+#include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
 
+#include <fstream>
 #include <string>
 #include <utility>
 #include <vector>
@@ -43,6 +45,45 @@ TEST(throw_away_test, takes_further_flags_and_ignores_the_environment) {
   EXPECT_EQ(x.webhook.secret_file, "/own/webhook.secret");
   EXPECT_EQ(x.node.public_url, "http://127.0.0.1:7000");
   EXPECT_EQ(x.webhook.http_addr, "");
+}
+
+TEST(throw_away_test, takes_only_the_rules_of_a_file) {
+  const test::temp_folder folder;
+  std::ofstream{folder / "node.conf"}
+    << "[client-api]\nclosed-on = true\ntenant-separator = \":\"\n"
+       "tls-on = true\n[jwt]\niat-backdate = 5s\n[files]\nbytes-max = 7\n"
+       "dir = \"/real/files\"\n[backup]\ndir = \"/real/backups\"\n";
+  const auto x = std::get<options>(parse_throw_away(
+    {"--config-file=" + folder / "node.conf", "--backup.dir=/own"}));
+  EXPECT_TRUE(x.client_api.closed_on);
+  EXPECT_EQ(x.client_api.tenant_separator, ":");
+  EXPECT_EQ(x.files.bytes_max, 7U);
+  EXPECT_EQ(x.files.dir, "files");
+  EXPECT_EQ(x.backup.dir, "/own");
+  ASSERT_EQ(x.warnings.size(), 1U);
+  EXPECT_NE(x.warnings[0].find(": client-api.tls-on, files.dir, "
+                               "jwt.iat-backdate, backup.dir."),
+            std::string::npos)
+    << x.warnings[0];
+}
+
+TEST(throw_away_test, takes_no_path_address_or_secret_of_a_file) {
+  const test::temp_folder folder;
+  const auto usual = std::get<options>(parse_throw_away({}));
+  std::size_t count = 0;
+  for (const auto& one : option_table()) {
+    if (one.unit != "path" && one.unit != "URL" && one.unit != "secret"
+        && !one.unit.ends_with(":port"))
+      continue;
+    ++count;
+    std::ofstream{folder / "node.conf"} << '[' << one.section << "]\n"
+                                        << one.name << " = \"/real\"\n";
+    const auto x = std::get<options>(
+      parse_throw_away({"--config-file=" + folder / "node.conf"}));
+    EXPECT_TRUE(static_cast<const option_values&>(x) == usual)
+      << full_name(one);
+  }
+  EXPECT_GT(count, 50U);
 }
 
 TEST(throw_away_test, rejects_what_other_machines_can_reach_and_commands) {
