@@ -1,6 +1,7 @@
 #include "actors/services/reminders/reminder_feed.hpp"
 
 #include "actors/services/log_feeds/rejection.hpp"
+#include "actors/services/reminders/coming_reminders.hpp"
 #include "actors/services/reminders/user_reminders.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -78,10 +79,18 @@ waiting<void> reminder_feed::settle(settling& wait) {
   co_await wait.until(lag, passed, paused);
   co_await wait.until_ended(lag, users_, paused);
   // A reported chat is due again after a day, only to be deleted.
-  wait.note_postponed(
-    has_due_row(feeds.now_ms()
-                + std::max<std::int64_t>(services_.time().delay_ms, 60'000)),
-    "the time of a reminder");
+  const auto until_ms
+    = feeds.now_ms()
+      + std::max<std::int64_t>(services_.time().delay_ms, 60'000);
+  std::vector<group_id> groups;
+  for (const auto& [group, x] : groups_)
+    if (x.first_due_ms <= until_ms)
+      groups.push_back(group);
+  if (!wait.result().lag.empty() || !wait.result().postponed.empty())
+    co_return;
+  const auto cause
+    = co_await find_coming_reminder(services_, std::move(groups), until_ms);
+  wait.note_postponed(!cause.empty(), cause);
 }
 
 bool reminder_feed::has_due_row(std::int64_t time_ms) const {

@@ -1,5 +1,6 @@
 #include "actors/services/reminders/reminder_intake.hpp"
 
+#include "actors/services/reminders/coming_reminders.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -74,7 +75,7 @@ waiting<void> reminder_intake::settle(settling& wait) {
   co_await wait.until_taken(
     lag, [this] { return pacer_.late_ms(services_.feeds.steady_ms()); });
   co_await wait.until_ended(lag, stores_);
-  wait.note_postponed(pacer_.has_messages(), "the time of a reminder");
+  wait.note_postponed(pacer_.has_messages(), reminder_time_cause);
 }
 
 std::int64_t reminder_intake::lag_ms() const {

@@ -84,6 +84,16 @@ class _Process:
                     sys.stderr.write(text)
 
 
+def _advice_for(left: list[list[str]]) -> str:
+    """Says what the caller can do about the rows of `settle` that have work left."""
+    causes = [f"{row[0]}: {row[3]}" for row in left]
+    if any(x.startswith(("webhooks: ", "reminders: a retry ")) for x in causes):
+        return " Does your back end respond with status 200?"
+    if "reminders: the time of a reminder" in causes:
+        return " Is webhook.unread-delay shorter than the timeout?"
+    return ""
+
+
 class ThrowAwayNode:
     """A running node of `start_node`. A `with` block stops it."""
 
@@ -122,12 +132,13 @@ class ThrowAwayNode:
                     headers={"authorization": f"Bearer {self._shell_secret}"})
                 settled.raise_for_status()
                 table = settled.json()
-                if table["outcome"] == "ok" and not any(
-                        x[0] in parts and x[1] == "postponed" for x in table["rows"]):
+                left = [x for x in table["rows"]
+                        if x[1] == "lags" or (x[1] == "postponed" and x[0] in parts)]
+                if table["outcome"] == "ok" and not left:
                     return
                 if time.monotonic() > end:
-                    raise TimeoutError("the node still has webhooks to send. Does your back end "
-                                       f"respond with status 200? {settled.text}")
+                    raise TimeoutError(
+                        f"the node still has webhooks to send.{_advice_for(left)} {settled.text}")
                 time.sleep(PAUSE)
 
     def stop(self) -> None:

@@ -98,6 +98,19 @@ async function run(program: string, flags: string[], timeoutMs: number) {
   return { facts, stop };
 }
 
+/** A row of `settle`. */
+type Part = [name: string, state: string, waited: unknown, waitsFor: string];
+
+/** Says what the caller can do about the parts that have work left. */
+function adviceFor(left: Part[]): string {
+  const causes = left.map(([name, , , waitsFor]) => `${name}: ${waitsFor}`);
+  if (causes.some((x) => /^(webhooks: |reminders: a retry )/.test(x)))
+    return ' Does your back end respond with status 200?';
+  return causes.includes('reminders: the time of a reminder')
+    ? ' Is webhook.unread-delay shorter than the timeout?'
+    : '';
+}
+
 /** Repeats the shell command `settle` until none of these parts of the node has work left. */
 async function settle(facts: Facts, parts: string[], timeoutMs: number): Promise<void> {
   const [url, end] = [`${facts.monitor_url}/console/api/shell`, performance.now() + timeoutMs];
@@ -113,13 +126,13 @@ async function settle(facts: Facts, parts: string[], timeoutMs: number): Promise
     });
     const text = await response.text();
     if (!response.ok) throw new Error(`settle: status ${response.status}: ${text}`);
-    const { outcome, rows } = JSON.parse(text) as { outcome: string; rows: [string, string][] };
-    const waits = rows.some(([part, state]) => parts.includes(part) && state === 'postponed');
-    if (outcome === 'ok' && !waits) return;
-    if (performance.now() > end) {
-      const question = 'Does your back end respond with status 200?';
-      throw new Error(`the node still has webhooks to send. ${question} ${text}`);
-    }
+    const { outcome, rows } = JSON.parse(text) as { outcome: string; rows: Part[] };
+    const left = rows.filter(
+      ([name, state]) => state === 'lags' || (state === 'postponed' && parts.includes(name)),
+    );
+    if (outcome === 'ok' && left.length === 0) return;
+    if (performance.now() > end)
+      throw new Error(`the node still has webhooks to send.${adviceFor(left)} ${text}`);
     await sleep(pauseMs);
   }
 }

@@ -13,7 +13,7 @@ import { BackEnd } from '../support/back_end.mjs';
 import { within } from '../support/deadline.mjs';
 import { temporaryFolder } from '../support/documented_node.mjs';
 import { nodeProgram as program, python, pythonEnv, repository } from '../support/libraries.mjs';
-import { binFolder, eventually } from '../support/node_process.mjs';
+import { binFolder, eventually, retryIfLate } from '../support/node_process.mjs';
 
 const run = (...args) => within(promisify(execFile)(...args), args[0]);
 
@@ -33,11 +33,27 @@ it('starts a node, waits for its webhooks, and stops it', async (t) => {
   await node.waitForWebhooks({ reminders: true });
   const [{ text, headers: signed }] = back.of('msg.unread');
   assert.equal((await node.chat.webhooks.parse(text, signed, 'msg.unread')).reminder.uid, 'ben');
+  // The chat is reported, so it has no further reminder on this day.
+  await node.chat.send({ sender: 'ann', to: 'ben', text: 'again' });
+  await node.waitForWebhooks({ reminders: true });
+  assert.equal(back.of('msg.unread').length, 1);
 
   assert.ok(existsSync(node.dataDir));
   await node.stop();
   assert.ok(!existsSync(node.dataDir));
 });
+
+it('blames the back end only if that has failed', (t) => retryIfLate(5_000, async () => {
+  const back = await BackEnd.start(t);
+  const node = await startNode({ program, timeoutMs: 5_000, flags: [...back.options, '--cluster.groups=2',
+    '--webhook.focus-events=msg.notify,msg.unread'] });
+  t.after(node.stop);
+  await node.chat.send({ sender: 'ann', to: 'ben', text: 'hi' });
+  await assert.rejects(node.waitForWebhooks({ reminders: true }), /Is webhook.unread-delay shorter/);
+  back.answer = () => 500;
+  await node.chat.send({ sender: 'ann', to: 'ben', text: 'again' });
+  await assert.rejects(node.waitForWebhooks({ reminders: true }), /Does your back end respond/);
+}));
 
 it('says why a node does not start', async (t) => {
   const silent = join(temporaryFolder(t), 'silent');

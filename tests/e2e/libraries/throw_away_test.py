@@ -59,6 +59,10 @@ def test_waits_for_webhooks_and_stops(jindou_node: ThrowAwayNode, back_end: Back
     jindou_node.wait_for_webhooks(reminders=True)
     events = [jindou_node.chat.webhooks.parse(*x) for x in back_end.taken]
     assert [x.reminder.uid for x in events if x.reminder] == ["ben"]
+    # The chat is reported, so it has no further reminder on this day.
+    jindou_node.chat.send(sender="ann", to="ben", text="again")
+    jindou_node.wait_for_webhooks(reminders=True)
+    assert [name for _, _, name in back_end.taken].count("msg.unread") == 1
 
     assert Path(jindou_node.data_dir).exists()
     jindou_node.stop()

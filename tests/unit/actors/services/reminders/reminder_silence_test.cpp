@@ -38,6 +38,20 @@ TEST_F(reminder_silence_test, ends_when_the_reported_message_is_recalled) {
   EXPECT_EQ(last_reported(), std::vector{second});
 }
 
+TEST_F(reminder_silence_test, is_no_work_that_settle_waits_for) {
+  auto& first = say();
+  pass(20'000);
+  EXPECT_EQ(settle(), "postponed");
+  jump(6 * minute_ms);
+  say();
+  pass(20'000);
+  EXPECT_EQ(settle(), "done");
+  remove({&first});
+  EXPECT_EQ(settle(), "postponed") << "the next check causes a request";
+  jump(6 * minute_ms);
+  EXPECT_EQ(requests, 2U);
+}
+
 TEST_F(reminder_silence_test, ends_when_the_reported_message_expires) {
   say().stored.body.expire = 600;
   jump(6 * minute_ms);

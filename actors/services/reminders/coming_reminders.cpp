@@ -1,0 +1,59 @@
+#include "actors/services/reminders/coming_reminders.hpp"
+
+#include "actors/services/reminders/reminder_reads.hpp"
+#include "messages/reminders/fetch_reminder_page.hpp"
+
+#include <optional>
+#include <utility>
+
+namespace jindou::actors::reminders {
+
+namespace {
+
+/// `settle` has 4 seconds. After this time, the unseen chats count as coming.
+constexpr std::int64_t coming_search_ms_max = 2'000;
+
+waiting<std::string> cause_of_due_chat(const reminder_services& services,
+                                       chat_reminder x) {
+  if (!x.request_id().empty())
+    co_return webhooks::retry_of(webhooks::hook::unread);
+  if (x.reported_seq() == 0)
+    co_return reminder_time_cause;
+  auto call = services.call();
+  const check_terms terms{services.feeds.now_ms(),
+                          services.feeds.config->push.members_max};
+  const auto found = co_await check_with_report(call, x, terms);
+  if (!found)
+    co_return reminder_time_cause;
+  x.review(*found, services.time());
+  co_return x.is_silent(*found) ? "" : reminder_time_cause;
+}
+
+} // namespace
+
+waiting<std::string> find_coming_reminder(const reminder_services& services,
+                                          std::vector<group_id> groups,
+                                          std::int64_t until_ms) {
+  const auto end_ms = services.feeds.steady_ms() + coming_search_ms_max;
+  for (const auto group : groups)
+    for (std::optional page{fetch_reminder_page{group}}; page;) {
+      auto call = services.call();
+      const auto rows = co_await call.read(*std::exchange(page, std::nullopt));
+      if (!rows)
+        co_return reminder_time_cause;
+      for (const auto& row : *rows) {
+        if (services.feeds.steady_ms() > end_ms)
+          co_return reminder_time_cause;
+        if (std::cmp_greater(row.due_ms, until_ms))
+          continue;
+        if (auto res = co_await cause_of_due_chat(services, chat_reminder{row});
+            !res.empty())
+          co_return res;
+      }
+      if (rows->size() >= fetch_reminder_page::rows_max)
+        page = {group, rows->back().uid, rows->back().channel};
+    }
+  co_return "";
+}
+
+} // namespace jindou::actors::reminders
