@@ -9,6 +9,8 @@ namespace jindou::actors::http {
 
 namespace {
 
+constexpr std::string_view needs_upgrade_code = "needs_upgrade";
+
 bool is_temporary_errc(errc e) {
   return is_fault(e) || retryable(e);
 }
@@ -36,7 +38,7 @@ std::string header_lines_for(const api_error& x) {
 } // namespace
 
 error_outcome error_outcome_of(const api_error& x, bool may_have_written) {
-  const auto lasts = x.cause == "needs_upgrade" || x.cause == "limit_reached";
+  const auto lasts = x.code == needs_upgrade_code || x.cause == "limit_reached";
   return error_outcome_of(
     x.is_temporary.value_or(is_temporary_status(x.status) && !lasts),
     may_have_written);
@@ -56,6 +58,9 @@ http_answer response_for_manager(const api_error& x, error_form form,
   case error_form::v2:
     break;
   }
+  // WuKongIM v2 has no such error, so its form can have the code.
+  if (x.code == needs_upgrade_code)
+    return {400, coded_error_json({400, x.code, {}}, text, outcome)};
   return plain_rejection(400, text, outcome);
 }
 
@@ -117,6 +122,8 @@ api_error unavailable(std::string text, std::string detail) {
 }
 
 api_error unavailable_for(errc e) {
+  if (e == errc::needs_upgrade)
+    return needs_finalize("this call");
   auto res = unavailable(std::string{to_string(e)});
   res.is_temporary = is_temporary_errc(e);
   return res;
@@ -124,7 +131,7 @@ api_error unavailable_for(errc e) {
 
 api_error needs_finalize(std::string_view action) {
   auto text = std::string{action} + " needs `upgrade finalize` in jindou-shell";
-  return with_cause(unavailable(std::move(text)), "needs_upgrade");
+  return {503, needs_upgrade_code, std::move(text)};
 }
 
 api_error error_of(errc e) {
@@ -161,8 +168,6 @@ api_error message_error_of(errc e) {
       "limit_reached");
   case errc::disk_full:
     return error_of(e);
-  case errc::needs_upgrade:
-    return with_cause(unavailable_for(e), to_string(e));
   default:
     return unavailable_for(e);
   }

@@ -270,7 +270,13 @@ class Groups(Subject[Mode]):
     @method
     async def erase(self, group: str) -> ErasureState:
         """Hides the group, and starts to remove all its data. You cannot undo this."""
-        response = await self._nodes.write("/channel/erase", group_channel(group))
+        try:
+            response = await self._nodes.write("/channel/erase", group_channel(group))
+        except JindouError as error:
+            if error.status != 404:
+                raise
+            raise JindouError("erasing a group needs release 0.8.0", error.outcome,
+                              "needs_upgrade", error.status) from None
         state: ErasureState = response["state"]
         return state
 

@@ -56,8 +56,12 @@ def _outcome_of(status: int, text: str, named: object) -> Outcome:
 def _rejection_of(response: httpx.Response) -> Failure:
     status, body = response.status_code, object_in(response.content) or {}
     reason, wait = str(body.get("msg", "")), response.headers.get("retry-after", "")
+    code = body.get("code")
+    # A node before release 0.9.0 names a missing `upgrade finalize` only in the text.
+    if code in (None, "unavailable") and "`upgrade finalize`" in reason:
+        code = "needs_upgrade"
     return Failure(f"status {status}{reason and ': '}{reason}",
-                   _outcome_of(status, reason, body.get("outcome")), body.get("code"), status,
+                   _outcome_of(status, reason, body.get("outcome")), code, status,
                    float(wait) if wait.isdecimal() else 0)
 
 

@@ -308,7 +308,13 @@ export class Groups {
   /** Hides the group, and starts to remove all its data. You cannot undo this. */
   async erase(id: string): Promise<ErasureState> {
     const channel = groupChannel(id);
-    return (await this.#nodes.write<{ state: ErasureState }>('/channel/erase', channel)).state;
+    try {
+      return (await this.#nodes.write<{ state: ErasureState }>('/channel/erase', channel)).state;
+    } catch (error) {
+      if (!(error instanceof JindouError) || error.status !== 404) throw error;
+      const text = 'erasing a group needs release 0.8.0';
+      throw new JindouError(text, error.outcome, 'needs_upgrade', error.status);
+    }
   }
 
   async erasureState(id: string): Promise<ErasureState> {

@@ -57,13 +57,20 @@ function outcomeOf(status: number, text: string, named: unknown): Outcome {
   return status >= 500 || status === 408 || (status === 400 && isTemporary) ? 'unknown' : 'final';
 }
 
+/** A node before release 0.9.0 names a missing `upgrade finalize` only in the text. */
+function codeOf(text: string, named: unknown): string | undefined {
+  const code = typeof named === 'string' ? named : undefined;
+  const isVague = code === undefined || code === 'unavailable';
+  return isVague && text.includes('`upgrade finalize`') ? 'needs_upgrade' : code;
+}
+
 function rejectionOf({ status, headers }: Response, text: string): Attempt {
   const { msg, code, outcome } = objectIn(text) ?? {};
   const reason = typeof msg === 'string' ? msg : '';
   const error = new JindouError(
     `status ${status}${reason && `: ${reason}`}`,
     outcomeOf(status, reason, outcome),
-    typeof code === 'string' ? code : undefined,
+    codeOf(reason, code),
     status,
   );
   return { error, waitMs: 1000 * (Number(headers.get('retry-after')) || 0) };

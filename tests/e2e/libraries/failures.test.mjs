@@ -94,7 +94,8 @@ for (const library of libraries) describe(library.name, () => {
   it('repeats no final error, and does not forget an unknown result', async (t) => {
     const final = [503, { msg: 'needs `upgrade finalize`', code: 'unavailable', outcome: 'final' }];
     const { chat, proxy, group } = await setUp(t, first(send, final, 'lose', final));
-    await assert.rejects(chat.send({ group, text: 'a' }), { outcome: 'final', status: 503, message: /finalize/ });
+    await assert.rejects(chat.send({ group, text: 'a' }),
+      { outcome: 'final', code: 'needs_upgrade', status: 503, message: /finalize/ });
     await assert.rejects(chat.send({ group, text: 'b' }), { outcome: 'unknown', status: 503 });
     assert.deepEqual([proxy.count(send), proxy.count('/features')], [3, 1]);
   });

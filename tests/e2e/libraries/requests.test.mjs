@@ -64,7 +64,8 @@ for (const library of libraries) describe(library.name, () => {
 
   it('writes nothing that a node of 0.7.0 would ignore', async (t) => {
     const { chat, proxy, group } = await setUp(t);
-    proxy.rule = ({ path }) => path.startsWith('/channel/observer') ? [404, ''] : undefined;
+    proxy.rule = ({ path }) => /^.channel.(observer|erase)/.test(path) ? [404, ''] : undefined;
+    await assert.rejects(chat.groups.erase(group), { code: 'needs_upgrade', outcome: 'final' });
     for (const options of [{ frozen: true }, { labels: ['open'] }, { observers: ['mara'] }])
       await assert.rejects(chat.groups.set(group, options), { code: 'needs_upgrade', outcome: 'final' });
     assert.equal(await chat.groups.get(group), undefined);

@@ -300,11 +300,6 @@ api_error social_error_of(errc e, std::string_view limit) {
                            "becomes the owner");
   case errc::disk_full:
     return error_of(e);
-  case errc::needs_upgrade:
-    return with_cause(
-      unavailable("this call needs a finalized upgrade. Upgrade all nodes, and "
-                  "run `upgrade finalize` in jindou-shell"),
-      "needs_upgrade");
   default:
     if (e == errc::too_large && limit.empty())
       return invalid_request("an id or a text is too long");

@@ -142,6 +142,7 @@ TEST_F(file_endpoints_test, signs_no_upload_that_it_could_not_count) {
            R"({"login_uid":"ann","channel_id":"g","channel_type":2,"size":9})");
   EXPECT_EQ(res.status, 503U);
   EXPECT_NE(res.body.find("upgrade finalize"), std::string::npos);
+  EXPECT_NE(res.body.find(R"("code":"needs_upgrade")"), std::string::npos);
 }
 
 TEST_F(file_endpoints_test, makes_a_hold_although_a_replica_is_behind) {

@@ -1,0 +1,66 @@
+// Each new feature fails with the code `needs_upgrade` in a cluster whose upgrade is not finalized.
+import assert from 'node:assert/strict';
+import { after, before, it } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { Cluster } from '../support/cluster.mjs';
+import { loadStore } from '../support/golden_stores.mjs';
+import { all, libraries } from '../support/libraries.mjs';
+import { eventually } from '../support/node_process.mjs';
+
+const group = 'not-finalized';
+const channel = { channel_id: group, channel_type: 2 };
+const missing = { code: 'needs_upgrade', outcome: 'final' };
+let cluster;
+let node;
+let message;
+
+before(async () => {
+  cluster = await Cluster.plan(['--cluster.groups=2', clientApiOn, '--moderation.reserved-types=1000-2000']);
+  // These stores have level 6.
+  for (const x of cluster.nodes)
+    loadStore(fileURLToPath(new URL(`../../golden/data-v12/member-${x.id}`, import.meta.url)), x);
+  await cluster.run();
+  node = cluster.node(1);
+  await eventually(async () => (await node.post('/channel', { ...channel, subscribers: ['uma'] })).status === 200,
+    'the group');
+  await node.addUsers('uma');
+  const { data } = await node.must('/message/send', { ...channel, from_uid: 'uma', payload: btoa('{"type":1}') });
+  message = { message_id: data.message_idstr };
+});
+
+after(() => {
+  libraries.forEach((x) => x.close());
+  return cluster.discard();
+});
+
+it('in the manager API', async () => {
+  for (const [path, fields] of [
+    ['/channel/settings', { labels: ['open'] }], ['/channel/settings', { frozen: 1 }],
+    ['/channel/observer_add', { observers: ['omar'] }], ['/channel/erase', {}], ['/message/thread', { message_seq: 1 }],
+    ['/message/stop', message], ['/message/choice', { ...message, choice: 'yes', uid: 'uma' }]]) {
+    const { status, code, outcome, msg } = (await node.post(path, { ...channel, ...fields })).body;
+    assert.deepEqual({ status, code, outcome }, { status: 503, ...missing }, `${path}: ${msg}`);
+    assert.match(msg, /upgrade finalize/);
+  }
+});
+
+it('in the client API', async () => {
+  const uma = new ClientApi(node, 'uma');
+  assert.equal(await uma.outcome('/message/thread', { ...channel, message_seq: 1 }), '503 needs_upgrade');
+  assert.equal(await uma.outcome('/message/stop', { ...channel, ...message }), '503 needs_upgrade');
+});
+
+for (const library of libraries)
+  it(`in ${library.name}`, async () => {
+    const chat = await library.open(`http://${node.http}`, { token: node.token, timeoutMs: 120_000 });
+    for (const call of [
+      ...[{ labels: ['open'] }, { frozen: true }, { observers: ['omar'] }].map((x) => () => chat.groups.set(group, x)),
+      () => chat.groups.erase(group),
+      () => chat.send({ group, text: 'Refund?', buttons: [{ id: 'yes', label: 'Yes' }] }),
+      () => chat.sendLine({ sender: 'uma', to: 'omar', text: 'Paid' }),
+      () => chat.stream({ group, stoppableBy: ['uma'] }),
+      () => all(chat.thread(message.message_id, { group }))])
+      await assert.rejects(call, missing, String(call));
+  });
