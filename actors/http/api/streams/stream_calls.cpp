@@ -1,9 +1,12 @@
 #include "actors/http/api/streams/stream_calls.hpp"
 
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
 
 #include <algorithm>
 #include <functional>
+#include <set>
 
 namespace jindou::actors::http {
 
@@ -37,6 +40,17 @@ void hide_private_streams(const http_call& call,
     std::erase_if(streams, std::mem_fn(&stream_state::has_had_private_event));
 }
 
+/// A client cannot see who has written a payload. So it would offer a Stop for
+/// any `stoppable_by`, which only the back end may set.
+void mark_not_stoppable(std::span<const stored_message* const> streamed,
+                        shown_streams& to) {
+  std::set<message_seq> marked; // A request can name a message twice.
+  for (const auto* x : streamed)
+    if (!x->body.is_from_back_end() && marked.insert(x->seq).second)
+      add_shown_members(to, x->seq,
+                        json_object{}.number("not_stoppable", 1).end());
+}
+
 } // namespace
 
 waiting<result<shown_streams>>
@@ -65,6 +79,8 @@ read_streams(http_call& call, const channel_key& channel,
     if (bytes > limits::history_bytes_max)
       co_return errc::too_large;
   }
+  if (call.caller.is_user())
+    mark_not_stoppable(streamed, out);
   co_return out;
 }
 
