@@ -3,6 +3,7 @@
 #include "actors/basics/control_state/system_accounts.hpp"
 #include "actors/pools/channel/permission.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/files/file_keys.hpp"
 #include "messages/options.hpp"
 
 #include <algorithm>
@@ -33,6 +34,9 @@ struct write_case {
 
   ruling verdict_of_lists(const permission::sender& who,
                           const option_values& options) const {
+    if (!of_channel.subscribed && !of_channel.observer
+        && permission::is_hidden_from_outsiders(options, who, channel))
+      return {errc::not_subscribed};
     auto first = permission::by_channel(
       permission::of_channel(channel.type, of_channel.flags), false);
     if (first == errc::none && !person.empty() && !who.system_account)
@@ -152,6 +156,24 @@ may_write_unless_blocked(node_call& call, std::string uid,
                          const option_values& options) {
   return rule_on_writes(call, std::move(uid), std::move(channels), options,
                         false);
+}
+
+waiting<result<ruling>> may_upload(node_call& call, std::string uid,
+                                   channel_key channel,
+                                   const option_values& options) {
+  // An allow list must not keep its owner from uploading a profile picture.
+  if (channel == files_channel_of({channel_type::person, uid})) {
+    const auto ban = co_await rule_on_bans(call, std::move(uid));
+    if (ban == errc::none || ban == errc::banned || ban == errc::send_banned)
+      co_return ban;
+    co_return errc{ban.error};
+  }
+  std::vector<channel_key> one{std::move(channel)};
+  const auto found
+    = co_await may_write(call, std::move(uid), std::move(one), options);
+  if (!found)
+    co_return found.error();
+  co_return found->front();
 }
 
 } // namespace jindou::actors

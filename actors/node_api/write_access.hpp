@@ -34,4 +34,9 @@ may_write_unless_blocked(node_call& call, std::string uid,
                          std::vector<channel_key> channels,
                          const option_values& options);
 
+/// Like `may_write` for a file. The user's own profile needs only no ban.
+waiting<result<ruling>> may_upload(node_call& call, std::string uid,
+                                   channel_key channel,
+                                   const option_values& options);
+
 } // namespace jindou::actors

@@ -4,6 +4,10 @@
 
 namespace jindou {
 
+bool has_tenants(const option_values& options) {
+  return !options.client_api.tenant_separator.empty();
+}
+
 std::string_view tenant_of(const option_values& options, std::string_view uid) {
   const auto& separator = options.client_api.tenant_separator;
   if (separator.empty()

@@ -8,6 +8,9 @@ namespace jindou {
 
 struct option_values;
 
+/// True if the service has tenants. It is then also closed.
+bool has_tenants(const option_values& options);
+
 /// Returns the text of a uid before its first separator, or "" if the user has
 /// no tenant. A visitor has none, because anybody can choose such a uid.
 std::string_view tenant_of(const option_values& options, std::string_view uid);

@@ -1,7 +1,13 @@
 #include "actors/node_api/files/upload_holds.hpp"
 
 #include "actors/node_api/files/hold_reads.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/write_access.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/files/file_keys.hpp"
+
+#include <utility>
 
 namespace jindou::actors {
 
@@ -15,11 +21,47 @@ bool is_hold_of_upload(const keyed::hold_id& x) {
               != std::string::npos;
 }
 
-} // namespace
+/// Applies the rules of /file/upload again.
+waiting<result<bool>> may_still_upload(node_call& call, uploader by,
+                                       const option_values& options) {
+  const auto reads = co_await need_read_access(call, by.uid, by.channel);
+  if (!reads && reads.error() != errc::not_subscribed)
+    co_return reads.error();
+  if (!reads)
+    co_return false;
+  const auto writes = co_await may_upload(call, by.uid, by.channel, options);
+  if (!writes)
+    co_return writes.error();
+  co_return writes->error == errc::none;
+}
 
-waiting<result<bool>> may_store_file(node_call call, std::string key) {
+/// True if the user's bytes may still appear at the holder of `x`.
+waiting<result<bool>> may_reach_holder(node_call& call, const file_hold& x,
+                                       const uploader& by,
+                                       const option_values& options) {
+  if (by.uid.empty() || !x.is_live()
+      || x.id.holder.id == channel_hash_of(by.channel))
+    co_return true;
+  // The hold of a logo does not name its group, which may be frozen by now.
+  if (x.id.holder.kind == keyed::holder_kind::channel_profile)
+    co_return false;
+  if (x.chat.id.empty())
+    co_return true;
+  uploader there{by.uid,
+                 {x.chat.type, std::string{without_command_suffix(x.chat.id)}}};
+  if (x.added_by == user_hash_of(by.uid))
+    co_return co_await may_still_upload(call, std::move(there), options);
+  const auto facts = co_await read_member_facts(call, there.channel, {});
+  if (!facts)
+    co_return facts.error();
+  co_return !facts->is_frozen();
+}
+
+waiting<result<bool>> do_holds_admit(node_call& call, const std::string& key,
+                                     const uploader& by,
+                                     const option_values& options) {
   auto is_kept = false;
-  for (hold_pages pages{key}; !pages.ended();) {
+  for (hold_pages pages{key, true}; !pages.ended();) {
     const auto page = co_await pages.next(call);
     if (!page)
       co_return page.error();
@@ -31,9 +73,24 @@ waiting<result<bool>> may_store_file(node_call call, std::string key) {
         is_kept = is_kept || x.keeps_file();
       else if (is_hold_of_upload(x.id))
         co_return false;
+      if (auto ok = co_await may_reach_holder(call, x, by, options);
+          !ok || !*ok)
+        co_return ok;
     }
   }
   co_return is_kept;
+}
+
+} // namespace
+
+waiting<result<bool>> may_store_file(node_call call, std::string key,
+                                     uploader by, shared_options config) {
+  if (is_managed_key(key))
+    if (auto ok = co_await do_holds_admit(call, key, by, *config); !ok || !*ok)
+      co_return ok;
+  if (by.uid.empty())
+    co_return true;
+  co_return co_await may_still_upload(call, std::move(by), *config);
 }
 
 } // namespace jindou::actors

@@ -86,6 +86,12 @@ bool asks_channel(const sender& who, std::uint8_t type, std::string_view id) {
   return type != channel_type::visitors || plain != who.uid;
 }
 
+bool is_hidden_from_outsiders(const option_values& options, const sender& who,
+                              const channel_key& channel) {
+  return has_tenants(options) && asks_channel(who, channel.type, channel.id)
+         && person_to_ask(who, channel.type, channel.id).empty();
+}
+
 errc of_person(const person_view& lists, const person_facts& facts) {
   if (lists.denied)
     return errc::denied;

@@ -59,6 +59,12 @@ std::string_view person_to_ask(const sender& who, std::uint8_t type,
 /// Whether the subscribers and lists of the channel decide, too.
 bool asks_channel(const sender& who, std::uint8_t type, std::string_view id);
 
+/// True if only a subscriber or an observer may learn more than
+/// `errc::not_subscribed`. With tenants, a ban, a disbanding or a deny list
+/// must not reveal that the channel of another customer exists.
+bool is_hidden_from_outsiders(const option_values& options, const sender& who,
+                              const channel_key& channel);
+
 /// What counts besides the lists of the person that was asked.
 struct person_facts {
   std::uint8_t type = 0;

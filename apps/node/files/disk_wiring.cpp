@@ -38,9 +38,11 @@ open_disk_files(actors::http::disk_files::parts x, actors::node_port& node,
   if (!secret)
     return secret.error();
   x.secret = *std::move(secret);
-  x.may_store = [&node](auto loop, std::string key) {
-    return actors::may_store_file({node, std::move(loop)}, std::move(key));
-  };
+  x.may_store
+    = [&node, config = x.config](auto loop, std::string key, uploader by) {
+        return actors::may_store_file({node, std::move(loop)}, std::move(key),
+                                      std::move(by), config);
+      };
   return std::make_shared<actors::http::disk_files>(std::move(x));
 }
 

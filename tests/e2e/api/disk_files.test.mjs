@@ -109,6 +109,60 @@ describe('files on the disk', () => {
     assert.equal((await new ClientApi(node, 'ann').ok('/features')).files, 1);
   });
 
+  async function ticket(channel_id) {
+    const of = { channel_id, channel_type: 2 };
+    const uid = `in ${channel_id}&=+`;
+    await node.must('/channel', { ...of, subscribers: [uid, 'ben'] });
+    return { of, uid, address: (more) => node.must('/file/upload', { ...of, login_uid: uid, size: 2, ...more }) };
+  }
+  const isStored = (key) => entriesOf(node).includes(key);
+
+  it('stores no bytes of a user who has lost the right to write since the address', async () => {
+    const user = (uid) => ({ channel_id: uid, channel_type: 1 });
+    for (const [name, change] of Object.entries({
+      freeze: (of) => ['/channel/settings', { ...of, frozen: 1 }],
+      readOnly: (of) => ['/channel/settings', { ...of, read_only: 1 }],
+      ban: (of) => ['/channel/flags', { ...of, ban: 1 }],
+      disband: (of) => ['/channel/flags', { ...of, disband: 1 }],
+      erase: (of) => ['/channel/erase', of],
+      remove: (of, uid) => ['/channel/subscriber_remove', { ...of, subscribers: [uid] }],
+      observe: (of, uid) => ['/channel/observer_add', { ...of, observers: [uid] }],
+      deny: (of, uid) => ['/channel/blacklist_add', { ...of, uids: [uid] }],
+      banUser: (_, uid) => ['/channel/flags', { ...user(uid), ban: 1 }],
+      muteUser: (_, uid) => ['/channel/flags', { ...user(uid), send_ban: 1 }],
+    })) {
+      const { of, uid, address } = await ticket(name);
+      const [early, running, late] = [await address(), await address(), await address()];
+      assert.equal((await put(early.url, 'ab')).status, 200, name);
+      const raw = await beginUpload(node, running.url, 2);
+      raw.write('a');
+      await node.must(...change(of, uid));
+      raw.write('b');
+      await eventually(() => raw.text.includes('upload_cancelled'), `the end of the upload after ${name}`);
+      raw.close();
+      assert.equal(await outcome(await put(late.url, 'ab')), '410 upload_cancelled', name);
+      assert.deepEqual([running.key, late.key].filter(isStored), [], name);
+    }
+  });
+
+  it('stores no bytes for a frozen group through the address of another chat, but those of the back end', async () => {
+    const [open, closed] = [await ticket('open'), await ticket('closed')];
+    await node.must('/channel/subscriber_add', { ...closed.of, subscribers: [open.uid] });
+    const forwarded = async (login_uid) => {
+      const { key, url } = await open.address();
+      await node.must('/file/forward', { ...closed.of, login_uid, key, from_channel_id: 'open', from_channel_type: 2 });
+      await node.must('/message/send', { ...closed.of, from_uid: login_uid, payload: btoa(JSON.stringify({ type: 8, url: key })) });
+      return url;
+    };
+    const [early, ...late] = [await forwarded(open.uid), await forwarded(open.uid), await forwarded('ben')];
+    assert.equal((await put(early, 'ab')).status, 200);
+    const ofBackEnd = await closed.address({ login_uid: '____system' });
+    await node.must('/channel/settings', { ...closed.of, frozen: 1 });
+    for (const url of late)
+      assert.equal(await outcome(await put(url, 'ab')), '410 upload_cancelled');
+    assert.equal((await put(ofBackEnd.url, 'ab')).status, 200);
+  });
+
   it('serves HEAD, one range and conditions', async () => {
     const body = randomBytes(200_000);
     const { link } = await stored(node, body);

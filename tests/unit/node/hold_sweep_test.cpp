@@ -210,8 +210,9 @@ TEST_F(hold_sweep_test, erases_a_running_forward_but_no_file_of_a_new_user) {
 }
 
 TEST_F(hold_sweep_test, lets_no_upload_store_a_revoked_or_unknown_file) {
-  const auto may_store
-    = [this] { return *loop.run(actors::may_store_file(loop.call(), key)); };
+  const auto may_store = [this] {
+    return *loop.run(actors::may_store_file(loop.call(), key, {}, {}));
+  };
   EXPECT_FALSE(may_store());
   const auto own = picture_in({2, "a"});
   node.apply(1, command::hold_put{own, 5, {}, true, true});

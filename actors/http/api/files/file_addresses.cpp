@@ -43,8 +43,12 @@ signed_upload upload_of(const announced_file& x,
 /// The node ignores the type of the upload. It is listed as for a bucket.
 signed_upload upload_of(const announced_file& x, const disk_location& disk,
                         std::int64_t now_ms) {
-  const transfer_grant put{transfer_kind::upload, std::string{x.key},
-                           expiry_after(now_ms, upload_url_life), x.size};
+  const transfer_grant put{transfer_kind::upload,
+                           std::string{x.key},
+                           expiry_after(now_ms, upload_url_life),
+                           x.size,
+                           {},
+                           x.by};
   return {disk.url + signed_target_of(put, disk.secret),
           {{"Content-Length", std::to_string(x.size)},
            {"Content-Type", std::string{x.content_type}}}};

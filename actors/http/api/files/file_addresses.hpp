@@ -30,6 +30,8 @@ struct announced_file {
   std::string_view key;
   std::uint64_t size = 0;
   std::string_view content_type;
+  /// Only the node's disk checks this user's rights again.
+  uploader by = {};
 };
 
 /// Shape: `files.bucket_url` is valid, and `now_ms` is

@@ -52,11 +52,11 @@ file_check need_file_access(http_call& call, const file_options& files,
 file_check need_right_to_upload(http_call& call, const upload_request& x) {
   if (!acts_for_user(x.uid))
     co_return result<void, api_error>{};
-  // An allow list must not keep its owner from uploading a profile picture.
-  if (x.channel != files_channel_of({channel_type::person, x.uid}))
-    co_return co_await need_right_to_write(call, x.uid, x.channel);
-  if (const auto ban = co_await rule_on_bans(call, x.uid); ban != errc::none)
-    co_return rejected_like_send(ban);
+  const auto found
+    = co_await may_upload(call, x.uid, x.channel, *call.options.config);
+  if (const auto why = found ? *found : ruling{found.error()};
+      why != errc::none)
+    co_return rejected_like_send(why);
   co_return result<void, api_error>{};
 }
 
@@ -124,7 +124,9 @@ json_response sign_upload(http_call& call, upload_request x) {
   if (!key)
     co_return social_failure(call, key.error());
   note_upload_address(call, x, *key);
-  const auto put = upload_for(call, {*key, x.size, x.content_type});
+  const auto by
+    = acts_for_user(x.uid) ? uploader{x.uid, x.channel} : uploader{};
+  const auto put = upload_for(call, {*key, x.size, x.content_type, by});
   json_object headers;
   for (const auto& [name, value] : put.headers)
     headers.text(name, value);

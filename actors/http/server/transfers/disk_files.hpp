@@ -5,6 +5,7 @@
 #include "actors/http/server/transfers/unfinished_uploads.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/files/file_status.hpp"
+#include "messages/files/uploader.hpp"
 #include "messages/options.hpp"
 
 #include <atomic>
@@ -37,9 +38,9 @@ public:
     std::function<std::int64_t()> now_ms;
     /// Each transfer has an open file, besides its socket.
     std::size_t transfers_max = 0;
-    /// Calls `may_store_file` for a managed key, on the loop of the caller.
+    /// Calls `may_store_file` on the loop of the caller.
     std::function<waiting<result<bool>>(std::shared_ptr<loop_gate>,
-                                        std::string key)>
+                                        std::string key, uploader by)>
       may_store = {};
     /// Returns the size of the old backups that `make_space` can delete.
     std::function<std::uint64_t()> spare_backup_bytes = [] { return 0U; };

@@ -66,7 +66,7 @@ private:
   outcome check_length() const;
   waiting<outcome> store();
   std::error_code publish(incoming_file& file) const;
-  waiting<outcome> check_holds();
+  waiting<outcome> check_rights();
   waiting<outcome> receive(incoming_file& file, running_upload& running);
   waiting<outcome> fill_buffer(std::size_t bytes);
   outcome upload_failure(std::error_code why);

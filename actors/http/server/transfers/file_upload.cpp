@@ -1,7 +1,6 @@
 // How a `file_transfer` receives a file.
 
 #include "actors/http/server/transfers/file_transfer.hpp"
-#include "messages/files/file_keys.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -52,12 +51,12 @@ waiting<file_transfer::outcome> file_transfer::store() {
   // The draft exists before this check, so a later deletion of the key finds
   // it.
   if (!problem)
-    problem = co_await check_holds();
+    problem = co_await check_rights();
   if (!problem)
     problem = co_await receive(file, running);
   if (!problem) {
     connection_.receiving_ = false;
-    problem = co_await check_holds();
+    problem = co_await check_rights();
   }
   if (!problem)
     problem = upload_failure(co_await on_disk([&] { return publish(file); }));
@@ -80,11 +79,11 @@ std::error_code file_transfer::publish(incoming_file& file) const {
   return ec;
 }
 
-waiting<file_transfer::outcome> file_transfer::check_holds() {
-  if (!is_managed_key(grant_.key))
-    co_return std::nullopt;
+/// After status 410, a client asks for a new key, and so learns the reason.
+waiting<file_transfer::outcome> file_transfer::check_rights() {
   const auto& may_store = service_.files().given().may_store;
-  const auto found = co_await may_store(connection_.shared_.gate, grant_.key);
+  const auto found
+    = co_await may_store(connection_.shared_.gate, grant_.key, grant_.by);
   if (!found)
     co_return rejection{503, "unavailable", "the server cannot read its store",
                         counter::file_transfers_failed};
@@ -146,8 +145,8 @@ file_transfer::outcome file_transfer::upload_failure(std::error_code why) {
     return rejection{412, "file_exists", "the key already has a file"};
   if (why == std::errc::operation_canceled)
     return rejection{410, "upload_cancelled",
-                     "the key is revoked, or a later upload has used the same "
-                     "address"};
+                     "the key is revoked, the user may no longer send the "
+                     "file, or a later upload has used the same address"};
   if (why == std::errc::no_space_on_device || why.value() == EDQUOT)
     return rejection{507, files_full_code, files_full_text,
                      counter::file_uploads_full};

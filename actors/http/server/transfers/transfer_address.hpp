@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
+#include "messages/files/uploader.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -30,6 +31,8 @@ struct transfer_grant {
   std::uint64_t size = 0;
   /// The name under which a browser saves a download. It may be empty.
   std::string name = {};
+  /// An upload fails if this user may no longer write in the channel.
+  uploader by = {};
 
   bool operator==(const transfer_grant&) const = default;
 };

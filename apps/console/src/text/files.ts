@@ -181,9 +181,9 @@ export const uploadCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   upload_cancelled: [
     ['Upload was cancelled', '上传已取消'],
     [
-      'The file was revoked, a retry has replaced this upload, or the user has got its bytes ' +
-        'back. The app must ask for a new key.',
-      '文件已被撤销、重试取代了这次上传，或其字节数已退还给用户。应用需要申请新的 key。',
+      'The file was revoked, the user may no longer send it, a retry has replaced this upload, ' +
+        'or the user has got its bytes back. The app must ask for a new key.',
+      '文件已被撤销、用户已无权发送、重试取代了这次上传，或其字节数已退还给用户。应用需要申请新的 key。',
     ],
   ],
   too_slow: [

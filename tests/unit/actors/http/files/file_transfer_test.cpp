@@ -30,10 +30,10 @@ protected:
   }
 
   void allow_transfers(std::size_t most) {
-    options.disk = std::make_shared<disk_files>(disk_files::parts{
-      options.config, options.files, folder, "secret",
-      [this] { return now_ms.load(); }, most,
-      [this](const auto&, const auto&) { return may_store(); }});
+    options.disk = std::make_shared<disk_files>(
+      disk_files::parts{options.config, options.files, folder, "secret",
+                        [this] { return now_ms.load(); }, most,
+                        [this](const auto&...) { return may_store(); }});
   }
 
   waiting<result<bool>> may_store() const {

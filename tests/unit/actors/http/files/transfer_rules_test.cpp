@@ -32,6 +32,12 @@ std::string with_text_replaced(std::string text, std::string_view old,
 TEST(transfer_address_test, returns_what_was_signed) {
   for (const auto& x :
        {transfer_grant{transfer_kind::upload, key_of_digit('a'), 9, 5},
+        transfer_grant{transfer_kind::upload,
+                       key_of_digit('a'),
+                       9,
+                       5,
+                       "",
+                       {"a+b &c=", {2, "\n#%&uid=x"}}},
         transfer_grant{transfer_kind::download, key_of_digit('a'), 9},
         transfer_grant{transfer_kind::download, key_of_digit('a'), 9, 0,
                        "a+b &c=\r\n#%"}}) {
@@ -46,6 +52,8 @@ TEST(transfer_address_test, rejects_a_change_of_each_signed_part) {
   constexpr auto download = transfer_kind::download;
   const auto put
     = signed_target_of({upload, key_of_digit('a'), 9, 5}, "secret");
+  const auto own = signed_target_of(
+    {upload, key_of_digit('a'), 9, 5, "", {"ann", {2, "team"}}}, "secret");
   const auto get
     = signed_target_of({download, key_of_digit('a'), 9, 0, "5"}, "secret");
   for (const auto& x :
@@ -56,6 +64,10 @@ TEST(transfer_address_test, rejects_a_change_of_each_signed_part) {
         grant_in(upload, with_text_replaced(put, ".png", ".jpg")),
         grant_in(upload, with_text_replaced(put, "expires=9", "expires=99")),
         grant_in(upload, with_text_replaced(put, "size=5", "size=6")),
+        grant_in(upload, with_text_replaced(own, "&uid=ann", "")),
+        grant_in(upload, with_text_replaced(own, "ann", "ben")),
+        grant_in(upload, with_text_replaced(own, "team", "club")),
+        grant_in(upload, with_text_replaced(own, "type=2", "type=7")),
         grant_in(download, with_text_replaced(get, "name=5", "name=5.exe")),
         grant_in(download, with_text_replaced(get, "&name=5", "")),
         grant_in(upload, put.substr(0, put.size() - 1)),
