@@ -27,6 +27,14 @@ bool has_lost_conversations(const channel_follower& of) {
   return (of.lists.flags() & command::channel_flags::lost_conversations) != 0;
 }
 
+/// True if the sender must get the reason of a channel that does not exist.
+bool is_outsider(const option_values& options, const channel_follower& of,
+                 const permission::sender& who) {
+  return permission::is_hidden_from_outsiders(options, who, of.key())
+         && !of.lists.subscribers().contains(who.uid)
+         && !of.lists.is_observer(who.uid);
+}
+
 /// Returns the result of the channel's lists, with its cause. Of these, only
 /// the observers also apply to a system account.
 ruling of_lists(const channel_follower& of, const permission::sender& who) {
@@ -128,12 +136,15 @@ step channel_state::check_permission(distribution& x) {
   auto flags = by_http && !self.follower_.owns_lists()
                  ? 0
                  : self.follower_.lists.flags();
-  if (auto e = permission::of_channel(key.type, flags); e != errc::none)
-    return reject_batch(x, permission::by_channel(e, false));
   auto came = x.from->arrived_ns();
   auto sure = by_http || self.follower_.reader.knows_accounts(came);
   permission::sender who{x.from_uid, by_http,
                          self.services_->is_system(x.from_uid)};
+  if (is_outsider(*self.services_->config, self.follower_, who))
+    return sure ? reject_batch(x, {errc::not_subscribed})
+                : self.follower_.reader.ask_accounts(came);
+  if (auto e = permission::of_channel(key.type, flags); e != errc::none)
+    return reject_batch(x, permission::by_channel(e, false));
   auto person = permission::person_to_ask(who, key.type, key.id);
   auto to_system = !person.empty() && self.services_->is_system(person);
   ruling verdict;

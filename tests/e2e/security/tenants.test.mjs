@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 
+import { chatChanges, lastChanges, makeCalls, ownChanges, reads, sendFrames } from '../../access/all_requests.mjs';
 import { unusedBucket } from '../support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
-import { peer } from '../support/pushes.mjs';
+import { peer, say } from '../support/pushes.mjs';
 import { ask } from '../support/shell.mjs';
 
 const text = '{"type":1,"content":"Hi"}';
@@ -54,6 +55,32 @@ it('does not reveal whether a user outside the tenant exists', async () => {
   for (const uid of ['acme2:bob', 'resident'])
     assert.deepEqual(await attemptsAt(uid), unknown, uid);
   assert.equal((await ask(node, 'why acme:ann@acme2:bob/1 first acme2:bob')).cause, 'other_tenant');
+});
+
+it('does not reveal whether a ticket of another tenant exists, whatever its state', async () => {
+  const api = as('acme:ann');
+  const attemptsIn = async (of, message_id) => {
+    const chats = [{ of, message_id, message_seq: 1, streamId: message_id, key: `${'a'.repeat(32)}/`.repeat(3).slice(0, -1) }];
+    const calls = await makeCalls(api, { ...reads, ...ownChanges, ...chatChanges, ...lastChanges }, chats, ['acme:ann']);
+    const named = calls.filter((x) => JSON.stringify(x.request).includes(of.channel_id) && x.path !== '/conversation/page');
+    return JSON.stringify([named.map((x) => [x.path, x.status, x.body]), await sendFrames(ann, chats, [])], null, 1)
+      .replaceAll(of.channel_id, 'ID').split('\n');
+  };
+  const ticket = (name) => ({ channel_id: `acme2:${name}`, channel_type: 2 });
+  const unknown = await attemptsIn(ticket('unknown'), '7');
+  for (const [name, path, fields, reasonOfMember] of [
+    ['disbanded', '/channel/flags', { disband: 1 }, 24], ['banned', '/channel/flags', { ban: 1 }, 19],
+    ['denying', '/channel/blacklist_add', { uids: ['acme:ann'] }, 1], ['frozen', '/channel/settings', { frozen: 1 }, 11],
+    ['read-only', '/channel/settings', { read_only: 1 }, 13], ['erased', '/channel/erase', {}, 3]]) {
+    const of = ticket(name);
+    await node.must('/channel', { ...of, subscribers: ['acme2:bob'] });
+    const { message_id } = await say(node, 'acme2:bob', of, 'Hi');
+    await node.must(path, { ...of, ...fields });
+    assert.deepEqual(await attemptsIn(of, message_id), unknown, name);
+    const bob = await node.login('acme2:bob');
+    assert.equal((await bob.send(text, of.channel_id, 2)).reason, reasonOfMember, name);
+    bob.close();
+  }
 });
 
 it('lets the back end connect anybody', async () => {

@@ -11,6 +11,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/chat_rights.hpp"
 #include "messages/users/exempt_users.hpp"
+#include "messages/users/tenants.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -227,6 +228,10 @@ json_response remove_from_group(http_call& call, command::group_remove x) {
     = co_await change_group(call, x.channel, event_type::subscriber_remove, x);
   if (done)
     co_return ok_json();
+  // That group has no members, and only its erasure would reveal it.
+  if (done.error() == errc::group_erasing && call.caller.is_user()
+      && has_tenants(*call.options.config))
+    co_return social_failure(call, errc::not_subscribed);
   // An observer cannot leave.
   if (done.error() == errc::not_subscribed)
     if (const auto own = co_await read_member_facts(call, x.channel, x.by);

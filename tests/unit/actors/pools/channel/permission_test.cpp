@@ -88,6 +88,19 @@ TEST(permission_test, counts_a_common_tenant_as_an_entry_of_the_allow_list) {
   EXPECT_EQ(ask({"ann", "ben"}, {}), ruling{errc::not_allowed});
 }
 
+TEST(permission_test, hides_a_group_from_outsiders_only_with_tenants) {
+  using permission::is_hidden_from_outsiders;
+  const channel_key ticket{channel_type::group, "ticket"};
+  option_values options;
+  options.client_api.closed_on = true;
+  EXPECT_FALSE(is_hidden_from_outsiders(options, {"ann"}, ticket));
+  options.client_api.tenant_separator = ":";
+  EXPECT_TRUE(is_hidden_from_outsiders(options, {"ann"}, ticket));
+  EXPECT_FALSE(is_hidden_from_outsiders(options, {"ann", true}, ticket));
+  EXPECT_FALSE(is_hidden_from_outsiders(options, {"ann", false, true}, ticket));
+  EXPECT_FALSE(is_hidden_from_outsiders(options, {"ann"}, {1, "ann@ben"}));
+}
+
 TEST(permission_test, excuses_staff_and_agents_from_the_allow_list) {
   for (auto type : {channel_type::customer_service, channel_type::visitors,
                     channel_type::agent}) {
