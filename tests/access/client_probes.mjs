@@ -170,7 +170,8 @@ export const clientChannelProbes = {
     const own = body.receipts?.find((one) => one.uid === uid);
     if (x.observers.has(uid))
       return [[status, own], [200, undefined]];
-    return [own ? own.joined_after_seq ?? 0 : status, x.mayRead(uid) ? hiddenBy(w, x, uid) : 403];
+    const promotion = w.sinceJoin ? x.promotions.get(uid) ?? 0 : 0;
+    return [own ? own.joined_after_seq ?? 0 : status, x.mayRead(uid) ? Math.max(hiddenBy(w, x, uid), promotion) : 403];
   },
   '/conversations/clearUnread': chatChange((x, uid) => x.openChat(uid)),
   '/conversations/setUnread': chatChange((x, uid) => x.openChat(uid), { unread: 1 }),

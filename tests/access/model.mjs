@@ -31,6 +31,8 @@ export class Channel {
   commandChats = new Map();
   /** Maps a subscriber to the numbers of messages and commands before the join. */
   joins = new Map();
+  /** Maps a former observer to the number of messages before the last promotion. */
+  promotions = new Map();
   /** Maps each user who has ever left to the number of commands before the first join. */
   leavers = new Map();
   /** Each is a message number and a uid that was a subscriber then, and has left since. */
@@ -100,7 +102,8 @@ export class Channel {
   /** A reset keeps the observers. */
   subscribe(uids, reset) {
     this.setSubscribers([...reset ? this.observers : this.subscribers, ...uids]);
-    uids.forEach((x) => this.observers.delete(x));
+    for (const uid of uids.filter((x) => this.observers.delete(x)))
+      this.promotions.set(uid, this.messages.length);
     this.followLists({ open: uids });
   }
 
@@ -197,7 +200,7 @@ export class Model {
     for (const x of this.channels)
       x.reactions = new Set([...x.reactions].filter((one) => !one.endsWith(uid)));
     for (const x of this.channels)
-      for (const all of [x.subscribers, x.observers, x.chats, x.commandChats, x.leavers])
+      for (const all of [x.subscribers, x.observers, x.promotions, x.chats, x.commandChats, x.leavers])
         all.delete(uid);
   }
 }

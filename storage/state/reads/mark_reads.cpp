@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/join_row.hpp"
+#include "messages/tables/observer_row.hpp"
 #include "messages/tables/receipt_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/users/read_rule.hpp"
@@ -51,12 +52,20 @@ result<std::set<std::string>> readers_of(state& in, const channel_key& key,
 }
 
 /// Returns `x` as it is shown if members see nothing from before their join. A
-/// position that covers only such messages becomes 0.
+/// position that covers only such messages becomes 0. A former observer looks
+/// like a user who has joined at the promotion.
 result<receipt> since_join(state& in, const channel_key& key, receipt x) {
   const auto joined = joined_after(in, key, x.uid);
   if (!joined)
     return joined.error();
   x.joined_after = *joined;
+  if (in.mark().feature_level >= eighth_feature_level && !has_two_ends(key)) {
+    const auto promotion = in.rows().find<keyed::promotion_row>(key, x.uid);
+    if (!promotion)
+      return promotion.error();
+    if (const auto& row = *promotion)
+      x.joined_after = std::max(x.joined_after, row->after_seq);
+  }
   for (auto* seq : {&x.read_seq, &x.delivered_seq})
     if (*seq <= x.joined_after)
       *seq = 0;

@@ -6,6 +6,7 @@
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
+#include "messages/tables/observer_row.hpp"
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
@@ -111,6 +112,28 @@ result<void> add_never_seen(state& in, std::string_view uid, user_view& to) {
   return {};
 }
 
+namespace {
+
+/// Returns the joins as the members have seen them. After a reset of the list,
+/// only these rows have the times.
+result<std::vector<keyed::join_row>> visible_joins_of(state& in,
+                                                      const channel_key& of) {
+  using keyed::join_row;
+  auto res = in.rows().list(rows_with<join_row>(of));
+  if (!res || in.mark().feature_level < eighth_feature_level)
+    return res;
+  const auto promotions = in.rows().list(rows_with<keyed::promotion_row>(of));
+  if (!promotions)
+    return promotions.error();
+  for (const auto& x : *promotions)
+    if (auto i = std::ranges::lower_bound(*res, x.uid, {}, &join_row::uid);
+        i != res->end() && i->uid == x.uid)
+      i->joined_at_ms = std::max(i->joined_at_ms, x.joined_at_ms);
+  return res;
+}
+
+} // namespace
+
 result<std::vector<successor_candidate>> successors_of(state& in,
                                                        const channel_key& group,
                                                        chan_t chan_no,
@@ -118,8 +141,7 @@ result<std::vector<successor_candidate>> successors_of(state& in,
   using keyed::join_row;
   using keyed::role_row;
   auto& rows = in.rows();
-  // After a reset of the list, only these rows have the time of the join.
-  const auto joins = rows.list(rows_with<join_row>(group));
+  const auto joins = visible_joins_of(in, group);
   if (!joins)
     return joins.error();
   const auto roles = rows.list(rows_with<role_row>(group));

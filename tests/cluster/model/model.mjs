@@ -15,6 +15,8 @@ export class Channel {
   receipts = new Map();
   /** Maps each reader to the last message before the join. The client API hides all up to it. */
   joinedAfter = new Map();
+  /** The same for the receipts, in which the time as an observer does not count. */
+  enteredAfter = new Map();
   /** The highest reaction number that a call has returned. */
   lastReaction = 0;
   /** Maps a uid to the result of `marksOf`. */
@@ -61,6 +63,8 @@ export class Channel {
       if (this.groupId)
         this.readTo.set(uid, this.last);
     }
+    if (!this[list].includes(uid))
+      this.enteredAfter.set(uid, this.last);
     this.#leave(uid);
     this[list].push(uid);
   }
@@ -143,7 +147,7 @@ export class Channel {
 
   /** A position that covers only messages from before the join is shown as 0. */
   shownReceipt(uid) {
-    const shown = (seq) => seq > this.joinedAfter.get(uid) ? seq : 0;
+    const shown = (seq) => seq > this.enteredAfter.get(uid) ? seq : 0;
     const { read, delivered } = this.receipts.get(uid);
     return { read: shown(read), delivered: shown(delivered) };
   }

@@ -175,6 +175,19 @@ it('keeps the history and the read position when a user takes over and hands bac
   assert.deepEqual(await state(), [['one', 'two'], 2, 0]);
 });
 
+it('shows a user who takes over like one who has just joined', async () => {
+  const { g, cus, oli } = await ticket('handover');
+  await say(node, cus.uid, g, 'before');
+  await observe(g, oli.uid);
+  await say(node, cus.uid, g, 'observed');
+  await admit(g, oli.uid, 'newcomer');
+  await oli.ok('/message/readed', { ...g, read_seq: 2 });
+  await settle(node);
+  const { receipts } = await cus.ok('/channel/receipts', g);
+  for (const uid of [oli.uid, 'newcomer'])
+    assert.deepEqual(receipts.find((x) => x.uid === uid), { uid, read_seq: 0, delivered_seq: 0, joined_after_seq: 2 });
+});
+
 it('exports an observer, and delivers nothing to the next user of an erased uid', async () => {
   const { g, cus, oli } = await ticket('erased');
   await observe(g, oli.uid);

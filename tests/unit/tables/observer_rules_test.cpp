@@ -180,6 +180,42 @@ TEST_F(observer_rules_test, an_observer_has_no_receipt) {
   EXPECT_EQ(all.receipts.size(), 2U);
 }
 
+TEST_F(observer_rules_test, a_promoted_observer_has_the_receipt_of_a_newcomer) {
+  send(group.id, 2);
+  add_members({"oli", "pia"});
+  add_members({"ann", "ben", "oli", "pia"}, true);
+  run(command::marks_put{{{chan_no, "oli", 2, 2}}});
+  const auto all
+    = *storage::view_of(fetch_receipts{group, 9, {}, true}, node.replica());
+  EXPECT_EQ(all.receipts,
+            (std::vector<receipt>{
+              {"ann"}, {"ben"}, {"oli", 0, 0, 2}, {"pia", 0, 0, 2}}));
+  const fetch_receipt_senders raised{group, {{{"oli", 2, 2}}}, {}, true};
+  EXPECT_TRUE(storage::view_of(raised, node.replica())->empty());
+}
+
+TEST_F(observer_rules_test, the_time_as_an_observer_gives_no_seniority) {
+  add_members({"pia"});
+  add_members({"oli"});
+  run(command::members_remove{group, {}, {"ann", "ben"}});
+  EXPECT_EQ(facts("pia").role, keyed::member_role::owner);
+}
+
+TEST(observer_level_test, notes_a_promotion_only_from_the_eighth_level_on) {
+  erasure_world x;
+  x.node.run(x.node.make.level(seventh_feature_level));
+  const channel_key group{channel_type::group, "ticket"};
+  x.run(command::channel_put{group, command::channel_flags::exists});
+  x.run(command::observers_add{group, {"oli", "pia"}});
+  x.run(command::members_add{group, {}, false, {"oli"}});
+  x.raise_level();
+  x.run(command::members_add{group, {}, false, {"pia"}});
+  const auto rows = *x.node.replica().rows().list(
+    keyed::rows_with<keyed::promotion_row>(group));
+  ASSERT_EQ(rows.size(), 1U);
+  EXPECT_EQ(rows[0].uid, "pia");
+}
+
 TEST_F(observer_rules_test, an_observer_keeps_and_inherits_no_role) {
   observe({"ann"});
   EXPECT_EQ(facts("ann").role, keyed::member_role::member);

@@ -122,6 +122,9 @@ result<void> observer_rules::promote(channel& in, command::list list,
     return {};
   state_.rows().put(
     keyed::join_row{in.row.key, uid, row->after_seq, row->joined_at_ms});
+  if (state_.mark().feature_level >= eighth_feature_level)
+    state_.rows().put(
+      keyed::promotion_row{in.row.key, uid, in.head.last_seq, head_.time});
   marks_.observer(chat_change::kind::settings, in.row.key, uid);
   return drop_row(in, uid);
 }

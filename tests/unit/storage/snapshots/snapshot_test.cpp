@@ -109,6 +109,7 @@ protected:
 
   void add_ticket(const channel_key& group) {
     source.run(source.make(command::observers_add{group, {"dan"}}));
+    source.run(source.make(put_row(keyed::promotion_row{group, "ben", 1})));
     source.run(source.make(command::labels_put{group, "open"}));
     command::append_message x;
     x.channel_type = group.type;
