@@ -50,15 +50,41 @@ std::optional<std::string> report_named_by(const keyed::description& of,
   return std::move(part.id);
 }
 
-/// The messages in a report do not name their chat.
+/// The copied messages of a report, the moderator's note and the creator of the
+/// group do not name their chat. The profile of a reported user stays.
+bool is_about_chat(const keyed::report_part_row& x) {
+  using keyed::report_place;
+  return x.place >= report_place::message
+         || x.place == report_place::moderator_note
+         || (x.place == report_place::target && !x.uid.empty());
+}
+
+/// The report keeps its reporter. If that row has gone since the scan, the
+/// command must not bring the uid back.
+void drop_note_of_reporter(user_scan& scan, const std::string& report,
+                           removal_step& out) {
+  using keyed::filed_report_row;
+  const auto found = scan.or_absent(scan.rows().find<filed_report_row>(report));
+  scan.count_reads(1);
+  if (!found || found->note.empty())
+    return;
+  command::table_put put{
+    static_cast<std::uint8_t>(filed_report_row::declared.id), 0,
+    keyed::encode_values(keyed::values_of(filed_report_row{report}))};
+  keyed::keep_field(put, &filed_report_row::uid);
+  keyed::keep_field(put, &filed_report_row::reason);
+  out.commands.emplace_back(std::move(put));
+  ++out.rows;
+}
+
 template <class Row>
-void drop_copied_messages(user_scan& scan, const std::string& report,
-                          removal_step& out) {
+void drop_parts_about_chat(user_scan& scan, const std::string& report,
+                           removal_step& out) {
   const auto& of = keyed::description_of<Row>;
   const auto all = scan.or_absent(scan.rows().list(rows_with<Row>(report)));
   scan.count_reads(1);
   for (const auto& x : all) {
-    if (x.place < keyed::report_place::message)
+    if (!is_about_chat(x))
       continue;
     const auto row = keyed::values_of(x);
     revoke_evidence<Row>(of, row, out);
@@ -114,7 +140,9 @@ result<removal_step> group_removal::step() {
   });
   if (!done)
     return done.error();
-  if (!res.commands.empty())
+  // Even a Raft group without rows can have log entries that name a group and
+  // its users, such as the check of a denied user's conversation.
+  if (!res.commands.empty() || !busy())
     res.commands.push_back(trim_request());
   return res;
 }
@@ -149,8 +177,9 @@ bool group_removal::visit_range(row_range& range, removal_step& out) {
     // The name goes last, so that a repeated round finds the report again.
     auto name = std::move(out.commands.back());
     out.commands.pop_back();
-    drop_copied_messages<keyed::report_part_row>(scan_, *report, out);
-    drop_copied_messages<keyed::report_copy_row>(scan_, *report, out);
+    drop_note_of_reporter(scan_, *report, out);
+    drop_parts_about_chat<keyed::report_part_row>(scan_, *report, out);
+    drop_parts_about_chat<keyed::report_copy_row>(scan_, *report, out);
     out.commands.push_back(std::move(name));
   }
   return is_finished;

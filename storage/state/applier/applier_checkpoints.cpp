@@ -53,10 +53,11 @@ void applier_checkpoints::changed(std::size_t i, std::size_t bytes) {
 
 void applier_checkpoints::schedule_compaction(std::size_t i) {
   auto& x = replicas_[i].fold();
-  compactions_.waits(i,
-                     {x.waiting() + (x.active() ? 1 : 0),
-                      x.left().journal_bytes >= journal_bytes_due},
-                     self_->clock().now());
+  compactions_.waits(
+    i,
+    {x.waiting() + (x.active() ? 1 : 0),
+     x.left().journal_bytes >= journal_bytes_due || x.must_erase()},
+    self_->clock().now());
 }
 
 bool applier_checkpoints::state_checkpoint_if_due(std::size_t i) {

@@ -5,6 +5,7 @@
 #include "storage/schema/columns.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace jindou::storage {
 
@@ -28,6 +29,7 @@ void journal_compaction::begin(std::uint64_t cut_no) {
   compaction_.active = true;
   compaction_.to_checkpoint = cut_no;
   compaction_.bytes = left_.journal_bytes;
+  compaction_.erases = std::exchange(left_.has_dropped_sender, false);
   compaction_.chans = std::move(awaiting_);
   awaiting_.clear();
   std::ranges::sort(compaction_.chans);
@@ -48,6 +50,7 @@ state_change journal_compaction::next_step() {
                           serial_key(rep_, compaction_.to_checkpoint)}));
   if (compaction_.next == compaction_.chans.size()) {
     compaction_.last_step = true;
+    res.erases = compaction_.erases;
     res.ranges.push_back({table::journal, serial_key(rep_, 0),
                           serial_key(rep_, compaction_.to_checkpoint)});
   }

@@ -23,6 +23,8 @@ public:
     std::size_t journal_bytes = 0;
     std::size_t full_blocks = 0;
     std::size_t senders = 0;
+    /// The journal names a sender whom an erasure has dropped.
+    bool has_dropped_sender = false;
   };
 
   journal_compaction(channel_cache& cache, rep_t rep)
@@ -44,6 +46,11 @@ public:
 
   bool active() const {
     return compaction_.active;
+  }
+
+  /// True until the journal rows that name a dropped sender are overwritten.
+  bool must_erase() const {
+    return left_.has_dropped_sender || compaction_.erases;
   }
 
   /// Returns an estimate of the number of steps left in the current compaction.
@@ -73,6 +80,7 @@ private:
     bool active = false;
     bool under_way = false;
     bool last_step = false;
+    bool erases = false;
     std::uint64_t to_checkpoint = 0;
     std::size_t bytes = 0;
     std::vector<chan_t> chans;

@@ -288,6 +288,8 @@ void channel_overlay::seal_journal(state_change& to) {
     compaction_.await(*c);
     seal_senders(*c, all, to);
   }
+  for (const auto& x : all.senders)
+    compaction_.left().has_dropped_sender |= x.seq == 0;
   all.entries = std::move(pending_);
   auto blob = encode_journal(all);
   compaction_.left().journal_bytes += blob.size();
@@ -377,6 +379,7 @@ result<cached_channel*> channel_overlay::await_compaction(chan_t chan_no) {
 
 result<void> channel_overlay::replay_senders(const journal& from) {
   for (auto& sender : from.senders) {
+    compaction_.left().has_dropped_sender |= sender.seq == 0;
     if (sender.seq == 0)
       if (auto found = await_compaction(sender.chan_no); !found)
         return found.error();

@@ -151,11 +151,13 @@ TEST_F(group_erasure_test, knows_every_table_without_the_id_of_a_channel) {
   const std::set<std::string_view> known{
     // The holds of files are revoked, and the uses end with their messages.
     "file_hold", "file_use", "file_due", "unheld_uses",
+    // It loses the note, with the parts of its report.
+    "filed_report",
     // These have nothing of a group.
     "file_totals", "daily_uploads", "last_seen", "privacy", "new_contact",
-    "invitation_rule", "report", "report_list", "filed_report", "daily_reports",
-    "kept_subject", "push_registration", "push_owner", "push_changes",
-    "push_options", "test_memo"};
+    "invitation_rule", "report", "report_list", "daily_reports", "kept_subject",
+    "push_registration", "push_owner", "push_changes", "push_options",
+    "test_memo"};
   for (const auto* of : keyed::all_feature_tables())
     EXPECT_NE(of->has(keyed::content::channel_id), known.contains(of->name))
       << of->name;
@@ -193,6 +195,28 @@ TEST_F(group_erasure_test, erases_the_bytes_of_all_that_it_deletes) {
     EXPECT_FALSE(files_hold(text)) << text;
   EXPECT_TRUE(files_hold("<kept>"));
   EXPECT_EQ(count("sender"), 1);
+}
+
+TEST_F(group_erasure_test, erases_log_entries_that_have_left_no_row) {
+  run(command::conversations_drop{team, {"<denied>"}});
+  run_round({team.id}, true);
+  erase();
+  EXPECT_FALSE(files_hold("<denied>"));
+}
+
+TEST_F(group_erasure_test, overwrites_the_senders_in_the_journal_at_once) {
+  for (int i = 0; i < 500; ++i)
+    say(team, std::to_string(i),
+        "<sender " + std::to_string(i) + std::string(50, '.'));
+  node.state_checkpoint();
+  EXPECT_FALSE(node.replica().fold().must_erase());
+  erase_team();
+  EXPECT_TRUE(node.replica().fold().must_erase());
+  ASSERT_EQ(node.open(), "");
+  EXPECT_TRUE(node.replica().fold().must_erase());
+  erase();
+  EXPECT_FALSE(node.replica().fold().must_erase());
+  EXPECT_FALSE(files_hold("<sender "));
 }
 
 TEST_F(group_erasure_test, changes_few_rows_in_its_first_step) {
@@ -285,6 +309,34 @@ TEST_F(group_erasure_test, revokes_its_holds_and_leaves_a_forwarded_copy) {
   EXPECT_EQ(count("file_hold WHERE revoked = 2 AND phase = 2"), 3);
   EXPECT_EQ(count("file_hold WHERE revoked = 0"), 1);
   EXPECT_EQ(count("report_part"), 0);
+}
+
+TEST_F(group_erasure_test, erases_the_notes_and_the_creator_in_its_reports) {
+  using keyed::report_place;
+  const auto report
+    = [this](char digit, const channel_key& chat, const channel_key& target) {
+        const std::string id(keyed::report_id_bytes, digit);
+        command::report_file x{{.id = id,
+                                .reporter = "ben",
+                                .note = "<note " + chat.id,
+                                .parts = {{report_place::chat, {}, chat},
+                                          {report_place::target, {}, target}}},
+                               1};
+        if (chat == target)
+          x.copies.push_back({{report_place::target, "<creator " + chat.id}});
+        EXPECT_EQ(run(x).error, errc::none);
+        run(command::report_close{id, 0, "<verdict " + chat.id});
+      };
+  report('1', team, team);
+  report('2', team, {channel_type::person, "eve"});
+  report('3', kept, kept);
+  erase_team();
+  erase();
+  for (const std::string text : {"<note ", "<verdict ", "<creator "}) {
+    EXPECT_FALSE(files_hold(text + team.id)) << text;
+    EXPECT_TRUE(files_hold(text + kept.id)) << text;
+  }
+  EXPECT_EQ(count("filed_report WHERE uid = 'ben' AND reason != ''"), 3);
 }
 
 TEST_F(group_erasure_test, lists_the_groups_that_have_data) {
