@@ -51,6 +51,10 @@ void add_retention_facts(table& to, const retention_view& x,
      {"removed_to", std::to_string(x.removed_to), kind::number}});
 }
 
+bool has_existing_channel(const browsed& x) {
+  return !x.channels.empty() && !x.channels.front().is_erased();
+}
+
 table stored_channel_table(const channel_key& key, const browsed& found,
                            const retention_policy& by_default) {
   namespace flags = command::channel_flags;
@@ -60,7 +64,7 @@ table stored_channel_table(const channel_key& key, const browsed& found,
   res.facts = {{"channel", spell(key)},
                {"id", key.id},
                {"type", std::to_string(key.type), kind::number},
-               {"exists", yes_or_no(!found.channels.empty())},
+               {"exists", yes_or_no(has_existing_channel(found))},
                {"created", unless_zero(x.created), kind::time},
                {"updated", unless_zero(x.updated), kind::time},
                {"ban", flag_cell(x.flags, flags::ban)},
@@ -77,12 +81,15 @@ table stored_channel_table(const channel_key& key, const browsed& found,
                {"last_seq", std::to_string(x.last_seq), kind::number},
                {"messages", std::to_string(x.messages), kind::number}};
   add_retention_facts(res, found.retention, by_default);
+  if (x.is_erased())
+    res.notes.emplace_back("The group was erased. Only its id and its counters "
+                           "remain.");
   return res;
 }
 
 table member_list_table(const browse& query, const browsed& found,
                         const online_users& online) {
-  const auto exists = !found.channels.empty();
+  const auto exists = has_existing_channel(found);
   const auto list = static_cast<std::size_t>(query.list);
   const auto count = exists ? found.channels.front().counts[list] : 0;
   table res;

@@ -138,7 +138,8 @@ private:
     partial_ = partial_ || x.partial;
     for (const auto& one : x.channels) {
       const auto row = found_name("channel", spell(one.key));
-      if (wants("channel") && std::ranges::count(rows_, row) == 0)
+      if (wants("channel") && !one.is_erased()
+          && std::ranges::count(rows_, row) == 0)
         rows_.push_back(row);
     }
   }

@@ -5,6 +5,7 @@
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/state/retention.hpp"
 #include "messages/pools/views.hpp"
+#include "messages/users/erased_chat.hpp"
 #include "messages/users/user_export.hpp"
 
 #include <array>
@@ -63,6 +64,14 @@ struct browsed_channel {
   message_seq hidden_to = 0;
   /// The messages that are neither hidden nor marked as expired or deleted.
   message_seq messages = 0;
+
+  /// True if it is an erased group whose id has not been used again. Its row
+  /// stays, because sequence numbers must continue.
+  bool is_erased() const {
+    namespace bits = command::channel_flags;
+    return (flags & (bits::was_erased | bits::exists)) == bits::was_erased
+           && messages == 0 && counts == decltype(counts){};
+  }
 };
 
 struct browsed {

@@ -32,10 +32,7 @@ bool is_empty_chat(const browsed_channel& x) {
   namespace flags = command::channel_flags;
   if (x.messages != 0)
     return false;
-  return (x.flags & flags::lost_conversations) != 0
-         || ((x.flags & (flags::was_erased | flags::exists))
-               == flags::was_erased
-             && x.counts == decltype(x.counts){})
+  return (x.flags & flags::lost_conversations) != 0 || x.is_erased()
          || (has_two_ends(x.key) && (x.flags & ~flags::exists) == 0
              && x.counts == decltype(x.counts){});
 }

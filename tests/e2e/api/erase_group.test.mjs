@@ -87,6 +87,29 @@ describe('erasing groups', { concurrency: true }, () => {
     assert.match(JSON.stringify(await ask(node, 'recent actions')), /erase the group acme:ticket/);
   });
 
+  test('an erased group leaves no note and no uid in any Raft group, and support does not find it', async (t) => {
+    const node = await NodeProcess.startFor(t, '--retention.interval=100ms', '--storage.fold-age=1h', '--moderation.on', clientApiOn);
+    const api = await Api.of(node);
+    await api.ok('/channel', { ...ticket, subscribers: ['acme:ann', 'acme:ben', '<secret-sender>'] });
+    await api.ok('/channel/blacklist_add', { ...ticket, uids: ['<secret-denied1>', '<secret-denied2>'] });
+    const { data } = await say(api, ticket, 'Hi', { from_uid: 'acme:ben' });
+    await say(api, ticket, 'Hello', { from_uid: '<secret-sender>' });
+    const { report_id } = await api.ok('/report/create',
+      { ...ticket, login_uid: 'acme:ann', reason: 'spam', note: '<secret-note>', message_id: data.message_idstr });
+    await api.ok('/report/resolve', { report_ids: [report_id], actions: [], note: '<secret-verdict>' });
+    const seenBySupport = async () => [(await ask(node, 'channel acme:ticket/2')).exists,
+      (await ask(node, 'channel acme:ticket/2 members')).exists,
+      JSON.stringify(await ask(node, 'find acme:ticket')).includes('acme:ticket/2')];
+    assert.deepEqual(await seenBySupport(), ['yes', 'yes', true]);
+
+    await api.ok('/channel/erase', ticket);
+    assert.deepEqual(await seenBySupport(), ['no', 'no', false]);
+    await reaches(api, ticket, 'done');
+    assert.deepEqual(secretsIn(node), []);
+    await api.ok('/channel', ticket);
+    assert.deepEqual(await seenBySupport(), ['yes', 'yes', true]);
+  });
+
   test('the jobs of a customer survive a killed leader and wait for that member', async (t) => {
     const cluster = await Cluster.start(...quick);
     t.after(() => cluster.discard());
