@@ -4,10 +4,14 @@ import { useEffect, useState } from 'react';
 import { Platform } from 'react-native';
 
 async function registration() {
-  // Android 13 asks for the permission only if the app has a channel.
+  // The node's pushes name these two channels. Android 13 also needs one to ask for the permission.
   await Notifications.setNotificationChannelAsync('messages', {
     name: 'Messages',
     importance: Notifications.AndroidImportance.HIGH,
+  });
+  await Notifications.setNotificationChannelAsync('jindou_updates', {
+    name: 'Edited and recalled messages',
+    importance: Notifications.AndroidImportance.LOW,
   });
   if (!(await Notifications.requestPermissionsAsync()).granted) return undefined;
   const token = String((await Notifications.getDevicePushTokenAsync()).data);

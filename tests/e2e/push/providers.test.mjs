@@ -2,7 +2,7 @@
 // are stand-ins on loopback. Unit tests check the delays of the retries.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { connect } from 'node:net';
 import { after, before, describe, it } from 'node:test';
@@ -199,6 +199,14 @@ describe('the request', () => {
     const { json } = await pushTo('fcm', { format: 'expo', data_only: 1 }, text);
     google.check(json);
     assert.deepEqual([json.message.data.message, JSON.parse(json.message.data.body).channel_id], [text, 'ann']);
+  });
+
+  it('names an Android channel that the Expo example creates', async () => {
+    const example = readFileSync(new URL('../../../examples/expo/src/push.ts', import.meta.url), 'utf8');
+    const { data, android } = (await pushTo('fcm', { format: 'expo' }, 'Hi')).json.message;
+    assert.deepEqual([data.channelId, android.notification.channelId], ['messages', 'messages']);
+    for (const name of ['messages', 'jindou_updates'])
+      assert.ok(example.includes(`setNotificationChannelAsync('${name}'`), name);
   });
 
   it('for a replacement and for a badge has no sound', async () => {

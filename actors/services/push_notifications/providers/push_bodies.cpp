@@ -11,6 +11,17 @@ namespace {
 /// the app has not created this one, the system uses the default channel.
 constexpr auto quiet_android_channel = "jindou_updates";
 
+/// Expo ignores the default channel of the app for a notification that it shows
+/// itself. If the app lacks this one, Expo uses its channel "Miscellaneous".
+constexpr auto expo_android_channel = "messages";
+
+/// Returns the Android channel of a notification, or "" for the app's default.
+std::string_view android_channel_of(const device& to, const content& x) {
+  if (x.kind == push_kind::replace)
+    return quiet_android_channel;
+  return to.expo && x.kind == push_kind::ring ? expo_android_channel : "";
+}
+
 /// Keeps the longest start of `part` with which `fits` is true. Escapes and
 /// copies make a character longer in the JSON, so this is a binary search.
 void cut_to_fit(std::string& part, const std::function<bool()>& fits) {
@@ -72,20 +83,20 @@ std::string apns_payload(const device& to, const content& x) {
 }
 
 /// Expo parses `body` as the app's data, and shows `message`.
-text_pairs expo_data(const content& x) {
+text_pairs expo_data(const device& to, const content& x) {
   auto res = x.data;
   res.insert(res.end(),
              {{"tag", x.tag}, {"body", object_with(data_with_tag(x))}});
   if (x.kind != push_kind::badge)
     res.insert(res.end(), {{"title", x.title}, {"message", x.body}});
-  if (x.kind == push_kind::replace)
-    res.emplace_back("channelId", quiet_android_channel);
+  if (const auto channel = android_channel_of(to, x); !channel.empty())
+    res.emplace_back("channelId", channel);
   return res;
 }
 
 text_pairs fcm_data(const device& to, const content& x) {
   if (to.expo)
-    return expo_data(x);
+    return expo_data(to, x);
   auto res
     = to.data_only || x.kind != push_kind::ring ? data_with_tag(x) : x.data;
   if (to.data_only && x.kind != push_kind::badge)
@@ -95,15 +106,15 @@ text_pairs fcm_data(const device& to, const content& x) {
 
 /// Android lowers the priority of all messages to an app whose urgent messages
 /// show nothing.
-std::string android_part(const content& x, bool is_shown) {
+std::string android_part(const device& to, const content& x, bool is_shown) {
   wire::json_object res;
   res.text("priority", x.kind == push_kind::badge ? "NORMAL" : "HIGH")
     .text("ttl", std::to_string(push_lifetime_s) + 's');
   if (!is_shown)
     return res.end();
   auto shown = shown_parts(x);
-  if (x.kind == push_kind::replace)
-    shown.text("channelId", quiet_android_channel);
+  if (const auto channel = android_channel_of(to, x); !channel.empty())
+    shown.text("channelId", channel);
   return res.json("notification", shown.end()).end();
 }
 
@@ -125,7 +136,7 @@ std::string fcm_message(const device& to, const content& x,
   const auto is_shown = !to.data_only && x.kind != push_kind::badge;
   wire::json_object res;
   res.json("data", object_with(fcm_data(to, x)))
-    .json("android", android_part(x, is_shown));
+    .json("android", android_part(to, x, is_shown));
   if (is_shown && !to.expo)
     res.json("webpush", browser_part(to, x));
   res.open("apns");

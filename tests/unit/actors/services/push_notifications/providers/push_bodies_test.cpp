@@ -127,6 +127,21 @@ TEST(push_bodies_test, gives_expo_no_text_of_a_sender_as_data) {
   EXPECT_EQ(badge.find(R"("message")"), badge.npos);
 }
 
+TEST(push_bodies_test, names_the_android_channel_for_expo) {
+  const auto names_channel
+    = [](const device& to, push_kind kind, const std::string& channel) {
+        return fcm_start(to, kind).find(R"("channelId":")" + channel)
+               != std::string::npos;
+      };
+  for (const bool data_only : {false, true}) {
+    const device expo{.data_only = data_only, .expo = true};
+    EXPECT_TRUE(names_channel(expo, push_kind::ring, "messages"));
+    EXPECT_FALSE(names_channel(expo, push_kind::replace, "messages"));
+    EXPECT_FALSE(names_channel(expo, push_kind::badge, ""));
+    EXPECT_FALSE(names_channel({.data_only = data_only}, push_kind::ring, ""));
+  }
+}
+
 TEST(push_bodies_test, gives_fcm_only_a_link_with_https) {
   const auto has_link = [](std::string page) {
     const auto text = fcm_start({.page = std::move(page)}, push_kind::ring);
