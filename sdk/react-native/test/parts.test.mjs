@@ -1,5 +1,6 @@
 // Tests the addresses, the data of notifications, the badge and the config plugin.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { it } from 'node:test';
 
 import { load } from './load.mjs';
@@ -14,6 +15,14 @@ it('writes an address as a WebView does', () => {
   }
   for (const x of [undefined, 'chat.example', 'wss://a.example', 'https://a@b.example', 'https://a.example?x'])
     assert.throws(() => addressOf(x), /"server" must be/);
+});
+
+// The newest WebView needs a later React Native than the package, but does not tell npm.
+it('lets users install the major version of the WebView that is tested', () => {
+  const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+  const [major] = JSON.parse(read('tests/e2e/package.json')).devDependencies['react-native-webview'].split('.');
+  for (const page of ['sdk/react-native/README.md', 'docs/clients/phones.md'])
+    assert.ok(read(page).includes(`react-native-webview@${major}\``), page);
 });
 
 it('finds a chat only in a notification of jindou for this user', () => {
