@@ -195,8 +195,10 @@ TEST_F(observer_rules_test, a_promoted_observer_has_the_receipt_of_a_newcomer) {
 }
 
 TEST_F(observer_rules_test, the_time_as_an_observer_gives_no_seniority) {
-  add_members({"pia"});
-  add_members({"oli"});
+  for (const auto* uid : {"pia", "oli"}) {
+    ++node.make.head().log_time;
+    add_members({uid});
+  }
   run(command::members_remove{group, {}, {"ann", "ben"}});
   EXPECT_EQ(facts("pia").role, keyed::member_role::owner);
 }
