@@ -25,6 +25,7 @@
 #include "messages/tables/report_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/tables/upload_row.hpp"
+#include "messages/threads/card_tables.hpp"
 #include "messages/threads/thread_tables.hpp"
 
 #include <array>
@@ -70,7 +71,8 @@ using feature_tables = table_list<
   inbox_mark_row, reminder_row, reminder_due_row, group_rules_row,
   silence_by_user_row, kept_unread_row, draft_reply_row, observer_row,
   group_labels_row, erased_group_row, thread_reply_row, thread_row,
-  reply_root_row, first_press_row, promotion_row>;
+  reply_root_row, first_press_row, card_row, card_clue_row, press_row,
+  outdated_press_row, promotion_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

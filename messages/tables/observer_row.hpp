@@ -56,7 +56,7 @@ struct promotion_row {
   std::uint64_t joined_at_ms = 0;
 
   static constexpr declaration declared{
-    .id = feature_table(70),
+    .id = feature_table(74),
     .name = "promotion",
     .key_columns = 3,
     .owned_by = owner::channel,

@@ -4,9 +4,11 @@
 #include "messages/limits.hpp"
 #include "messages/text/has_bytes.hpp"
 #include "messages/threads/card.hpp"
+#include "messages/threads/card_digests.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <charconv>
+#include <system_error>
 #include <utility>
 
 namespace jindou {
@@ -19,6 +21,16 @@ Number claimed_number(std::string_view digits) {
   Number res = 0;
   const auto* end = digits.data() + digits.size();
   return std::from_chars(digits.data(), end, res).ptr == end ? res : 0;
+}
+
+constexpr std::size_t usual_number_bytes_max = 100;
+constexpr std::size_t usual_depth_max = 32;
+
+std::uint32_t claimed_version(std::string_view digits) {
+  std::uint32_t res = 0;
+  const auto* end = digits.data() + digits.size();
+  const auto [at, error] = std::from_chars(digits.data(), end, res);
+  return at == end && error == std::errc{} ? res : UINT32_MAX;
 }
 
 /// If a name is repeated, its last value counts, as in the clients' parsers.
@@ -44,7 +56,10 @@ public:
   }
 
   bool number(std::string_view digits) override {
-    if (next_ == member::seq)
+    found_.is_unusual |= digits.size() > usual_number_bytes_max;
+    if (next_ == member::version)
+      found_.card_version = claimed_version(digits);
+    else if (next_ == member::seq)
       found_.link.parent_seq = claimed_number<std::uint32_t>(digits);
     else if (next_ == member::id)
       found_.link.parent_id = claimed_number<message_id>(digits);
@@ -58,11 +73,17 @@ public:
       found_.quoted_uid = x;
     else if (next_ == member::choice && is_button_id(x))
       choice_ = choice_digest(x);
+    else if (next_ == member::version)
+      found_.card_version = claimed_version(x);
+    else if (next_ == member::label)
+      found_.label = quote_digest(x);
+    else if (next_ == member::quote)
+      found_.quote = quote_digest(x);
     return true;
   }
 
   bool begin_object() override {
-    ++depth_;
+    found_.is_unusual |= ++depth_ > usual_depth_max;
     next_ = member::other;
     return true;
   }
@@ -77,6 +98,10 @@ public:
       begin_outer_member(x);
     else if (depth_ == 2 && in_reply_)
       next_ = member_of_reply(x);
+    else if (depth_ == 3 && in_quote_ && x == "content")
+      next_ = member::quote;
+    if (depth_ <= 2)
+      in_quote_ = depth_ == 2 && in_reply_ && x == "payload";
     return true;
   }
 
@@ -87,7 +112,17 @@ public:
   }
 
 private:
-  enum class member : std::uint8_t { other, seq, id, uid, keep_unread, choice };
+  enum class member : std::uint8_t {
+    other,
+    seq,
+    id,
+    uid,
+    keep_unread,
+    choice,
+    version,
+    label,
+    quote
+  };
 
   static member member_of_reply(std::string_view name) {
     if (name == "message_seq")
@@ -101,11 +136,17 @@ private:
 
   void begin_outer_member(std::string_view x) {
     in_reply_ = x == "reply";
-    if (in_reply_)
-      found_ = {};
-    if (x == "choice") {
+    if (in_reply_) {
+      found_ = {.card_version = found_.card_version,
+                .label = found_.label,
+                .is_unusual = found_.is_unusual};
+    } else if (x == "choice") {
       next_ = member::choice;
       choice_ = 0;
+    } else if (x == "card_version") {
+      next_ = member::version;
+    } else if (x == "content") {
+      next_ = member::label;
     }
   }
 
@@ -113,6 +154,7 @@ private:
   std::uint64_t choice_ = 0;
   std::size_t depth_ = 0;
   bool in_reply_ = false;
+  bool in_quote_ = false;
   member next_ = member::other;
 };
 

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -22,6 +23,15 @@ struct reply_claim {
   /// The member `reply.keep_unread`. A user who writes in a thread has not seen
   /// the rest of the chat.
   bool keeps_unread = false;
+  /// The member `card_version`. A value that is no version becomes one that no
+  /// card has.
+  std::optional<std::uint32_t> card_version = {};
+  /// The `quote_digest` of `content`, and of `reply.payload.content`.
+  std::uint32_t label = 0;
+  std::uint32_t quote = 0;
+  /// True if a number is so long, or the nesting so deep, that the parsers of
+  /// some languages fail.
+  bool is_unusual = false;
 };
 
 /// Reads a payload that is a JSON object. It ignores values of other types.

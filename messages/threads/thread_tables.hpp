@@ -93,12 +93,14 @@ struct reply_root_row {
 };
 
 /// The first press of one button. The row belongs to the card, so a user who
-/// recalls a press cannot be the first again.
+/// recalls a press cannot be the first again. From feature level 8 on, the next
+/// press replaces a row that no longer counts (`card_state`).
 struct first_press_row {
   channel_key channel;
   /// The card.
   message_seq seq = 0;
-  /// It is empty in the row for all users, which outlives an erasure.
+  /// It is empty in the row for all users, which outlives an erasure. Only
+  /// level 7 writes that row.
   std::string uid = {};
   /// The `choice_digest` of the button.
   std::uint64_t choice = 0;

@@ -11,16 +11,21 @@ namespace jindou {
 /// group who has joined, left or renamed it.
 constexpr std::uint16_t group_line_type = 1'100;
 
-/// True for a line as the node writes it.
+// From feature level 8 on, the proposer recognises a line (`line_flags_of`).
+// Earlier records have no flags, so their first bytes decide.
+
+/// True for a line of the system account.
 inline bool is_own_group_line(const command::append_message& x) {
   return x.from_uid == well_known::system_uid
-         && x.payload.starts_with(R"({"type":1100,)");
+         && ((x.details.flags & command::detail_flags::system_line) != 0
+             || x.payload.starts_with(R"({"type":1100,)"));
 }
 
 /// True for a *status line*, which the back end sends to any chat.
 inline bool is_status_line(const command::append_message& x) {
   return x.is_from_back_end()
-         && x.payload.starts_with(R"({"type":1100,"action":"status",)");
+         && ((x.details.flags & command::detail_flags::status_line) != 0
+             || x.payload.starts_with(R"({"type":1100,"action":"status",)"));
 }
 
 /// True for a line that makes no chat unread, if the feature level of its chat

@@ -1,6 +1,8 @@
 #include "actors/services/watching/watch_command.hpp"
 #include "messages/reactions/mentions.hpp"
 #include "messages/threads/card.hpp"
+#include "messages/threads/card_digests.hpp"
+#include "messages/threads/message_details.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/wire/strict_payload.hpp"
 #include "tests/fuzz/target.hpp"
@@ -37,6 +39,8 @@ void check_card_and_reply(std::string_view text) {
   card.payload = text;
   const auto buttons = buttons_of(card);
   require(!buttons || buttons->size() <= 10);
+  require(digests_of_card(card).has_value() == buttons.has_value());
+  require(line_flags_of(card) <= command::detail_flags::status_line);
 }
 
 void run(byte_span input) {

@@ -23,6 +23,28 @@ bool fits_names(const append_message& x) {
          && x.payload.size() <= limits::command_bytes_max;
 }
 
+void write_flagged_fields(const append_message& x, writer& out) {
+  if ((x.flags & append_flags::imported) != 0)
+    out.number(x.imported_seq);
+  if ((x.flags & append_flags::replaced) != 0)
+    out.number(x.sent_checksum);
+  if ((x.flags & append_flags::mentions) != 0)
+    out.value(x.mentions);
+  if ((x.flags & append_flags::list_version) != 0)
+    out.number(x.list_version);
+  if ((x.flags & append_flags::file_keys) != 0)
+    out.value(x.file_keys);
+  if ((x.flags & append_flags::has_reply) != 0)
+    out.number(x.reply.parent_seq)
+      .number(x.reply.parent_id)
+      .number(x.reply.choice);
+  if ((x.flags & append_flags::has_details) != 0)
+    out.number(x.details.flags)
+      .number(x.details.card_version)
+      .number(x.details.label)
+      .number(x.details.quote);
+}
+
 bool write_body(const append_message& x, byte_vector& bytes) {
   if (!fits_names(x))
     return false;
@@ -44,20 +66,7 @@ bool write_body(const append_message& x, byte_vector& bytes) {
   for (auto text : {x.from_uid, x.client_msg_no, id, x.topic, x.stream_no,
                     x.sent_id, x.payload})
     append_text(bytes, text);
-  if ((x.flags & append_flags::imported) != 0)
-    out.number(x.imported_seq);
-  if ((x.flags & append_flags::replaced) != 0)
-    out.number(x.sent_checksum);
-  if ((x.flags & append_flags::mentions) != 0)
-    out.value(x.mentions);
-  if ((x.flags & append_flags::list_version) != 0)
-    out.number(x.list_version);
-  if ((x.flags & append_flags::file_keys) != 0)
-    out.value(x.file_keys);
-  if ((x.flags & append_flags::has_reply) != 0)
-    out.number(x.reply.parent_seq)
-      .number(x.reply.parent_id)
-      .number(x.reply.choice);
+  write_flagged_fields(x, out);
   return out.fits();
 }
 
@@ -92,6 +101,10 @@ void read_flagged_fields(le_reader& texts, append_message& res) {
   if ((res.flags & append_flags::has_reply) != 0)
     res.reply = {texts.number<std::uint32_t>(), texts.number<std::uint64_t>(),
                  texts.number<std::uint64_t>()};
+  if ((res.flags & append_flags::has_details) != 0)
+    res.details
+      = {texts.number<std::uint16_t>(), texts.number<std::uint32_t>(),
+         texts.number<std::uint32_t>(), texts.number<std::uint32_t>()};
 }
 
 result<append_message> read_append(byte_span rec) {

@@ -49,7 +49,9 @@ constexpr std::uint16_t no_fan_out = 64;
 /// wrote in place of an expired message. It keeps only the message id and the
 /// channel.
 constexpr std::uint16_t expired = 128;
-/// The veto webhook has replaced the payload. It needs feature level 3.
+/// The record has a `sent_checksum`, because the veto webhook has replaced the
+/// payload. That needs feature level 3. With `once`, it is the checksum of the
+/// payload with sorted members, which needs feature level 8.
 constexpr std::uint16_t replaced = 256;
 /// The record has a list of mentions. It needs feature level 3.
 constexpr std::uint16_t mentions = 512;
@@ -70,7 +72,40 @@ constexpr std::uint16_t of_back_end = no_duplicate_check | once;
 constexpr std::uint16_t keeps_unread = 8'192;
 /// The record has a `reply_link`. It needs feature level 7.
 constexpr std::uint16_t has_reply = 16'384;
+/// The record has `message_details`. It needs feature level 8.
+constexpr std::uint16_t has_details = 32'768;
 } // namespace append_flags
+
+/// The flag bits of `message_details`. They are written to disk, so never
+/// renumber them.
+namespace detail_flags {
+/// The back end has sent a payload of type 1100 with the action "status".
+constexpr std::uint16_t status_line = 1;
+/// The system account has sent a payload of type 1100.
+constexpr std::uint16_t system_line = 2;
+/// Without one of these two, the changes of an edit decide which presses stay.
+constexpr std::uint16_t keeps_presses = 4;
+constexpr std::uint16_t ends_presses = 8;
+/// The press has a `card_version`.
+constexpr std::uint16_t names_version = 16;
+/// The proposer's options hide the messages from before a user has joined.
+constexpr std::uint16_t history_since_join = 32;
+/// Other JSON parsers could reject the press, or read something else.
+constexpr std::uint16_t unreadable = 64;
+} // namespace detail_flags
+
+/// What the proposer has found in a payload or in its options. The replicas
+/// cannot read options, and their own rules could never change.
+struct message_details {
+  std::uint16_t flags = 0;
+  /// For a press: the version, the label and the text that its user saw. The
+  /// last two are a `quote_digest`.
+  std::uint32_t card_version = 0;
+  std::uint32_t label = 0;
+  std::uint32_t quote = 0;
+
+  bool operator==(const message_details&) const = default;
+};
 
 /// The message that a reply claims to answer. The replicas check the claim.
 struct reply_link {
@@ -133,9 +168,20 @@ struct append_message {
   /// The managed keys of the payload (`managed_key_list_of`). They are encoded
   /// only if `append_flags::file_keys` is set, like the mentions.
   std::string_view file_keys = {};
-  /// It is encoded only if `append_flags::has_reply` is set, last and as a u32
-  /// and two u64. An edit keeps it.
+  /// It is encoded only if `append_flags::has_reply` is set, as a u32 and two
+  /// u64. An edit keeps it.
   reply_link reply = {};
+  /// They are encoded only if `append_flags::has_details` is set, last and in
+  /// the order of their members.
+  message_details details = {};
+
+  /// Replaces the details. A record without any stays as short as before.
+  void put_details(const message_details& x) {
+    details = x;
+    flags &= static_cast<std::uint16_t>(~append_flags::has_details);
+    if (x != message_details{})
+      flags |= append_flags::has_details;
+  }
 
   /// True if the back end has written the current payload.
   bool is_from_back_end() const {

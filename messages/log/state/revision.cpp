@@ -2,6 +2,7 @@
 
 #include "messages/basics/little_endian.hpp"
 #include "messages/log/commands/command.hpp"
+#include "messages/threads/message_details.hpp"
 #include "messages/wire/frame.hpp"
 #include "messages/wire/sha256.hpp"
 
@@ -9,17 +10,19 @@ namespace jindou {
 
 namespace {
 
-/// The digest stays in the store after later edits. It includes the request id,
-/// so that one table of guessed payloads does not fit all edits.
-std::uint64_t digest_of_edit(const edit_wish& x) {
-  byte_vector text;
-  append_text(text, x.request_id);
-  append_text(text, x.payload);
-  return load_le<std::uint64_t>(wire::sha256(text).data());
-}
-
 bool is_streamed_message(const command::append_message& x) {
   return (x.setting & wire::setting::stream) != 0;
+}
+
+command::message_details details_of_edit(const command::append_message& edited,
+                                         const edit_wish& wish) {
+  using namespace command::detail_flags;
+  if (!wish.takes_details)
+    return {};
+  command::message_details res{line_flags_of(edited)};
+  if (wish.keeps_presses)
+    res.flags |= *wish.keeps_presses ? keeps_presses : ends_presses;
+  return res;
 }
 
 } // namespace
@@ -27,6 +30,14 @@ bool is_streamed_message(const command::append_message& x) {
 bool is_editable(const command::append_message& x) {
   using namespace command::append_flags;
   return (x.flags & (no_persist | sync_once)) == 0 && !is_streamed_message(x);
+}
+
+std::uint64_t digest_of_edit(std::string_view request_id,
+                             std::string_view payload) {
+  byte_vector text;
+  append_text(text, request_id);
+  append_text(text, payload);
+  return load_le<std::uint64_t>(wire::sha256(text).data());
 }
 
 result<command::message_edit> edit_of(const channel_key& channel,
@@ -37,7 +48,7 @@ result<command::message_edit> edit_of(const channel_key& channel,
                             x.time,
                             wish.expected_version,
                             std::string{wish.request_id},
-                            digest_of_edit(wish),
+                            digest_of_edit(wish.request_id, wish.payload),
                             {}};
   auto edited = x.body;
   edited.payload = wish.payload;
@@ -53,6 +64,7 @@ result<command::message_edit> edit_of(const channel_key& channel,
   edited.file_keys = wish.file_keys;
   if (!wish.file_keys.empty())
     edited.flags |= command::append_flags::file_keys;
+  edited.put_details(details_of_edit(edited, wish));
   if (auto why = command::encode(edited, res.message); why != errc::none)
     return why;
   return res;

@@ -5,6 +5,7 @@
 #include "messages/pools/views.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -43,7 +44,17 @@ struct edit_wish {
   std::string_view file_keys = {};
   /// The back end can bring back each released file of the chat.
   bool is_from_back_end = false;
+  /// True if the log can take `message_details`.
+  bool takes_details = false;
+  /// Says whether the presses of a card stay. By default, its changes decide.
+  std::optional<bool> keeps_presses = {};
 };
+
+/// Returns `message_edit::payload_digest`. It stays in the store after later
+/// edits. It includes the request id, so that one table of guessed payloads
+/// does not fit all edits.
+std::uint64_t digest_of_edit(std::string_view request_id,
+                             std::string_view payload);
 
 /// Returns the command that edits the message `x` of `channel`.
 /// Errors: `errc::too_large`.

@@ -1,0 +1,81 @@
+#include "messages/threads/message_details.hpp"
+
+#include "messages/search/search_payload.hpp"
+#include "messages/text/has_bytes.hpp"
+#include "messages/users/group_line_type.hpp"
+#include "messages/wire/strict_payload.hpp"
+
+#include <array>
+#include <charconv>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+namespace jindou {
+
+namespace {
+
+/// The client of 0.8.0 names the version only in the client message number,
+/// which is `<id of the card>-<version>-<hash>`.
+std::optional<std::uint32_t> version_in_number(std::string_view number,
+                                               message_id card) {
+  const auto prefix = std::to_string(card) + '-';
+  if (!number.starts_with(prefix))
+    return std::nullopt;
+  constexpr std::ptrdiff_t hash_bytes = 14;
+  std::uint32_t res = 0;
+  const auto* end = number.data() + number.size();
+  const auto [at, error]
+    = std::from_chars(number.data() + prefix.size(), end, res);
+  if (error != std::errc{} || end - at != 1 + hash_bytes || *at != '-')
+    return std::nullopt;
+  return res;
+}
+
+/// A back end must never ignore a press that the replicas take as the first.
+bool reads_alike_everywhere(std::string_view payload,
+                            const reply_claim& claim) {
+  const auto found = wire::check_payload(payload, "");
+  return !claim.is_unusual
+         && (found == wire::payload_check::good
+             || found == wire::payload_check::bad_type);
+}
+
+} // namespace
+
+std::uint16_t line_flags_of(const command::append_message& x) {
+  using namespace command::detail_flags;
+  const auto is_from_system = x.from_uid == well_known::system_uid;
+  if ((!is_from_system && !x.is_from_back_end())
+      || !has_bytes(x.payload, std::to_string(group_line_type)))
+    return 0;
+  const std::array<std::string, 1> keys{"action"};
+  const auto fields = search::read_fields(x.payload, keys);
+  if (!fields || fields->type != group_line_type)
+    return 0;
+  const auto is_status
+    = x.is_from_back_end() && fields->text("action") == "status";
+  return (is_from_system ? system_line : 0) | (is_status ? status_line : 0);
+}
+
+command::message_details details_of_press(const command::append_message& x,
+                                          const reply_claim& claim,
+                                          bool since_join) {
+  using namespace command::detail_flags;
+  const auto version
+    = claim.card_version
+        ? claim.card_version
+        : version_in_number(x.client_msg_no, claim.link.parent_id);
+  command::message_details res{0, version.value_or(0), claim.label,
+                               claim.quote};
+  if (version)
+    res.flags |= names_version;
+  if (since_join)
+    res.flags |= history_since_join;
+  if (!reads_alike_everywhere(x.payload, claim))
+    res.flags |= unreadable;
+  return res;
+}
+
+} // namespace jindou
