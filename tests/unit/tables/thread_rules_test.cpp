@@ -79,6 +79,12 @@ struct thread_world : revision_world {
     return res;
   }
 
+  void begin_at_level(feature_level x) {
+    const auto level = level_record(x);
+    node.run(
+      node.make.other(record::kind::feature_level, record::body_of(level)));
+  }
+
   message_id last_id = 100;
 };
 
@@ -91,13 +97,20 @@ struct thread_rules_test : testing::Test, thread_world {
   }
 };
 
+/// `card_rules_test.cpp` tests the presses of later levels.
+struct presses_of_level_7_test : testing::Test, thread_world {
+  presses_of_level_7_test() {
+    begin_at_level(seventh_feature_level);
+    post();
+    post();
+  }
+};
+
 } // namespace
 
 TEST(thread_level_test, rejects_the_record_of_a_reply_as_earlier_releases_do) {
   thread_world old;
-  const auto level = level_record(sixth_feature_level);
-  old.node.run(
-    old.node.make.other(record::kind::feature_level, record::body_of(level)));
+  old.begin_at_level(sixth_feature_level);
   old.post();
   EXPECT_EQ(old.post({1, 101}).error, errc::corrupt);
 }
@@ -173,7 +186,7 @@ TEST_F(thread_rules_test, reads_the_roles_of_many_replies_in_several_steps) {
   EXPECT_EQ(found.all.back().root, 2U);
 }
 
-TEST_F(thread_rules_test, keeps_the_first_presses_until_the_card_goes) {
+TEST_F(presses_of_level_7_test, keeps_the_first_presses_until_the_card_goes) {
   offer("yes");
   press("ben", "yes");
   press("cat", "yes");
@@ -185,7 +198,7 @@ TEST_F(thread_rules_test, keeps_the_first_presses_until_the_card_goes) {
   EXPECT_EQ(presses("yes"), "");
 }
 
-TEST_F(thread_rules_test, notes_no_press_before_the_card_has_the_button) {
+TEST_F(presses_of_level_7_test, notes_no_press_before_the_card_has_the_button) {
   offer("yes");
   press("eve", "cash");
   offer("cash");

@@ -13,6 +13,7 @@
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
+#include "storage/state/threads/card_rules.hpp"
 #include "storage/state/threads/thread_rules.hpp"
 
 #include <algorithm>
@@ -47,17 +48,30 @@ std::uint64_t sent_checksum_of(const command::append_message& x) {
                         : command::payload_checksum(x.payload);
 }
 
+/// True if `sent_checksum` is that of the payload with sorted members. No node
+/// proposes that before the cluster has chosen feature level 8.
+bool has_sorted_checksum(const command::append_message& x) {
+  return is_replaced(x) && (x.flags & command::append_flags::once) != 0;
+}
+
+std::uint64_t hash_with_checksum(std::uint64_t sent, std::uint64_t sum) {
+  return hash_of_sent_message(sent, static_cast<std::uint32_t>(sum),
+                              static_cast<std::uint32_t>(sum >> 32));
+}
+
 /// The veto can give a retry another payload than the first attempt, or give
 /// two different messages the same one.
 bool was_sent_alike(const command::append_message& x,
                     const command::append_message& y) {
+  if (has_sorted_checksum(y) && x.payload == y.payload)
+    return true;
   if (is_replaced(x) || is_replaced(y))
     return sent_checksum_of(x) == sent_checksum_of(y);
   return x.payload == y.payload;
 }
 
 /// Stores the mentions, the thread and the files of the channel's last message,
-/// notes a system line, and begins the message's streams.
+/// notes a system line or a card, and begins the message's streams.
 result<void> add_rows_of_message(state& in, const record::head& head,
                                  channel& to,
                                  const command::append_message& x) {
@@ -70,6 +84,7 @@ result<void> add_rows_of_message(state& in, const record::head& head,
   if (x.reply.parent_seq != 0)
     if (auto done = add_to_thread(in, to, x); !done)
       return done;
+  add_card(in, to, x);
   if (!x.file_keys.empty())
     if (auto done = file_holds{in, head}.replace_uses(to.row, seq, x); !done)
       return done;
@@ -98,12 +113,8 @@ applying::number_hashes applying::hashes_of(const command::append_message& x,
   if (!is_checked(x))
     return res;
   res.sent = hash_of_sent_number(res.number, x.from_uid);
-  if (!by_number_alone()) {
-    const auto sum = sent_checksum_of(x);
-    res.message
-      = hash_of_sent_message(res.sent, static_cast<std::uint32_t>(sum),
-                             static_cast<std::uint32_t>(sum >> 32));
-  }
+  if (!by_number_alone())
+    res.message = hash_with_checksum(res.sent, sent_checksum_of(x));
   // Few hashes, so that some meet: what else would show the missing look.
   JINDOU_MUTANT_POINT("ring-without-rows", res.message = 1 + res.message % 64);
   return res;
@@ -162,6 +173,11 @@ result<bool> applying::is_duplicate(channel& to,
     return is_stored(to, x, what);
   };
   auto found = look(hash.message, hash_cover::payload);
+  // The first attempt can be older than feature level 8.
+  if (found && !*found && has_sorted_checksum(x))
+    found = look(
+      hash_with_checksum(hash.sent, command::payload_checksum(x.payload)),
+      hash_cover::payload);
   if (found && !*found)
     found = look(hash.sent, hash_cover::sender);
   if (found && !*found)

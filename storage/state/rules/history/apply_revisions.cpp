@@ -7,6 +7,7 @@
 #include "storage/state/rules/history/apply_pins.hpp"
 #include "storage/state/rules/history/apply_reactions.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
+#include "storage/state/threads/card_rules.hpp"
 
 #include <string>
 #include <utility>
@@ -154,6 +155,8 @@ result<void> revision_rules::edit(channel& in, const command::message_edit& x,
     return done;
   if (auto done = note_edit_of_pin(state_, head_.index, in.row.key, x.seq);
       !done)
+    return done;
+  if (auto done = edit_card(state_, in, x.seq, version + 1, body); !done)
     return done;
   res_.changed = version + 1;
   state_.rows().put(edit_request_row{in.row.chan_no, x.seq, x.request_id,

@@ -8,6 +8,8 @@ namespace jindou::storage {
 /// False if a new or edited message needs a higher level than its group has.
 /// Earlier releases cannot decode its record, and all replicas must agree.
 inline bool fits_level(const command::append_message& x, const cut_row& mark) {
+  if ((x.flags & command::append_flags::has_details) != 0)
+    return mark.feature_level >= eighth_feature_level;
   if ((x.flags & command::append_flags::has_reply) != 0)
     return mark.feature_level >= seventh_feature_level;
   if ((x.flags & command::append_flags::file_keys) != 0)

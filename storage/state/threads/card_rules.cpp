@@ -1,0 +1,234 @@
+#include "storage/state/threads/card_rules.hpp"
+
+#include "messages/threads/card.hpp"
+#include "messages/threads/card_state.hpp"
+#include "messages/threads/reply_claim.hpp"
+#include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/revision_reads.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+using keyed::card_clue_row;
+using keyed::first_press_row;
+using maybe_card = std::optional<card_state>;
+
+/// A tally edits its card for each vote. Beyond this version, no new label or
+/// quote becomes a clue, so a press without a version is rejected more often.
+constexpr std::uint32_t versions_with_clues_max = 100;
+
+bool judges_presses(state& in) {
+  return in.mark().feature_level >= eighth_feature_level;
+}
+
+/// Returns nothing if this node's copy of the record is corrupt.
+std::optional<command::append_message> intact_message(byte_span rec) {
+  const auto res = command::decode_append(rec);
+  return res && record::read(rec) ? std::optional{*res} : std::nullopt;
+}
+
+result<maybe_card> stored_card(state& in, const channel& of, message_seq seq) {
+  const auto row = in.rows().find<keyed::card_row>(of.row.key, seq);
+  if (!row)
+    return row.error();
+  const auto& found = *row;
+  return found ? card_state::decode(found->state) : std::nullopt;
+}
+
+/// Derives the state of a card from before level 8, whose record is `rec`.
+result<maybe_card> earlier_card(state& in, const channel& of, message_seq seq,
+                                byte_span rec, message_seq judged_after) {
+  const auto message = intact_message(rec);
+  const auto digests = message ? digests_of_card(*message) : std::nullopt;
+  if (!digests)
+    return maybe_card{};
+  const auto revision = in.rows().find<revision_row>(of.row.chan_no, seq);
+  if (!revision)
+    return revision.error();
+  const auto& edited = *revision;
+  auto res
+    = card_state::of(*digests, edited ? edited->version : 0, judged_after);
+  for (const auto& x : digests->buttons) {
+    const auto row = in.rows().find<first_press_row>(of.row.key, seq,
+                                                     std::string{}, x.choice);
+    if (!row)
+      return row.error();
+    if (const auto& first = *row)
+      res.note_valid(x.choice, first->press);
+  }
+  return maybe_card{std::move(res)};
+}
+
+result<std::vector<card_clue>> find_clues(keyed_tables& rows,
+                                          const keyed::card_row& card,
+                                          std::span<const std::uint64_t> all) {
+  std::vector<card_clue> res;
+  for (const auto clue : all) {
+    const auto row = rows.find<card_clue_row>(card.channel, card.seq, clue);
+    if (!row)
+      return row.error();
+    if (const auto& x = *row)
+      res.push_back({clue, x->offer, x->text});
+  }
+  return res;
+}
+
+/// Keeps the clues of a version that an edit replaces.
+result<void> keep_clues(keyed_tables& rows, const keyed::card_row& card,
+                        const card_state& old) {
+  for (auto x : old.clues()) {
+    const auto found = find_clues(rows, card, std::span(&x.clue, 1));
+    if (!found)
+      return found.error();
+    if (!found->empty())
+      x = x.merged_with(found->front());
+    else if (old.version > versions_with_clues_max
+             && old.find(x.clue) == nullptr)
+      continue;
+    rows.put(card_clue_row{card.channel, card.seq, x.clue, x.offer, x.text});
+  }
+  return {};
+}
+
+result<press_judgement> judge_press(state& in, const channel& of,
+                                    const command::append_message& x,
+                                    const card_state& card) {
+  using namespace command::detail_flags;
+  if (x.from_uid.empty() || x.from_uid == well_known::system_uid)
+    return press_judgement{press_verdict::no_user};
+  // The quote of another press reveals the id of a hidden card.
+  if ((x.details.flags & history_since_join) != 0) {
+    const auto joined = joined_after(in, of.row.key, std::string{x.from_uid});
+    if (!joined)
+      return joined.error();
+    if (x.reply.parent_seq <= *joined)
+      return press_judgement{press_verdict::hidden_card};
+  }
+  if ((x.details.flags & names_version) != 0)
+    return card.judge(x.reply.choice, x.details, {});
+  const auto earlier = find_clues(
+    in.rows(), {of.row.key, x.reply.parent_seq},
+    clues_of_press(x.reply.choice, x.details.label, x.details.quote));
+  if (!earlier)
+    return earlier.error();
+  return card.judge(x.reply.choice, x.details, *earlier);
+}
+
+/// Stores `x`, unless its user has pressed that button after `ended_to`.
+result<void> note_first_press(keyed_tables& rows, const first_press_row& x,
+                              message_seq ended_to) {
+  const auto found
+    = rows.find<first_press_row>(x.channel, x.seq, x.uid, x.choice);
+  if (!found)
+    return found.error();
+  if (const auto& earlier = *found; !earlier || earlier->press <= ended_to)
+    rows.put(x);
+  return {};
+}
+
+/// If this node's copy of the parent is corrupt, it accepts the claim. It then
+/// agrees with the other replicas on each true claim.
+result<void> add_press_of_level_7(state& in, const channel& of,
+                                  const command::append_message& x,
+                                  byte_span parent) {
+  const auto is_chosen = [&x](const card_button& one) {
+    return choice_digest(one.id) == x.reply.choice;
+  };
+  if (const auto card = intact_message(parent)) {
+    const auto buttons = buttons_of(*card);
+    if (!buttons || std::ranges::none_of(*buttons, is_chosen))
+      return {};
+  }
+  for (const auto& uid : {std::string{x.from_uid}, std::string{}})
+    if (auto done = note_first_press(in.rows(),
+                                     {of.row.key, x.reply.parent_seq, uid,
+                                      x.reply.choice, of.head.last_seq},
+                                     0);
+        !done)
+      return done;
+  return {};
+}
+
+result<void> store_verdict(keyed_tables& rows, const keyed::press_row& x,
+                           const std::string& uid, card_state& card) {
+  rows.put(x);
+  const auto* button = card.find(x.choice);
+  const auto is_valid = button != nullptr && x.verdict <= press_verdict::late;
+  if (is_valid)
+    card.note_valid(x.choice, x.press);
+  rows.put(keyed::card_row{x.channel, x.seq, card.encode()});
+  if (x.verdict == press_verdict::card_changed
+      || x.verdict == press_verdict::version_unknown)
+    rows.put(keyed::outdated_press_row{x.channel, x.seq, uid, x.press});
+  if (!is_valid)
+    return {};
+  rows.drop<keyed::outdated_press_row>(x.channel, x.seq, uid);
+  return note_first_press(rows, {x.channel, x.seq, uid, x.choice, x.press},
+                          button->ended_to);
+}
+
+} // namespace
+
+void add_card(state& in, channel& of, const command::append_message& x) {
+  const auto seq = of.head.last_seq;
+  if (const auto card = judges_presses(in) ? digests_of_card(x) : std::nullopt)
+    in.rows().put(
+      keyed::card_row{of.row.key, seq, card_state::of(*card, 0, seq).encode()});
+}
+
+result<void> edit_card(state& in, channel& of, message_seq seq,
+                       std::uint32_t version,
+                       const command::append_message& x) {
+  if (!judges_presses(in))
+    return {};
+  const auto now = digests_of_card(x);
+  const auto last = of.head.last_seq;
+  auto before = stored_card(in, of, seq);
+  if (before && !*before) {
+    if (!now)
+      return {};
+    const auto rec = current_record(in, of, seq);
+    if (!rec)
+      return rec.error();
+    before = earlier_card(in, of, seq, rec->value_or(byte_vector{}), last);
+  }
+  if (!before)
+    return before.error();
+  auto card = before->value_or(card_state{.judged_after = last});
+  if (auto done = keep_clues(in.rows(), {of.row.key, seq}, card); !done)
+    return done;
+  card.edit({now.value_or(card_digests{}), version, last, x.details.flags});
+  in.rows().put(keyed::card_row{of.row.key, seq, card.encode()});
+  return {};
+}
+
+result<void> add_press(state& in, channel& of, const command::append_message& x,
+                       byte_span parent) {
+  if (!judges_presses(in))
+    return add_press_of_level_7(in, of, x, parent);
+  const auto seq = of.head.last_seq;
+  auto found = stored_card(in, of, x.reply.parent_seq);
+  if (found && !*found)
+    found = earlier_card(in, of, x.reply.parent_seq, parent, seq - 1);
+  if (!found)
+    return found.error();
+  auto& card = *found;
+  if (!card)
+    return {};
+  const auto judged = judge_press(in, of, x, *card);
+  if (!judged)
+    return judged.error();
+  return store_verdict(in.rows(),
+                       {of.row.key, x.reply.parent_seq, seq, judged->verdict,
+                        x.reply.choice, card->first, judged->seen_text},
+                       std::string{x.from_uid}, *card);
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "messages/basics/bytes.hpp"
+#include "messages/log/commands/command_parts.hpp"
+#include "storage/state/state.hpp"
+
+#include <cstdint>
+
+/// Stores the state of each card, and the verdict on each press. Below feature
+/// level 8, a press has no verdict, and counts if the card has its button.
+namespace jindou::storage {
+
+/// Does nothing unless the channel's last message, `x`, is a card.
+void add_card(state& in, channel& of, const command::append_message& x);
+
+/// Takes the edit that gives the message `seq` the version `version`.
+/// Shape: call it before the new revision is stored.
+result<void> edit_card(state& in, channel& of, message_seq seq,
+                       std::uint32_t version, const command::append_message& x);
+
+/// Takes the channel's last message, `x`, which has a `choice`.
+/// Shape: `parent` is the current record of the message that it answers.
+result<void> add_press(state& in, channel& of, const command::append_message& x,
+                       byte_span parent);
+
+} // namespace jindou::storage

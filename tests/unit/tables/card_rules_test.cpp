@@ -1,0 +1,269 @@
+#include "messages/tables/feature_tables.hpp"
+#include "messages/threads/card_state.hpp"
+#include "messages/threads/message_details.hpp"
+#include "tests/unit/storage/revisions/revision_world.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+// Tests which presses of a card count.
+
+namespace jindou::test {
+
+namespace {
+
+/// Each character of `ids` is a button. `label` is that of the button "y".
+struct test_card {
+  int price = 200;
+  std::string text = "Repair?";
+  std::string ids = "yn";
+  std::string label = "Accept";
+
+  std::string json() const {
+    std::string buttons;
+    for (const auto id : ids)
+      buttons += R"({"id":")" + std::string(1, id) + R"(","label":")"
+                 + (id == 'y' ? label : "Other") + R"("},)";
+    return R"({"type":1200,"price":)" + std::to_string(price)
+           + R"(,"content":")" + text + R"(","buttons":[)" + buttons + "0]}";
+  }
+};
+
+/// The card is the message 1. The id of each message is 100 plus its number.
+struct card_world : revision_world {
+  command::append_message message(const char* uid, std::string_view payload) {
+    command::append_message x;
+    x.message_id = ++last_id;
+    x.channel_type = a.type;
+    x.channel_id = a.id;
+    x.from_uid = uid;
+    x.payload = payload;
+    return x;
+  }
+
+  void send_card() {
+    const auto payload = test_card{}.json();
+    auto x = message("shop", payload);
+    x.flags = command::append_flags::no_duplicate_check;
+    run(x);
+  }
+
+  void change(const test_card& to, std::optional<bool> keep = {}) {
+    const auto x = at(1);
+    const auto payload = to.json();
+    const auto id = std::to_string(x.version);
+    const edit_wish wish{payload, x.version, id, {}, {}, true, has_level, keep};
+    EXPECT_EQ(run(*edit_of(a, x, wish)).error, errc::none);
+  }
+
+  /// `more` continues the member `reply`. Returns the stored row, if any.
+  keyed::press_row send_press(const char* uid, const std::string& id,
+                              const std::string& more) {
+    const auto payload = R"({"choice":")" + id
+                         + R"(","reply":{"message_id":101,"message_seq":1)"
+                         + more + '}';
+    auto x = message(uid, payload);
+    const auto claim = reply_in(payload);
+    x.flags = command::append_flags::has_reply;
+    x.reply = claim.link;
+    if (has_level)
+      x.put_details(details_of_press(x, claim, since_join));
+    const auto seq = run(x).seq;
+    if (!has_level)
+      return {};
+    const auto row = *rows().find<keyed::press_row>(a, message_seq{1}, seq);
+    return row.value_or(
+      keyed::press_row{.channel = a, .verdict = press_verdict::no_card});
+  }
+
+  keyed::press_row press_row_of(const char* uid, const char* id, int version) {
+    return send_press(uid, id,
+                      R"(},"card_version":)" + std::to_string(version));
+  }
+
+  press_verdict press(const char* uid, const char* id, int version) {
+    return press_row_of(uid, id, version).verdict;
+  }
+
+  press_verdict press_quoting(const char* id, const std::string& text) {
+    return send_press("ann", id, R"(,"payload":{"content":")" + text + "\"}}")
+      .verdict;
+  }
+
+  card_state card() {
+    const auto row = *rows().find<keyed::card_row>(a, message_seq{1});
+    return card_state::decode(row.value_or(keyed::card_row{}).state)
+      .value_or(card_state{});
+  }
+
+  /// Lists the user's presses that count, or returns "changed".
+  std::string shown_to(const std::string& uid) {
+    const message_seq seq = 1;
+    const auto outdated = *rows().find<keyed::outdated_press_row>(a, seq, uid);
+    const auto own = own_presses_of(
+      card(),
+      *rows().list(keyed::rows_with<keyed::first_press_row>(a, seq, uid)),
+      outdated ? outdated->press : 0);
+    std::string res = own.card_changed ? "changed" : "";
+    for (const auto& x : own.counting)
+      res += std::to_string(x.press);
+    return res;
+  }
+
+  void begin_at_level(feature_level x) {
+    const auto level = level_record(x);
+    node.run(
+      node.make.other(record::kind::feature_level, record::body_of(level)));
+    has_level = x >= eighth_feature_level;
+  }
+
+  storage::keyed_tables& rows() {
+    return node.replica().rows();
+  }
+
+  message_id last_id = 100;
+  bool has_level = false;
+  bool since_join = false;
+};
+
+struct card_rules_test : testing::Test, card_world {
+  using enum press_verdict;
+
+  card_rules_test() {
+    begin_at_level(eighth_feature_level);
+    send_card();
+  }
+};
+
+} // namespace
+
+TEST_F(card_rules_test, ends_a_press_that_was_stored_before_a_new_price) {
+  EXPECT_EQ(press("ann", "y", 0), first);
+  EXPECT_EQ(press("ben", "n", 0), late);
+  node.state_checkpoint();
+  change({.price = 2'000});
+  EXPECT_EQ(shown_to("ann") + shown_to("ben") + shown_to("cat"),
+            "changedchanged");
+  EXPECT_EQ(press("ann", "y", 1), first);
+  EXPECT_EQ(shown_to("ann"), "4");
+}
+
+TEST_F(card_rules_test, rejects_a_press_that_arrives_after_a_new_price) {
+  change({.price = 2'000});
+  EXPECT_EQ(press("ann", "y", 0), card_changed);
+  EXPECT_EQ(press("eve", "y", 2), card_changed);
+  EXPECT_EQ(shown_to("ann"), "changed");
+  EXPECT_EQ(press("ann", "y", 1), first);
+  EXPECT_EQ(shown_to("ann"), "4");
+}
+
+TEST_F(card_rules_test, ends_only_the_presses_of_a_button_with_a_new_label) {
+  press("ann", "y", 0);
+  press("ben", "n", 0);
+  change({.label = "Pay"});
+  EXPECT_EQ(shown_to("ann") + shown_to("ben"), "changed3");
+  // The back end has ignored the late press, and waits for a first one.
+  EXPECT_EQ(card().first, 0U);
+  EXPECT_EQ(press("cat", "n", 0), first);
+}
+
+TEST_F(card_rules_test, keeps_a_press_after_a_new_text_and_notes_the_old_one) {
+  const auto before = press_row_of("ann", "y", 0);
+  EXPECT_EQ(before.seen_text, card().text);
+  change({.text = "1 vote"});
+  EXPECT_EQ(shown_to("ann"), "2");
+  EXPECT_NE(before.seen_text, card().text);
+  const auto after = press_row_of("ben", "y", 0);
+  EXPECT_EQ(after.verdict, late);
+  EXPECT_EQ(after.seen_text, 0U);
+  EXPECT_EQ(press_row_of("cat", "y", 1).seen_text, card().text);
+}
+
+TEST_F(card_rules_test, lets_an_edit_keep_or_end_all_presses) {
+  press("ann", "y", 0);
+  change({.price = 1, .label = "Accept (1)"}, true);
+  EXPECT_EQ(press("ben", "y", 0), late);
+  EXPECT_EQ(press_quoting("y", "Repair?"), late);
+  EXPECT_EQ(shown_to("ann"), "2");
+  change({.price = 1, .label = "Accept (1)"}, false);
+  EXPECT_EQ(press("ben", "y", 1), card_changed);
+  EXPECT_EQ(press("ann", "y", 2), first);
+}
+
+TEST_F(card_rules_test, starts_a_button_that_comes_back_without_presses) {
+  press("ann", "y", 0);
+  change({.ids = "b"}, true);
+  EXPECT_EQ(press("ann", "b", 1), first);
+  change({}, true);
+  EXPECT_EQ(shown_to("ann"), "");
+  EXPECT_EQ(press("ben", "y", 0), card_changed);
+  EXPECT_EQ(press_quoting("y", ""), first);
+}
+
+TEST_F(card_rules_test, judges_a_press_without_a_version_by_its_quote) {
+  change({.price = 2'000, .text = "For 2,000?"});
+  EXPECT_EQ(press_quoting("y", "Repair?"), card_changed);
+  EXPECT_EQ(press_quoting("y", ""), version_unknown);
+  EXPECT_EQ(press_quoting("y", "For 2,000?"), first);
+  change({.price = 3'000, .text = "For 2,000?", .ids = "ync"});
+  EXPECT_EQ(press_quoting("y", "For 2,000?"), version_unknown);
+  EXPECT_EQ(press_quoting("c", ""), first);
+}
+
+TEST_F(card_rules_test, stores_no_clue_for_each_vote_of_a_long_tally) {
+  for (int i = 1; i < 300; ++i)
+    change({.text = std::to_string(i), .ids = "y"});
+  node.state_checkpoint();
+  EXPECT_LT(count("card_clue"), 110);
+  change({.price = 1, .text = "New", .ids = "y"});
+  EXPECT_EQ(press_quoting("y", "250"), version_unknown);
+}
+
+TEST_F(card_rules_test, lets_no_invalid_press_be_the_first) {
+  run(command::members_add{a, command::list::subscriber, false, {"late"}});
+  since_join = true;
+  EXPECT_EQ(press("late", "y", 0), hidden_card);
+  EXPECT_EQ(press("eve", "z", 0), no_button);
+  EXPECT_EQ(press("____system", "y", 0), no_user);
+  EXPECT_EQ(
+    send_press("eve", "y", R"(},"a":)" + std::string(5'000, '1')).verdict,
+    unreadable);
+  EXPECT_EQ(shown_to("eve") + shown_to("late"), "");
+  since_join = false;
+  EXPECT_EQ(press("late", "y", 0), first);
+}
+
+TEST_F(card_rules_test, keeps_its_rows_until_the_card_goes) {
+  press("ann", "y", 0);
+  run(deletion({2}));
+  EXPECT_EQ(press("ann", "y", 0), late);
+  change({.price = 1});
+  press("ben", "y", 0);
+  run(deletion({1}));
+  node.state_checkpoint();
+  for (const auto* table :
+       {"card", "card_clue", "press", "outdated_press", "first_press"})
+    EXPECT_EQ(count(table), 0) << table;
+}
+
+TEST(card_level_test, keeps_the_presses_and_the_rules_of_level_7) {
+  card_world x;
+  x.begin_at_level(seventh_feature_level);
+  x.send_card();
+  x.press("ann", "n", 0);
+  x.press("ben", "y", 0);
+  x.change({.price = 2'000});
+  auto line = x.message("shop", "");
+  line.put_details({command::detail_flags::status_line});
+  EXPECT_EQ(x.run(line).error, errc::corrupt);
+  x.begin_at_level(eighth_feature_level);
+  EXPECT_EQ(x.press("cat", "y", 0), press_verdict::card_changed);
+  EXPECT_EQ(x.press("cat", "y", 1), press_verdict::late);
+  EXPECT_EQ(x.card().first, 2U);
+  EXPECT_EQ(x.shown_to("ben"), "3");
+  x.change({.price = 3'000});
+  EXPECT_EQ(x.shown_to("ben"), "changed");
+}
+
+} // namespace jindou::test
