@@ -47,6 +47,8 @@ struct channel_services {
   std::function<bool()> takes_file_keys = [] { return false; };
   /// True if the log can take the parent of a reply.
   std::function<bool()> takes_replies = [] { return false; };
+  /// True if the log can take `message_details`.
+  std::function<bool()> takes_details = [] { return false; };
   /// True if the log can take `contacts_charge`.
   std::function<bool()> takes_contacts = [] { return false; };
   /// Hands a part of a fan-out to the pusher pool.

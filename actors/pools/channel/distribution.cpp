@@ -8,6 +8,7 @@
 #include "messages/log/state/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/moderation/payload_reading.hpp"
+#include "messages/threads/message_details.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <algorithm>
@@ -86,6 +87,17 @@ void add_reply_link(const channel_services& services,
   to.reply = claim.link;
   if (claim.keeps_unread)
     to.flags |= command::append_flags::keeps_unread;
+  if (claim.link.choice != 0 && services.takes_details())
+    to.put_details(
+      details_of_press(to, claim, is_since_join(*services.config)));
+}
+
+void add_line_flags(const channel_services& services,
+                    command::append_message& to) {
+  auto details = to.details;
+  details.flags |= line_flags_of(to);
+  if (details != to.details && services.takes_details())
+    to.put_details(details);
 }
 
 /// Adds what the replicas must know of a message's payload, and encodes it.
@@ -105,6 +117,8 @@ errc encode_message(const channel_services& services,
     x.file_keys = *keys;
   }
   add_reply_link(services, channel, item, x);
+  if (!item.flags.no_persist)
+    add_line_flags(services, x);
   return services.takes_mentions
            ? encode_with_mentions(services, channel, x, item, out)
            : command::encode(x, out);

@@ -40,6 +40,7 @@ actors::channel_services node_core::channel_services_of() {
   x.takes_contacts = has_level(fourth_feature_level);
   x.takes_file_keys = has_level(fifth_feature_level);
   x.takes_replies = has_level(seventh_feature_level);
+  x.takes_details = has_level(eighth_feature_level);
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;
   if (peers_)

@@ -6,16 +6,16 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/write_rights.hpp"
-#include "actors/node_api/message_search.hpp"
+#include "actors/node_api/presses.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/write_access.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/threads/card.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/users/group_line_type.hpp"
 #include "messages/wire/strict_payload.hpp"
 
+#include <array>
 #include <chrono>
 #include <utility>
 #include <vector>
@@ -122,20 +122,23 @@ waiting<ruling> check_channel_rate(http_call& call,
 }
 
 /// Rejects an edit whose old or new payload is a press. A product can have its
-/// own field `choice`, so the parent must really be a card.
+/// own field `choice`, so a parent that has never been a card allows the edit.
+/// Of a parent that is gone, that is not known.
 waiting<std::optional<api_error>>
 objection_to_press(http_call& call, const edit_request& request,
                    const stored_message& x) {
-  message_query parents{request.channel};
-  for (const auto& link : {x.body.reply, reply_in(request.payload).link})
-    if (link.choice != 0)
-      parents.ids.push_back(link.parent_id);
-  const auto found = co_await find_messages(call, parents);
-  if (!found)
-    co_return message_error_of(found.error());
-  for (const auto& parent : *found)
-    if (buttons_of(parent.body))
+  const std::array links{x.body.reply, reply_in(request.payload).link};
+  for (const auto& link : links) {
+    if (link.choice == 0)
+      continue;
+    press_query query{request.channel, link.parent_id, call.caller.user().uid,
+                      link.choice, x.seq};
+    const auto found = co_await check_press(call, std::move(query));
+    if (!found)
+      co_return message_error_of(found.error());
+    if (found->has_value())
       co_return not_allowed("an edit cannot change or make a press on a card");
+  }
   co_return std::nullopt;
 }
 

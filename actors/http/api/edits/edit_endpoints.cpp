@@ -3,6 +3,7 @@
 #include "actors/http/api/edits/client_rules.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -30,6 +31,10 @@ waiting<result<void, api_error>> admit_edit(http_call& call,
       = need_level_of(call, command::op::message_edit, "editing a message");
       !ready)
     co_return ready.error();
+  // Below that level, every edit keeps the presses.
+  if (!request.keep_presses.value_or(true)
+      && !call.options.node.has_level(eighth_feature_level))
+    co_return needs_finalize("ending the presses of a card");
   auto epoch = co_await read_epoch(call);
   if (!epoch)
     co_return message_error_of(epoch.error());
@@ -62,10 +67,16 @@ result<std::string, api_error> file_keys_of_edit(const http_call& call,
   return *std::move(res);
 }
 
+proposal_list proposal_of_edit(const command::message_edit& x) {
+  proposal_list res;
+  res.add(x.channel, command::any{x});
+  return res;
+}
+
 /// Leaves the check of the version to the command. Only the command can know
 /// whether the request is a retry.
-waiting<result<proposal_list, api_error>> prepare_edit(http_call& call,
-                                                       edit_request& request) {
+waiting<result<command::message_edit, api_error>>
+prepare_edit(http_call& call, edit_request& request) {
   // Below /demo/, the message of another sender counts as not found.
   if (call.dialect == api_dialect::demo)
     request.from_uid = call.caller.user().uid;
@@ -85,17 +96,34 @@ waiting<result<proposal_list, api_error>> prepare_edit(http_call& call,
   const auto keys = file_keys_of_edit(call, request.payload);
   if (!keys)
     co_return keys.error();
-  auto edit
-    = edit_of(request.channel, found->front(),
-              {request.payload, request.expected_version, request.request_id,
-               mentions, *keys, call.caller.is_manager()});
-  proposal_list res;
-  const auto fits = static_cast<bool>(edit);
-  if (fits)
-    res.add(request.channel, command::any{*std::move(edit)});
-  if (!fits || res.error() != errc::none)
+  auto edit = edit_of(
+    request.channel, found->front(),
+    {request.payload, request.expected_version, request.request_id, mentions,
+     *keys, call.caller.is_manager(),
+     call.options.node.has_level(eighth_feature_level), request.keep_presses});
+  if (!edit || proposal_of_edit(*edit).error() != errc::none)
     co_return invalid_request("field payload is too long");
-  co_return res;
+  co_return *std::move(edit);
+}
+
+/// From feature level 8 on, the digest is that of the sorted payload, so that a
+/// retry can spell it differently. A first attempt from before that level has
+/// the digest of its bytes.
+waiting<result<applied_list>> propose_edit(http_call& call,
+                                           const edit_request& request,
+                                           command::message_edit edit) {
+  const auto of_bytes = edit.payload_digest;
+  const auto& node = call.options.node;
+  if (node.awaits_level(eighth_feature_level)
+      || node.has_level(eighth_feature_level))
+    edit.payload_digest
+      = digest_of_edit(request.request_id, sorted_json(request.payload));
+  auto done = co_await call.propose_all(proposal_of_edit(edit));
+  if (done || done.error() != errc::request_reused
+      || edit.payload_digest == of_bytes)
+    co_return done;
+  edit.payload_digest = of_bytes;
+  co_return co_await call.propose_all(proposal_of_edit(edit));
 }
 
 std::string edited_json(const command::applied& x) {
@@ -117,7 +145,7 @@ json_response edit_message(http_call& call, edit_request request) {
     co_return edit.error();
   // Each node checks its own replica before it retries a RECV.
   call.note_change(data_owner::channel(request.channel));
-  auto done = co_await call.propose_all(*std::move(edit));
+  auto done = co_await propose_edit(call, request, *std::move(edit));
   if (!done)
     co_return has_node_detail(done.error())
       ? error_of(done.error(), call.options.node)

@@ -52,6 +52,7 @@ edit_request parse_edit(json_fields& x) {
   res.payload = x.payload(limits::payload_bytes_max);
   x.refuse_if(res.payload.empty(), "payload must not be empty");
   res.from_uid = x.name("from_uid");
+  res.keep_presses = x.optional_flag("keep_presses");
   return res;
 }
 

@@ -28,6 +28,8 @@ struct edit_request {
   std::string payload;
   /// If it is not empty, a message of another sender counts as not found.
   std::string from_uid = {};
+  /// See `edit_wish`. Only the manager has this field.
+  std::optional<bool> keep_presses = {};
 };
 
 edit_request parse_edit(json_fields& x);

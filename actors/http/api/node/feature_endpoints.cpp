@@ -65,6 +65,7 @@ std::string features_json(const http_call& call) {
   add_sixth_level(res, call.options.node);
   add_seventh_level(res, call);
   return res.number("blocks", bit(privacy && config->moderation.on))
+    .number("card_versions", bit(level(eighth_feature_level)))
     .number("catch_up", bit(social))
     .number("closed", bit(config->client_api.closed_on))
     .number("drafts", bit(social))

@@ -2,6 +2,7 @@
 
 #include "messages/tables/feature_rows.hpp"
 #include "messages/threads/card.hpp"
+#include "messages/threads/card_state.hpp"
 #include "messages/threads/reply_claim.hpp"
 
 #include <algorithm>
@@ -27,26 +28,54 @@ std::string thread_role_json(const thread_role& x) {
     .end();
 }
 
-/// Returns the JSON of those presses whose button the card has now.
-std::vector<std::string>
-current_choices(const stored_message& card,
-                std::vector<keyed::first_press_row> presses) {
-  std::vector<std::string> res;
-  const auto buttons = presses.empty() ? std::nullopt : buttons_of(card.body);
-  if (!buttons)
-    return res;
-  std::vector<std::pair<message_seq, std::string>> found;
-  for (const auto& button : *buttons)
-    if (const auto at = std::ranges::find(presses, choice_digest(button.id),
-                                          &keyed::first_press_row::choice);
-        at != presses.end())
-      found.emplace_back(at->press, button.id);
-  std::ranges::sort(found);
-  res.reserve(found.size());
-  for (const auto& [seq, id] : found)
-    res.push_back(
-      json_object{}.text("id", id).number("message_seq", seq).end());
-  return res;
+/// The queries for one card, in the order in which `own_presses_in` takes
+/// their responses.
+void add_card_queries(std::vector<fetch_rows>& to, const channel_key& channel,
+                      message_seq card, const std::string& uid) {
+  using namespace keyed;
+  to.push_back(query_rows(rows_with<first_press_row>(channel, card, uid),
+                          own_presses_max));
+  to.push_back(query_rows(row_with<outdated_press_row>(channel, card, uid)));
+  to.push_back(query_rows(row_with<card_row>(channel, card)));
+}
+
+constexpr std::size_t queries_per_card = 3;
+
+own_presses own_presses_in(const stored_message& card,
+                           std::span<std::vector<keyed::row_values>> found) {
+  using namespace keyed;
+  if (found[0].empty() && found[1].empty())
+    return {};
+  const auto outdated = rows_as<outdated_press_row>(std::move(found[1]));
+  const auto stored = rows_as<card_row>(std::move(found[2]));
+  const auto state
+    = stored.empty()
+        ? card_state::of(digests_of_card(card.body).value_or(card_digests{}),
+                         card.version, 0)
+        : card_state::decode(stored.front().state).value_or(card_state{});
+  return own_presses_of(state, rows_as<first_press_row>(std::move(found[0])),
+                        outdated.empty() ? 0 : outdated.front().press);
+}
+
+/// Returns "" if there is nothing to show.
+std::string own_presses_json(const stored_message& card, const own_presses& x) {
+  if (x.card_changed)
+    return json_object{}.number("card_changed", 1U).end();
+  if (x.counting.empty())
+    return {};
+  const auto buttons
+    = buttons_of(card.body).value_or(std::vector<card_button>{});
+  std::vector<std::string> all;
+  for (const auto& press : x.counting)
+    for (const auto& button : buttons)
+      if (choice_digest(button.id) == press.choice)
+        all.push_back(json_object{}
+                        .text("id", button.id)
+                        .number("message_seq", press.press)
+                        .end());
+  if (all.empty())
+    return {};
+  return json_object{}.array("own_choices", all, std::identity{}).end();
 }
 
 } // namespace
@@ -78,7 +107,6 @@ waiting<result<void>> add_own_choices(http_call& call,
                                       const channel_key& channel,
                                       std::span<const stored_message> messages,
                                       shown_streams& to) {
-  using keyed::first_press_row;
   std::vector<const stored_message*> cards;
   std::vector<fetch_rows> queries;
   for (const auto& x : messages) {
@@ -86,9 +114,7 @@ waiting<result<void>> add_own_choices(http_call& call,
         || std::ranges::count(cards, x.seq, &stored_message::seq) != 0)
       continue;
     cards.push_back(&x);
-    queries.push_back(keyed::query_rows(
-      keyed::rows_with<first_press_row>(channel, x.seq, call.caller.user().uid),
-      own_presses_max));
+    add_card_queries(queries, channel, x.seq, call.caller.user().uid);
   }
   if (cards.empty())
     co_return result<void>{};
@@ -96,12 +122,11 @@ waiting<result<void>> add_own_choices(http_call& call,
   if (!found)
     co_return found.error();
   for (std::size_t i = 0; i < cards.size(); ++i) {
-    const auto all = current_choices(
-      *cards[i], keyed::rows_as<first_press_row>(std::move((*found)[i])));
-    if (!all.empty())
-      add_shown_members(
-        to, cards[i]->seq,
-        json_object{}.array("own_choices", all, std::identity{}).end());
+    const auto own = own_presses_in(
+      *cards[i],
+      std::span(*found).subspan(i * queries_per_card, queries_per_card));
+    if (const auto json = own_presses_json(*cards[i], own); !json.empty())
+      add_shown_members(to, cards[i]->seq, json);
   }
   co_return result<void>{};
 }

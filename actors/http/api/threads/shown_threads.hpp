@@ -13,7 +13,8 @@ waiting<result<void>> add_thread_roles(http_call& call,
                                        std::span<const stored_message> messages,
                                        shown_streams& to);
 
-/// Adds `own_choices` to each card that the calling user has pressed.
+/// Adds `own_choices` or `card_changed` to each card that the calling user has
+/// pressed.
 waiting<result<void>> add_own_choices(http_call& call,
                                       const channel_key& channel,
                                       std::span<const stored_message> messages,

@@ -1,0 +1,209 @@
+#include "actors/node_api/presses.hpp"
+
+#include "actors/node_api/message_search.hpp"
+#include "messages/log/queries/access_queries.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <utility>
+#include <vector>
+
+namespace jindou::actors {
+
+namespace {
+
+using keyed::first_press_row;
+using keyed::press_row;
+using maybe_press = std::optional<checked_press>;
+
+/// Only an edit that ends the presses needs another attempt.
+constexpr int press_attempts_max = 3;
+
+struct press_cause {
+  std::string_view name;
+  std::string_view text;
+};
+
+/// In the order of `press_verdict`.
+constexpr auto press_causes = std::to_array<press_cause>({
+  {"first", "No valid press came before it."},
+  {"late", "Another valid press came first."},
+  {"hidden_card", "The user joined after the card, and could not see it."},
+  {"unreadable", "Its payload is not ordinary JSON."},
+  {"no_button", "The card had no such button."},
+  {"card_changed", "The user saw another version of the card."},
+  {"version_unknown",
+   "The press names no version, and the card has changed before it."},
+  {"no_user", "No user has sent it."},
+  {"no_card", "The message that it answers is gone."},
+});
+
+const press_cause& cause_of_verdict(press_verdict x) {
+  return press_causes.at(
+    std::min(static_cast<std::size_t>(x), press_causes.size() - 1));
+}
+
+/// Returns the first press of each of the card's buttons by `uid`. Below level
+/// 8, the empty uid stands for all users.
+waiting<result<std::vector<first_press_row>>>
+read_first_presses(node_call& call, const keyed::card_row& of, std::string uid,
+                   const card_state& card) {
+  std::vector<fetch_rows> queries;
+  queries.reserve(card.buttons.size());
+  for (const auto& x : card.buttons)
+    queries.push_back(keyed::query_rows(
+      keyed::row_with<first_press_row>(of.channel, of.seq, uid, x.choice)));
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  std::vector<first_press_row> res;
+  for (auto& rows : *found)
+    for (auto& x : keyed::rows_as<first_press_row>(std::move(rows)))
+      res.push_back(std::move(x));
+  co_return res;
+}
+
+/// Returns nothing for a message that is no card, and has not been one.
+waiting<result<std::optional<card_state>>>
+read_card_state(node_call& call, const keyed::card_row& of,
+                const stored_message& message) {
+  auto query
+    = keyed::query_rows(keyed::row_with<keyed::card_row>(of.channel, of.seq));
+  auto rows = co_await call.read(std::move(query));
+  if (!rows)
+    co_return rows.error();
+  if (const auto all = keyed::rows_as<keyed::card_row>(*std::move(rows));
+      !all.empty())
+    co_return card_state::decode(all.front().state);
+  const auto digests = digests_of_card(message.body);
+  if (!digests)
+    co_return std::optional<card_state>{};
+  auto res = card_state::of(*digests, message.version, UINT32_MAX);
+  const auto firsts = co_await read_first_presses(call, of, "", res);
+  if (!firsts)
+    co_return firsts.error();
+  for (const auto& x : *firsts)
+    res.note_valid(x.choice, x.press);
+  co_return std::optional{std::move(res)};
+}
+
+/// Derives the row of a press from before level 8. `own` is the user's first
+/// press of that button, or 0.
+waiting<result<press_row>> judge_earlier_press(node_call& call,
+                                               const press_query& x,
+                                               const card_state& card,
+                                               press_row res, message_seq own) {
+  res.verdict = press_verdict::no_button;
+  if (own == 0 || own > res.press || res.press > card.judged_after)
+    co_return res;
+  res.first = card.first;
+  res.verdict
+    = card.first == res.press ? press_verdict::first : press_verdict::late;
+  res.seen_text = card.text_version == 0 ? card.text : 0;
+  if (!x.since_join)
+    co_return res;
+  fetch_reader_ranges query{x.uid, {x.channel}, true, {}};
+  const auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  if (const auto joined = found->front().joined_after;
+      res.seq <= joined && joined < own)
+    res.verdict = press_verdict::hidden_card;
+  co_return res;
+}
+
+waiting<result<press_row>> read_verdict(node_call& call, const press_query& x,
+                                        message_seq card_seq,
+                                        const card_state& card,
+                                        message_seq own) {
+  press_row res{x.channel, card_seq, x.press != 0 ? x.press : own};
+  res.choice = x.choice;
+  auto query = keyed::query_rows(
+    keyed::row_with<press_row>(x.channel, card_seq, res.press));
+  auto rows = co_await call.read(std::move(query));
+  if (!rows)
+    co_return rows.error();
+  if (auto all = keyed::rows_as<press_row>(*std::move(rows)); !all.empty())
+    co_return std::move(all.front());
+  co_return co_await judge_earlier_press(call, x, card, std::move(res), own);
+}
+
+/// Errors: `errc::version_conflict` if `message` has an earlier offer than the
+/// rows, so that the caller would get the wrong payload.
+waiting<result<maybe_press>>
+check_press_on(node_call& call, const press_query& x, stored_message message) {
+  const keyed::card_row of{x.channel, message.seq};
+  const auto state = co_await read_card_state(call, of, message);
+  if (!state)
+    co_return state.error();
+  const auto& card = *state;
+  if (!card)
+    co_return maybe_press{};
+  if (const auto* button = card->find(x.choice);
+      button != nullptr && button->since_version > message.version)
+    co_return errc::version_conflict;
+  auto rows = co_await read_first_presses(call, of, x.uid, *card);
+  if (!rows)
+    co_return rows.error();
+  const auto own = own_presses_of(*card, *std::move(rows), 0).counting;
+  const auto same = std::ranges::find(own, x.choice, &first_press_row::choice);
+  const auto own_seq = same == own.end() ? 0 : same->press;
+  const auto row = co_await read_verdict(call, x, of.seq, *card, own_seq);
+  if (!row)
+    co_return row.error();
+  checked_press res{row->verdict};
+  res.counts = row->verdict <= press_verdict::late && row->choice == x.choice
+               && own_seq != 0 && own_seq <= row->press;
+  res.first = res.counts ? card->first : row->first;
+  res.user_first = own.empty() ? 0 : own.front().press;
+  const auto shown = digests_of_card(message.body);
+  res.text_changed = !shown || shown->text != row->seen_text;
+  res.card = std::move(message);
+  co_return maybe_press{std::move(res)};
+}
+
+} // namespace
+
+waiting<result<maybe_press>> check_press(node_call& call, press_query x) {
+  message_query wanted{x.channel};
+  wanted.ids.push_back(x.card_id);
+  for (int i = 0; i < press_attempts_max; ++i) {
+    auto found = co_await find_messages(call, wanted);
+    if (!found)
+      co_return found.error();
+    if (found->empty())
+      co_return maybe_press{checked_press{}};
+    auto res = co_await check_press_on(call, x, std::move(found->front()));
+    if (res || res.error() != errc::version_conflict)
+      co_return res;
+  }
+  co_return errc::unavailable;
+}
+
+waiting<result<maybe_press>> check_stored_press(node_call& call,
+                                                const channel_key& channel,
+                                                const stored_message& x,
+                                                bool since_join) {
+  const auto& link = x.body.reply;
+  if (link.choice == 0)
+    co_return maybe_press{};
+  press_query query{channel,     link.parent_id, std::string{x.body.from_uid},
+                    link.choice, x.seq,          since_join};
+  co_return co_await check_press(call, std::move(query));
+}
+
+std::string_view result_name(press_verdict x) {
+  return x <= press_verdict::late ? cause_name(x) : "invalid";
+}
+
+std::string_view cause_name(press_verdict x) {
+  return cause_of_verdict(x).name;
+}
+
+std::string_view cause_text(press_verdict x) {
+  return cause_of_verdict(x).text;
+}
+
+} // namespace jindou::actors
