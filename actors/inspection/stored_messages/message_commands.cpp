@@ -6,9 +6,11 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/stored_messages/message_tables.hpp"
 #include "actors/inspection/stored_messages/stream_facts.hpp"
+#include "actors/node_api/presses.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/log/queries/look_up.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/options.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -131,6 +133,31 @@ waiting<errc> add_pin_facts(shell_call& call, const channel_key& channel,
   co_return errc::none;
 }
 
+/// Adds nothing for a message that is no press. The id and the label of the
+/// button are left out, because they are part of a payload.
+waiting<errc> add_press_facts(shell_call& call, const channel_key& channel,
+                              const stored_message& x, table& to) {
+  const auto since_join = is_since_join(*call.of.config);
+  const auto found = co_await check_stored_press(call, channel, x, since_join);
+  if (!found)
+    co_return found.error();
+  const auto& press = *found;
+  if (!press)
+    co_return errc::none;
+  const auto state = result_name(press->verdict);
+  const auto has_other_text = press->counts && press->text_changed;
+  to.facts.push_back({"press", std::string{state}});
+  to.facts.push_back({"press_cause", std::string{cause_name(press->verdict)}});
+  to.facts.push_back({"press_counts", press->counts ? "yes" : "no"});
+  to.facts.push_back(
+    {"press_card", unless_zero(press->card.seq), kind::number});
+  to.facts.push_back({"press_first", unless_zero(press->first), kind::number});
+  to.facts.push_back({"press_text_changed", has_other_text ? "yes" : "no"});
+  to.notes.push_back("The press was " + std::string{state} + ". "
+                     + std::string{cause_text(press->verdict)});
+  co_return errc::none;
+}
+
 waiting<table> run_message(shell_call& call, const channel_key& channel) {
   if (const auto trace = call.asked.options.find("trace");
       trace != call.asked.options.end()) {
@@ -146,9 +173,10 @@ waiting<table> run_message(shell_call& call, const channel_key& channel) {
     add_metadata(x->facts, *found);
     if (x->streamed)
       x->streamed->add_state(x->facts, 0);
-    if (const auto e
-        = co_await add_pin_facts(call, channel, found->seq, x->facts);
-        e != errc::none)
+    auto e = co_await add_pin_facts(call, channel, found->seq, x->facts);
+    if (e == errc::none)
+      e = co_await add_press_facts(call, channel, *found, x->facts);
+    if (e != errc::none)
       co_return failed_read(e);
     add_stages(x->facts, co_await stages_on_all_nodes(call, channel, *found));
   }

@@ -1,12 +1,13 @@
 // Tests what the shell and the console say about streamed answers and presses.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 
 import { assertAccessible } from '../support/accessibility.mjs';
 import { words } from '../support/api.mjs';
 import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { chatOptions, newGroup } from '../support/raw_chat.mjs';
+import { cardWith, chatOptions, newGroup, pressOf, replyTo } from '../support/raw_chat.mjs';
 import { ask } from '../support/shell.mjs';
 
 let node, browser;
@@ -106,4 +107,39 @@ test('the console shows the state of an answer, and its text on request', async 
   await sees(page, '#streamed-text pre', 'the tool');
   await page.getByRole('button', { name: 'Hide' }).click();
   await page.waitForSelector('#streamed-text', { state: 'detached' });
+});
+
+test('the shell and the console say why a press was first, late or invalid', async () => {
+  const { back, ann, ben } = await newGroup(node);
+  const card = await back.send(cardWith('refund', 'keep'));
+  const hidden = await (await back.add()).send(pressOf(card, 'refund'));
+  const first = await ann.send(pressOf(card, 'refund'));
+  const late = await ben.send(pressOf(card, 'keep'));
+  const forged = await ben.send(pressOf(card, 'forged'));
+  const factsOf = async (press) => {
+    const x = await look(back, press);
+    assert.doesNotMatch(JSON.stringify(x), /refund|keep"|forged/i);
+    return [x.press, x.press_cause, x.press_counts, x.press_card];
+  };
+  assert.deepEqual(await Promise.all([hidden, first, late, forged].map(factsOf)), [
+    ['invalid', 'hidden_card', 'no', card.seq], ['first', 'first', 'yes', card.seq],
+    ['late', 'late', 'yes', card.seq], ['invalid', 'no_button', 'no', card.seq]]);
+  assert.equal((await look(back, await ann.send(replyTo(card, 'Why?')))).press, undefined);
+
+  const page = await openMessage(back, late, 'look');
+  await sees(page, '#press [data-fact=press]', 'Another valid press came first');
+  await assertAccessible(page);
+  await page.click('#press [data-fact=press_first] a');
+  await sees(page, '#press .badge', 'First');
+
+  assert.equal(await back.edit(card, cardWith()), '200');
+  assert.deepEqual(await factsOf(first), ['first', 'first', 'no', card.seq]);
+});
+
+test('the console explains each cause of a press', () => {
+  const source = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+  const causes = [...source('actors/node_api/presses.cpp').matchAll(/^ {2}\{"(\w+)",/gm)];
+  assert.ok(causes.length > 5);
+  for (const [, name] of causes)
+    assert.ok(source('apps/console/src/text/answers.ts').includes(`  ${name}: [`), name);
 });

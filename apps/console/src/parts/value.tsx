@@ -94,6 +94,8 @@ const texts: Record<string, Show> = {
   finalized: flag(),
   user_group: flag(),
   stream_private: flag(),
+  press_counts: flag(),
+  press_text_changed: flag(),
   hide_presence: flag(),
   hide_read_marks: flag(),
 };

@@ -10,7 +10,7 @@ import { Card, Empty, Panel } from '../../parts/panel';
 import { Text } from '../../parts/text';
 import { t, translate } from '../../text/language';
 import { traces } from '../../text/terms';
-import { StreamedAnswer } from './answers';
+import { Press, StreamedAnswer } from './answers';
 import { Payload } from './payload';
 import { Timeline } from './timeline';
 import { Why } from './why';
@@ -72,6 +72,7 @@ function Stored({ channel = '', seq = '', to }: Params) {
         }
       </Panel>
       {answer.table?.facts.stream && <StreamedAnswer table={answer.table} />}
+      {answer.table?.facts.press && <Press table={answer.table} />}
       {files && <FilesOfMessage keys={files.split(',')} />}
       {(answer.table || answer.failure) && (
         <Why channel={channel} seq={seq} to={to} from={readable ? from : undefined} />
