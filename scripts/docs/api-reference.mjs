@@ -199,6 +199,8 @@ const resolved = (schema) =>
  */
 function typeOf(schema) {
   const name = nameOf(schema);
+  if (schema.$ref && resolved(schema).allOf?.[1])
+    return typeOf(resolved(schema));
   if (sharedObjects.includes(name))
     return linkTo(name) + (schema.allOf?.[1] ? ' with further fields' : '');
   if (simpleTypes[name])
@@ -221,8 +223,9 @@ function typeOf(schema) {
  * @returns {{ name: string, required: boolean, schema: Schema }[]}
  */
 function fieldsOf(schema, path = '') {
-  if (schema.allOf?.[1])
-    return schema.allOf.flatMap((x) => fieldsOf(x, path));
+  const { allOf } = schema.$ref ? resolved(schema) : schema;
+  if (allOf?.[1])
+    return allOf.flatMap((x) => fieldsOf(x, path));
   if (sharedObjects.includes(nameOf(schema)))
     return [];
   const { oneOf, items, properties = {}, required = [] } = resolved(schema);
@@ -324,7 +327,8 @@ const aboutWebhooks = `## Webhooks
 
 The node sends each event as \`POST <address>?event=<name>\`, with a JSON body.
 [Webhooks](../back-end/webhooks.md) explains how to receive them. OpenAPI 3.0 has no place for
-webhooks, so the description has them in \`x-webhooks\`.`;
+webhooks, so the description has them in \`x-webhooks\`. Each body has a named schema, of which
+a code generator makes a type.`;
 
 const webhooks = Object.entries(description['x-webhooks']);
 
@@ -336,8 +340,11 @@ function webhookBlocks([event, { post }]) {
    */
   const blocksOf = (label, body) => {
     const schema = mediaOf(body)?.schema;
-    return schema ? [prose(`**${label}:** ${typeOf(schema)}. ${body.description ?? ''}`.trim()),
-      fieldTable(`${label} field`, schema, false)] : [];
+    if (!schema)
+      return [];
+    const whole = resolved(schema);
+    return [prose(`**${label}** (schema \`${nameOf(schema)}\`): ${typeOf(whole)}. ${body.description ?? ''}`.trim()),
+      fieldTable(`${label} field`, whole, false)];
   };
   return [`### ${event}`, prose(`**${post.summary}.** ${post.description}`),
     ...blocksOf('Request', post.requestBody), ...blocksOf('Response', post.responses['2XX'])];

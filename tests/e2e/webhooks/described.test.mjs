@@ -1,4 +1,5 @@
 // Compares the webhooks of a node and the payloads of @jindou/client with the OpenAPI description.
+import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
 import { description } from '../../../scripts/docs/api-reference.mjs';
@@ -11,6 +12,34 @@ import { checkStandardPayload, checkWebhook } from '../support/webhook_schemas.m
 
 const events = Object.keys(description['x-webhooks']);
 const picture = Buffer.from('R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==', 'base64');
+
+/** Returns each value below `x`, and `x` itself. */
+const valuesIn = (x) => [x, ...(typeof x === 'object' && x !== null ? Object.values(x).flatMap(valuesIn) : [])];
+
+/** Returns the names of the schemas to which `x` refers. */
+const namesIn = (x) => valuesIn(x).flatMap((y) => /^#\/components\/schemas\/(.*)/.exec(y?.$ref)?.[1] ?? []);
+
+it('names the body of each webhook, and each object in it', () => {
+  const { schemas } = description.components;
+  const bodies = valuesIn(description['x-webhooks']).flatMap((x) => x?.['application/json']?.schema ?? []);
+  assert.equal(bodies.length, events.length + 1, 'the veto also has a response');
+  for (const body of bodies)
+    assert.deepEqual(Object.keys(body), ['$ref']);
+  // The loop also visits the names that it adds.
+  const names = new Set([...namesIn(bodies), 'StandardPayload']);
+  for (const name of names) {
+    const parts = [schemas[name], ...schemas[name].allOf ?? []];
+    const nameless = valuesIn(schemas[name]).filter((x) => x?.type === 'object' && x.properties && !parts.includes(x));
+    assert.deepEqual(nameless, [], name);
+    namesIn(schemas[name]).forEach((x) => names.add(x));
+  }
+});
+
+it('has no schema that a generator drops because nothing refers to it', () => {
+  const { paths, components: { responses, schemas } } = description;
+  const used = new Set(namesIn([paths, responses, schemas]));
+  assert.deepEqual(Object.keys(schemas).filter((x) => !used.has(x)), []);
+});
 
 it('sends each webhook and each standard payload as described', async (t) => {
   const back = await BackEnd.start(t);
