@@ -35,7 +35,7 @@ struct payload_reading;
 struct submit_item {
   wire::header_flags flags;
   std::uint8_t setting = 0;
-  /// True if the veto has replaced `payload`, and `sent_checksum` is set.
+  /// True if `sent_checksum` is set. See `command::append_flags::replaced`.
   bool replaced = false;
   /// The reason code that the veto has chosen for its rejection, or 0.
   std::uint8_t veto_reason = 0;

@@ -117,6 +117,30 @@ TEST_F(apply_test, knows_a_replaced_message_by_the_payload_that_was_sent) {
   EXPECT_EQ(send_replaced("x", "z").seq, 3U);
 }
 
+TEST_F(apply_test, knows_a_retry_whose_first_attempt_has_no_sorted_checksum) {
+  using namespace command::append_flags;
+  const auto send_sorted
+    = [this](std::string_view payload, std::string_view sorted) {
+        command::append_message x;
+        x.channel_type = key.type;
+        x.channel_id = key.id;
+        x.from_uid = "a";
+        x.client_msg_no = "n";
+        x.payload = payload;
+        x.flags = once | replaced;
+        x.sent_checksum = command::payload_checksum(sorted);
+        return run(x);
+      };
+  byte_vector level;
+  append_le(level, std::uint32_t{3});
+  run(make.other(record::kind::feature_level, level));
+  EXPECT_EQ(send("a", "n", "ba", "g1", once).seq, 1U);
+  EXPECT_EQ(send_sorted("ba", "ab").seq, 1U);
+  EXPECT_EQ(send_sorted("cba", "abc").seq, 2U);
+  EXPECT_EQ(send_sorted("bca", "abc").seq, 2U);
+  EXPECT_EQ(send("a", "n", "abc", "g1", once).seq, 2U);
+}
+
 TEST_F(apply_test, counts_channels_apart_and_numbers_them_by_first_use) {
   EXPECT_EQ(send("a", "1", "x", "g1").chan_no, 1U);
   EXPECT_EQ(send("a", "1", "x", "g2").chan_no, 2U);

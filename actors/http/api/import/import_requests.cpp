@@ -1,5 +1,6 @@
 #include "actors/http/api/import/import_requests.hpp"
 
+#include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/files/payload_keys.hpp"
 #include "messages/limits.hpp"
@@ -127,7 +128,7 @@ result<void, api_error> imported_history::drop_stored(const history& stored) {
       continue;
     const auto& given = messages[x.seq - first];
     if (x.body.message_id != given.numbers.message_id
-        || x.body.payload != given.payload)
+        || !is_same_json(x.body.payload, given.payload))
       return fault_in(channel,
                       fmt::format("message {} is another one here, with id {}",
                                   x.seq, x.body.message_id));

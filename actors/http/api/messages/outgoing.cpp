@@ -29,6 +29,8 @@ void add_message(submit_batch& to, const send_request& request,
   item.expire = request.expire;
   item.client_msg_no = all.substr(0, number.size());
   item.payload = all.substr(number.size());
+  item.replaced = request.sorted_checksum != 0;
+  item.sent_checksum = request.sorted_checksum;
   to.items.push_back(item);
 }
 

@@ -1,10 +1,12 @@
 #include "actors/http/api/messages/send_actions.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
 #include "actors/http/api/streams/event_owner.hpp"
 #include "actors/node_api/message_search.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/log/commands/command.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <algorithm>
@@ -39,6 +41,18 @@ result<void, api_error> need_level_for(const http_call& call,
   return {};
 }
 
+/// Lets a retry spell its payload differently. Nodes of release 0.8.0 would not
+/// recognize their retries of such a message.
+void add_sorted_checksum(const http_call& call, send_request& to) {
+  const auto& node = call.options.node;
+  if (!to.once
+      || (!node.awaits_level(eighth_feature_level)
+          && !node.has_level(eighth_feature_level)))
+    return;
+  if (const auto sorted = sorted_json(to.payload); sorted != to.payload)
+    to.sorted_checksum = command::payload_checksum(sorted);
+}
+
 // -- one message --------------------------------------------------------------
 
 /// A banned or disbanded channel rejects a message before the duplicate check.
@@ -48,7 +62,7 @@ find_first_attempt(http_call& call, channel_key channel,
                    const send_request& request, errc verdict) {
   message_filter is_same = [&request](const stored_message& x) {
     return x.body.from_uid == request.from_uid
-           && (x.version != 0 || x.body.payload == request.payload);
+           && (x.version != 0 || is_same_json(x.body.payload, request.payload));
   };
   call.renew_deadline();
   const auto id = co_await find_id_by_number(
@@ -158,6 +172,7 @@ std::vector<submit_batch> wave_of(const send_request& request,
 json_response send_message(http_call& call, send_request request) {
   if (auto ready = need_level_for(call, request); !ready)
     co_return ready.error();
+  add_sorted_checksum(call, request);
   // As in v2, a message to a list has no number and no id for its sender.
   const auto is_anonymous = !request.subscribers.empty() && !request.once;
   if (request.client_msg_no.empty() || is_anonymous)
@@ -175,6 +190,7 @@ json_response send_message(http_call& call, send_request request) {
 json_response send_to_each(http_call& call, send_request request) {
   if (auto ready = need_level_for(call, request); !ready)
     co_return ready.error();
+  add_sorted_checksum(call, request);
   batch_report report{request};
   std::vector<std::string> uids;
   for (auto& uid : request.subscribers) {

@@ -27,6 +27,8 @@ struct send_request {
   bool once = false;
   /// The message leaves the sender's read position alone.
   bool keep_unread = false;
+  /// Identifies a retry in place of the payload's own checksum, unless it is 0.
+  std::uint64_t sorted_checksum = 0;
 };
 
 /// POST /message/send.

@@ -1,5 +1,6 @@
 #include "actors/http/api/social/profile_rules.hpp"
 
+#include "actors/http/api/json/sorted_json.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/users/read_rule.hpp"
 
@@ -16,7 +17,7 @@ std::optional<api_error> objection_to_change(const keyed::profile_row& old,
   const auto logo = x.logo.value_or(old.logo);
   if (muted
       && (logo != old.logo || x.name.value_or(old.name) != old.name
-          || x.extra.value_or(old.extra) != old.extra))
+          || !is_same_json(x.extra.value_or(old.extra), old.extra)))
     return not_allowed("a user who may not send cannot change a profile");
   // `hold_logo` checks the channel of a managed key.
   if (logo.empty() || logo == old.logo || is_managed_key(logo)
