@@ -31,11 +31,13 @@ scripts app=src/login/main.tsx --define:PARTS_FOLDER='"./"' --outdir="$to"
 
 # The port of the client API serves the folder `client`.
 rm -rf "$to/client"
+private=$(node tools/private-names.mjs)
 scripts jindou-chat=src/main.ts embed=src/embed/main.ts --define:WITHOUT_DEMO=true \
-  --define:PARTS_FOLDER='"./jindou-chat/"' --outdir="$to/client"
+  --define:PARTS_FOLDER='"./jindou-chat/"' --mangle-props="$private" \
+  --outdir="$to/client"
 # Every page of a product loads this one. Terser's names and rewrites make it compress better.
-../node_modules/.bin/terser --compress --mangle --ecma 2020 --output "$to/client/jindou-chat.js" \
-  -- "$to/client/jindou-chat.js"
+../node_modules/.bin/terser --compress passes=2 --mangle --ecma 2020 \
+  --output "$to/client/jindou-chat.js" -- "$to/client/jindou-chat.js"
 cp static/embed.html "$to/client/"
 
 # The parts that src/lazy.ts loads. Only the first two have libraries.
