@@ -1,9 +1,10 @@
-// Links, Markdown and the keys of the emoji picker.
+// Links, Markdown, the texts of reason codes, and the keys of the emoji picker.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { load } from './load.mjs';
 
+const { reasonText } = await load('text/failures.ts');
 const { linkFinder, linkTo } = await load('text/links.ts');
 const { parseMarkdown, staysMarkdown, withoutMarkdown } = await load('text/markdown.ts');
 const { emojiColumns, emojiGroups, positionAfter } = await load('text/emojis.ts');
@@ -142,4 +143,10 @@ test('the arrow keys stay in the columns of the emoji picker', () => {
   assert.ok(Object.values(emojiGroups).every((x) => x.length % emojiColumns === 0));
   assert.deepEqual(['ArrowDown', 'ArrowUp', 'ArrowLeft', 'Home', 'End', 'a']
     .map((key) => positionAfter(key, 3, 80)), [11, 3, 2, 0, 79, undefined]);
+});
+
+test('each reason that a node gives for a message has a sentence, and that of a veto its number', () => {
+  const labelOf = (reason) => reasonText((label) => label, reason);
+  assert.deepEqual([3, 4, 9, 11, 13, 15, 19, 22, 24, 25, 200].filter((x) => labelOf(x) === 'reason'), [200]);
+  assert.equal(labelOf(15), 'serverFailed');
 });

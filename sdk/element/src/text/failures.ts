@@ -25,6 +25,7 @@ const ofCodes = new Map<string, Label>([
   ['not_a_picture', 'notAPicture'],
   ['message_not_found', 'messageGone'],
   ['user_banned', 'banned'],
+  ['unavailable', 'serverFailed'],
 ]);
 
 /** A rejection that has a more exact text than its code. */
@@ -52,17 +53,23 @@ export function failureText(t: Translate, error: unknown): string {
 export const fileErrorText = (t: Translate, code: string) => t(ofCodes.get(code) ?? 'uploadFailed');
 
 const ofReasons = new Map<number, Label>([
+  [2, 'rejected'],
   [3, 'notMember'],
   [4, 'blocked'],
+  [5, 'notMember'],
   [9, 'tooLong'],
   [11, 'refused'],
   [13, 'blocked'],
+  [15, 'serverFailed'],
   [19, 'blocked'],
   [22, 'tooFast'],
   [24, 'disbanded'],
   [25, 'notAllowed'],
 ]);
 
-/** Explains the reason code of a SENDACK. The client uses 9 for a message that is too large. */
+/**
+ * Explains the reason code of a SENDACK. The client uses 9 for a message that is too large. Only a
+ * code that the product's veto has chosen is shown as a number.
+ */
 export const reasonText = (t: Translate, reason = 0) =>
   t(ofReasons.get(reason) ?? 'reason', reason);

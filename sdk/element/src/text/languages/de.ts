@@ -396,6 +396,7 @@ export default {
   reportSent: 'Danke. Das Moderationsteam wird deine Meldung lesen.',
 
   unreachable: 'Der Server ist nicht erreichbar. Bitte versuche es erneut.',
+  serverFailed: 'Der Server kann das im Moment nicht ausführen. Versuche es später erneut.',
   invalidUid: 'Eine ID darf nicht leer sein und weder @, # noch & enthalten.',
   invalidPicture: 'Die Adresse muss mit https:// beginnen',
   noMembers: 'Wähle mindestens eine Person.',

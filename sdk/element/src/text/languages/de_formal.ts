@@ -93,6 +93,7 @@ export default {
   reportSent: 'Danke. Das Moderationsteam wird Ihre Meldung lesen.',
 
   unreachable: 'Der Server ist nicht erreichbar. Bitte versuchen Sie es erneut.',
+  serverFailed: 'Der Server kann das im Moment nicht ausführen. Versuchen Sie es später erneut.',
   noMembers: 'Wählen Sie mindestens eine Person.',
   notMember: 'Sie sind kein Mitglied dieses Chats.',
   notAllowed: 'Dazu sind Sie nicht berechtigt.',

@@ -429,6 +429,7 @@ export default {
 
   // Why an action has failed
   unreachable: 'The server cannot be reached. Please try again.',
+  serverFailed: 'The server cannot do this at the moment. Try again later.',
   invalidUid: 'An ID must not be empty or contain @, # or &.',
   invalidPicture: 'The address must start with https://',
   noMembers: 'Choose at least one person.',

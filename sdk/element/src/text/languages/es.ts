@@ -393,6 +393,7 @@ export default {
   reportSent: 'Gracias. Un moderador leerá tu denuncia.',
 
   unreachable: 'No se puede conectar con el servidor. Inténtalo de nuevo.',
+  serverFailed: 'El servidor no puede hacerlo en este momento. Inténtalo más tarde.',
   invalidUid: 'Un ID no puede estar vacío ni contener @, # o &.',
   invalidPicture: 'La dirección debe empezar por https://',
   noMembers: 'Elige al menos a una persona.',

@@ -394,6 +394,7 @@ export default {
   reportSent: 'Merci. Un modérateur lira votre signalement.',
 
   unreachable: 'Le serveur est injoignable. Veuillez réessayer.',
+  serverFailed: 'Le serveur ne peut pas le faire pour le moment. Réessayez plus tard.',
   invalidUid: 'Un identifiant ne doit pas être vide ni contenir @, # ou &.',
   invalidPicture: 'L’adresse doit commencer par https://',
   noMembers: 'Choisissez au moins une personne.',

@@ -389,6 +389,7 @@ export default {
   reportSent: 'ありがとうございます。モデレーターが報告を確認します。',
 
   unreachable: 'サーバーに接続できません。もう一度お試しください。',
+  serverFailed: '現在サーバーで処理できません。後でもう一度お試しください。',
   invalidUid: 'ID を空にしたり、@、#、& を含めたりすることはできません。',
   invalidPicture: 'URL は https:// で始まる必要があります',
   noMembers: '1 人以上選択してください。',

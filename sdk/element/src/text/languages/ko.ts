@@ -387,6 +387,7 @@ export default {
   reportSent: '감사합니다. 운영진이 신고를 검토하겠습니다.',
 
   unreachable: '서버에 연결할 수 없습니다. 다시 시도해 주세요.',
+  serverFailed: '지금은 서버에서 처리할 수 없습니다. 나중에 다시 시도하세요.',
   invalidUid: 'ID는 비워 둘 수 없으며 @, #, &를 포함할 수 없습니다.',
   invalidPicture: '주소는 https://로 시작해야 합니다',
   noMembers: '한 명 이상 선택하세요.',

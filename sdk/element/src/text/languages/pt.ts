@@ -390,6 +390,7 @@ export default {
   reportSent: 'Agradecemos. Um moderador lerá sua denúncia.',
 
   unreachable: 'Não foi possível conectar ao servidor. Tente novamente.',
+  serverFailed: 'O servidor não consegue fazer isso no momento. Tente mais tarde.',
   invalidUid: 'Um ID não pode estar vazio nem conter @, # ou &.',
   invalidPicture: 'O endereço deve começar com https://',
   noMembers: 'Escolha pelo menos uma pessoa.',

@@ -397,6 +397,7 @@ export default {
 
   // Why an action has failed
   unreachable: '无法连接服务器，请重试。',
+  serverFailed: '服务器暂时无法处理，请稍后重试。',
   invalidUid: 'ID 不能为空，也不能包含 @、# 或 &。',
   invalidPicture: '地址必须以 https:// 开头',
   noMembers: '请至少选择一个人。',

@@ -380,6 +380,7 @@ export default {
   reportSent: '謝謝，審核人員將查看你的檢舉。',
 
   unreachable: '無法連線至伺服器，請重試。',
+  serverFailed: '伺服器暫時無法處理，請稍後再試。',
   invalidUid: 'ID 不能為空，也不能包含 @、# 或 &。',
   invalidPicture: '網址必須以 https:// 開頭',
   noMembers: '請至少選擇一個人。',
