@@ -8,10 +8,10 @@ import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
 import { useChanges, useStore } from '../store';
 import { explained } from '../text/failures';
-import type { Label } from '../text/language';
 import { replyText } from '../text/names';
 import { previewLine } from '../text/previews';
 import { isEditable } from './actions';
+import { Barrier } from './barrier';
 import type { Target } from './conversation';
 import { EmojiButton } from './emoji_picker';
 import type { Recording } from './files/recorder';
@@ -25,7 +25,7 @@ import {
   useUploads,
 } from './files/uploads';
 import { canRecord, RecorderBar } from './files/voice';
-import { barrierText, mayChange, writingBarrier } from './rights';
+import { mayChange, writingBarrier } from './rights';
 import { useSuggestions } from './suggestions';
 import { useWriting } from './writing';
 
@@ -280,21 +280,6 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
   );
 }
 
-/** Takes the place of the text field. */
-function Barrier({ id, reason }: { id: ChatId; reason: Label }) {
-  const { chat, t, attempt } = useSession();
-  return (
-    <p class="barrier" role="status">
-      {barrierText(chat, t, id, reason)}
-      {reason === 'youBlocked' && (
-        <button class="link" onClick={() => attempt(chat.unblock(id.id))}>
-          {t('unblock')}
-        </button>
-      )}
-    </p>
-  );
-}
-
 export function ComposerOrBarrier(props: Omit<Props, 'opensChat'>) {
   const { id } = props;
   const { chat, isGuest } = useSession();
@@ -303,7 +288,7 @@ export function ComposerOrBarrier(props: Omit<Props, 'opensChat'>) {
   const renders = useRef(0);
   renders.current += 1;
   return barrier ? (
-    <Barrier id={id} reason={barrier} />
+    <Barrier id={id} rootSeq={props.thread?.rootSeq} reason={barrier} />
   ) : (
     <Composer {...props} opensChat={renders.current === 1} />
   );

@@ -1,5 +1,6 @@
 import { type ChatId, chatKey, type ChatSummary } from '@jindou/client';
 
+import { writingBarrier } from '../conversation/rights';
 import { LineWords } from '../conversation/system_line';
 import { Badge, MentionBadge } from '../frame/launcher';
 import { useSession } from '../frame/session';
@@ -22,7 +23,8 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
   const { last, draft } = summary;
   const typing = typingText(session, summary.chat);
   if (typing) return <span class="preview active">{typing}</span>;
-  if (draft && !isOpen)
+  // A draft that cannot be sent would hide the last message for ever.
+  if (draft && !isOpen && !(last && writingBarrier(chat, summary.chat)))
     return (
       <span class="preview">
         <em>{t('draft') + t('colon')}</em>

@@ -1,0 +1,53 @@
+// Takes the place of the text field while the user cannot write.
+import type { ChatId } from '@jindou/client';
+
+import { useSession } from '../frame/session';
+import { IconButton } from '../parts/icon';
+import type { Label } from '../text/language';
+import { barrierText } from './rights';
+import { useWriting } from './writing';
+
+/** The draft returns to the text field when the user can write again. */
+function KeptDraft({ id, rootSeq }: { id: ChatId; rootSeq?: number }) {
+  const { t, root, attempt, showSuccess } = useSession();
+  const { text, dir, clear } = useWriting(id, undefined, rootSeq);
+  // A page without HTTPS has no clipboard.
+  const clipboard = navigator.clipboard as Clipboard | undefined;
+  function discard() {
+    root.querySelector<HTMLElement>('.frame')?.focus(); // The button is about to disappear.
+    clear();
+  }
+  return text ? (
+    <div class="kept-draft" role="group" aria-label={t('draft')}>
+      <b>{t('draft')}</b>
+      <p dir={dir ?? 'auto'} tabIndex={0}>
+        {text}
+      </p>
+      {clipboard && (
+        <IconButton
+          icon="copy"
+          label={t('copy')}
+          onClick={() => attempt(clipboard.writeText(text).then(() => showSuccess('copied')))}
+        />
+      )}
+      <IconButton icon="trash" label={t('discard')} onClick={discard} />
+    </div>
+  ) : null;
+}
+
+export function Barrier({ id, rootSeq, reason }: { id: ChatId; rootSeq?: number; reason: Label }) {
+  const { chat, t, attempt } = useSession();
+  return (
+    <>
+      <KeptDraft id={id} rootSeq={rootSeq} />
+      <p class="barrier" role="status">
+        {barrierText(chat, t, id, reason)}
+        {reason === 'youBlocked' && (
+          <button class="link" onClick={() => attempt(chat.unblock(id.id))}>
+            {t('unblock')}
+          </button>
+        )}
+      </p>
+    </>
+  );
+}
