@@ -3,6 +3,8 @@
 // A part can come from a node of another version. So it imports no Preact and shares no state with
 // the element, and a part whose exports change their meaning needs a new name. `cards` and
 // `threads` read private fields of the client, so they also need one when those fields change.
+import { useRef } from 'preact/hooks';
+
 import { Store, useChanges } from './store';
 
 /** Where the parts are, relative to the script. Without it, the bundler includes them. */
@@ -23,19 +25,32 @@ interface Parts {
 
 type Name = keyof Parts;
 
-const retryMs = 10_000;
+/** The pause after a failed download doubles, from the first value to the second. */
+const pauseMinMs = 1000;
+const pauseMaxMs = 30_000;
 
 const loaded: Partial<Parts> = {};
-const attempts: Partial<Record<Name, { count: number; failedAt?: number }>> = {};
+const attempts: Partial<Record<Name, { count: number; state?: 'paused' | 'due' }>> = {};
+const pauses = new Set<() => void>();
 let servers: readonly string[] = [];
 
-/** Changes when a part has arrived or failed. */
+/** Changes when a part has arrived, has failed, or can be tried again. */
 export const partChanges = new Store(undefined);
 
 /** A copy of the script has no parts beside it, and an older proxy does not publish them there. */
 export function findPartsAlsoAt(urls: readonly string[]) {
   servers = urls;
 }
+
+/** Calls `onEnd` when a download can be repeated. The first one has the `attempt` 0. */
+export function pauseAfter(attempt: number, onEnd: () => void) {
+  const end = () => pauses.delete(end) && onEnd();
+  pauses.add(end);
+  setTimeout(end, Math.min(pauseMinMs * 2 ** attempt, pauseMaxMs));
+}
+
+/** Ends the pauses, because the network works again. */
+export const retryDownloads = () => [...pauses].forEach((end) => end());
 
 async function importFirst(folders: string[], file: string): Promise<unknown> {
   const [folder, ...others] = folders;
@@ -46,19 +61,28 @@ async function importFirst(folders: string[], file: string): Promise<unknown> {
   });
 }
 
+const serverFolders = () => servers.map((x) => `${x.replace(/\/$/, '')}/jindou-chat/`);
+
 /** A script that includes its parts has no folder for them, so it looks beside itself last. */
 export function importServed(name: string, attempt: number): Promise<unknown> {
-  const others = servers.map((x) => `${x.replace(/\/$/, '')}/jindou-chat/`);
+  const others = serverFolders();
   const folders = typeof PARTS_FOLDER === 'string' ? [PARTS_FOLDER, ...others] : [...others, './'];
   // A browser remembers that an address has failed.
   return importFirst(folders, `${name}.js${attempt ? `?${attempt}` : ''}`);
 }
 
+/** The bundler of a product has fixed the address that `own` imports, so the node stands in. */
+export const importBundled = (name: string, attempt: number, own: () => Promise<unknown>) =>
+  own().catch((error: unknown) => {
+    if (attempt === 0 || servers.length === 0) throw error;
+    return importFirst(serverFolders(), `${name}.js?${attempt}`);
+  });
+
 function importPart(name: Name, attempt: number): Promise<unknown> {
   if (typeof PARTS_FOLDER === 'string') {
     return importServed(name, attempt);
   } else {
-    return {
+    const imports = {
       markdown: () => import('./text/markdown'),
       typed: () => import('./text/typed'),
       links: () => import('./text/links'),
@@ -68,7 +92,8 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
       recorder: () => import('./conversation/files/recorder'),
       cards: () => import('@jindou/client/cards'),
       threads: () => import('@jindou/client/threads'),
-    }[name]();
+    };
+    return importBundled(name, attempt, imports[name]);
   }
 }
 
@@ -78,7 +103,12 @@ function load(name: Name, count: number) {
     .then(
       (exports) => Object.assign(loaded, { [name]: exports }),
       () => {
-        attempts[name] = { count, failedAt: Date.now() };
+        attempts[name] = { count, state: 'paused' };
+        // The components that still need the part ask for it again when they render.
+        pauseAfter(count, () => {
+          attempts[name] = { count, state: 'due' };
+          partChanges.set(undefined);
+        });
         if (count === 0)
           console.error(
             `jindou-chat: cannot load ${name}.js. If you serve a copy of the script, ` +
@@ -93,14 +123,18 @@ function load(name: Name, count: number) {
 export function part<T extends Name>(name: T): Parts[T] | undefined {
   const last = attempts[name];
   if (!last) load(name, 0);
-  else if (last.failedAt !== undefined && Date.now() - last.failedAt > retryMs)
-    load(name, last.count + 1);
+  else if (last.state === 'due') load(name, last.count + 1);
   return loaded[name];
 }
 
-/** Like `part`, but also renders a component again that its parent would skip. */
+/**
+ * Like `part`, but also renders a component again that its parent would skip. `failed` stays true
+ * during further attempts.
+ */
 export function usePart<T extends Name>(name: T, isNeeded = true) {
   useChanges(partChanges);
   const code = isNeeded ? part(name) : undefined;
-  return { code, failed: isNeeded && attempts[name]?.failedAt !== undefined };
+  const hasFailed = useRef(false);
+  hasFailed.current ||= isNeeded && attempts[name]?.state === 'paused';
+  return { code, failed: isNeeded && !code && hasFailed.current };
 }

@@ -160,6 +160,25 @@ test('the first load is below 125 kB, and Markdown and emojis load when they are
   assert.deepEqual([parts(), tab.problems], [['markdown.js', 'emojis.js'], []]);
 });
 
+test('parts and a language come without an action of the user, after a failed download', async (t) => {
+  await sendAs(node, 'shop', 'gil', JSON.stringify({ type: 1200, content: '**Refund?**', format: 'markdown',
+    buttons: [{ id: 'yes', label: 'Refund' }, { label: 'Order', url: 'https://shop.example/42' }] }));
+  const tab = await site.open(t, browser, { html: site.element('gil', 'id="a"') });
+  await tab.shows('.row', 'Refund?');
+  const failed = new Set();
+  await tab.page.route(/jindou-chat\/(cards|links|emojis|texts-fr)\.js$/, (x) => {
+    failed.add(x.request().url());
+    return x.abort();
+  });
+  await tab.openChat('shop');
+  await becomes(() => tab.page.locator('.card-buttons > *').count(), 2);
+  await tab.click('Emoji');
+  await tab.shows('.emoji-grid button', '😀');
+  await tab.page.evaluate("a.lang = 'fr'");
+  await tab.page.getByPlaceholder('Écrire un message').waitFor();
+  assert.equal(failed.size, 4);
+});
+
 /** Opens a page that serves its own copy of the script. `sources` are its `script-src`. */
 async function openWithCopy(t, file, sources) {
   const text = readFileSync(join(binFolder, '../share/jindou/demo', file));

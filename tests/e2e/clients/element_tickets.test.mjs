@@ -115,3 +115,46 @@ test('the element follows its labels, observers, freezing and an erasure', async
   await becomes(() => page.evaluate('a.chat.chats().length'), 2);
   assert.deepEqual(tab.problems, []);
 });
+
+test('a user who cannot write keeps the draft, can discard it, and sees the last message', async (t) => {
+  await node.must('/channel', { ...named('t4'), subscribers: ['res', 'cem'] });
+  await post('t4', 'The door is broken');
+  const tab = await site.open(t, browser, { html: `<main><h1>Desk</h1>${site.element('cem', 'id="a"')}</main>` });
+  const { page } = tab;
+  await tab.openChat('t4');
+  await page.fill('textarea', 'I will come');
+  for (const cause of ['read_only', 'frozen']) {
+    await page.evaluate('a.open()');
+    await tab.shows('.row', 'Draft: I will come');
+    await settings('t4', { [cause]: 1 });
+    await tab.shows('.row', 'The door is broken');
+    await tab.openChat('t4');
+    await tab.shows('.kept-draft', 'I will come');
+    await check(tab, 'tickets-draft');
+    await settings('t4', { [cause]: 0 });
+    await becomes(() => page.inputValue('textarea'), 'I will come');
+  }
+  await settings('t4', { frozen: 1 });
+  await tab.click('Discard', '.kept-draft');
+  await tab.lacks('.kept-draft');
+  await settings('t4', { frozen: 0 });
+  await becomes(() => page.inputValue('textarea'), '');
+});
+
+test('an open stream in a frozen chat is incomplete and read, unless it grows', async (t) => {
+  await node.must('/channel', { ...named('t5'), subscribers: ['bot', 'dan'] });
+  await sendText(node, 'bot', 't5', '', { channel_type: 2, client_msg_no: 'answer', is_stream: 1 });
+  const write = (delta) => node.must('/message/event', { ...named('t5'), from_uid: 'bot', client_msg_no: 'answer',
+    event_id: delta, event_type: 'stream.delta', payload: { kind: 'text', delta } });
+  await write('One');
+  const tab = await site.open(t, browser, { html: site.element('dan', 'id="a" group="t5"') });
+  await tab.shows('.message', 'Onewriting…');
+  await settings('t5', { frozen: 1 });
+  await tab.shows('.marks', 'The answer is incomplete');
+  await becomes(() => tab.page.evaluate('a.unread'), 0);
+  await tab.page.clock.install();
+  await write('Two');
+  await tab.shows('.marks', 'writing…');
+  await tab.page.clock.runFor(11_000);
+  await tab.shows('.marks', 'The answer is incomplete');
+});

@@ -1,11 +1,15 @@
 // Decides whether a user sits in front of the page. A read mark ends the notifications on the
 // user's phone, so a window that is only open must not make one.
+import { isCovered } from './cover';
 
 /** After this time without a key, a touch or a move of the mouse, the user counts as away. */
 const idleMs = 180_000;
 
 /** A frame cannot see the focus of a page of another origin. Its own input counts this long. */
 const framedInputMs = 10_000;
+
+/** No event says that a dialog of the host page has closed. */
+const coverCheckMs = 250;
 
 const inputs = ['pointerdown', 'pointermove', 'keydown', 'wheel'];
 
@@ -25,6 +29,7 @@ export class Attention {
   private readonly openedAt = Date.now();
   private lastInput = 0;
   private wasMissed = false;
+  private timer?: ReturnType<typeof setTimeout>;
 
   /** Calls `onReturn` when the user may be back, after `isPresent` has returned false. */
   constructor(private readonly onReturn: () => void) {
@@ -42,7 +47,16 @@ export class Attention {
     return !this.wasMissed;
   }
 
+  /** Returns false if something lies over `x`, and then calls `onReturn` soon. */
+  sees(x: Element): boolean {
+    if (!isCovered(x)) return true;
+    clearTimeout(this.timer);
+    this.timer = setTimeout(this.onReturn, coverCheckMs);
+    return false;
+  }
+
   stop(): void {
+    clearTimeout(this.timer);
     this.control.abort();
   }
 

@@ -75,7 +75,7 @@ export function EmojiButton({ onClose }: { onClose: (emoji: string) => void }) {
     onClose(emoji);
   }
 
-  useLayer(open, close);
+  useLayer(open, close, () => setOpen(false));
 
   function onFocusOut({ currentTarget, relatedTarget }: FocusEvent) {
     if (!(currentTarget as Node).contains(relatedTarget as Node)) setOpen(false);

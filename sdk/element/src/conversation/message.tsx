@@ -1,4 +1,4 @@
-import type { Reaction, Role } from '@jindou/client';
+import type { ChatMessage, Reaction, Role } from '@jindou/client';
 import { useMemo, useState } from 'preact/hooks';
 
 import { type Session, useSession } from '../frame/session';
@@ -17,6 +17,7 @@ import { focusMessage } from './focus';
 import { Quote } from './quote';
 import { EmojiPicker, Reactions } from './reactions';
 import { type Counts, Ticks } from './receipts';
+import { useStreamState } from './streams';
 import { SystemLine } from './system_line';
 import { Unsent } from './unsent';
 
@@ -44,9 +45,9 @@ interface Props extends Counts, Rights {
 }
 
 /** The state and the time, at the end of a bubble. */
-function Marks(props: Props) {
-  const { message: x, t } = props;
-  const note = x.stream ? streamLabels[x.stream] : x.edited && 'edited';
+function Marks(props: Props & Pick<Extras, 'stream'>) {
+  const { message: x, stream, t } = props;
+  const note = stream ? streamLabels[stream] : x.edited && 'edited';
   return (
     <span class="marks">
       {props.pinned && <Icon name="pin" label={t('pinnedMessage')} />}
@@ -81,11 +82,12 @@ function Sender({ message: x, name, t }: Props) {
 
 interface Extras {
   custom?: CustomContent;
+  stream: ChatMessage['stream'];
   picking: boolean;
   pick: (on: boolean) => void;
 }
 
-function render(session: Session, props: Props, { custom, picking, pick }: Extras) {
+function render(session: Session, props: Props, { custom, stream, picking, pick }: Extras) {
   const { message: x, name, logo, logoUrl, first, t, onThread } = props;
   const slot = custom?.box?.slot;
   if (props.isLine && !slot) return <SystemLine message={x} tabStop={props.tabStop} />;
@@ -104,7 +106,7 @@ function render(session: Session, props: Props, { custom, picking, pick }: Extra
   const body = (
     <>
       {slot ? <slot name={slot} /> : <Content message={{ ...x, blocked: false }} url={props.url} />}
-      <Marks {...props} />
+      <Marks {...props} stream={stream} />
     </>
   );
 
@@ -113,7 +115,7 @@ function render(session: Session, props: Props, { custom, picking, pick }: Extra
       class={classes.join(' ')}
       data-seq={x.seq}
       data-state={x.state}
-      data-stream={x.stream}
+      data-stream={stream}
       data-key={x.key}
       tabIndex={props.tabStop ? 0 : -1}
       aria-label={x.from || !x.recalled ? name : t('recalled')}
@@ -222,6 +224,8 @@ export function Message(props: Props) {
   const [picking, pick] = useState(false);
   const [unfolded, unfold] = useState(false);
   const { message } = props;
+  const { chat, has, single } = session;
+  const stream = useStreamState(chat, message);
   const folded = message.blocked && !props.isLine && !unfolded;
   const custom = useCustomContent(
     props.rootSeq ? 'thread' : 'message',
@@ -232,8 +236,8 @@ export function Message(props: Props) {
     () =>
       folded
         ? renderFolded(props, () => unfold(true))
-        : render(session, props, { custom, picking, pick }),
+        : render(session, props, { custom, stream, picking, pick }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- The props name all that the row shows.
-    [...(Object.values(props) as unknown[]), picking, folded, custom, session.has, session.single],
+    [...(Object.values(props) as unknown[]), picking, folded, custom, stream, has, single],
   );
 }

@@ -2,6 +2,7 @@
 import type { ChatMessage } from '@jindou/client';
 
 import { useSession } from '../frame/session';
+import { partChanges } from '../lazy';
 import { toneOf } from '../parts/avatar';
 import { useChanges } from '../store';
 import { quoteOf } from '../text/quotes';
@@ -10,6 +11,7 @@ export function Quote({ of }: { of: ChatMessage }) {
   const session = useSession();
   const { chat, has, openChat } = session;
   useChanges(chat);
+  useChanges(partChanges);
   const { seq, text, author } = quoteOf(session, of);
   return (
     <button

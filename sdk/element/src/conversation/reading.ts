@@ -1,23 +1,20 @@
 // Marks the messages as read that the user has seen, and no others.
-import type { ChatId, ChatMessage } from '@jindou/client';
+import type { Chat, ChatId, ChatMessage } from '@jindou/client';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { Attention } from './attention';
+import { isGrowing } from './streams';
 
 /** A message counts as seen when its end is on the screen. */
 const ends = '.message .marks, .message:is(.folded, .broken, .system-line) .bubble';
 
 const seqOf = (end: Element) => Number(end.closest<HTMLElement>('.message')?.dataset.seq ?? 0);
 
-/** The node waits so long for the end of a stream. */
-const streamWaitMs = 3_600_000;
-
 /** A streamed answer is marked at its end. That tells the node that it needs no push. */
-function lastToMark(messages: readonly ChatMessage[]): number {
+function lastToMark(chat: Chat, messages: readonly ChatMessage[]): number {
   const last = messages.at(-1);
-  const isGrowing = last?.stream === 'open' && Date.now() - last.time < streamWaitMs;
-  return isGrowing ? last.seq - 1 : Infinity;
+  return last && isGrowing(chat, last) ? last.seq - 1 : Infinity;
 }
 
 interface Options {
@@ -45,13 +42,16 @@ export function useReading(id: ChatId, box: { current: HTMLElement | null }, opt
 
   function mark() {
     const { messages, isPlaced, at = 0, hasGaps } = state.options;
-    const seqs = [...state.seen].map(seqOf).filter((x) => x > 0);
     if (state.active === false || !state.attention?.isPresent(!!state.active)) return;
+    const seqs = [...state.seen]
+      .filter((x) => seqOf(x) <= chat.summary(id).readTo || state.attention?.sees(x))
+      .map(seqOf)
+      .filter((x) => x > 0);
     if (!isPlaced() || (seqs.length === 0 && messages.length > 0)) return;
     if (hasGaps) {
       const { readTo } = chat.summary(id);
       let seq = readTo;
-      while (seqs.includes(seq + 1) && seq < lastToMark(messages)) seq += 1;
+      while (seqs.includes(seq + 1) && seq < lastToMark(chat, messages)) seq += 1;
       if (seq > readTo) chat.markRead(id, seq);
       return;
     }
@@ -60,7 +60,7 @@ export function useReading(id: ChatId, box: { current: HTMLElement | null }, opt
     if (state.hasRead && markedUnread && unread === 0) return;
     state.hasRead = true;
     const now = chat.timeline(id);
-    const newest = Math.min(Math.max(0, ...seqs), lastToMark(messages));
+    const newest = Math.min(Math.max(0, ...seqs), lastToMark(chat, messages));
     // Commands have no row. They are read together with the last message.
     if (now.messages === messages && !now.hasNewer && newest === (messages.at(-1)?.seq ?? 0))
       chat.markRead(id);

@@ -181,7 +181,7 @@ export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
         )}
         <slot name={endSlots[1]} />
       </div>
-      {session && sound && <Sound />}
+      {session && <Sound isOn={sound} />}
     </SessionContext.Provider>
   );
 }

@@ -4,15 +4,11 @@ import { endPush } from '@jindou/client/push';
 import styles from 'jindou-styles';
 import { render } from 'preact';
 
-import { findPartsAlsoAt } from '../lazy';
+import { noteSpot } from '../conversation/opening';
+import { findPartsAlsoAt, retryDownloads } from '../lazy';
 import { Store } from '../store';
 import { translator } from '../text/language';
-import {
-  awaitedTranslator,
-  languageChanges,
-  loadedTranslator,
-  loadLanguage,
-} from '../text/language_files';
+import { awaitedTranslator, languageChanges, loadedTranslator } from '../text/language_files';
 import { Frame } from './app';
 import { BackButton } from './back_button';
 import { connectHost, hasEnded } from './connection';
@@ -271,8 +267,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       (x) => this.#show(x),
     );
     state.chat.subscribe(() => this.#report());
-    // After a failure, the language gets another attempt while the chat is in use.
-    state.chat.subscribe(() => loadLanguage(this.#language()));
+    state.chat.on('status', (x) => x === 'online' && retryDownloads());
     state.search.subscribe(this.#reportSoon);
     state.chat.on('logout', () => this.#memory.clear());
     state.chat.on('error', (error) => this.#emit('error', { error }));
@@ -298,7 +293,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     const only = this.#wantedChat();
     if (keyOf(only) === keyOf(this.#only)) return;
     this.#only = only;
-    this.#state?.dialog.set(undefined);
+    this.#uncover();
     this.#open(only);
   }
 
@@ -311,11 +306,24 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     if (keyOf(next) !== keyOf(before)) this.#emit('open', { chat: next });
   }
 
-  /** Also opens the pop-up, unless it cannot show that chat. */
+  /** Opens a chat for the host page or a notification, unless the element cannot show it. */
   #show(chat?: ChatId): void {
-    if (this.popup && chat && keyOf(this.#wantedChat() ?? chat) === keyOf(chat))
-      this.expanded = true;
+    if (keyOf(this.#wantedChat() ?? chat) === keyOf(chat)) {
+      if (this.popup && chat) this.expanded = true;
+      this.#uncover();
+      const client = this.#state?.chat;
+      // New messages come before the place at which the user has left the chat.
+      if (chat && client && (client.status !== 'online' || client.summary(chat).unread > 0))
+        noteSpot(client, chat);
+    }
     this.#open(chat);
+  }
+
+  /** Closes what would stay over the next chat. Panels and pickers follow the route themselves. */
+  #uncover(): void {
+    this.#state?.dialog.set(undefined);
+    if (this.#state?.search.value.within) this.#state.search.set({ text: '' });
+    if (this.#place.root.fullscreenElement) void document.exitFullscreen();
   }
 
   #toggle(): void {

@@ -1,6 +1,10 @@
 // Plays a sound for a new message, in one tab of the browser.
-import { useEffect, useRef } from 'preact/hooks';
+import { type ChatId, chatKey } from '@jindou/client';
+import { useEffect, useRef, useState } from 'preact/hooks';
 
+import { Attention } from '../conversation/attention';
+import { isCovered } from '../conversation/cover';
+import { useChanges, useStore } from '../store';
 import { isSystemLine } from '../text/system_lines';
 import { useNews } from './news';
 import { useSession } from './session';
@@ -8,17 +12,16 @@ import { useSession } from './session';
 /** Many messages at once make one sound. */
 const soundPauseMs = 2000;
 
-/** A tab in the background waits this long, because the user may see the message in another one. */
-const backgroundWaitMs = 300;
-
 /** Another tab can get the same message this much later. */
 const claimMs = 30_000;
 
-/** Calls `run` in the first tab that asks for `name`. Without HTTPS, there are no locks. */
+/** Without HTTPS, there are no locks. */
+const locks = () => navigator.locks as LockManager | undefined;
+
+/** Calls `run` in the first tab that asks for `name`. */
 function claim(name: string, run?: () => void) {
-  const locks = navigator.locks as LockManager | undefined;
-  if (!locks) run?.();
-  locks
+  if (!locks()) run?.();
+  locks()
     ?.request(`jindou sound ${name}`, { ifAvailable: true }, async (lock) => {
       if (!lock) return;
       run?.();
@@ -39,11 +42,58 @@ function chime(audio: AudioContext) {
   tone.stop(now + 0.45);
 }
 
-/** Is silent for the chat that the user is looking at. */
-export function Sound() {
-  const { chat, active } = useSession();
+/** Calls `play`, unless a tab shows the chat to its user. */
+async function unlessRead(lock: string, play: () => void) {
+  const all = await locks()
+    ?.query()
+    .catch(() => undefined);
+  if (!all?.held?.some((x) => x.name === lock)) play();
+}
+
+const readingLock = (uid: string, id: ChatId) => `jindou reading ${uid} ${chatKey(id)}`;
+
+/**
+ * Returns a function that says whether the user is looking at the open chat. A lock says that to
+ * the other tabs in advance, because they can get a message first.
+ */
+function useLooking(): () => boolean {
+  const { chat, root, route, layers, search, active } = useSession();
+  const [, render] = useState({});
+  const [attention] = useState(() => new Attention(() => render({})));
+  const [lock, setLock] = useState<string>();
+  const open = useStore(route).chat;
+  useChanges(chat);
+  useChanges(layers);
+  useChanges(search);
+  const isLooking = () =>
+    active !== false &&
+    attention.isPresent(!!active) &&
+    [...root.querySelectorAll('.timeline')].some((x) => !isCovered(x));
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- It measures the page after each render.
+  useEffect(() => setLock(open && isLooking() ? readingLock(chat.uid, open) : undefined));
+  useEffect(() => () => attention.stop(), [attention]);
+  useEffect(() => {
+    if (!lock) return undefined;
+    const ended = new AbortController();
+    const { signal } = ended;
+    const held = new Promise((done) => (signal.onabort = done));
+    locks()
+      ?.request(lock, { mode: 'shared' }, () => held)
+      .catch(() => undefined);
+    for (const name of ['blur', 'visibilitychange'])
+      addEventListener(name, () => render({}), { signal });
+    return () => ended.abort();
+  }, [lock]);
+  return isLooking;
+}
+
+/** Is silent for the chat that the user is looking at in any tab, even in one that has no sound. */
+export function Sound({ isOn }: { isOn: boolean }) {
+  const { chat } = useSession();
+  const isLooking = useLooking();
   const state = useRef<{ audio?: AudioContext; playedAt: number }>({ playedAt: 0 }).current;
   useEffect(() => {
+    if (!isOn) return undefined;
     // A browser allows sound only after the user has used the page, and Safari only from an event.
     const ended = new AbortController();
     const allow = () => void (state.audio ??= new AudioContext()).resume();
@@ -53,21 +103,21 @@ export function Sound() {
     return () => {
       ended.abort();
       void state.audio?.close();
+      state.audio = undefined;
     };
-  }, [state]);
+  }, [state, isOn]);
   useNews((message, isOpen) => {
-    const { audio } = state;
     const name = `${chat.uid} ${message.id}`;
     if (isSystemLine(chat, message) || chat.summary(message.chat).mute) return;
-    if (isOpen && (active ?? document.hasFocus())) {
-      claim(name);
-    } else if (Date.now() - state.playedAt >= soundPauseMs && audio?.state === 'running') {
+    function play() {
+      const { audio } = state;
+      if (Date.now() - state.playedAt < soundPauseMs || audio?.state !== 'running') return;
       // The pause also begins if another tab plays, or this one would play for the next message.
       state.playedAt = Date.now();
-      const play = () => claim(name, () => chime(audio));
-      if (document.hasFocus()) play();
-      else setTimeout(play, backgroundWaitMs);
+      claim(name, () => chime(audio));
     }
+    if (isOpen && isLooking()) claim(name);
+    else if (isOn) void unlessRead(readingLock(chat.uid, message.chat), play);
   });
   return null;
 }

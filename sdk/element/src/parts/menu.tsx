@@ -76,7 +76,7 @@ export function MenuButton(props: Props) {
     box.current?.querySelector('button')?.focus({ preventScroll: true });
     setOpen(false);
   }
-  useLayer(open, close);
+  useLayer(open, close, () => setOpen(false));
 
   // Safari gives a clicked button no focus, so the menu would close before the click.
   return (

@@ -1,5 +1,5 @@
 // Loads a language when an element first needs it. All elements of a page share it.
-import { importServed } from '../lazy';
+import { importBundled, importServed, pauseAfter } from '../lazy';
 import { Store } from '../store';
 import {
   includedChinese,
@@ -36,23 +36,23 @@ interface Load {
   attempts: number;
   /** Is true until the first attempt has ended, or has taken too long. */
   isAwaited: boolean;
-  failedAt?: number;
+  /** Is true if the next use starts an attempt. */
+  isDue: boolean;
 }
 
 /** A chat in English is better than an empty box. */
 const waitMs = 5000;
-const retryMs = 10_000;
 
 const loads = new Map<Name, Load>();
 
-/** Changes when a language has arrived, or is no longer awaited. */
+/** Changes when a language has arrived, is no longer awaited, or can be tried again. */
 export const languageChanges = new Store(undefined);
 
 function importLanguage(name: Name, attempt: number): Promise<unknown> {
   if (typeof PARTS_FOLDER === 'string' || typeof LANGUAGES_APART === 'boolean') {
     return importServed(`texts-${name}`, attempt);
   } else {
-    return {
+    const imports = {
       ar: () => import('./languages/ar'),
       de: () => import('./languages/de'),
       de_formal: () => import('./languages/de_formal'),
@@ -64,7 +64,8 @@ function importLanguage(name: Name, attempt: number): Promise<unknown> {
       ru: () => import('./languages/ru'),
       zh: () => Promise.resolve({ default: includedChinese }),
       zh_hant: () => import('./languages/zh_hant'),
-    }[name]();
+    };
+    return importBundled(`texts-${name}`, attempt, imports[name]);
   }
 }
 
@@ -74,11 +75,14 @@ async function attempt(name: Name, load: Load) {
     languageChanges.set(undefined);
   }
   const timer = setTimeout(endWait, waitMs);
-  load.failedAt = undefined;
+  load.isDue = false;
   try {
     load.texts = ((await importLanguage(name, load.attempts++)) as { default: Language }).default;
   } catch {
-    load.failedAt = Date.now();
+    pauseAfter(load.attempts - 1, () => {
+      load.isDue = true;
+      languageChanges.set(undefined);
+    });
     if (load.attempts === 1)
       console.error(
         `jindou-chat: cannot load texts-${name}.js. Allow scripts from "server" in your ` +
@@ -90,14 +94,13 @@ async function attempt(name: Name, load: Load) {
 }
 
 /** Starts to load the language of a tag if it needs a file, also again after a failure. */
-export function loadLanguage(tag: string): Load | undefined {
+function loadLanguage(tag: string): Load | undefined {
   const wanted = languageOf(tag);
   const name = loadedLanguages.find((x) => x === wanted);
   if (!name || (name === 'zh' && includedChinese)) return undefined;
-  const load = loads.get(name) ?? { attempts: 0, isAwaited: true };
+  const load = loads.get(name) ?? { attempts: 0, isAwaited: true, isDue: true };
   loads.set(name, load);
-  const mayRetry = load.failedAt !== undefined && Date.now() - load.failedAt > retryMs;
-  if (load.attempts === 0 || mayRetry) void attempt(name, load);
+  if (load.isDue) void attempt(name, load);
   return load;
 }
 

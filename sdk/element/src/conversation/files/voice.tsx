@@ -61,7 +61,7 @@ function useRecorder(props: Props) {
       void started.then((x) => x?.stop());
     };
     // eslint-disable-next-line react-hooks/exhaustive-deps -- The functions read only `state`.
-  }, [code, code ? false : failed]);
+  }, [code, failed]);
 
   return {
     recorder,
