@@ -72,6 +72,9 @@ export class Desk {
     const offer = choice?.card.payload.offer;
     if (!offer || choice.uid !== offer.buyer || !choice.firstOfUser)
       return;
+    // The buyer has answered another text, so the card asks again.
+    if (choice.textChanged)
+      return this.#chat.edit(choice.card, { keepPresses: false });
     const isAccepted = choice.button.id === 'accept';
     if (isAccepted)
       await this.order(listingOf(offer.listing), offer.buyer, offer.price, `offer-${choice.card.id}`);

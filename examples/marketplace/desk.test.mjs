@@ -51,6 +51,22 @@ it('makes one order of an offer, and only for its buyer', async (t) => {
     [['€162: accepted', undefined], ['Order: City bike', 162]]);
 });
 
+it('asks again if the text of an offer has changed since the press', async (t) => {
+  const { chat, desk } = await setUp(t);
+  const group = await desk.open(bike, 'alice');
+  const newest = async () => (await chat.history({ group, newestFirst: true }).next()).value;
+  await desk.offer('wheels', group);
+  const card = await newest();
+  const accept = async (version) => {
+    await chat.send({ group, sender: 'alice', text: 'Accept', replyTo: card,
+      payload: { choice: 'accept', card_version: version } });
+    await desk.receive(await newest());
+    return (await newest()).text;
+  };
+  await chat.edit(card, { text: '€162, without the bell' });
+  assert.deepEqual([await accept(0), await accept(2)], ['Accept', 'Order: City bike']);
+});
+
 it('keeps the shops apart, and erases only the one that leaves', async (t) => {
   const { chat, desk, rightOf } = await setUp(t);
   assert.deepEqual(await Promise.all(['wheels:kim', 'lens:joe', 'alice'].map((x) => rightOf(x, 'wheels:sam', 1))),

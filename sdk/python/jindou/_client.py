@@ -191,20 +191,25 @@ class Client(Part[Mode]):
 
     @method
     async def choice(self, message: Message) -> Choice | None:
-        """Checks a press against the stored card. Returns None for any other or forged message."""
+        """Checks a press against the stored card. An outdated or forged one gives None."""
         return await choice_of(self._nodes, message)
 
     @method
     async def edit(self, message: Message | str, *, group: str | None = None,
                    between: Sequence[str] | None = None, text: str | None = None,
                    payload: Mapping[str, Any] | None = None, buttons: Buttons | None = None,
-                   title: str | None = None) -> None:
+                   title: str | None = None, keep_presses: bool | None = None) -> None:
         """Changes the given fields of a message. An id needs `group` or `between`.
 
         The other fields stay, unless `payload` has a "type". `buttons=[]` closes a card.
+
+        By default, a new title or payload ends all presses of a card, and a new label ends those
+        of its button. `keep_presses=True` keeps the presses of the buttons that stay, and `False`
+        ends all presses.
         """
         await Stored(message, group, between).edit(
-            self._nodes, optional_object("payload", payload), fields_of(text, buttons, title))
+            self._nodes, optional_object("payload", payload), fields_of(text, buttons, title),
+            optional_flag("keep_presses", keep_presses))
 
     @method
     async def recall(self, message: Message | str, *, group: str | None = None,

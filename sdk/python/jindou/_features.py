@@ -4,9 +4,10 @@ from typing import Literal
 from ._errors import JindouError
 from ._transport import Call
 
-Feature = Literal["cards", "lines", "once", "stream_stop", "threads"]
+Feature = Literal["card_versions", "cards", "lines", "once", "stream_stop", "threads"]
 
 NEEDS: dict[Feature, str] = {
+    "card_versions": "keep_presses=False needs release 0.9.0 and `upgrade finalize`",
     "cards": "buttons need release 0.8.0, `upgrade finalize`, and 1200 in "
              "moderation.reserved-types",
     "lines": "a line to one user needs release 0.8.0, `upgrade finalize`, and 1100 in "

@@ -87,7 +87,7 @@ def line_of(text: str) -> Json:
 
 
 def encode_payload(payload: Json) -> str:
-    """Returns base64. The node recognizes a status line by its first bytes, which stay unsorted."""
+    """Returns base64. Below feature level 8, a node recognizes a status line by its first bytes."""
     if (payload.get("type") == LINE_TYPE and payload.get("action") == "status"
             and isinstance(payload.get("content"), str)):
         rest = {name: x for name, x in payload.items() if name not in ("type", "action")}

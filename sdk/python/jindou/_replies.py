@@ -3,7 +3,9 @@ import re
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 
+from ._channels import GROUP
 from ._encoding import Json
+from ._errors import JindouError
 from ._features import has_feature, need_feature
 from ._messages import PAGE_SIZE, Message, check_message, message_of
 from ._payloads import BUTTON_ID_BYTES_MAX
@@ -19,7 +21,7 @@ class PressedButton:
 
 @dataclass(frozen=True)
 class Choice:
-    """A user has pressed a button that the card has now."""
+    """A user has pressed a button, and no edit of the card has ended that press."""
 
     card: Message
     """The card as it is stored, so you can trust its payload."""
@@ -29,6 +31,8 @@ class Choice:
     """True if this is the first answer of anybody to the card."""
     first_of_user: bool
     """True if this is the first answer of this user to the card."""
+    text_changed: bool = False
+    """True if the user may have seen another text than the card has now."""
 
 
 def _digits_of(value: object) -> str:
@@ -36,40 +40,58 @@ def _digits_of(value: object) -> str:
     return str(value).lstrip("0") if isinstance(value, int | str) else ""
 
 
-def _claims_press(message: Message, payload: Json) -> bool:
-    """No payload may cause an error, which would block the webhook."""
-    choice, reply = payload.get("choice"), payload.get("reply")
+def _request_for(message: Message, payload: Json) -> Json | None:
+    """Returns what a message claims, unless the node cannot have stored it as a press."""
+    choice, reply, raw = payload.get("choice"), payload.get("reply"), message.raw
     if not isinstance(choice, str) or not isinstance(reply, dict):
-        return False
-    # Commands have their own sequence numbers, so one could have that of the first press.
-    if message.raw["header"].get("sync_once") or not (message.group or message.to or "").strip():
-        return False
-    return (not re.search("[\ud800-\udfff]", choice)
-            and 0 < len(choice.encode()) <= BUTTON_ID_BYTES_MAX
-            and is_message_id(_digits_of(reply.get("message_id"))))
+        return None
+    # Commands have their own sequence numbers, so one could have that of a press.
+    if raw["header"].get("sync_once"):
+        return None
+    choice = re.sub("[\ud800-\udfff]", "\ufffd", choice)
+    card_id = _digits_of(reply.get("message_id"))
+    if not 0 < len(choice.encode()) <= BUTTON_ID_BYTES_MAX or not is_message_id(card_id):
+        return None
+    return {**({} if raw["channel_type"] == GROUP else {"login_uid": message.sender}),
+            "channel_id": raw["channel_id"], "channel_type": raw["channel_type"],
+            "message_id": card_id, "choice": choice, "uid": message.sender,
+            "press_seq": message.seq, "peer_channel_id": 0}
+
+
+async def _check_press(nodes: Nodes, request: Json) -> Json:
+    try:
+        async with Call(nodes) as call:
+            # A node without threads records no press.
+            if await has_feature(call, "threads"):
+                found: Json = await call.read("/message/choice", request)
+                return found
+    except JindouError as error:
+        # A user can name a chat that cannot exist. An error for that would block the webhook.
+        if error.code not in ("invalid_request", "channel_not_accessible"):
+            raise
+    return {}
 
 
 async def choice_of(nodes: Nodes, message: Message) -> Choice | None:
     check_message(message)
     payload, uid = message.payload, message.sender
-    if not payload or not uid or not _claims_press(message, payload):
+    if not payload or not uid or not (request := _request_for(message, payload)):
         return None
-    reply = payload["reply"]
-    async with Call(nodes) as call:
-        # A node without threads records no press.
-        if not await has_feature(call, "threads"):
-            return None
-        found = await call.read("/message/choice", {
-            **Stored(message).chat, "message_id": _digits_of(reply["message_id"]),
-            "choice": payload["choice"], "uid": uid, "peer_channel_id": 0})
-    card = found.get("card")
-    if not card or card["message_seq"] != reply.get("message_seq"):
+    found, reply = await _check_press(nodes, request), payload["reply"]
+    if "card" not in found:
         return None
+    card = message_of(found["card"])
+    # Release 0.8.0 ignores `press_seq`, so its result can be about another message of the user.
+    if "first" not in found and card.seq != reply.get("message_seq"):
+        return None
+    quoted = reply.get("payload")
+    has_same_text = isinstance(quoted, dict) and quoted.get("content") == card.text
+    is_edited = int(card.raw.get("version", 0)) > 0
     return Choice(
-        card=message_of(card), uid=uid,
-        button=PressedButton(found["button"]["id"], found["button"]["label"]),
-        first=found["first_seq"] == message.seq,
-        first_of_user=found["user_first_seq"] == message.seq)
+        card=card, uid=uid, button=PressedButton(found["button"]["id"], found["button"]["label"]),
+        first=bool(found.get("first", found["first_seq"] == message.seq)),
+        first_of_user=bool(found.get("first_of_user", found["user_first_seq"] == message.seq)),
+        text_changed=bool(found.get("text_changed", is_edited and not has_same_text)))
 
 
 async def thread_of(nodes: Nodes, member: Stored) -> AsyncIterator[Message]:

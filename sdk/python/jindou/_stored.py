@@ -43,15 +43,18 @@ class Stored:
         """Reads the message if only its id was given. It can be a recalled one."""
         return self._given or await self._read(call, may_be_recalled=True)
 
-    async def edit(self, nodes: Nodes, payload: Json | None, fields: Json) -> None:
-        if payload is None and not fields:
+    async def edit(self, nodes: Nodes, payload: Json | None, fields: Json,
+                   keep_presses: int | None) -> None:
+        if payload is None and not fields and keep_presses != 0:
             raise TypeError("give text, payload, buttons or title")
         async with Call(nodes) as call:
             if fields.get("buttons"):
                 await need_feature(call, "cards")
+            if keep_presses == 0:
+                await need_feature(call, "card_versions")
             for rounds in itertools.count():
                 try:
-                    return await self._try_edit(call, payload or {}, fields)
+                    return await self._try_edit(call, payload, fields, keep_presses)
                 except JindouError as error:
                     if error.code not in ("version_conflict", "content_epoch_conflict"):
                         raise
@@ -81,16 +84,20 @@ class Stored:
             raise JindouError("the chat has no such message", "final", "message_not_found", 404)
         return message_of(page["messages"][0])
 
-    async def _try_edit(self, call: Call, payload: Json, fields: Json) -> None:
+    async def _try_edit(self, call: Call, payload: Json | None, fields: Json,
+                        keep_presses: int | None) -> None:
         old = await self._read(call)
         if old.raw["setting"] & STREAM_BIT:
             raise JindouError("a stream cannot be edited", "final", "message_not_updatable", 422)
-        kept = {} if "type" in payload else old.payload or {}
-        new = encode_payload(with_fields({**kept, **payload}, fields))
-        if new == old.raw["payload"]:
+        new = old.raw["payload"]
+        if payload is not None or fields:
+            kept = {} if "type" in (payload or {}) else old.payload or {}
+            new = encode_payload(with_fields({**kept, **(payload or {})}, fields))
+        if new == old.raw["payload"] and keep_presses != 0:
             return
         # A late copy of this request is a known repetition, or has an outdated version.
         await call.request("harmless", "/message/update", {
             **self.chat, "message_id": self.id, "payload": new, "request_id": str(uuid.uuid4()),
             "expected_version": old.raw.get("version", "0"),
-            "expected_content_epoch": call.content_epoch})
+            "expected_content_epoch": call.content_epoch,
+            **({} if keep_presses is None else {"keep_presses": keep_presses})})

@@ -11,7 +11,7 @@ from typing import Any, Literal
 import httpx
 
 from ._arguments import number_or
-from ._encoding import Json, object_in, to_json
+from ._encoding import Json, object_in, parse_json, to_json
 from ._errors import JindouError, Outcome
 from ._lanes import LaneName
 from ._late_writes import late_seconds_of
@@ -69,7 +69,7 @@ def _read_json(response: httpx.Response) -> Any:
     """An export has JSON lines. Any other page with status 200 is not from the manager API."""
     kind = response.headers.get("content-type", "")
     if response.is_success and kind.startswith("application/json"):
-        return response.json()
+        return parse_json(response.content)
     if response.is_success and kind.startswith(("application/x-ndjson", "text/plain")):
         return response.text
     return _rejection_of(response)

@@ -1,6 +1,5 @@
 import hmac
 import inspect
-import json
 import re
 import time
 from dataclasses import dataclass, field
@@ -9,7 +8,7 @@ from typing import Any
 
 from ._arguments import optional_text
 from ._channels import GROUP, PERSON
-from ._encoding import Json
+from ._encoding import Json, parse_json
 from ._errors import WebhookError
 from ._messages import Message, message_of, payload_in, time_of
 from ._modes import Mode, Part, Sync, method
@@ -151,7 +150,7 @@ class Webhooks(Part[Mode]):
                 for x in self._secrets]
         if not any(hmac.compare_digest(x, mac) for x in macs):
             raise WebhookError("the signature is wrong")
-        return _event_of(name, json.loads(body.decode(errors="replace")))
+        return _event_of(name, parse_json(body))
 
     async def _body_of(self, request: object) -> bytes:
         body = request

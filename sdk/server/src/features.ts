@@ -4,6 +4,7 @@ import { JindouError } from './errors.js';
 import type { Call } from './transport.js';
 
 const needs = {
+  card_versions: 'keepPresses: false needs release 0.9.0 and `upgrade finalize`',
   cards: 'buttons need release 0.8.0, `upgrade finalize`, and 1200 in moderation.reserved-types',
   lines:
     'a line to one user needs release 0.8.0, `upgrade finalize`, and 1100 in ' +

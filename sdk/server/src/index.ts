@@ -6,11 +6,11 @@ import { Files } from './files.js';
 import { Groups } from './groups.js';
 import { isHarmlessIfLate } from './late_writes.js';
 import { checkMessage, history, type HistoryOptions, type Message, targetOf } from './messages.js';
-import { type Content, type ContentFields, contentKeys, payloadOf } from './payloads.js';
+import { type Content, contentKeys, payloadOf } from './payloads.js';
 import { type Choice, choiceOf, thread } from './replies.js';
 import { secretIn, signJwt } from './secrets.js';
 import { type LineOptions, sendKeys, sendLine, sendMessage, type SendOptions } from './sending.js';
-import { type ChatOfId, edit, pin, placeOf, recall } from './stored.js';
+import { type ChatOfId, edit, type EditOptions, pin, placeOf, recall } from './stored.js';
 import { Stream } from './stream.js';
 import { Nodes } from './transport.js';
 import { Contacts, Users } from './users.js';
@@ -25,7 +25,7 @@ export type { Button, Content, ContentFields } from './payloads.js';
 export type { Profile } from './profiles.js';
 export type { Choice } from './replies.js';
 export type { LineOptions, SendOptions } from './sending.js';
-export type { ChatOfId } from './stored.js';
+export type { ChatOfId, EditOptions } from './stored.js';
 export type { EraseOptions, ErasureState } from './users.js';
 export type { Reminder, UnreadChat, UnreadMessage } from './webhooks.js';
 export type { WebhookEvent, WebhookHeaders, WebhookRequest } from './webhooks.js';
@@ -150,7 +150,7 @@ export class Jindou {
     return thread(this.#nodes, message, chat);
   }
 
-  /** Checks a press against the stored card. Any other or forged message gives nothing. */
+  /** Checks a press against the stored card. An outdated or forged one gives nothing. */
   choice(message: Message): Promise<Choice | undefined> {
     return choiceOf(this.#nodes, message);
   }
@@ -159,7 +159,7 @@ export class Jindou {
    * Changes the given fields of a message. The others stay, unless `payload` has a `type`.
    * `buttons: []` closes a card.
    */
-  edit(message: Message | string, options: ChatOfId & ContentFields): Promise<void> {
+  edit(message: Message | string, options: EditOptions): Promise<void> {
     return edit(this.#nodes, message, options);
   }
 

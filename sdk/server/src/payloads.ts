@@ -99,7 +99,7 @@ export const lineOf = (text: string): Json => ({
   content: checked('text', text),
 });
 
-/** Returns base64. The node recognizes a status line by its first bytes, which stay unsorted. */
+/** Returns base64. Below feature level 8, a node recognizes a status line by its first bytes. */
 export function encodePayload(payload: Json): string {
   const { type, action, ...rest } = payload;
   const isLine = type === lineType && action === 'status' && typeof rest.content === 'string';

@@ -1,5 +1,5 @@
 // Reads and changes one stored message.
-import { checkKeys } from './arguments.js';
+import { checkKeys, optionalFlag } from './arguments.js';
 import { type Chat, chatKeys, type Reader, readerOf, systemUid } from './channels.js';
 import { isObject } from './encoding.js';
 import { hasCode, JindouError } from './errors.js';
@@ -17,6 +17,16 @@ import type { Call, Nodes } from './transport.js';
 
 /** The id of a message needs its chat. A `Message` names the chat itself. */
 export type ChatOfId = Partial<Chat>;
+
+interface PressOptions {
+  /**
+   * By default, a new title or payload ends all presses of a card, and a new label ends those of
+   * its button. `true` keeps the presses of the buttons that stay, and `false` ends all presses.
+   */
+  keepPresses?: boolean;
+}
+
+export type EditOptions = ChatOfId & ContentFields & PressOptions;
 
 /** Where a message is stored. */
 export interface Place {
@@ -73,25 +83,30 @@ export async function readMessage(
 export async function edit(
   nodes: Nodes,
   message: Message | string,
-  options: ChatOfId & ContentFields,
+  options: EditOptions,
 ): Promise<void> {
-  const place = placeOf(message, options, contentKeys);
+  const place = placeOf(message, options, [...contentKeys, 'keepPresses']);
   const fields = fieldsOf(options);
-  if (!options.payload && Object.keys(fields).length === 0)
-    throw new TypeError('give text, payload, buttons or title');
+  const keepPresses = optionalFlag('keepPresses', options.keepPresses);
+  const hasContent = !!options.payload || Object.keys(fields).length > 0;
+  if (!hasContent && keepPresses !== 0) throw new TypeError('give text, payload, buttons or title');
   const attempt = async (call: Call) => {
     if (options.buttons?.length) await needFeature(call, 'cards');
+    if (keepPresses === 0) await needFeature(call, 'card_versions');
     const old = await readMessage(call, place);
     if (Number(old.raw.setting) & streamBit)
       throw new JindouError('a stream cannot be edited', 'final', 'message_not_updatable', 422);
     const kept = options.payload?.type === undefined ? old.payload : {};
-    const payload = encodePayload(withFields({ ...kept, ...options.payload }, fields));
-    if (payload === old.raw.payload) return;
+    const payload = hasContent
+      ? encodePayload(withFields({ ...kept, ...options.payload }, fields))
+      : old.raw.payload;
+    if (payload === old.raw.payload && keepPresses !== 0) return;
     // A late copy of this request is a known repetition, or has an outdated version.
     await call.request('harmless', '/message/update', {
       ...place.chat,
       message_id: place.id,
       payload,
+      keep_presses: keepPresses,
       request_id: await randomId(),
       expected_version: old.raw.version ?? '0',
       expected_content_epoch: call.contentEpoch,

@@ -44,7 +44,7 @@ const optionsOf = (chat, group = 'team') => [
   [(x) => chat.send({ group, text: 'hi', ...x }), { group: 'id', ...content, ...sending }],
   [(x) => chat.stream({ group, ...x }), { group: 'id', stoppableBy: 'list', ...sending }],
   [(x) => chat.sendLine({ group, text: 'hi', ...x }), { group: 'id', text: 'id', unread: 'flag', idempotencyKey: 'optionalId' }],
-  [(x) => chat.edit('7', { group, text: 'hi', ...x }), { ...where, ...content }],
+  [(x) => chat.edit('7', { group, text: 'hi', ...x }), { ...where, ...content, keepPresses: 'flag' }],
   ...['recall', 'pin', 'unpin'].map((name) => [(x) => chat[name]('7', { group, ...x }), where]),
   [(x) => all(chat.thread('7', { group, ...x })), where],
   [(x) => all(chat.history({ group, ...x })),

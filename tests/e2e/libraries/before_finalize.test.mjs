@@ -59,6 +59,7 @@ for (const library of libraries)
       ...[{ labels: ['open'] }, { frozen: true }, { observers: ['omar'] }].map((x) => () => chat.groups.set(group, x)),
       () => chat.groups.erase(group),
       () => chat.send({ group, text: 'Refund?', buttons: [{ id: 'yes', label: 'Yes' }] }),
+      () => chat.edit(message.message_id, { group, keepPresses: false }),
       () => chat.sendLine({ sender: 'uma', to: 'omar', text: 'Paid' }),
       () => chat.stream({ group, stoppableBy: ['uma'] }),
       () => all(chat.thread(message.message_id, { group }))])

@@ -46,6 +46,59 @@ for request in json.loads(sys.argv[1]) * 2:
   assert.deepEqual((await all(chat.thread(card)))[0].payload, { ...card.payload, content: 'Refund 20 euros? Answer: Refund', buttons: [] });
 });
 
+/** Runs the page's code with `call`, in which `message` is the newest one of the group. Returns what it has printed. */
+const runners = {
+  python: ({ printedBy }, call) => printedBy(`${codeBlock(page, 'def on_message')}${codeBlock(page, 'def on_vote')}
+refund = lambda order, idempotency_key: print(order)
+count_vote = lambda card, uid, button: {"yes": len(uid), "no": 0}
+${call}(next(iter(chat.history(group="team", newest_first=True))))`),
+  async js({ chat }, call) {
+    let printed = '';
+    const code = `${codeBlock(page, 'function onMessage')}${codeBlock(page, 'function onVote')}`;
+    const run = new Function('chat', 'refund', 'countVote', `${code}return { on_message: onMessage, on_vote: onVote };`);
+    const [message] = await all(chat.history({ group: 'team', newestFirst: true, limit: 1 }));
+    await run(chat, (x) => { printed += `${x}\n`; }, (_, uid) => ({ yes: uid.length, no: 0 }))[call](message);
+    return printed;
+  },
+};
+
+for (const [language, run] of Object.entries(runners)) {
+  it(`asks again after a change of the text, and keeps a tally, in ${language}`, async (t) => {
+    const context = await setUp(t);
+    const { chat } = context;
+    const group = 'team';
+    const ask = () => chat.send({ group, text: '20?', payload: { order: 42 }, buttons: [{ id: 'yes', label: 'Yes' }] });
+    const press = async (call, replyTo, sender, card_version) => {
+      await chat.send({ group, sender, replyTo, text: 'Yes', payload: { choice: 'yes', card_version } });
+      return run(context, call);
+    };
+    const refund = await ask();
+    await chat.edit(refund, { group, text: '2?' });
+    assert.deepEqual([await press('on_message', refund, 'ann', 0), await press('on_message', refund, 'ann', 2)], ['', '42\n']);
+    const poll = await ask();
+    for (const uid of ['ann', 'jonas', 'ann'])
+      await press('on_vote', poll, uid, 0);
+    assert.deepEqual((await all(chat.thread(poll, { group })))[0].payload.buttons.map((x) => x.label), ['yes (5)', 'no (0)']);
+  });
+}
+
+it('sends a card, a line and a reply, and ends the model after a stop, in JavaScript', async (t) => {
+  const { chat } = await setUp(t);
+  const printed = [];
+  const code = `return (async () => { ${codeBlocks(page, 'js').join('')}return { offerRefund, answer }; })();`;
+  const { offerRefund, answer } = await new Function('chat', 'console', code)(chat, { log: (x) => printed.push(x) });
+  await offerRefund('ann', 42);
+  await answer('ann', async function* model(signal) {
+    t.after(() => assert.ok(signal.aborted));
+    yield 'Half';
+    const [{ id }] = await all(chat.history({ between: ['ann', 'bot'] }));
+    await chat.call('/message/stop', { login_uid: 'ann', channel_id: 'bot', channel_type: 1, message_id: id });
+    yield ' more';
+    printed.push('never');
+  });
+  assert.deepEqual(printed, ['Lunch?', 'At noon']);
+});
+
 it('sends lines and a reply, and ends the model after a stop', async (t) => {
   const { chat, printedBy } = await setUp(t);
   assert.equal(await printedBy(`${codeBlocks(page, 'python').join('')}

@@ -59,6 +59,22 @@ for (const library of libraries) describe(library.name, () => {
     assert.deepEqual([await stored(), proxy.count('/message/choice'), (await all(chat.thread(id, { group }))).length], [2, 0, 2]);
   });
 
+  it('reads the choice of a node of release 0.8.0, and cannot end its presses', async (t) => {
+    const { chat, proxy, group } = await setUp(t, () => undefined);
+    const id = await chat.send({ group, text: 'Refund?' });
+    await chat.send({ group, sender: 'ann', text: 'Yes', replyTo: id, payload: { choice: 'yes' } });
+    const [card, press] = await all(chat.history({ group }));
+    const old = await open([proxy.url]);
+    for (const [changes, expected] of [[{}, [false, true, false]], [{ version: '1' }, [false, true, false]],
+      [{ version: '1', payload: btoa('{"content":"Pay?"}') }, [false, true, true]], [{ message_seq: 7 }]]) {
+      const found = { card: { ...card.raw, ...changes }, button: { id: 'yes', label: 'Yes' }, first_seq: 1, user_first_seq: 2 };
+      proxy.rule = ({ path }) => [200, path === '/features' ? { threads: 1 } : found];
+      const choice = await old.choice(press);
+      assert.deepEqual(choice && [choice.first, choice.firstOfUser, choice.textChanged], expected);
+    }
+    await assert.rejects(old.edit(card, { keepPresses: false }), { code: 'needs_upgrade', outcome: 'final' });
+  });
+
   it('repeats no send to a node that lacks once', async (t) => {
     for (const [way, count] of [['lose', 1], [[400, { msg: 'busy' }], 0], [[502, 'Bad gateway'], 0]]) {
       const { chat, proxy, group, stored } = await setUp(t, withoutOnce(first(send, way)));

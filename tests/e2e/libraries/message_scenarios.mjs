@@ -45,6 +45,48 @@ export const messageScenarios = {
     assert.deepEqual(await choices(), Array(4).fill(undefined));
   },
 
+  async 'gives no choice for a changed offer, unless the edit keeps the presses'({ chat, login, named }) {
+    const [group, ann] = ['offer', 'ann'].map(named);
+    await chat.groups.add(group, [ann]);
+    const client = await login(ann);
+    await chat.send({ group, text: 'Repair?', buttons: [yes], payload: { price: 200 } });
+    const card = await newestOf(chat, { group });
+    const press = async () => {
+      const [{ raw }] = await all(chat.history({ group, limit: 1 }));
+      await say(client, { ...pressOf(card, 'yes'), card_version: raw.version ?? 0 }, group);
+      return newestOf(chat, { group });
+    };
+    for (const [edit, expected] of [
+      [{ text: 'Repair it?' }, [true, true, 200]], [{ payload: { price: 2000 } }],
+      [{ payload: { price: 3000 }, keepPresses: true }, [true, false, 3000]], [{ keepPresses: false }],
+      [{ text: 'Repair it?', keepPresses: false }], [{ title: 'New' }]]) {
+      await chat.edit(card, { keepPresses: false });
+      const pressed = await press();
+      await chat.edit(card, edit);
+      const choice = await chat.choice(pressed);
+      assert.deepEqual(choice && [choice.first, choice.textChanged, choice.card.payload.price], expected, JSON.stringify(edit));
+    }
+  },
+
+  async 'never loses the first press to an odd one'({ chat, login, named }) {
+    const [group, eve, ann] = ['odd', 'eve', 'ann'].map(named);
+    await chat.groups.add(group, [eve, ann]);
+    const clients = [await login(eve), await login(ann)];
+    const inReply = (more) => (x) => x.replace('}}', `,${more}}}`);
+    for (const spoil of [
+      ...['9'.repeat(5000), '1e999', 'NaN', `${'['.repeat(3000)}${']'.repeat(3000)}`, '"\\ud83d"', '"\t"', '01']
+        .map((x) => inReply(`"x":${x}`)),
+      inReply('"message_id":null'), inReply('"message_seq":"x"'), (x) => `\ufeff${x}`, (x) => `${x}\0`]) {
+      await chat.send({ group, text: 'Refund?', buttons: [yes] });
+      const card = await newestOf(chat, { group });
+      const odd = spoil(JSON.stringify(pressOf(card, 'yes')));
+      await say(clients[0], odd, group);
+      await say(clients[1], pressOf(card, 'yes'), group);
+      const choices = await Promise.all((await all(chat.history({ group, after: card.seq }))).map((x) => chat.choice(x)));
+      assert.equal(choices.filter((x) => x?.first).length, 1, odd.slice(0, 200));
+    }
+  },
+
   async 'finds no choice in a forged press, and raises no error'({ chat, login, named }) {
     const [eve, ann, shop] = ['eve', 'ann', 'shop'].map(named);
     await chat.contacts.add(eve, shop);

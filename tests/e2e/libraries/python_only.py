@@ -1,5 +1,6 @@
 """Tests what only the Python library has. runtimes.test.mjs runs this with a node."""
 import asyncio
+import base64
 import hmac
 import os
 import pickle
@@ -39,6 +40,19 @@ class PythonOnly(unittest.TestCase):
         chat.stream(group="block").close("no block")
         self.assertEqual(streams_in("block"), [
             ("whole", "closed"), ("half", "error"), ("async", "error"), ("no block", "closed")])
+
+    def test_a_huge_number_or_a_deep_list_leaves_the_rest_of_a_payload(self):
+        digits = "9" * 5000
+        for value in (digits, "1e999", "[" * 5000 + '"]"' + "]" * 5000, '"' + '[\\"' * 200 + '"'):
+            data = '{"x":%s,"type":1,"content":"Hi"}' % value
+            chat.call("/message/send", {"channel_id": "huge", "channel_type": 2,
+                                        "payload": base64.b64encode(data.encode()).decode()})
+        messages = list(chat.history(group="huge"))
+        self.assertEqual([x.text for x in messages], ["Hi"] * 4)
+        self.assertEqual([str(x.payload["x"]) for x in messages],
+                         [digits, "1e999", "[" * 99 + "None" + "]" * 99, '["' * 200])
+        for message in messages:
+            chat.edit(message, text=repr(message)[:10])
 
     def test_threads_processes_and_event_loops_share_a_client(self):
         def read_own(uid):
