@@ -13,8 +13,10 @@ export interface Card {
   readonly title: string;
   /** A closed card has none. */
   readonly buttons: readonly CardButton[];
-  /** The user's first press on any device. A recall keeps it, and a rejection removes it. */
+  /** The user's first press on any device. A rejection or a change of the card removes it. */
   readonly chosen?: { readonly id: string; readonly state: 'sending' | 'sent' };
+  /** Is true if a change of the card has ended the user's press. Ask the user to choose again. */
+  readonly changed: boolean;
   /** Is false after a choice, and if the user may not write in the chat. */
   readonly canPress: boolean;
 }
@@ -33,7 +35,7 @@ export function cardOf(chat: Chat, message: ChatMessage): Card | undefined {
   const { seq, version, payload = {} } = message;
   return session.cache.of(`card ${seq} ${version} ${chatKey(message.chat)}`, () => {
     const buttons = buttonsIn(payload.buttons as unknown[]);
-    const stored = state.replies.notes.get(seq)?.choices ?? [];
+    const { choices: stored = [], changed = false } = state.replies.notes.get(seq) ?? {};
     const chosen = [
       ...stored.map(({ id }) => ({ id, state: 'sent' as const })),
       ...unsent.flatMap((x) =>
@@ -44,6 +46,7 @@ export function cardOf(chat: Chat, message: ChatMessage): Card | undefined {
       title: typeof payload.title === 'string' ? payload.title : '',
       buttons,
       chosen,
+      changed: changed && !chosen && buttons.some((x) => x.id),
       canPress: !chosen && chat.rights(message.chat).send === 'allowed',
     };
   });
@@ -52,15 +55,16 @@ export function cardOf(chat: Chat, message: ChatMessage): Card | undefined {
 /**
  * Sends the label of a button as a reply to its card, and returns that message. It sends nothing
  * unless the card has this `id` and `canPress`. An earlier press that has failed is discarded.
+ *
+ * `message` must be the copy that the user has seen, because the press accepts only that version.
  */
 export function press(chat: Chat, message: ChatMessage, id: string): ChatMessage | undefined {
   const { session, state, unsent } = stateOf(chat, message);
-  // The caller can have a copy from before an edit or a recall.
-  const current = state.loaded(message.seq) ?? message;
-  const card = cardOf(chat, current);
-  const button = card?.buttons.find((x) => x.id === id);
-  if (!card?.canPress || !button?.id) return undefined;
-  const { payload, clientMsgNo } = pressOf(current, button, chat.uid);
+  const button = cardOf(chat, message)?.buttons.find((x) => x.id === id);
+  const current = cardOf(chat, state.loaded(message.seq) ?? message);
+  if (!button?.id || !current?.canPress || !current.buttons.some((x) => x.id === id))
+    return undefined;
+  const { payload, clientMsgNo } = pressOf(message, button, chat.uid);
   for (const x of unsent) if (x.state === 'failed' && x.key !== clientMsgNo) void chat.discard(x);
   session.persistence.waiting.results.delete(clientMsgNo);
   const isNew = !state.pending.has(clientMsgNo);

@@ -10,7 +10,7 @@ import {
   totalOf,
   totalsByLabel,
 } from './logic/labels.js';
-import { isCard, isLine } from './logic/messages.js';
+import { isCard, isLine, namesForStop } from './logic/messages.js';
 import { ModerationClient } from './moderation.js';
 import type { ChatRights } from './rights_types.js';
 import { summaryOf } from './summary.js';
@@ -169,9 +169,10 @@ export class Getters extends ModerationClient {
     return isLine(message, this.features());
   }
 
-  canStop({ chat, stream, payload }: ChatMessage): boolean {
-    const uids = payload?.stoppable_by;
-    if (stream !== 'open' || !Array.isArray(uids) || !uids.includes(this.uid)) return false;
+  canStop(message: ChatMessage): boolean {
+    const { chat, seq } = message;
+    if (!seq || !namesForStop(message, this.uid)) return false;
+    if (this.stateOf(chat).replies.notes.get(seq)?.stoppable === false) return false;
     const { observer, frozen } = this.summary(chat);
     return this.features().streamStop && !observer && !frozen;
   }

@@ -948,6 +948,7 @@ export interface components {
         };
         readonly Label: string;
         readonly Message: {
+            readonly card_changed?: number;
             readonly channel_id: string;
             readonly channel_type: number;
             readonly client_msg_no: string;
@@ -968,6 +969,7 @@ export interface components {
             readonly message_id: string;
             readonly message_idstr: string;
             readonly message_seq: number;
+            readonly not_stoppable?: number;
             readonly own_choices?: readonly {
                 readonly id: string;
                 readonly message_seq: number;
@@ -1937,6 +1939,7 @@ export interface operations {
                 content: {
                     readonly "application/json": {
                         readonly blocks: number;
+                        readonly card_versions?: number;
                         readonly cards?: number;
                         readonly catch_up: number;
                         readonly channel_types?: readonly number[];

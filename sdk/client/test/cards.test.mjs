@@ -5,7 +5,7 @@ import { it } from 'node:test';
 import { buttonsIn } from '../build/cards/buttons.js';
 import { pressOf } from '../build/cards/presses.js';
 import { isCard, isLine } from '../build/logic/messages.js';
-import { message } from './chats.mjs';
+import { chatState, message, row } from './chats.mjs';
 
 const button = (id, label = 'Yes') => ({ label, id });
 
@@ -31,6 +31,37 @@ it('gives a press a number that depends only on its card, button and user', () =
   const numberOf = ([seq, id, uid]) => pressOf(message(seq), button(id), uid).clientMsgNo;
   const all = [[1, 'a', 'me'], [1, 'a', 'me'], [2, 'a', 'me'], [1, 'b', 'me'], [1, 'a', 'ben']].map(numberOf);
   assert.deepEqual(all.map((x) => all.indexOf(x)), [0, 0, 2, 3, 4]);
+});
+
+it('names the version of the card, so a press after an edit is no duplicate', () => {
+  const presses = ['0', '1'].map((version) => pressOf(message(1, 'Refund?', { version }), button('a'), 'me'));
+  assert.deepEqual(presses.map((x) => [x.payload.card_version, x.clientMsgNo.slice(0, 6)]), [[0, '701-0-'], [1, '701-1-']]);
+});
+
+it('knows which presses count, in whatever order rows and presses arrive', () => {
+  const { state } = chatState();
+  const card = { type: 1200, buttons: [button('a')] };
+  const read = (version, more, inOrder) => state.read(row(1, card, { version: `${version}`, ...more }), inOrder);
+  const arrive = (seq, card_version) => state.replies.arrive(
+    message(seq, { choice: 'a', card_version, reply: { message_id: '701', message_seq: 1 } }, { from_uid: 'me' }), true);
+  const view = ({ choices, changed, stale } = state.replies.notes.get(1)) => [choices.map((x) => x.message_seq), !!changed, !!stale];
+  const counted = (message_seq) => ({ own_choices: [{ id: 'a', message_seq }] });
+  state.window.replace([read(0)], false, 1);
+  arrive(2, 0);
+  read(0);
+  assert.deepEqual(view(), [[2], false, false]);
+  state.window.update(read(1, { card_changed: 1 }));
+  read(0, counted(2), false);
+  assert.deepEqual(view(), [[], true, true]);
+  read(1);
+  arrive(3, 0);
+  assert.deepEqual(view(), [[3], true, true]);
+  read(1, { card_changed: 1 });
+  arrive(4, 1);
+  read(1, { card_changed: 1 });
+  assert.deepEqual(view(), [[4], true, false]);
+  read(2, counted(4), false);
+  assert.deepEqual(view(), [[4], false, false]);
 });
 
 it('trusts a card or a line only if it is stored, and the node reserves its type', () => {

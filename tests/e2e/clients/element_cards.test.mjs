@@ -86,6 +86,59 @@ test('a rejected press enables the buttons again, and a double click sends one m
     [['Without buttons', refund.content, 'Refund'], 1]);
 });
 
+test('a press accepts only the card on the screen, and a changed card asks again', async (t) => {
+  const chat = await shop.group('repair', 'ida');
+  const { message_id } = await shop.post('', chat, refund);
+  let version = 0;
+  const edit = (title) => node.must('/message/update', { ...chat, message_id, expected_version: `${version++}`,
+    expected_content_epoch: '0', request_id: title, payload: btoa(JSON.stringify({ ...refund, title })) });
+  const [tab, view] = await Promise.all([shop.open(t, 'ida', 'group="repair"'),
+    shop.embed(t, { uid: 'ida', group: 'repair', lang: 'de' })]);
+  const button = tab.page.getByRole('button', { name: 'Refund', exact: true });
+  const versionsAre = (...expected) =>
+    becomes(() => tab.page.evaluate('a.chat.timeline({ id: "repair", type: 2 }).messages.slice(1).map((x) => x.payload.card_version)'), expected);
+  async function asksAgain() {
+    await tab.shows('.card-notice[role=alert]', 'This card has changed. Please choose again.');
+    await view.tab.shows('.card-notice', 'Diese Karte wurde geändert');
+    for (const x of [tab, view.tab])
+      await buttonsAre(x, 'on', 'on');
+  }
+
+  // The card changes while the mouse button is down.
+  await button.hover();
+  await tab.page.mouse.down();
+  await edit('Order 43');
+  await tab.shows('.card-title', 'Order 43');
+  await buttonsAre(tab, 'on', 'on');
+  await tab.page.mouse.up();
+  await asksAgain();
+  await checkView(tab, 'card-changed');
+
+  // A click comes sooner after a change than a person can react.
+  await tab.page.locator('.card-title').evaluate((title) => new MutationObserver((_, observer) => {
+    observer.disconnect();
+    title.parentElement.querySelector('.card-buttons button').click();
+  }).observe(title, { characterData: true, childList: true, subtree: true }));
+  await edit('Order 44');
+  await versionsAre(0, 1);
+  await settleChats(node, [tab]);
+  await tab.page.reload();
+  await asksAgain();
+
+  await button.click();
+  await buttonsAre(view.tab, 'chosen', 'off');
+  await view.tab.lacks('.card-notice');
+  await edit('Order 45');
+  await asksAgain();
+  await button.press('Enter');
+  await versionsAre(0, 1, 2, 3);
+  await settleChats(node, [tab]);
+  assert.equal((await node.must('/message/choice', { ...chat, message_id, choice: 'yes', uid: 'ida', press_seq: 5 })).first, 1);
+  await node.must('/message/delete', { ...chat, message_ids: [message_id] });
+  await tab.lacks('.card-buttons');
+  assert.deepEqual([await tab.page.locator('[aria-label=Edit]').count(), ...tab.problems, ...view.tab.problems], [0]);
+});
+
 test('a user cannot make a card or a line where the node reserves no type', async (t) => {
   const open = await ShopSite.start();
   t.after(() => open.close());

@@ -27,9 +27,9 @@ const post = (where, payload, more, at = node) =>
 const first = (chat, id = shop) => chat.timeline(id).messages[0];
 const chosen = (chat) => Object.values(cardOf(chat, first(chat)).chosen ?? {}).join(' ');
 
-const setButtons = (chat, version, next) => node.must('/message/update', { login_uid: 'shop',
+const setButtons = (chat, version, next, more) => node.must('/message/update', { login_uid: 'shop',
   channel_id: chat.uid, channel_type: 1, message_id: first(chat).id, expected_version: `${version}`,
-  expected_content_epoch: '0', request_id: `r${version}`, payload: base64({ ...card, buttons: next }) });
+  expected_content_epoch: '0', request_id: `r${version}`, payload: base64({ ...card, buttons: next, ...more }) });
 
 async function tabOf(t, uid, browser = new Browser()) {
   const tab = await Tab.online(t, browser, node.url, uid, { uid, keepChats: true });
@@ -96,7 +96,72 @@ it('keeps a choice after its recall, forbids its edit, and follows the edit of t
 
   await setButtons(chat, 0, [{ label: 'Rate us', id: 'rate' }]);
   await becomes(() => [first(chat).version, first(chat).edited, chosen(chat)], [1, false, '']);
-  assert.deepEqual(['yes', 'rate'].map((x) => press(chat, old, x)?.text), [undefined, 'Rate us']);
+  assert.deepEqual([press(chat, old, 'yes'), press(chat, old, 'rate'), press(chat, first(chat), 'rate').text],
+    [undefined, undefined, 'Rate us']);
+});
+
+function screenOf(chat) {
+  const { changed, canPress } = cardOf(chat, first(chat));
+  return changed && canPress ? 'changed' : chosen(chat);
+}
+
+for (const [uid, when, act] of [
+  ['hal', 'is stored before the edit', async ({ chat }, edit) => {
+    press(chat, first(chat), 'yes');
+    await settleChats(node, [chat]);
+    await edit();
+  }],
+  ['ivo', 'waits offline during the edit', async (tab, edit) => {
+    await cut(tab);
+    press(tab.chat, first(tab.chat), 'yes');
+    await edit();
+    tab.restore();
+  }],
+  ['jan', 'lands just after the edit', async ({ chat }, edit) => {
+    const seen = first(chat);
+    await edit();
+    await becomes(() => first(chat).version, 1);
+    assert.equal(press(chat, seen, 'yes').payload.card_version, 0);
+  }],
+]) {
+  it(`asks again on all devices if a press ${when}`, async (t) => {
+    await post(to(uid), card);
+    const browser = new Browser();
+    const [tab, other] = [await tabOf(t, uid, browser), await tabOf(t, uid)];
+    await act(tab, () => setButtons(tab.chat, 0, buttons, { price: 2000 }));
+    await becomes(() => [tab.chat, other.chat].map(screenOf), ['changed', 'changed']);
+    await becomes(() => browser.text.includes('"changed":true'), true);
+    await tab.crash();
+    const chats = [await tabOf(t, uid, browser), other, await tabOf(t, uid)].map((x) => x.chat);
+    await settleChats(node, chats);
+    assert.deepEqual(chats.map(screenOf), Array(3).fill('changed'));
+    press(chats[0], first(chats[0]), 'yes');
+    await settleChats(node, chats);
+    assert.deepEqual(chats.map(screenOf), Array(3).fill('yes sent'));
+    assert.equal((await node.must('/message/choice', { login_uid: 'shop', channel_id: uid, channel_type: 1, uid,
+      message_id: first(other.chat).id, choice: 'yes', press_seq: 3 })).first, 1);
+  });
+}
+
+it('keeps a choice through a change of the text, and goes back in a menu', async (t) => {
+  await post(to('kai'), card);
+  const { chat } = await tabOf(t, 'kai');
+  const old = first(chat);
+  const edit = async (...args) => {
+    await setButtons(chat, first(chat).version, ...args);
+    await settleChats(node, [chat]);
+    return screenOf(chat);
+  };
+  await edit(buttons, { content: 'One vote' });
+  press(chat, old, 'yes');
+  await settleChats(node, [chat]);
+  assert.deepEqual([screenOf(chat), await edit(buttons)], ['yes sent', 'yes sent']);
+  for (const id of ['back', 'yes', 'back', 'yes']) {
+    assert.equal(await edit(id === 'back' ? [{ id, label: 'Back' }] : buttons), '');
+    press(chat, first(chat), id);
+    await settleChats(node, [chat]);
+    assert.equal(screenOf(chat), `${id} sent`);
+  }
 });
 
 it('takes a new press on a card that was closed during the first one', async (t) => {
@@ -149,6 +214,23 @@ it('lets only the named user stop a stream, also after a reload', async (t) => {
   assert.deepEqual([first(chat).stream, chat.canStop(first(chat))], ['cancelled', false]);
   await chat.stop(first(chat));
   await becomes(() => [theirs().stream, theirs().text], ['cancelled', 'So far']);
+});
+
+it('offers a Stop only for a stream of the back end, live and after a reload', async (t) => {
+  const payload = { type: 1, content: '', stoppable_by: ['lea'] };
+  await node.addUsers('max');
+  const [{ chat }, max] = [await tabOf(t, 'lea'), await node.login('max')];
+  const stops = (x) => x.timeline(person('max')).messages.map((y) => [y.stream, x.canStop(y)]);
+  await chat.open(person('max'));
+  let wasOffered = false;
+  chat.subscribe(() => { wasOffered ||= stops(chat)[0]?.[1] ?? false; });
+  const streamBit = 2;
+  assert.equal((await max.send(JSON.stringify(payload), 'lea', 1, { setting: streamBit })).reason, 1);
+  await post(to('lea', 'max'), payload, { is_stream: 1, client_msg_no: 'real' });
+  const fresh = await online(t, node.url, 'lea');
+  await fresh.open(person('max'));
+  await settleChats(node, [chat, fresh]);
+  assert.deepEqual([wasOffered, stops(chat), stops(fresh)], [false, ...Array(2).fill([['open', false], ['open', true]])]);
 });
 
 /** Sends lines in both names, and compares the counts of both users with those of the node. */

@@ -13,10 +13,16 @@ export function pressOf(card: ChatMessage, button: { id: string; label: string }
   // The name of the sender would depend on whether this device has loaded the profile.
   // A card can be far from the end of its chat, as in a thread, so a press marks nothing as read.
   const reply = replyTo(card, card.from, true);
-  const payload: Payload = { type: textType, content: button.label, reply, choice: button.id };
+  const payload: Payload = {
+    type: textType,
+    content: button.label,
+    reply,
+    choice: button.id,
+    card_version: card.version,
+  };
   // Some WuKongIM SDKs hide a message that has the number of another user's message.
   const hash = hashOf(bytesOf({ uid })) + hashOf(bytesOf(payload));
-  // The version allows a new press on a card that was closed when the first one arrived.
+  // With the version, a press after a change of the card is no duplicate of an earlier one.
   const clientMsgNo = `${card.id}-${card.version}-${hash}`;
   return { payload, clientMsgNo };
 }

@@ -358,7 +358,7 @@ export class ChatState {
     if (isQuiet) this.inbox.skip(message.seq);
     else this.typing.stop(message.from);
     this.preview(message);
-    this.replies.arrive(message, features.threads);
+    this.replies.arrive(message, features.threads, this.observer.uid());
     if (message.mine) {
       if (!message.keepsUnread) this.unread.read(message.seq);
       return;

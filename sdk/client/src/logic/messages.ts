@@ -119,6 +119,9 @@ export const hasButtons = (x?: ChatMessage): boolean =>
 export const hasStatus = ({ payload }: Pick<ChatMessage, 'payload'>): boolean =>
   payload?.type === lineType && payload.action === 'status';
 
+export const namesForStop = ({ stream, payload }: ChatMessage, uid: string): boolean =>
+  stream === 'open' && Array.isArray(payload?.stoppable_by) && payload.stoppable_by.includes(uid);
+
 export const isCard = (x: ChatMessage, { cards }: Features): boolean =>
   cards && x.seq > 0 && hasButtons(x);
 

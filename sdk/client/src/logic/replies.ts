@@ -1,5 +1,5 @@
 import type { ChatMessage, Payload } from '../types.js';
-import { hasButtons, type MessageRow } from './messages.js';
+import { hasButtons, type MessageRow, namesForStop } from './messages.js';
 import { isObject, textOr } from './payloads.js';
 
 /** This many notes stay although their messages are not loaded. A response can still need them. */
@@ -14,9 +14,11 @@ const choicesMax = 100;
 export interface OwnChoice {
   readonly id: string;
   readonly message_seq: number;
+  /** The version of the card on which it counts. For a later one, only the node knows that. */
+  readonly version?: number;
 }
 
-/** What is known of a reply, a root or a card. It is stored with the chats, so it is plain JSON. */
+/** What is known of a reply, root, card or stream. It is stored with the chats as plain JSON. */
 export interface Note {
   id?: string;
   /** The root of this reply. It is 0 if the node has said that the message is no reply. */
@@ -31,6 +33,11 @@ export interface Note {
   later?: number[];
   /** The first press of each button, oldest first. */
   choices?: OwnChoice[];
+  /** The newest version of the card that a row had, and whether it has ended the user's press. */
+  version?: number;
+  changed?: boolean;
+  /** Is false until the node confirms that the back end has written `stoppable_by`. */
+  stoppable?: boolean;
   /** The message must be read again. */
   stale?: boolean;
 }
@@ -61,28 +68,29 @@ export class Replies {
   /** Takes a row. Unless it is read `inOrder` with the recalls, its count can be outdated. */
   report(row: MessageRow, message: ChatMessage, inOrder: boolean): void {
     const { seq } = message;
-    const { thread_root_seq: root = 0, reply_count: count, own_choices: choices = [] } = row;
+    const { thread_root_seq: root = 0, reply_count: count } = row;
+    if (message.stream === 'open') this.note(seq).stoppable = !row.not_stoppable;
     if (!(root || count || mayBeReply(message) || hasButtons(message) || this.notes.has(seq)))
       return;
     const note = this.note(seq);
     note.id = message.id;
     note.recalled ||= message.recalled;
     this.link(seq, root);
-    choices.forEach((x) => this.choose(seq, x));
-    if (!inOrder) return;
-    const through = Math.max(note.through ?? 0, row.last_reply_seq ?? 0);
-    const later = note.later?.filter((x) => x > through);
-    Object.assign(note, { count, through, later, stale: false });
-    // The node ignores a press on a button that an edit has removed. But a press can also have
-    // overtaken this row, so the card is read once more.
-    if (message.version > 0 && hasButtons(message) && (note.choices ?? []).length > choices.length)
-      Object.assign(note, { choices, stale: true });
+    if (inOrder) {
+      const through = Math.max(note.through ?? 0, row.last_reply_seq ?? 0);
+      const later = note.later?.filter((x) => x > through);
+      Object.assign(note, { count, through, later, stale: false });
+    }
+    if (hasButtons(message)) this.reportPresses(row, message);
   }
 
   /** Takes each new message, in order. `hasThreads` is false if the node may ignore its quote. */
-  arrive(message: ChatMessage, hasThreads: boolean): void {
+  arrive(message: ChatMessage, hasThreads: boolean, uid = ''): void {
     const { seq, id, mine, choice, payload } = message;
-    const root = this.notes.get(seq)?.root;
+    const { root, stoppable } = this.notes.get(seq) ?? {};
+    // A push does not say whether the sender or the back end has written the payload.
+    if (stoppable === undefined && message.from && namesForStop(message, uid))
+      Object.assign(this.note(seq), { stoppable: false, stale: true });
     // This can have been a press on another device, which still counts.
     if (mine && message.recalled && root) {
       for (const x of [root, ...this.of(root)])
@@ -91,7 +99,11 @@ export class Replies {
     const reply: Payload = isObject(payload?.reply) ? payload.reply : {};
     const parent = message.reply?.seq ?? Number(textOr(reply.message_seq));
     if (!(parent > 0 && parent < seq) || message.flags.command) return;
-    if (mine && choice) this.choose(parent, { id: choice, message_seq: seq });
+    if (mine && choice) {
+      const version = typeof payload?.card_version === 'number' ? payload.card_version : 0;
+      this.choose(parent, { id: choice, message_seq: seq, version });
+      this.note(parent).stale ||= version !== this.loaded(parent)?.version;
+    }
     if (root !== undefined) return;
     // With an empty id, the node decides. JavaScript cannot compare an id that is a number.
     const parentId = hasThreads && message.reply ? textOr(reply.message_id) : '';
@@ -130,8 +142,8 @@ export class Replies {
     const matters = (parent: number) =>
       this.loaded(parent) || spans.some((x) => x.root < parent && parent <= x.end);
     const wanted = new Set<number>();
-    for (const [seq, { stale, parent }] of this.notes) {
-      if (stale && this.loaded(seq)) wanted.add(seq);
+    for (const [seq, { stale, parent, stoppable }] of this.notes) {
+      if (stale && (stoppable === false || this.loaded(seq))) wanted.add(seq);
       // If the root of the parent is unknown too, it decides for all replies to that parent.
       if (parent && matters(parent.seq))
         wanted.add(this.notes.get(parent.seq)?.parent ? parent.seq : seq);
@@ -172,6 +184,19 @@ export class Replies {
         thread.stale = true;
       }
     }
+  }
+
+  private reportPresses(row: MessageRow, { seq, version }: ChatMessage): void {
+    const note = this.note(seq);
+    const { choices: known = [], version: before = 0 } = note;
+    const stored = row.own_choices ?? [];
+    if (version < before) return;
+    note.changed = !!row.card_changed || (version === before && note.changed);
+    note.version = version;
+    const kept = (note.choices = known.filter((x) => (x.version ?? 0) >= version));
+    stored.forEach((x) => this.choose(seq, { ...x, version }));
+    // An edit has ended a missing press, or that press has overtaken this row.
+    note.stale ||= known.some((x) => !kept.includes(x) && !stored.some((y) => y.id === x.id));
   }
 
   private choose(card: number, choice: OwnChoice): void {

@@ -3,7 +3,7 @@ import type { CallResponse } from '../calls.js';
 import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
-import { differs, recalled } from '../logic/messages.js';
+import { differs, hasButtons, recalled } from '../logic/messages.js';
 import type { ChatMessage } from '../types.js';
 import { FeedbackLoader } from './feedback_loader.js';
 import { type Host, Job } from './job.js';
@@ -224,9 +224,14 @@ export class ChatLoader {
   private async rereadReplies(): Promise<void> {
     const seqs = this.staleReplies();
     if (seqs.length === 0) return;
-    const rows = await this.rowsOf(seqs);
-    const found = rows.map((x) => this.state.convert(x).seq);
-    seqs.filter((x) => !found.includes(x)).forEach((x) => this.state.replies.notes.delete(x));
+    const { state } = this;
+    const found = (await this.rowsOf(seqs)).map((x) => state.convert(x));
+    for (const seq of seqs) {
+      const [known, message] = [state.loaded(seq), found.find((x) => x.seq === seq)];
+      if (!message) state.replies.notes.delete(seq);
+      // The buttons work again, so the next press must not be on the old version.
+      else if (known && hasButtons(known) && differs(known, message)) state.revise(message);
+    }
   }
 
   /** Returns no rows if the user may not read the chat. */

@@ -1,6 +1,7 @@
 // The title and the buttons of a card, around its text. Without its part, a card is only that text.
 import type { ChatMessage } from '@jindou/client';
 import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { usePart } from '../lazy';
@@ -9,6 +10,25 @@ import { useChanges } from '../store';
 import { oneLine } from '../text/plain';
 import { Anchor } from './rich_text';
 import { writingBarrier } from './rights';
+
+/** A person needs about this long to notice a change, and to stop a tap that has begun. */
+const reactionMs = 400;
+
+/** Returns the copy of a card that a tap means. It follows an edit only after `reactionMs`. */
+function useSeen(message: ChatMessage, isOpen?: boolean): ChatMessage {
+  const [settled, settle] = useState(message);
+  const opened = useRef<ChatMessage>();
+  // Nobody is about to tap a disabled button, so the version that enables it counts at once.
+  opened.current = isOpen ? (opened.current ?? message) : undefined;
+  useEffect(() => {
+    // The next edit does not cancel this, or a busy tally would never settle.
+    setTimeout(settle, reactionMs, message);
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- Only an edit changes the offer.
+  }, [message.version]);
+  const first = opened.current ?? message;
+  const seen = first.version > settled.version ? first : settled;
+  return seen.version < message.version ? seen : message;
+}
 
 function LinkButton({ url, label }: { url: string; label: string }) {
   const link = usePart('links').code?.linkTo(url, label);
@@ -20,11 +40,21 @@ function LinkButton({ url, label }: { url: string; label: string }) {
 }
 
 export function Card({ message, children }: { message: ChatMessage; children: ComponentChildren }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   useChanges(chat);
   const { code } = usePart('cards');
-  const { title, buttons, chosen, canPress } = code?.cardOf(chat, message) ?? {};
+  const { title, buttons, chosen, changed, canPress } = code?.cardOf(chat, message) ?? {};
   const isOpen = canPress && !writingBarrier(chat, message.chat);
+  const seen = useSeen(message, isOpen);
+  const isSettling = seen !== message;
+  // A finger or a key can stay down while the card changes.
+  const held = useRef<ChatMessage>();
+  const hold = () => (held.current = seen);
+  function press(id: string, clicks: number) {
+    // A press moves the list, so a double click can end on another card.
+    if (isOpen && clicks < 2) code?.press(chat, held.current ?? seen, id);
+    held.current = undefined;
+  }
   return (
     <>
       {title && (
@@ -33,6 +63,11 @@ export function Card({ message, children }: { message: ChatMessage; children: Co
         </bdi>
       )}
       {children}
+      {changed && (
+        <p class="card-notice" part="card-notice" role="alert">
+          {t('cardChanged')}
+        </p>
+      )}
       {!!buttons?.length && (
         <div class="card-buttons" role="group" aria-label={oneLine(title || message.text)}>
           {buttons.map(({ id, url, label }) =>
@@ -42,11 +77,13 @@ export function Card({ message, children }: { message: ChatMessage; children: Co
               <button
                 key={id}
                 part="card-button"
+                class={isSettling ? 'settling' : undefined}
                 // With `disabled`, the pressed button would lose the focus.
-                aria-disabled={!isOpen}
+                aria-disabled={!isOpen || isSettling}
                 aria-pressed={id === chosen?.id || undefined}
-                // A press moves the list, so a double click can end on another card.
-                onClick={(e) => isOpen && e.detail < 2 && code?.press(chat, message, id)}>
+                onPointerDown={hold}
+                onKeyDown={(e) => [' ', 'Enter'].includes(e.key) && hold()}
+                onClick={(e) => press(id, e.detail)}>
                 {id === chosen?.id && <Icon name={chosen.state === 'sent' ? 'check' : 'clock'} />}
                 <bdi>{oneLine(label)}</bdi>
               </button>

@@ -159,6 +159,7 @@ export default {
   streamOpen: 'جارٍ الكتابة…',
   streamError: 'الإجابة غير مكتملة',
   streamCancelled: 'تم إيقاف الإجابة',
+  cardChanged: 'تغيّرت هذه البطاقة. يرجى الاختيار مرة أخرى.',
   stopAnswer: 'إيقاف',
   showRest: 'عرض الباقي',
   showMore: 'عرض المزيد',

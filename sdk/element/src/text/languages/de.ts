@@ -148,6 +148,7 @@ export default {
   streamOpen: 'schreibt…',
   streamError: 'Die Antwort ist unvollständig',
   streamCancelled: 'Die Antwort wurde abgebrochen',
+  cardChanged: 'Diese Karte wurde geändert. Bitte erneut auswählen.',
   stopAnswer: 'Stoppen',
   showRest: 'Rest anzeigen',
   showMore: 'Mehr anzeigen',

@@ -167,6 +167,7 @@ export default {
   streamError: 'The answer is incomplete',
   streamCancelled: 'The answer was stopped',
   // The button that ends a streamed answer.
+  cardChanged: 'This card has changed. Please choose again.',
   stopAnswer: 'Stop',
   showRest: 'Show the rest',
   showMore: 'Show more',

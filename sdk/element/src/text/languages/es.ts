@@ -147,6 +147,7 @@ export default {
   streamOpen: 'escribiendo…',
   streamError: 'La respuesta está incompleta',
   streamCancelled: 'La respuesta se detuvo',
+  cardChanged: 'Esta tarjeta ha cambiado. Vuelve a elegir.',
   stopAnswer: 'Detener',
   showRest: 'Mostrar el resto',
   showMore: 'Mostrar más',

@@ -148,6 +148,7 @@ export default {
   streamOpen: 'rédaction…',
   streamError: 'La réponse est incomplète',
   streamCancelled: 'La réponse a été interrompue',
+  cardChanged: 'Cette carte a changé. Veuillez choisir à nouveau.',
   stopAnswer: 'Arrêter',
   showRest: 'Afficher la suite',
   showMore: 'Afficher plus',

@@ -145,6 +145,7 @@ export default {
   streamOpen: '生成中…',
   streamError: '回答は途中までです',
   streamCancelled: '回答は停止されました',
+  cardChanged: 'このカードは変更されました。もう一度選択してください。',
   stopAnswer: '停止',
   showRest: '続きを表示',
   showMore: 'もっと見る',

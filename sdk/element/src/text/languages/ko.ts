@@ -146,6 +146,7 @@ export default {
   streamOpen: '작성 중…',
   streamError: '답변이 완전하지 않습니다',
   streamCancelled: '답변이 중단되었습니다',
+  cardChanged: '카드가 변경되었습니다. 다시 선택해 주세요.',
   stopAnswer: '중지',
   showRest: '나머지 보기',
   showMore: '더 보기',

@@ -145,6 +145,7 @@ export default {
   streamOpen: 'escrevendo…',
   streamError: 'A resposta está incompleta',
   streamCancelled: 'A resposta foi interrompida',
+  cardChanged: 'Este cartão mudou. Escolha novamente.',
   stopAnswer: 'Parar',
   showRest: 'Mostrar o restante',
   showMore: 'Mostrar mais',

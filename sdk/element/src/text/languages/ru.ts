@@ -155,6 +155,7 @@ export default {
   streamOpen: 'пишет…',
   streamError: 'Ответ неполный',
   streamCancelled: 'Ответ остановлен',
+  cardChanged: 'Карточка изменилась. Выберите ещё раз.',
   stopAnswer: 'Остановить',
   showRest: 'Показать полностью',
   showMore: 'Показать ещё',

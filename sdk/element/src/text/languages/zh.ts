@@ -152,6 +152,7 @@ export default {
   streamOpen: '生成中…',
   streamError: '回答不完整',
   streamCancelled: '回答已停止',
+  cardChanged: '卡片内容已更改，请重新选择。',
   stopAnswer: '停止生成',
   showRest: '显示其余内容',
   showMore: '显示更多',

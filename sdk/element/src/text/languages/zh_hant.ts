@@ -145,6 +145,7 @@ export default {
   streamOpen: '產生中…',
   streamError: '回答不完整',
   streamCancelled: '回答已停止',
+  cardChanged: '卡片內容已變更，請重新選擇。',
   stopAnswer: '停止生成',
   showRest: '顯示其餘內容',
   showMore: '顯示更多',
