@@ -54,6 +54,22 @@ for (const [kind, newChat] of bothKinds) {
   });
 }
 
+it('knows a line in any order of its keys, and with white space', async () => {
+  const spellings = ['{"action":"status","content":"Paid","type":1100}', JSON.stringify(statusLine(), null, 2),
+    ' { "content" : "Paid", "extra": {"type": 1}, "type" : 1100, "\\u0061ction" : "status" }\n'];
+  for (const [newChat, from_uid] of [[newGroup, ''], [newGroup, '____system'], [newPair]]) {
+    const { back, ann, ben } = await newChat(node);
+    for (const payload of spellings) {
+      const line = await back.send(payload, { from_uid: from_uid ?? back.sender, keep_unread: 1 });
+      assert.equal(await back.edit(line, spellings[0].replace('Paid', 'Sent')), '200');
+      await expectUnread(ben, 0);
+      assert.deepEqual([await ann.edit(line, text()), await ann.recall(line)], Array(2).fill('403 not_allowed'));
+    }
+    await back.send('{"extra":{"type":1100,"action":"status"},"type":1,"content":"No line"}');
+    await expectUnread(ben, 1);
+  }
+});
+
 it('lets the owner of a group recall a line, but not edit it', async () => {
   const { back, ann } = await newGroup(node);
   await back.ok('/channel/role', { member_uid: ann.uid, role: 1 });

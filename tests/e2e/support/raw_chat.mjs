@@ -40,10 +40,10 @@ class Caller {
 
   thread({ seq }, more) { return this.ok('/message/thread', { message_seq: seq, ...more }); }
 
-  async edit(message, payload) {
+  async edit(message, payload, more) {
     return this.outcome('/message/update', { message_id: message.id, payload: base64(jsonOf(payload)),
       expected_version: String((await this.read(message)).version ?? 0), expected_content_epoch: '0',
-      request_id: randomUUID() });
+      request_id: randomUUID(), ...more });
   }
 
   recall({ id }) { return this.outcome('/message/delete', { message_ids: [id] }); }
@@ -125,7 +125,7 @@ class BackEndCaller extends Caller {
     return { ...message, number, event };
   }
 
-  choice({ id }, choice, { uid }) { return this.ok('/message/choice', { message_id: id, choice, uid }); }
+  choice({ id }, choice, { uid }, press_seq) { return this.ok('/message/choice', { message_id: id, choice, uid, press_seq }); }
 
   /** Returns a new user who is not in the chat. */
   async stranger() {
