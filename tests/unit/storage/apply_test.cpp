@@ -117,7 +117,7 @@ TEST_F(apply_test, knows_a_replaced_message_by_the_payload_that_was_sent) {
   EXPECT_EQ(send_replaced("x", "z").seq, 3U);
 }
 
-TEST_F(apply_test, knows_a_retry_whose_first_attempt_has_no_sorted_checksum) {
+TEST_F(apply_test, knows_a_retry_by_its_sorted_payload_and_by_its_bytes) {
   using namespace command::append_flags;
   const auto send_sorted
     = [this](std::string_view payload, std::string_view sorted) {
@@ -139,6 +139,7 @@ TEST_F(apply_test, knows_a_retry_whose_first_attempt_has_no_sorted_checksum) {
   EXPECT_EQ(send_sorted("cba", "abc").seq, 2U);
   EXPECT_EQ(send_sorted("bca", "abc").seq, 2U);
   EXPECT_EQ(send("a", "n", "abc", "g1", once).seq, 2U);
+  EXPECT_EQ(send("a", "n", "cba").seq, 2U);
 }
 
 TEST_F(apply_test, counts_channels_apart_and_numbers_them_by_first_use) {

@@ -59,14 +59,25 @@ std::uint64_t hash_with_checksum(std::uint64_t sent, std::uint64_t sum) {
                               static_cast<std::uint32_t>(sum >> 32));
 }
 
+std::uint64_t bytes_checksum_of(const command::append_message& x) {
+  return has_sorted_checksum(x) ? command::payload_checksum(x.payload)
+                                : sent_checksum_of(x);
+}
+
+/// The second hash of a message with a sorted checksum. An attempt of a client,
+/// or one from before feature level 8, has only this one.
+std::uint64_t hash_of_bytes(std::uint64_t sent,
+                            const command::append_message& x) {
+  return hash_with_checksum(sent, bytes_checksum_of(x));
+}
+
 /// The veto can give a retry another payload than the first attempt, or give
 /// two different messages the same one.
 bool was_sent_alike(const command::append_message& x,
                     const command::append_message& y) {
-  if (has_sorted_checksum(y) && x.payload == y.payload)
-    return true;
   if (is_replaced(x) || is_replaced(y))
-    return sent_checksum_of(x) == sent_checksum_of(y);
+    return sent_checksum_of(x) == sent_checksum_of(y)
+           || bytes_checksum_of(x) == bytes_checksum_of(y);
   return x.payload == y.payload;
 }
 
@@ -173,11 +184,8 @@ result<bool> applying::is_duplicate(channel& to,
     return is_stored(to, x, what);
   };
   auto found = look(hash.message, hash_cover::payload);
-  // The first attempt can be older than feature level 8.
   if (found && !*found && has_sorted_checksum(x))
-    found = look(
-      hash_with_checksum(hash.sent, command::payload_checksum(x.payload)),
-      hash_cover::payload);
+    found = look(hash_of_bytes(hash.sent, x), hash_cover::payload);
   if (found && !*found)
     found = look(hash.sent, hash_cover::sender);
   if (found && !*found)
@@ -274,10 +282,12 @@ void applying::store(channel& to, const command::append_message& x,
     state_.mark().last_id = std::max(state_.mark().last_id, x.message_id);
   if (hash.sent != 0) {
     auto cover = by_number_alone() ? hash_cover::sender : hash_cover::payload;
-    state_.ring().add({by_number_alone() ? hash.sent : hash.message,
-                       static_cast<std::uint32_t>(head_.log_time / 1'000),
-                       static_cast<std::uint32_t>(stored_seq_)},
+    const auto time = static_cast<std::uint32_t>(head_.log_time / 1'000);
+    const auto seq = static_cast<std::uint32_t>(stored_seq_);
+    state_.ring().add({by_number_alone() ? hash.sent : hash.message, time, seq},
                       cover);
+    if (has_sorted_checksum(x))
+      state_.ring().add({hash_of_bytes(hash.sent, x), time, seq});
   }
   res_.chan_no = to.row.chan_no;
   res_.message_id = x.message_id;
