@@ -1,5 +1,6 @@
 set(sources
     store_backup_test.cpp
+    store_cache_test.cpp
     store_corrupt_test.cpp
     store_cut_fold_test.cpp
     store_dedupe_test.cpp
