@@ -1,4 +1,4 @@
-// Runs the checks of release-checks.mjs that have not yet passed on these sources, and prints
+// Runs the checks of release-checks.mjs that have not yet passed on their inputs, and prints
 // one table. The exit code is 0 only if all selected checks have passed.
 // usage: node scripts/release/release-check.mjs [NAME ...] [-NAME ...] [status]
 //        NAME selects a check, and -NAME leaves one out. `status` only prints the table.
@@ -20,8 +20,11 @@ import { builds, checks, ignoredVariables, tools } from './release-checks.mjs';
  * @property {number} minutes The time limit.
  * @property {string[]} [needs] The names of tools and builds.
  * @property {string[]} [locks] Steps that share a lock never run together. `all` runs alone.
+ * @property {string[]} [inputs] The files that it reads besides those of its builds, as pathspecs
+ *   of git. The default is all files.
  * @property {Record<string, string>} [gives] Variables for itself and the steps that need it.
  * @typedef {{ verdict: string, seconds: number, sources: string }} Result
+ * @typedef {Record<string, string>} Sources The checksum of each step.
  */
 
 const folder = 'build/release-check';
@@ -46,13 +49,14 @@ const duration = (seconds) => `${Math.floor(seconds / 60)}:${`${seconds % 60}`.p
 const needsOf = (name) => (steps[name]?.needs ?? []).flatMap((x) => [x, ...needsOf(x)]);
 
 /**
- * Returns a checksum of all files that git does not ignore, whether committed or not.
+ * Returns a checksum of the files that git does not ignore, whether committed or not.
+ * @param {string[]} pathspecs
  * @returns {string}
  */
-function checksumOfSources() {
+function checksumOfFiles(pathspecs) {
   // The check `lint` itself writes scripts/lint/linted.
-  const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others',
-    '--exclude-standard', ':!scripts/lint/linted'], { encoding: 'utf8', maxBuffer: Infinity });
+  const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard',
+    '--', ...pathspecs, ':!scripts/lint/linted'], { encoding: 'utf8', maxBuffer: Infinity });
   const hash = createHash('sha256');
   for (const file of files.split('\0').filter(Boolean).sort()) {
     const entry = lstatSync(file, { throwIfNoEntry: false });
@@ -61,7 +65,22 @@ function checksumOfSources() {
         .update(entry.isFile() ? readFileSync(file) : readlinkSync(file));
     }
   }
-  return hash.digest('hex').slice(0, 12);
+  return hash.digest('hex');
+}
+
+/**
+ * Returns for each of the steps a checksum of its commands and inputs, and of those of its builds.
+ * @type {(names: string[]) => Sources}
+ */
+function checksumsOf(names) {
+  /** @type {Record<string, string>} */
+  const known = {};
+  /** @type {(step: Step) => string} */
+  const own = ({ run, inputs = ['.'] }) =>
+    run + (known[inputs.join()] ??= inputs.length > 0 ? checksumOfFiles(inputs) : '');
+  return Object.fromEntries(names.map((name) => [name, createHash('sha256')
+    .update([name, ...needsOf(name)].filter((x) => x in steps).map((x) => own(steps[x])).join())
+    .digest('hex').slice(0, 12)]));
 }
 
 /**
@@ -136,18 +155,21 @@ function record(name, result) {
   renameSync(`${resultsFile}.new`, resultsFile);
 }
 
-/** @type {(name: string, sources: string) => Promise<void>} */
+/**
+ * `sources` is the checksum at the start of the run, because the builds are as old as that.
+ * @type {(name: string, sources: string) => Promise<void>}
+ */
 async function runStep(name, sources) {
   console.log(`${name}: started (${logOf(name)})`);
   record(name, { verdict: 'interrupted', seconds: 0, sources }); // if this process is killed
   const begin = performance.now();
   const verdict = await execute(name);
   const seconds = Math.round((performance.now() - begin) / 1_000);
-  const hasChanged = checksumOfSources() !== sources;
+  const hasChanged = checksumsOf([name])[name] !== sources;
   record(name, { verdict, seconds, sources: hasChanged ? 'changed' : sources });
   console.log(`${name}: ${verdict} after ${duration(seconds)}`);
   if (hasChanged) {
-    console.log('The sources have changed, so the run stops. These files are not committed:');
+    console.log('Its inputs have changed, so the run stops. These files are not committed:');
     spawnSync('git', ['status', '--short'], { stdio: 'inherit' });
     interruption.abort();
   }
@@ -162,7 +184,7 @@ function conflicts(name, others) {
 
 /**
  * Runs the checks `due`, each after the builds that it needs.
- * @type {(due: string[], sources: string) => Promise<void>}
+ * @type {(due: string[], sources: Sources) => Promise<void>}
  */
 async function runAll(due, sources) {
   const needed = due.flatMap(needsOf);
@@ -179,7 +201,7 @@ async function runAll(due, sources) {
         obstacles[name] = `the build ${failed} has failed (${logOf(failed)})`;
         waiting.delete(name);
       } else if (running.size < stepsAtOnce && !conflicts(name, [...running.keys()])) {
-        running.set(name, runStep(name, sources).then(() => running.delete(name)));
+        running.set(name, runStep(name, sources[name]).then(() => running.delete(name)));
         waiting.delete(name);
       }
     }
@@ -203,14 +225,14 @@ function findMissingTools(due) {
 
 /**
  * Returns the verdict, the duration and a remark.
- * @type {(name: string, sources: string) => string[]}
+ * @type {(name: string, sources: Sources) => string[]}
  */
 function rowOf(name, sources) {
   const result = results[name];
   if (obstacles[name] || !result)
     return ['not run', '', obstacles[name] ?? ''];
-  if (result.sources !== sources)
-    return ['stale', '', `${result.verdict} on other sources`];
+  if (result.sources !== sources[name])
+    return ['stale', '', `${result.verdict} on other inputs`];
   return [result.verdict, duration(result.seconds), result.verdict === 'passed' ? '' : logOf(name)];
 }
 
@@ -226,22 +248,21 @@ async function main(words) {
   const selected = all.filter((x) => !names.includes(`-${x}`)
     && (names.includes(x) || names.every((name) => name.startsWith('-'))));
 
-  let sources = checksumOfSources();
+  let sources = checksumsOf(Object.keys(steps));
   /** @type {(name: string) => boolean} */
   const hasPassed = (name) => rowOf(name, sources)[0] === 'passed';
   findMissingTools(selected.filter((x) => !hasPassed(x)));
   if (!words.includes('status')) {
     mkdirSync(`${folder}/logs`, { recursive: true });
     await runAll(selected.filter((x) => !hasPassed(x) && !obstacles[x]), sources);
-    sources = checksumOfSources();
+    sources = checksumsOf(Object.keys(steps));
   }
 
   console.log();
   for (const [name, verdict, time, remark] of [['Check', 'Verdict', 'min:s', ''],
     ...all.map((x) => [x, ...rowOf(x, sources)])])
     console.log(`${name.padEnd(18)}${verdict.padEnd(12)}${time.padStart(6)}  ${remark}`.trimEnd());
-  console.log(`\n${all.filter(hasPassed).length} of ${all.length} checks have passed`
-    + ` on the sources with the checksum ${sources}.`);
+  console.log(`\n${all.filter(hasPassed).length} of ${all.length} checks have passed on their current inputs.`);
   return selected.length > 0 && selected.every(hasPassed) ? 0 : 1;
 }
 

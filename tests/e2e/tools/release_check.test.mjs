@@ -7,6 +7,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
@@ -32,10 +33,14 @@ class Tree {
     mkdirSync(`${this.folder}/scripts/release`, { recursive: true });
     for (const file of ['scripts/release/release-check.sh', 'scripts/release/release-check.mjs'])
       copyFileSync(`${root}/${file}`, `${this.folder}/${file}`);
-    this.write('scripts/release/release-checks.mjs', 'export const { tools = {}, builds = {}, checks,'
-      + ` ignoredVariables = [] } = ${JSON.stringify(table)};`);
+    this.writeTable(table);
     this.write('.gitignore', '/build/\n');
     this.git('init');
+  }
+
+  writeTable(table) {
+    this.write('scripts/release/release-checks.mjs', 'export const { tools = {}, builds = {}, checks,'
+      + ` ignoredVariables = [] } = ${JSON.stringify(table)};`);
   }
 
   git(...words) {
@@ -99,6 +104,20 @@ test('a result belongs to the content of the sources, whether git knows them or 
   assertRun(tree.run(), 0, { a: 'passed' }, 'a');
   tree.write('new', '');
   assertRun(tree.run(['status']), 1, { a: 'stale' }, '');
+});
+
+test('a check is repeated only after a change of its inputs, of those of its builds, or of its commands', (t) => {
+  const table = (commands) => ({ builds: step('made', '', { inputs: ['code*', ':!*.md'] }),
+    checks: { ...step('a', 'touch notes', { needs: ['made'], inputs: [] }),
+      ...step('b', commands, { inputs: ['*.md'] }) } });
+  const tree = new Tree(t, table(''));
+  assertRun(tree.run(), 0, { a: 'passed', b: 'passed' }, 'a b made');
+  tree.write('code.md', '');
+  assertRun(tree.run(), 0, { a: 'passed', b: 'passed' }, 'b');
+  tree.write('code.cpp', '');
+  assertRun(tree.run(), 0, { a: 'passed', b: 'passed' }, 'a made');
+  tree.writeTable(table('true'));
+  assertRun(tree.run(['status']), 1, { a: 'passed', b: 'stale' }, '');
 });
 
 test('a change during a check makes it stale, and stops the run', (t) => {
@@ -177,6 +196,33 @@ test('the real checks name scripts, tools and earlier builds that exist', () => 
     for (const [script] of run.matchAll(/scripts\/\S+\.sh/g))
       accessSync(`${root}/${script}`, constants.X_OK);
     known.push(name);
+  }
+});
+
+/** Returns the files on which a real step depends. */
+function inputsOf(name) {
+  const { inputs = ['.'], needs = [] } = real.builds[name] ?? real.checks[name] ?? { inputs: [] };
+  const own = inputs.length === 0 ? [] : execFileSync('git',
+    ['ls-files', '--cached', '--others', '--exclude-standard', '--', ...inputs],
+    { cwd: root, encoding: 'utf8' }).split('\n');
+  return [...own, ...needs.flatMap(inputsOf)];
+}
+
+test('the inputs of a real check have its script, its tests and their imports, and not the changelog', () => {
+  const read = (file) => readFileSync(`${root}/${file}`, 'utf8');
+  const isFile = (file) => existsSync(`${root}/${file}`) && /\.(sh|mjs)$/.test(file);
+  for (const [name, { run }] of Object.entries(real.checks)) {
+    const inputs = new Set(inputsOf(name));
+    const used = new Set(run.match(/scripts\/\S+\.sh/g));
+    for (const file of used) {
+      const found = file.startsWith('scripts/checks/')
+        ? read(file).replace(/^ *#.*/gm, '').match(/\b(scripts\/checks|tests)\/[\w./-]+/g) ?? []
+        : [...read(file).matchAll(/ from '(\.[^']+)'/g)].map((x) => join(dirname(file), x[1]));
+      found.filter(isFile).forEach((x) => used.add(x));
+    }
+    // Git ignores what a build makes.
+    assert.deepEqual([...used].filter((x) => !inputs.has(x) && !/^sdk\/.*\/build\//.test(x)), [], name);
+    assert.ok(!inputs.has('CHANGELOG.md'), name);
   }
 });
 
