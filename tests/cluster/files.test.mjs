@@ -1,7 +1,8 @@
 // Mixes all events of files with kills, stopped groups and clock jumps: on one node with its disk,
 // and on three nodes with a bucket. Every readable message must have its file, unless that was
 // revoked. After all is removed, no file remains, except those that a report holds.
-// JINDOU_SEED repeats the choices, and JINDOU_FILE_ROUNDS sets the length.
+// JINDOU_SEED repeats the choices, and JINDOU_FILE_ROUNDS sets the length. It cannot repeat the timing,
+// so a failure keeps the calls, the stores and the shell's view among the logs of the runner.
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
 import { describe, test } from 'node:test';
@@ -12,8 +13,8 @@ import { Cluster, freeAddresses } from '../e2e/support/cluster.mjs';
 import { isStored, putFile, startStore } from '../e2e/support/file_store.mjs';
 import { eventually, NodeProcess } from '../e2e/support/node_process.mjs';
 import { chooseSeed } from '../e2e/support/seed.mjs';
-import { ask } from '../e2e/support/shell.mjs';
 import { Machine } from './machine.mjs';
+import { Journal } from './journal.mjs';
 import { Dice } from './rig.mjs';
 
 const seed = chooseSeed();
@@ -36,10 +37,13 @@ class FileWorld {
   /** Counts the events that have succeeded. */
   done = {};
 
-  constructor(nodes, dice) { Object.assign(this, { nodes, dice }); }
+  constructor(nodes, dice, journal) { Object.assign(this, { nodes, dice, journal }); }
 
   /** The choice of a node takes no number of the seed, because failures differ between runs. */
-  must(path, body) { return this.nodes[randomInt(this.nodes.length)].must(path, body); }
+  must(path, body) {
+    const at = randomInt(this.nodes.length);
+    return this.journal.record({ node: at + 1, path, body }, () => this.nodes[at].must(path, body));
+  }
 
   isRevoked(key) { return [...this.revoked].some((x) => key.startsWith(x)); }
 
@@ -59,7 +63,7 @@ class FileWorld {
     const asked = await this.must('/file/upload', { ...chat, login_uid: uid, size: 1, tracked: 1 });
     const { files } = await this.must('/file/link', { ...chat, keys: [asked.key] });
     this.urls.set(asked.key, files[0].url);
-    await putFile(asked, 'x');
+    await this.journal.record({ put: asked.key }, () => putFile(asked, 'x').then(() => 'stored'));
     return asked.key;
   }
 
@@ -193,15 +197,10 @@ const failures = {
   },
 };
 
-async function run(t, nodes, more) {
-  const machines = nodes.map((x) => new Machine(x));
-  t.after(async () => {
-    await Promise.all(nodes.map((x) => x.kill().then(() => x.discard())));
-    machines.forEach((x) => x.discard());
-  });
+async function exercise(t, w, machines, more) {
+  const { nodes, journal } = w;
   await Promise.all(nodes.map((x) => x.run()));
   await untilReady(nodes);
-  const w = new FileWorld(nodes, new Dice(`${seed} events`));
   const dice = new Dice(`${seed} failures`);
   for (const chat of chats)
     await w.must('/channel', { ...chat, subscribers: ['host', ...w.users] });
@@ -209,7 +208,11 @@ async function run(t, nodes, more) {
   for (let round = 0; round < rounds; ++round) {
     const failure = Object.values(failures)[round % 3];
     await Promise.all([w.act(10_000), w.act(10_000), w.act(10_000),
-      sleep(dice.between(0, 3_000)).then(() => failure(dice.pick(machines), nodes))]);
+      sleep(dice.between(0, 3_000)).then(() => {
+        const machine = dice.pick(machines);
+        return journal.record({ failure: failure.name, node: machines.indexOf(machine) + 1 },
+          () => failure(machine, nodes));
+      })]);
     await untilReady(nodes);
     found += await until(() => w.checkFilesExist().then((n) => n + 1, (e) => {
       if (e instanceof assert.AssertionError)
@@ -231,12 +234,24 @@ async function run(t, nodes, more) {
   }
   const reported = [...await w.keysOfReports()].sort();
   await until(async () => (await w.storedKeys()).length <= reported.length, 'the last deletions')
-    .catch(async () => {
-      const left = (await w.storedKeys()).filter((x) => !reported.includes(x));
-      for (const line of ['files', ...left.slice(0, 3).map((x) => `file ${x}`)])
-        t.diagnostic(JSON.stringify(await ask(nodes[0], line)));
-    });
+    .catch(() => {}); // The next line names the files.
   assert.deepEqual(await w.storedKeys(), reported);
+}
+
+async function run(t, nodes, more) {
+  const machines = nodes.map((x) => new Machine(x));
+  const w = new FileWorld(nodes, new Dice(`${seed} events`), new Journal(t.name, nodes));
+  t.after(async () => {
+    await Promise.all(nodes.map((x) => x.kill().then(() => x.discard())));
+    machines.forEach((x) => x.discard());
+  });
+  try {
+    await exercise(t, w, machines, more);
+  } catch (e) {
+    const keys = [...w.urls.keys()].filter((x) => e.message.includes(x)).slice(0, 10);
+    await w.journal.keepState(['files', ...keys.map((x) => `file ${x}`)]);
+    throw e;
+  }
 }
 
 describe('files under failures', { concurrency: true }, () => {
