@@ -3,17 +3,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { base64 } from '../support/api.mjs';
-import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { eventually, NodeProcess, retryIfLate } from '../support/node_process.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 
 /** The node gives up a request after this time, and then sends fewer at once. */
 const requestMs = 15_000;
-
-/** A slow machine holds a request for too long. That attempt can outlast the patience of `retryIfLate`. */
-const onceMoreIfLate = (attempt) => (t) => {
-  const begin = Date.now();
-  return attempt(t).catch((e) => (Date.now() < begin + requestMs ? Promise.reject(e) : attempt(t)));
-};
 
 /** Registers `count` new devices for a user. */
 async function devicesOf(node, providers, provider, uid, count) {
@@ -27,7 +21,7 @@ const say = (node, channel_id, channel_type, more = {}) => node.must('/message/s
 
 // The numbers are the devices in the group, and how many requests must run at once in the end.
 for (const [provider, count, most] of [['apns', 700, 250], ['fcm', 400, 150], ['webpush', 300, 80]])
-  test(`${provider} gets more and more requests, and direct ones first`, onceMoreIfLate(async (t) => {
+  test(`${provider} gets more and more requests, and direct ones first`, (t) => retryIfLate(requestMs, async () => {
     const providers = await PushProviders.start();
     t.after(() => providers.close());
     const node = await NodeProcess.startFor(t, '--cluster.groups=2', ...providers.options([provider]));

@@ -19,18 +19,23 @@ async function poll(probe, what, ms) {
   }
 }
 
+/** More failures than these are no accident, unless `make pauses-test` delays the node on purpose. */
+const attemptsMax = process.env.TEST_PAUSES ? 30 : 5;
+
 /**
- * Runs an `attempt` that must beat a timeout of the product, which lasts `ms`. If it fails after
+ * Runs an `attempt` that must beat a deadline of the manual, which lasts `ms`. If it fails after
  * that time, the machine may have been too slow, so it is repeated. An earlier failure counts.
+ * The runner counts the printed lines.
  */
 export async function retryIfLate(ms, attempt) {
-  for (const end = Date.now() + patienceMs; ;) {
+  for (let attempts = 1; ; ++attempts) {
     const begin = Date.now();
     try {
       return await attempt();
     } catch (e) {
-      if (Date.now() < begin + ms || Date.now() > end)
+      if (Date.now() < begin + ms || attempts === attemptsMax)
         throw e;
+      console.log(`A late attempt is repeated: after ${Date.now() - begin} ms, ${e.stack}`);
     }
   }
 }
