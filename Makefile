@@ -1,6 +1,6 @@
 # The scripts and CMake do the work. `make help` prints the comments that begin with ##,
 # up to the long checks.
-.PHONY: build run test check format lint cluster docs bench deb clean help sanitize tsan vectors \
+.PHONY: build run test test-all check format lint cluster docs bench deb clean help sanitize tsan vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
   frameworks-test expo-test hosts-test archive archive-test libraries release release-check pauses-test
@@ -13,8 +13,11 @@ build: ## Build the programs, the tests, the web console and the chat page (defa
 run: ## Start a node with its data in data/. ARGS=--log.level=debug sets an option
 	@scripts/run.sh $(ARGS)
 
-test: ## Build and run the tests. ONLY=FILE or ONLY=SUBJECT selects some
-	@$(if $(ONLY),scripts/test-only.sh $(ONLY),scripts/test.sh)
+test: ## Run the unit tests, and real processes for each subject. ONLY=FILE or SUBJECT selects any test
+	@$(if $(ONLY),scripts/test-only.sh $(ONLY),scripts/test.sh test)
+
+test-all: ## Run those, and all other end-to-end tests, simulations and cluster failures
+	@scripts/test.sh test-all
 
 check: ## Run the format check, the linters, the type checkers and the tests with sanitizers
 	@scripts/test.sh check
@@ -63,7 +66,7 @@ release-check: ## Run all long checks. ARGS=help lists their targets, and ARGS=s
 ##@ Long checks
 
 sanitize: ## Run the unit, end-to-end and client tests with ASan and UBSan
-	@scripts/test.sh sanitize
+	@scripts/test.sh --stage sanitize
 
 tsan: ## Run a node and a cluster under load with ThreadSanitizer. LOAD_SECONDS=40
 	@scripts/checks/tsan.sh $(ARGS)

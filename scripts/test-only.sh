@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 preset=${PRESET:-release}
 [ "$preset" = release ] && folder=build || folder=build/$preset
 
-# Prints the test files of `make test`.
+# Prints the test files of `make test-all`.
 all_files() {
   git ls-files --cached --others --exclude-standard 'tests/*_test.cpp' \
     tests/{e2e,access,cluster}'/*.test.mjs' 'sdk/*/test/*.test.mjs' |
@@ -68,7 +68,7 @@ run_javascript() {
     scripts/build/npm-install.sh sdk || return
   fi
   if [[ " $*" = *" sdk/client/"* ]]; then
-    npm run --silent --prefix sdk/client build || return
+    scripts/test.sh --stage build_client || return
   fi
   node tests/runner/run.mjs "${names[@]}" "$@"
 }

@@ -1,5 +1,5 @@
-# Runs the tests for every change. For a tag, it also runs the script of `make release`, and
-# attaches its folder to the GitHub release. It uploads nothing to a registry.
+# Runs `make test-all` and `make check` for every change. For a tag, it also runs the script of
+# `make release`, and attaches its folder to the GitHub release. It uploads nothing to a registry.
 name: CI
 
 on:

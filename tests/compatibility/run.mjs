@@ -8,7 +8,7 @@ import {
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-import { lanesOfThisMachine, runInLanes, usesBrowser } from '../runner/schedule.mjs';
+import { limitsOfThisMachine, runInLanes, usesBrowser } from '../runner/schedule.mjs';
 
 /** The name of a failure outside the tests of a file, such as a failed import. */
 const wholeFile = '(the file)';
@@ -138,8 +138,8 @@ const files = chosen.length > 0 ? chosen : readdirSync(suite, { recursive: true 
   .filter((x) => x.endsWith('.test.mjs') && !x.includes('node_modules')).sort();
 const firstResults = new Map();
 const jobs = files.map((file) => ({ file, bytes: statSync(join(suite, file)).size,
-  usesBrowser: usesBrowser(join(suite, file)) }));
-await runInLanes(jobs, lanesOfThisMachine(),
+  kind: usesBrowser(join(suite, file)) ? 'browser' : 'file' }));
+await runInLanes(jobs, limitsOfThisMachine(),
   async ({ file }) => firstResults.set(file, await run(file, 'first')));
 
 const rows = list.filter((x) => chosen.length === 0 && !files.includes(x.file))

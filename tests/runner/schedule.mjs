@@ -1,22 +1,48 @@
-// Decides how many test files run at once, and in which order.
+// Decides how many jobs run at once, and in which order.
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 
-/** Most tests wait for timers of the product, so a core serves several. TEST_LANES overrides it. */
-const lanesPerCore = 2;
+/**
+ * @typedef {object} Job
+ * @property {string} [name]
+ * @property {'build'|'stage'|'browser'|'program'|'cluster'|'file'} [kind] The default is `file`.
+ * @property {string[]} [after] It waits for the jobs with these names, if the queue has them.
+ * @property {boolean} [isLong] It waits until all other jobs have started.
+ * @property {number} [seconds] How long it took the last time.
+ * @property {number} [bytes] The size of its sources.
+ * @typedef {{ lanes: number, build: number, browser: number, cluster: number }} Limits
+ */
+
+/**
+ * The lanes that a job of each kind takes. The kinds start in this order. A file mostly waits for
+ * timers of the product, and a job with two lanes keeps a core busy. A build has a low priority,
+ * and gets the time that the others leave.
+ */
+const lanesOfKind = { build: 0, stage: 2, browser: 2, program: 2, cluster: 1, file: 1 };
+const lanesPerCore = 3;
 /** For a test file with three nodes. */
 const bytesPerLane = 2 ** 30;
-/** A browser keeps more than one core busy. */
-const browserLanes = 1;
 
-export const lanesFor = (cores, freeBytes) =>
-  Math.max(1, Math.min(Math.round(cores * lanesPerCore), Math.floor(freeBytes / bytesPerLane)));
+const kindOf = (job) => job.kind ?? 'file';
+const lanesOf = (job) => lanesOfKind[kindOf(job)];
 
-export function lanesOfThisMachine() {
+/**
+ * Returns the lanes, and how many jobs of a kind can run at once. Each build fills the cores or the
+ * memory itself.
+ * @returns {Limits}
+ */
+export const limitsFor = (cores, freeBytes) => ({
+  lanes: Math.max(1, Math.min(cores * lanesPerCore, Math.floor(freeBytes / bytesPerLane))),
+  build: 1, browser: Math.ceil(cores / 2), cluster: cores,
+});
+
+/** TEST_LANES overrides the lanes. */
+export function limitsOfThisMachine() {
   // In Node.js 18, `os.freemem` counts the page cache as used.
   const freeBytes = 1024 * /^MemAvailable: *(\d+)/m.exec(readFileSync('/proc/meminfo', 'utf8'))[1];
-  return Math.max(1, Number(process.env.TEST_LANES) || lanesFor(availableParallelism(), freeBytes));
+  const limits = limitsFor(availableParallelism(), freeBytes);
+  return { ...limits, lanes: Number(process.env.TEST_LANES) || limits.lanes };
 }
 
 /** True if the file, or a module that it imports directly, starts a browser. */
@@ -28,24 +54,44 @@ export function usesBrowser(file) {
     .some((x) => /\blaunchBrowser\(/.test(x));
 }
 
-/**
- * Calls `run` for each job { seconds, bytes, usesBrowser }, the longest first. Jobs without known
- * `seconds` come before the others, the largest first. Browsers start whenever they can, because
- * they have fewer lanes.
- */
-export async function runInLanes(jobs, lanes, run) {
+/** Sorts by kind, and then the longest first. Jobs without `seconds` lead, the largest first. */
+function inOrder(jobs) {
+  const rank = (x) => Object.keys(lanesOfKind).indexOf(kindOf(x));
   const length = (x) => x.seconds ?? Number.MAX_SAFE_INTEGER;
-  const waiting = [...jobs].sort((a, b) => length(b) - length(a) || b.bytes - a.bytes);
+  return [...jobs].sort((a, b) =>
+    rank(a) - rank(b) || length(b) - length(a) || (b.bytes ?? 0) - (a.bytes ?? 0));
+}
+
+/**
+ * Returns the job that starts now, if any. No job passes one that waits only for lanes, so that
+ * small jobs cannot keep a large one waiting.
+ * @type {(waiting: Job[], running: Job[], limits: Limits) => Job | undefined}
+ */
+function nextJob(waiting, running, limits) {
+  const open = new Set([...waiting, ...running].map((x) => x.name));
+  const onlyLong = waiting.every((x) => x.isLong || x.kind === 'build');
+  const job = waiting.find((x) => (onlyLong || !x.isLong) && !x.after?.some((name) => open.has(name))
+    && running.filter((y) => y.kind === x.kind).length < (limits[x.kind] ?? Infinity));
+  const used = running.reduce((sum, x) => sum + lanesOf(x), 0);
+  return job && (used === 0 || used + lanesOf(job) <= limits.lanes) ? job : undefined;
+}
+
+/**
+ * Calls `run` once for each job.
+ * @type {(jobs: Job[], limits: Limits, run: (job: Job) => Promise<unknown>) => Promise<void>}
+ */
+export async function runInLanes(jobs, limits, run) {
+  const waiting = inOrder(jobs);
   const running = new Map();
   while (waiting.length + running.size > 0) {
-    const browsers = [...running.keys()].filter((x) => x.usesBrowser).length;
-    const next = browsers < browserLanes && waiting.find((x) => x.usesBrowser)
-      || waiting.find((x) => !x.usesBrowser);
-    if (next && running.size < lanes) {
+    const next = nextJob(waiting, [...running.keys()], limits);
+    if (next) {
       waiting.splice(waiting.indexOf(next), 1);
       running.set(next, run(next).then(() => running.delete(next)));
-    } else {
+    } else if (running.size > 0) {
       await Promise.race(running.values());
+    } else {
+      throw new Error(`these jobs wait for each other: ${waiting.map((x) => x.name)}`);
     }
   }
 }

@@ -1,11 +1,12 @@
 // Runs one test file in a process of its own, and ends it if it hangs.
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import {
   closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+
+import { exitOf, signalGroup } from './processes.mjs';
 
 const observer = new URL('observer.mjs', import.meta.url).href;
 
@@ -50,8 +51,8 @@ export class TestFile {
   seeds = new Set();
 
   /** `folder` gets the output of the file, and the logs of its nodes. */
-  constructor(path, folder) {
-    Object.assign(this, { path, folder });
+  constructor(path, folder, env = {}) {
+    Object.assign(this, { path, folder, env });
     this.outputFile = join(folder, 'output.log');
     this.eventFile = join(folder, 'events.jsonl');
   }
@@ -64,12 +65,13 @@ export class TestFile {
 
   /**
    * Runs the tests with one of the `names`, or all. The file hangs if no test begins or ends for
-   * `hangMs`. Returns { passed, failed, names, problem, hangs }, where `names` has the failed tests.
+   * `hangMs`. Returns { passed, failed, names, problem, hangs, processorSeconds }, where `names`
+   * has the failed tests.
    */
   async run({ names, hangMs, signal, onSeed }) {
     this.start(names);
-    let exit;
-    const exited = once(this.child, 'exit').then(([code, killer]) => { exit = killer ?? code; });
+    let exit, processorSeconds;
+    const exited = exitOf(this.child).then((x) => { ({ exit, processorSeconds } = x); });
     let [size, since] = [0, performance.now()];
     while (exit === undefined && !signal.aborted && performance.now() - since < hangMs) {
       await Promise.race([exited, sleep(1_000, undefined, { ref: false })]);
@@ -78,9 +80,9 @@ export class TestFile {
         [size, since] = [statSync(this.eventFile).size, performance.now()];
     }
     const hang = exit === undefined ? await this.describeHang(() => exit !== undefined) : undefined;
-    this.killProcesses();
+    signalGroup(this.child, 'SIGKILL');
     await exited;
-    return this.result(exit, hang);
+    return { ...this.result(exit, hang), processorSeconds };
   }
 
   start(names) {
@@ -88,7 +90,7 @@ export class TestFile {
     mkdirSync(this.folder, { recursive: true });
     writeFileSync(this.eventFile, '');
     const output = openSync(this.outputFile, 'a');
-    const env = { ...process.env, TEST_LOG_FOLDER: this.folder };
+    const env = { ...process.env, ...this.env, TEST_LOG_FOLDER: this.folder };
     // With this variable, the file would report to an outer `node --test`.
     delete env.NODE_TEST_CONTEXT;
     this.child = spawn(process.execPath, [`--import=${observer}`,
@@ -126,13 +128,6 @@ export class TestFile {
     const source = readFileSync(this.path, 'utf8');
     const names = running.map((x) => x.name).filter((x) => !source.includes(`describe('${x}'`));
     return { text, names: resources ? names : [] };
-  }
-
-  /** Ends the process group of the file, which includes its nodes. */
-  killProcesses() {
-    try {
-      process.kill(-this.child.pid, 'SIGKILL');
-    } catch { /* All have ended. */ }
   }
 
   result(exit, hang) {

@@ -1,4 +1,5 @@
 // Tests the adapter with the unmodified SDK against one node. Each test has its own users.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 

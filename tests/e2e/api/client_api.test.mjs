@@ -1,4 +1,5 @@
 // The calls of the client API. tests/access checks who may make each of them.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 

@@ -1,4 +1,5 @@
 // Edits and deletes messages through the HTTP API, on one node and on three.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';

@@ -1,5 +1,6 @@
 // Tests the addresses for files against botocore, and with a bucket and three
 // nodes. JINDOU_TEST_BUCKET="URL KEY_ID SECRET [REGION]" selects a real bucket.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

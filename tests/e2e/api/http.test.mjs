@@ -1,4 +1,5 @@
 // The HTTP API as a back end uses it.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 

@@ -1,4 +1,5 @@
 // The responses of the catch-up and of /message/extra/sync.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';

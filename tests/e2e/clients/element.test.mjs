@@ -1,4 +1,5 @@
 // <jindou-chat> on pages of another origin, which have a strict Content-Security-Policy.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';

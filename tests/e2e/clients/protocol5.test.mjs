@@ -1,4 +1,5 @@
 // A client of our own at every protocol version, over TCP, encrypted.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 

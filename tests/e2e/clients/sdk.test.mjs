@@ -1,4 +1,5 @@
 // The published JavaScript SDK, protocol version 2, over WebSocket.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 

@@ -1,5 +1,6 @@
 // Checks that any of three nodes can serve any client and any HTTP call, also
 // during an election.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 

@@ -1,4 +1,5 @@
 // Tests the transport, the tokens and the platforms of `@jindou/client` against one node.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { after, before, describe, it } from 'node:test';

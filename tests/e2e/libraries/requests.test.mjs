@@ -1,4 +1,5 @@
 // The requests with which each library sets and lists groups, and their order.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 

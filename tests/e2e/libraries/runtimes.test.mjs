@@ -1,4 +1,5 @@
 // What only one of the libraries has, and how both read the webhooks of a real node.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { createHmac } from 'node:crypto';

@@ -1,4 +1,5 @@
 // Tests which messages form a thread, and what each reader gets of it.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 

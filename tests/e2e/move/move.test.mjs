@@ -1,4 +1,5 @@
 // Tests imports with jindou-move from a mock of WuKongIM v2 into a real node.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

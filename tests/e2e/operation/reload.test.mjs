@@ -1,4 +1,5 @@
 // SIGHUP: what a running node takes over from its file.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { copyFileSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,5 @@
 // The packed @jindou/react-native shows the page /embed of a real node. Chromium is its WebView.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -184,7 +185,8 @@ for (const system of ['android', 'ios']) {
     const other = `${server.replace(/\/\/[^:]+/, '//localhost')}/embed`;
     await app.context.route(other, (x) => x.fulfill({ contentType: 'text/html', body: 'Another page' }));
     const leave = () => app.page.evaluate((url) => void setTimeout(() => location.assign(url)), other);
-    await leave();
+    // Chromium drops a second navigation to an address while the first is under way.
+    await Promise.all([app.page.waitForEvent('requestfailed', (x) => x.url() === other), leave()]);
     await becomes(() => app.decisions.at(-1), false);
     assert.deepEqual([app.page.url(), app.openedLinks, app.isCovered], [`${server}/embed`, [], false]);
     if (system === 'android') {

@@ -1,4 +1,5 @@
 // Tests that the pushes of all providers show no marks of Markdown.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 

@@ -1,5 +1,6 @@
 // Tests named manager tokens on a single node. api_cluster.test.mjs tests them
 // on three nodes.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // Tokens in the shapes that identity providers issue, and the key set that a node stores.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';

@@ -1,5 +1,6 @@
 // What clients and back ends give a node in confidence never enters its log,
 // not even at the finest level and not when it is refused.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 

@@ -1,4 +1,5 @@
 // Tests what the console shows about files.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 

@@ -1,4 +1,5 @@
 // Tests interactive and scripted use of jindou-shell against a running node.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';

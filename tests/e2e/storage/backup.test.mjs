@@ -1,4 +1,5 @@
 // A backup of a running node under load, and what is restored from it.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync,

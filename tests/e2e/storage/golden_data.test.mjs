@@ -1,5 +1,6 @@
 // Checks that data directories from released versions open without loss. They
 // are from a stopped node, from a killed node and from the members of a cluster.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';

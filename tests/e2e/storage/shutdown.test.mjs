@@ -1,4 +1,5 @@
 // What was acknowledged survives an ordered stop and a kill.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, readFileSync, rmSync,
   writeFileSync } from 'node:fs';

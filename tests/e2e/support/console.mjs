@@ -10,7 +10,8 @@ const headlessShell = '/usr/bin/chromium-headless-shell';
 export const launchBrowser = (...flags) => chromium.launch({
   executablePath: process.env.JINDOU_CHROMIUM
     ?? (existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium'),
-  args: ['--no-sandbox', '--disable-gpu', '--disable-quic',
+  // Nobody waits for the end of a zygote, so the runner would miss the processor time of the pages.
+  args: ['--no-sandbox', '--no-zygote', '--disable-gpu', '--disable-quic',
     '--no-first-run', '--disable-background-networking',
     '--disable-component-update', '--disable-sync', ...flags],
 });

@@ -1,4 +1,5 @@
 // Does what the banner says, as a new user would.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { test } from 'node:test';

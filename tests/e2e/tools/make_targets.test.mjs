@@ -37,8 +37,8 @@ test('make help names the everyday targets first, and release-check all others',
     .map((words) => matches(make(root, ...words).stdout, /^ {2}(\S+) +\S/gm));
   assert.deepEqual([...listed, ...long],
     matches(readFileSync(`${root}/Makefile`, 'utf8'), /^(\w[\w-]*):/gm));
-  assert.deepEqual(listed.slice(0, 6), ['build', 'run', 'test', 'check', 'format', 'lint']);
-  assert.ok(listed.length <= 16, 'a new long check belongs in the last section');
+  assert.deepEqual(listed.slice(0, 7), ['build', 'run', 'test', 'test-all', 'check', 'format', 'lint']);
+  assert.ok(listed.length <= 17, 'a new long check belongs in the last section');
 });
 
 test('make without a target builds', () => {

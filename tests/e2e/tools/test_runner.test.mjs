@@ -3,14 +3,13 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
-  cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync,
+  appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { getPriority, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { lanesFor, runInLanes, usesBrowser } from '../../runner/schedule.mjs';
 import { binFolder, eventually } from '../support/node_process.mjs';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -26,9 +25,13 @@ class Tree {
     t.after(() => rmSync(this.cwd, { recursive: true }));
     for (const x of ['tests/runner', 'tests/e2e/support', 'scripts/test.sh', 'scripts/test-only.sh'])
       cpSync(join(root, x), join(this.cwd, x), { recursive: true });
-    for (const x of ['build', 'build-console', 'build-demo', 'checks/fcm-schema', 'install', 'build/npm-install'])
+    for (const x of ['build', 'build-console', 'build-demo', 'checks/fcm-schema', 'install', 'build/npm-install',
+      'lint/format', 'lint/lint'])
       this.script(`scripts/${x}.sh`, `echo ${x} "$@"`);
     this.write('sdk/server/tools/bundle.mjs', '');
+    this.write('tests/CMakeLists.txt', '');
+    this.script('build/bin/jindou-vectors', '');
+    this.script('scripts/npm', '');
     this.write(fixture, fixtureHead + text);
     execFileSync('git', ['init', '-q'], this.options);
   }
@@ -41,6 +44,14 @@ class Tree {
   }
 
   script(name, line) { this.write(name, `#!/bin/bash\n${line}\n`, 0o755); }
+
+  /** Adds a gtest program, whose one test passes unless `line` replaces its output. */
+  program(name, folder, line = 'echo "[       OK ] a.b"', more = '') {
+    appendFileSync(join(this.cwd, 'tests/CMakeLists.txt'), `jindou_test(${name} ${folder} ${more})\n`);
+    this.write(`tests/${folder}/a_test.cpp`, '');
+    for (const build of ['build', 'build/asan'])
+      this.script(`${build}/tests/test_${name}`, line);
+  }
 
   /** Returns { status, stdout, stderr }. */
   run(line) { return spawnSync('bash', ['-c', line], this.options); }
@@ -60,6 +71,7 @@ class Tree {
 
 const runAll = 'node tests/runner/run.mjs tests/e2e';
 const lastLines = (text, count) => text.trimEnd().split('\n').slice(-count);
+const passedJobsIn = (text) => [...text.matchAll(/^\[.*\] ok .* s CPU {2}(\S+)/gm)].map((x) => x[1]).sort();
 const repeatsIn = (text) => [...text.matchAll(/^Repeat: (.*)/gm)].map((x) => x[1]);
 
 test('counts the tests, records the time and keeps no log of a file that passes', (t) => {
@@ -71,18 +83,16 @@ test('counts the tests, records the time and keeps no log of a file that passes'
   assert.equal(tree.run(`${runAll} --name=c`).status, 1, 'a run without a test fails');
 });
 
-test('a failed stage ends with a command that repeats only the failed test, with its seed', (t) => {
+test('a failed run ends with a command that repeats only the failed test, with its seed', (t) => {
   const tree = new Tree(t, `const seed = (await support('seed')).chooseSeed();
     test('passes', () => {});
     describe('suite', () => {
       test('also passes', () => {});
       test("ann's $1 (a/b)", (t) => t.test('inner', () => { throw new Error('drew ' + seed); }));
     });`);
-  tree.write('sdk/package.json', '{"scripts": {"test": "true"}}');
-  const first = tree.run('scripts/test.sh clients');
-  assert.equal(first.status, 1);
-  assert.match(first.stdout, /^2 passed, 2 failed$/m);
-  const again = tree.run(repeatsIn(lastLines(first.stdout, 1)[0])[0]);
+  const first = tree.run('scripts/test.sh test-all');
+  assert.deepEqual([first.status, lastLines(first.stdout, 1)], [1, ['2 passed, 2 failed']]);
+  const again = tree.run(repeatsIn(lastLines(first.stdout, 2)[0])[0]);
   assert.deepEqual([again.status, lastLines(again.stdout, 1)], [1, ['0 passed, 2 failed']]);
   assert.equal(/drew \d+/.exec(again.stdout)[0], /drew \d+/.exec(first.stdout)[0]);
 });
@@ -150,34 +160,88 @@ test('the first fetch of a process ends if the peer closes the connection at onc
   assert.deepEqual(lastLines(tree.run(runAll).stdout, 1), ['1 passed, 0 failed']);
 });
 
-test('a failed stage of gtest programs names each test that has failed or has not ended', (t) => {
-  const tree = new Tree(t);
-  tree.script('scripts/ctest', `cat <<END
-    Start 1: storage
-1/4 Test  #1: storage ..........***Failed    0.01 sec
+test('a gtest program names each test that has failed or has not ended, and the other jobs run', (t) => {
+  const tree = new Tree(t, "test('a', () => {});");
+  tree.program('storage', 'unit/storage', `cat <<END
 [ RUN      ] a.passes
 JINDOU_SEED=1
 [       OK ] a.passes (0 ms)
 [ RUN      ] all/a.fails/1
 a_test.cpp:22: JINDOU_SEED=2
 [  FAILED  ] all/a.fails/1, where GetParam() = 4 (3 ms)
-[  FAILED  ] 1 test, listed below:
-[  FAILED  ] all/a.fails/1, where GetParam() = 4
-2/4 Test  #2: node .............   Passed    0.01 sec
-3/4 Test #13: contract.1 .......***Timeout 1800.01 sec
-[ RUN      ] b.hangs
-4/4 Test  #4: vectors ..........***Failed    0.01 sec
+[ RUN      ] b.crashes
 END
 exit 8`);
-  const { status, stdout } = tree.run('scripts/test.sh unit');
-  assert.deepEqual([status, lastLines(stdout, 3)], [1, [
-    'Repeat: JINDOU_SEED=2 build/tests/test_storage --gtest_filter=all/a.fails/1',
-    'Repeat: build/tests/test_contract --gtest_filter=b.hangs',
-    "Repeat: ctest --test-dir build -R '^vectors$' --output-on-failure"]]);
+  tree.program('leak', 'leak', 'echo "[       OK ] a.b"; echo a leak; exit 1');
+  tree.program('empty', 'empty', '');
+  const { status, stdout } = tree.run('scripts/test.sh test-all');
+  assert.deepEqual([status, lastLines(stdout, 1), repeatsIn(stdout).sort()], [1, ['3 passed, 4 failed'], [
+    'JINDOU_SEED=2 build/tests/test_storage --gtest_filter=all/a.fails/1',
+    'build/tests/test_empty', 'build/tests/test_leak', 'build/tests/test_storage --gtest_filter=b.crashes']]);
+  assert.match(stdout, /^a leak$/m);
+  assert.doesNotMatch(stdout, /a\.passes/);
+});
 
-  tree.script('build/tests/test_tidy', 'printf "[  FAILED  ] %s (1 ms)\\n" c.one c.two; exit 1');
-  assert.deepEqual(lastLines(tree.run('scripts/test.sh tidy').stdout, 2),
-    ['one', 'two'].map((x) => `Repeat: build/tests/test_tidy --gtest_filter=c.${x}`));
+test('each command runs its jobs once, and CI runs those of all commands', (t) => {
+  const tree = new Tree(t, "test('a', () => {});");
+  const marked = 'tests/e2e/api/b.test.mjs';
+  tree.write(marked, `// Part of \`make test\`.\n${fixtureHead}test('a', () => {});`);
+  tree.program('actors', 'unit/actors', 'echo "[       OK ] a.$GTEST_SHARD_INDEX" | grep "[01]"', 'LONG');
+  tree.program('simulation', 'simulation');
+  const quick = ['programs', 'build_unit', 'prepare_clients', 'build_client', 'vectors', marked,
+    'build/tests/test_actors.0', 'build/tests/test_actors.1'];
+  const long = ['build', 'build/tests/test_simulation', fixture];
+  const check = ['format', 'lint', 'build_asan', 'build/asan/tests/test_actors.0', 'build/asan/tests/test_actors.1'];
+  for (const [command, jobs, count] of [['test', quick, 3], ['test-all', [...quick, ...long], 5],
+    ['check', check, 2], ['all', [...quick, ...long, ...check], 7]]) {
+    const { status, stdout } = tree.run(`scripts/test.sh ${command}`);
+    assert.deepEqual([status, passedJobsIn(stdout), lastLines(stdout, 1)],
+      [0, [...jobs].sort(), [`${count} passed, 0 failed`]], stdout);
+  }
+});
+
+test('a failed build stops only the jobs that need it', (t) => {
+  const tree = new Tree(t, "test('a', () => {});");
+  tree.program('node', 'unit/node');
+  tree.script('scripts/build.sh', '[[ $* != *test_node* ]] || { echo no such member; exit 1; }');
+  const { status, stdout } = tree.run('scripts/test.sh test-all');
+  assert.deepEqual([status, lastLines(stdout, 4)], [1, ['Not run without build_unit: 3',
+    'Logs: build/logs/tests/build_unit', 'Repeat: scripts/test.sh --stage build_unit test_node',
+    '1 passed, 4 failed']]);
+  assert.match(stdout, /^no such member$/m);
+});
+
+test('Ctrl-C ends a build, which has a low priority, and starts no further job', async (t) => {
+  const tree = new Tree(t, "test('a', () => {});");
+  tree.script('scripts/build.sh', 'sleep 600 & echo $! $(nice) >started.new; mv started.new started; wait');
+  const runner = spawn('scripts/test.sh', ['test-all'], { ...tree.options, stdio: 'ignore' });
+  const exited = once(runner, 'exit');
+  await eventually(() => existsSync(`${tree.cwd}/started`), 'the build').finally(() => runner.kill('SIGINT'));
+  assert.deepEqual(await exited, [1, null]);
+  const [pid, niceness] = readFileSync(`${tree.cwd}/started`, 'utf8').split(' ').map(Number);
+  assert.equal(niceness, Math.min(19, getPriority() + 10));
+  await eventually(() => spawnSync('cat', [`/proc/${pid}/cmdline`]).stdout.length === 0, 'the end of the build');
+  assert.deepEqual(readdirSync(`${tree.cwd}/build/test-seconds`), []);
+});
+
+test('reports the processor time of a file with its children, the dearest first', (t) => {
+  const tree = new Tree(t, `import { execFileSync } from 'node:child_process';
+    test('a', () => { execFileSync(process.execPath, ['-e', 'while (process.cpuUsage().user < 1e6);']); });`);
+  tree.write('tests/e2e/api/b.test.mjs', `${fixtureHead}test('a', () => {});`);
+  const [, seconds, name] = /^The most processor time:\n.* s +(\S+) s CPU {2}(\S+)/m
+    .exec(tree.run(`TEST_LANES=1 ${runAll}`).stdout);
+  assert.deepEqual([seconds >= 1, name], [true, fixture]);
+});
+
+test('counts the late attempts, which end after five', (t) => {
+  const tree = new Tree(t, `const { retryIfLate } = await support('eventually');
+    const failsFor = (count) => async () => { if (count-- > 0) throw new Error(); };
+    test('late', () => retryIfLate(0, failsFor(2)));
+    test('always late', () => retryIfLate(0, failsFor(5)));
+    test('early', () => retryIfLate(1e9, failsFor(1)));`);
+  const { stdout } = tree.run(runAll);
+  assert.match(stdout, /^Late attempts that were repeated: 6, in tests\/e2e\/api\/a\.test\.mjs \(6\)$/m);
+  assert.deepEqual(lastLines(stdout, 1), ['1 passed, 2 failed']);
 });
 
 test('test-only.sh builds and runs the tests of a subject, and no others', (t) => {
@@ -194,37 +258,4 @@ test('test-only.sh builds and runs the tests of a subject, and no others', (t) =
   }
   assert.equal(tree.run('CODE=1 scripts/test-only.sh marks').status, 1);
   assert.equal(tree.run('scripts/test-only.sh marks mraks').status, 2);
-});
-
-test('CI runs each stage of `make test` and `make check`', () => {
-  const text = readFileSync(join(root, 'scripts/test.sh'), 'utf8');
-  const stagesOf = (name) => new RegExp(`\\[${name}\\]="(.*)"`).exec(text)[1].split(' ');
-  assert.deepEqual(new Set(stagesOf('all')), new Set([...stagesOf('test'), ...stagesOf('check')]));
-});
-
-test('starts the longest files first, and only one browser at a time', async () => {
-  const jobs = [{ name: 'short', seconds: 1 }, { name: 'long', seconds: 9 }, { name: 'small', bytes: 1 },
-    { name: 'large', bytes: 9 }, { name: 'page', seconds: 2, usesBrowser: true },
-    { name: 'console', seconds: 3, usesBrowser: true }];
-  const running = [];
-  const starts = [];
-  await runInLanes(jobs, 3, async ({ name }) => {
-    running.push(name);
-    starts.push(running.join(' '));
-    await new Promise(setImmediate);
-    running.splice(running.indexOf(name), 1);
-  });
-  assert.deepEqual(starts, ['console', 'console large', 'console large small', 'large small page',
-    'small page long', 'page long short']);
-});
-
-test('knows the files that start a browser, also through a shared module', () => {
-  assert.deepEqual(['shell/console', 'clients/demo_cluster', 'security/console_access']
-    .map((x) => usesBrowser(join(root, `tests/e2e/${x}.test.mjs`))), [true, true, false]);
-});
-
-test('runs fewer files at once if memory is short, but at least one', () => {
-  assert.ok(lanesFor(8, 2 ** 40) >= 8);
-  assert.ok(lanesFor(8, 2 ** 32) < 8);
-  assert.equal(lanesFor(8, 0), 1);
 });

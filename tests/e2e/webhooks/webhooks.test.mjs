@@ -1,5 +1,6 @@
 // Checks that webhooks have the same bodies as in v2, and that none is lost
 // when the node or the receiver fails.
+// Part of `make test`.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
