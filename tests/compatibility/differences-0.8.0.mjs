@@ -1,0 +1,24 @@
+// The tests of release 0.8.0 that fail with this build. tests/README.md describes the fields.
+const pinsPage = (file, test, ...copy) => ({ file, test, copy,
+  reason: 'The test pins a description of its release, which lacks the additions.' });
+
+const cardField = '      "properties": {\n       "card": {';
+
+export const everywhere = [{
+  // As entries of the list, 23 tests would each first wait a minute for the old format.
+  reason: 'The tests pin the store format of their release.',
+  replace: [['const newestFormat = 13;', 'const newestFormat = 14;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
+  reason: 'The tests compare /message/choice with a closed schema, which lacks the verdict and the epoch.',
+  replace: [[`      "additionalProperties": false,\n${cardField}`, cardField, 'actors/http/api/openapi.json']] }];
+
+export default [
+  pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
+    'actors/http/api/openapi.json'),
+  pinsPage('js_client/types.test.mjs', 'has the types of the calls that the node describes',
+    'sdk/client/src/openapi.ts', 'docs/reference/client-calls.md', 'actors/http/api/openapi.json'),
+  pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
+    'docs/reference/shell-commands.md'),
+  { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
+    reason: 'The test pins the list of features of its release, which lacks card_versions.',
+    replace: [['cards: 0, lines: 0,', 'cards: 0, card_versions: 1, lines: 0,']] },
+];
