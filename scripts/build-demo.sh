@@ -40,11 +40,11 @@ scripts jindou-chat=src/main.ts embed=src/embed/main.ts --define:WITHOUT_DEMO=tr
   --output "$to/client/jindou-chat.js" -- "$to/client/jindou-chat.js"
 cp static/embed.html "$to/client/"
 
-# The parts that src/lazy.ts loads. Only the first two have libraries.
+# The parts that src/lazy.ts loads. Only the first two have libraries. Version 0.8.0 loads `threads`.
 scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --outdir="$to/client/jindou-chat"
 bundle typed=src/text/typed.ts emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts \
   pictures=src/parts/pictures.ts link_previews=src/text/link_previews.ts \
-  cards=../client/src/cards.ts threads=../client/src/threads.ts \
+  cards=../client/src/cards.ts threads{,2}=../client/src/threads.ts \
   --format=esm --outdir="$to/client/jindou-chat"
 # English is in every script.
 languages=()

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
+import { openThread } from '../build/threads.js';
 import { row } from './chats.mjs';
 import { group, GroupNode } from './fake_groups.mjs';
 import { memory, shown } from './fake_node.mjs';
@@ -21,6 +22,7 @@ async function withUnsent(t, options) {
   chat.cut();
   chat.send(g, 'old text');
   chat.setDraft(g, 'old draft');
+  openThread(chat, g, 1).setDraft('old answer');
   await node.pass(2000);
   return { node, chat };
 }

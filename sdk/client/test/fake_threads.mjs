@@ -5,6 +5,9 @@ import { FakeNode } from './fake_node.mjs';
 export class FakeThreads extends FakeNode {
   all = [];
   hiddenTo = 0;
+  /** Further fields of the chat's row. */
+  summary = {};
+  epoch = 0;
   features = { threads: 1 };
   /** Returns how long a request or a response is under way. */
   delayMs = () => 0;
@@ -14,10 +17,11 @@ export class FakeThreads extends FakeNode {
     const routes = {
       '/features': () => this.features,
       '/channel/get': () => ({ channels: [] }),
-      '/conversation/sync': (x) => ({ removed: [], cursor: 'c', more: 0,
+      '/conversation/sync': (x) => ({ removed: [], cursor: `c${this.epoch}`, more: 0,
+        ...(x.cursor && x.cursor !== `c${this.epoch}` && { reset: 1, reset_reason: 'content_epoch' }),
         conversations: [conversation(this.all.length, { channel_id: 'ann', channel_type: 1,
           recents: this.read().slice(-x.msg_count), extra_version: this.extras.length,
-          hidden_to_seq: this.hiddenTo })] }),
+          hidden_to_seq: this.hiddenTo, ...this.summary })] }),
       '/messages': (x) => ({ messages: this.read((seq) => x.message_seqs.includes(seq)) }),
       '/channel/messagesync': (x) => this.history(x),
       '/message/extra/sync': this.routes['/message/extra/sync'],
@@ -27,7 +31,7 @@ export class FakeThreads extends FakeNode {
     for (const [path, respond] of Object.entries(routes)) {
       this.routes[path] = async (body) => {
         await travel();
-        const response = Response.json(respond(body));
+        const response = Response.json(respond(body), { headers: { 'X-WK-Content-Epoch': this.epoch } });
         await travel();
         return response;
       };
@@ -49,6 +53,12 @@ export class FakeThreads extends FakeNode {
   recall(seq) {
     Object.assign(this.all[seq - 1], { is_deleted: 1, payload: '' });
     this.extras.push({ message_seq: seq, revoke: 1 });
+  }
+
+  /** Restores a backup that ends with `seq`. Other messages then take the numbers after it. */
+  restoreTo(seq) {
+    this.epoch += 1;
+    this.all.slice(seq).forEach((x) => Object.assign(x, { message_idstr: `80${x.message_seq}` }));
   }
 
   /** Replaces a payload by one without a quote. */

@@ -4,7 +4,7 @@ import { it } from 'node:test';
 
 import { chooseSeed } from '../../../tests/e2e/support/seed.mjs';
 import { openThread } from '../build/threads.js';
-import { chatState, conversation, message, seqs } from './chats.mjs';
+import { chatState, conversation, message, row, seqs } from './chats.mjs';
 import { memory, person } from './fake_node.mjs';
 import { FakeThreads } from './fake_threads.mjs';
 
@@ -147,6 +147,148 @@ it('counts a partly loaded thread whose root is hidden', async (t) => {
   }
 });
 
+/** Waits for a promise of a thread, while the fake clock runs. */
+const done = (node, work) => Promise.all([work, node.pass()]);
+
+const layouts = {
+  dense: [0, ...Array(300).fill(1)],
+  sparse: [0, ...plain(3000).map((_, i) => Number(i % 20 === 0))],
+  'in two bursts': [0, ...Array(200).fill(1), ...plain(3000), ...Array(30).fill(1), ...plain(500)],
+};
+
+for (const [name, parents] of Object.entries(layouts)) {
+  it(`opens at the newest or at any reply, and pages in both directions: ${name}`, async (t) => {
+    const { node, chat } = await opened(t, parents);
+    const all = node.repliesOf(1).map((x) => x.message_seq);
+    const thread = openThread(chat, ann, all.at(-1));
+    const shown = () => seqs(thread.view().replies);
+    await done(node, thread.open());
+    assert.deepEqual([shown(), thread.view().hasOlder, thread.view().hasMore, thread.view().count],
+      [all.slice(-shown().length), true, false, all.length]);
+    assert.ok(shown().length >= 20 && shown().length <= 100 && node.takeReads().length <= 8);
+
+    await done(node, thread.open(all[70]));
+    assert.ok(shown().includes(all[70]) && thread.view().hasMore);
+    for (const [has, load] of [['hasOlder', 'loadOlder'], ['hasMore', 'loadNewer']]) {
+      for (let i = 0; i < 20 && thread.view()[has]; i += 1) {
+        await done(node, thread[load]());
+        const start = all.indexOf(shown()[0]);
+        assert.deepEqual(shown(), all.slice(start, start + shown().length));
+      }
+    }
+    node.takeReads();
+    await thread.open(1);
+    assert.deepEqual([shown(), node.takeReads()], [all, []]);
+  });
+}
+
+it('drops the newest replies when the user pages back beyond 2,000', async (t) => {
+  const { node, chat } = await opened(t, [0, ...Array(2100).fill(1)]);
+  const thread = openThread(chat, ann, 1);
+  await done(node, thread.open());
+  for (let i = 0; i < 50 && thread.view().hasOlder; i += 1)
+    await Promise.all([thread.loadOlder(), node.pass(200)]);
+  const { replies, hasOlder, hasMore } = thread.view();
+  assert.deepEqual([replies[0].seq, replies.length, hasOlder, hasMore], [2, 2000, false, true]);
+});
+
+it('rejects an opening that the node rejects, and ends one at close', async (t) => {
+  const { node, chat } = await opened(t, layouts.dense);
+  node.routes['/message/thread'] = () => Response.json({}, { status: 403 });
+  const thread = openThread(chat, ann, 1);
+  await done(node, assert.rejects(thread.open(), { status: 403 }));
+  const opening = thread.open();
+  thread.close();
+  await opening;
+});
+
+const line = (red_dot) => ({ ...row(3, { type: 1100, action: 'status' }), from_uid: '', header: { red_dot } });
+const between = [
+  ['a recalled reply', { thread_root_seq: 1, is_deleted: 1, payload: '' }, 4],
+  ['a recalled message', { is_deleted: 1, payload: '' }, 4],
+  ['a status line', line(0), 4],
+  ['an own reply in another thread', { from_uid: 'me' }, 4],
+  ['a status line that counts as unread', line(1), 2],
+  ['an unseen message', {}, 2],
+  ['an unseen reply', { thread_root_seq: 1 }, 2],
+];
+
+for (const [name, fields, readTo] of between) {
+  it(`${readTo === 4 ? 'reads on after' : 'stops reading at'} ${name}`, async (t) => {
+    // The timeline has only the last 30 messages.
+    const { node, chat } = await opened(t, [0, 1, 0, 1, ...plain(40)]);
+    Object.assign(node.all[2], fields);
+    const thread = openThread(chat, ann, 1);
+    await node.pass();
+    thread.markRead([1, 2]);
+    thread.markRead([4]);
+    await node.pass();
+    assert.deepEqual([chat.summary(ann).readTo, thread.view().readTo], [readTo, 4]);
+  });
+}
+
+it('opens at the first reply that the user has not seen', async (t) => {
+  const { node, chat } = await opened(t, [0, 0, ...Array(300).fill(1)]);
+  node.summary = { unread: 302 };
+  chat.refresh();
+  await node.pass();
+  const first = openThread(chat, ann, 1);
+  first.markRead([150]);
+  first.close();
+  const thread = openThread(chat, ann, 1);
+  await done(node, thread.open('unread'));
+  const { replies, unread } = thread.view();
+  assert.deepEqual([replies.at(-unread).seq, chat.summary(ann).readTo], [151, 0]);
+});
+
+const draftIn = (chat, root, { draft, draftDetails } = openThread(chat, ann, root).view()) =>
+  [draft, draftDetails?.replySeq];
+
+it('keeps a draft through a reload, for its user and until the logout', async (t) => {
+  const options = { storage: memory(), keepChats: true, uid: 'me' };
+  const { node, chat } = await opened(t, [0, 1, 0, 3], options);
+  openThread(chat, ann, 1).setDraft('Secret', { replySeq: 2 });
+  openThread(chat, ann, 3).setDraft('Sent');
+  openThread(chat, ann, 3).setDraft('');
+  await done(node, chat.close());
+  const next = await node.start({ ...options, offline: true });
+  const other = await node.start({ ...options, uid: 'you', offline: true });
+  assert.deepEqual([draftIn(next, 1), draftIn(next, 3), next.summary(ann).draft, draftIn(other, 1)],
+    [['Secret', 2], ['', undefined], '', ['', undefined]]);
+  assert.doesNotMatch(JSON.stringify(node.calls), /Secret/);
+  await done(node, next.logout());
+  assert.doesNotMatch([...options.storage.values.values()].join(), /Secret/);
+});
+
+it('keeps the 100 newest drafts', async (t) => {
+  const { chat } = await opened(t, plain(101));
+  plain(101).forEach((_, i) => openThread(chat, ann, i + 1).setDraft('Text'));
+  assert.deepEqual([draftIn(chat, 1)[0], draftIn(chat, 2)[0]], ['', 'Text']);
+});
+
+for (const reloads of [false, true]) {
+  it(`moves no draft and no quote to another message after a restore${reloads ? ' and a reload' : ''}`, async (t) => {
+    const options = { storage: memory(), uid: 'me' };
+    let { node, chat } = await opened(t, [0, 1, 0, 3], options);
+    openThread(chat, ann, 1).setDraft('Kept root', { replySeq: 2 });
+    openThread(chat, ann, 3).setDraft('Lost root');
+    chat.cut();
+    chat.setDraft(ann, 'In the chat', { replySeq: 3 });
+    node.restoreTo(1);
+    node.summary = { draft: 'In the chat' };
+    if (reloads) {
+      await done(node, chat.close());
+      chat = await node.start(options);
+    }
+    chat.restore();
+    await node.pass(2000);
+    await done(node, chat.open(ann));
+    const { draft, draftDetails } = chat.summary(ann);
+    assert.deepEqual([draftIn(chat, 1), draftIn(chat, 3), [draft, draftDetails]],
+      [['Kept root', undefined], ['', undefined], ['In the chat', undefined]]);
+  });
+}
+
 const firstSeed = chooseSeed(1);
 for (let seed = firstSeed; seed < firstSeed + 5; seed += 1) {
   it(`agrees with the node after random changes, late responses and reloads (${seed})`, async (t) => {
@@ -168,6 +310,7 @@ for (let seed = firstSeed; seed < firstSeed + 5; seed += 1) {
       () => node.edit(any()),
       () => { node.hiddenTo += below(3); },
       () => chat.refresh(),
+      () => ignore(below(2) ? thread.loadOlder() : thread.open(below(2) * any())),
       () => chat.message(ann, singles[singles.push(any()) - 1]),
       () => ignore(below(2) ? chat.loadOlder(ann) : chat.open(ann, below(2) * any())),
       async () => {
@@ -191,6 +334,7 @@ for (let seed = firstSeed; seed < firstSeed + 5; seed += 1) {
         chat.refresh();
         if (thread.view().hasMore)
           thread.loadMore();
+        ignore(thread.loadOlder());
         await node.pass(600);
       }
       for (const x of [...chat.timeline(ann).messages, ...singles.flatMap((y) => chat.message(ann, y) ?? [])])

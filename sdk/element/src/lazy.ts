@@ -2,7 +2,7 @@
 //
 // A part can come from a node of another version. So it imports no Preact and shares no state with
 // the element, and a part whose exports change their meaning needs a new name. `cards` and
-// `threads` read private fields of the client, so they also need one when those fields change.
+// `threads2` read private fields of the client, so they also need one when those fields change.
 import { useRef } from 'preact/hooks';
 
 import { Store, useChanges } from './store';
@@ -20,7 +20,7 @@ interface Parts {
   pictures: typeof import('./parts/pictures');
   recorder: typeof import('./conversation/files/recorder');
   cards: typeof import('@jindou/client/cards');
-  threads: typeof import('@jindou/client/threads');
+  threads2: typeof import('@jindou/client/threads');
 }
 
 type Name = keyof Parts;
@@ -91,7 +91,7 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
       pictures: () => import('./parts/pictures'),
       recorder: () => import('./conversation/files/recorder'),
       cards: () => import('@jindou/client/cards'),
-      threads: () => import('@jindou/client/threads'),
+      threads2: () => import('@jindou/client/threads'),
     };
     return importBundled(name, attempt, imports[name]);
   }

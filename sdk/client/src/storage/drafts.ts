@@ -23,6 +23,8 @@ interface Draft extends OwnDraft, DraftDetails, Stamp {
   chat: ChatId;
   /** Without it, the draft is still due. `device` is for one that the node must not get. */
   keeper?: 'node' | 'device';
+  /** The content epoch of `replySeq`. A restore from a backup uses that number again. */
+  epoch?: string;
 }
 
 const keyOf = (chat: ChatId) => `draft ${chatKey(chat)}`;
@@ -62,7 +64,9 @@ export class Drafts {
       before && !before.keeper
         ? before.seen
         : withSeen(before?.seen, before?.keeper === 'node' ? before.text : this.ofNode(chat));
-    const draft = { chat: this.session.list.of(chat).state.chat, text, seen, replySeq, mentioned };
+    const { api, list } = this.session;
+    const epoch = (before?.replySeq === replySeq && before?.epoch) || api.epoch;
+    const draft = { chat: list.of(chat).state.chat, text, seen, replySeq, mentioned, epoch };
     this.put(draft);
     if (this.session.status === 'online') this.checkedAt.set(draft, Date.now());
     clearTimeout(this.timer);
@@ -99,6 +103,9 @@ export class Drafts {
 
   /** Follows the changes of other devices, and repeats the reports that have failed. */
   afterSync(): void {
+    for (const x of this.all.values())
+      if (x.replySeq && x.epoch && x.epoch !== this.session.api.epoch)
+        this.put(Object.assign(x, { replySeq: undefined }));
     for (const x of this.settled) {
       const isEmpty = !x.text && !x.replySeq;
       if (this.isCurrent(x) && (isEmpty || this.isReplaced(x))) this.drop(x.chat);

@@ -58,6 +58,7 @@ export class Generations {
     const { list, persistence, directory, files } = this.session;
     persistence.waiting.discardAll(group);
     persistence.drafts.drop(group);
+    persistence.threadDrafts.drop(group);
     directory.forget(group);
     files.forget(group);
     list.remove(group, 'erased');

@@ -8,6 +8,7 @@ import { Generations } from './generations.js';
 import { UserStorage, within } from './storage.js';
 import { StoredChats } from './stored_chats.js';
 import { StoredOutbox } from './stored_outbox.js';
+import { ThreadDrafts } from './thread_drafts.js';
 import { Waiting } from './waiting.js';
 import { WaitingFiles } from './waiting_files.js';
 
@@ -17,6 +18,7 @@ const closeWaitMs = 10_000;
 /** Keeps what a session must not lose: in the storage while it runs, and when it is closed. */
 export class Persistence {
   readonly drafts: Drafts;
+  readonly threadDrafts: ThreadDrafts;
   readonly waiting: Waiting;
   readonly files: WaitingFiles;
   readonly generations: Generations;
@@ -42,6 +44,7 @@ export class Persistence {
     const { storage, keepChats } = session.options;
     this.storage = new UserStorage(storage, (x) => session.failed(x));
     this.drafts = new Drafts(session, this.storage);
+    this.threadDrafts = new ThreadDrafts(this.storage);
     this.waiting = new Waiting(session);
     this.files = new WaitingFiles(session);
     this.generations = new Generations(session);
@@ -169,6 +172,7 @@ export class Persistence {
   private dropRestored(outbox: StoredOutbox): void {
     outbox.dropRestored();
     this.drafts.dropRestored();
+    this.threadDrafts.all.clear();
     if (this.chats?.restored) this.session.api.endForOtherUser();
   }
 
@@ -186,7 +190,12 @@ export class Persistence {
     const { session, storage } = this;
     outbox.start();
     await storage.soon(
-      Promise.all([this.chats?.restore(), outbox.restore(), this.drafts.restore()])
+      Promise.all([
+        this.chats?.restore(),
+        outbox.restore(),
+        this.drafts.restore(),
+        this.threadDrafts.restore(this.generations),
+      ])
         .catch((error: unknown) => session.failed(error))
         .then(() => session.changed()),
     );

@@ -1,5 +1,6 @@
 // Takes the place of the text field while the user cannot write.
 import type { ChatId } from '@jindou/client';
+import type { Thread } from '@jindou/client/threads';
 
 import { useSession } from '../frame/session';
 import { IconButton } from '../parts/icon';
@@ -8,9 +9,9 @@ import { barrierText } from './rights';
 import { useWriting } from './writing';
 
 /** The draft returns to the text field when the user can write again. */
-function KeptDraft({ id, rootSeq }: { id: ChatId; rootSeq?: number }) {
+function KeptDraft({ id, thread }: { id: ChatId; thread?: Thread }) {
   const { t, root, attempt, showSuccess } = useSession();
-  const { text, dir, clear } = useWriting(id, undefined, rootSeq);
+  const { text, dir, clear } = useWriting(id, undefined, thread);
   // A page without HTTPS has no clipboard.
   const clipboard = navigator.clipboard as Clipboard | undefined;
   function discard() {
@@ -35,11 +36,11 @@ function KeptDraft({ id, rootSeq }: { id: ChatId; rootSeq?: number }) {
   ) : null;
 }
 
-export function Barrier({ id, rootSeq, reason }: { id: ChatId; rootSeq?: number; reason: Label }) {
+export function Barrier({ id, thread, reason }: { id: ChatId; thread?: Thread; reason: Label }) {
   const { chat, t, attempt } = useSession();
   return (
     <>
-      <KeptDraft id={id} rootSeq={rootSeq} />
+      <KeptDraft id={id} thread={thread} />
       <p class="barrier" role="status">
         {barrierText(chat, t, id, reason)}
         {reason === 'youBlocked' && (

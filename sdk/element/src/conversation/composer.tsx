@@ -1,4 +1,5 @@
 import type { ChatId, ChatMessage } from '@jindou/client';
+import type { Thread } from '@jindou/client/threads';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -36,8 +37,8 @@ interface Props {
   id: ChatId;
   /** Is true in the first render of the chat. The text field can also appear later. */
   opensChat: boolean;
-  /** Is set in the panel of a thread. Without `replyTo`, nothing can be sent there. */
-  thread?: { rootSeq: number; messages: readonly ChatMessage[]; replyTo?: ChatMessage };
+  /** Is set in the panel of a thread. */
+  thread?: Thread;
   target?: Target;
   onTarget: (x?: Target) => void;
 }
@@ -71,10 +72,11 @@ function TargetBar({ target, onCancel }: { target: Target; onCancel: () => void 
 function Composer({ id, opensChat, thread, target, onTarget }: Props) {
   const { chat, can, t, has, root, route, dialog, mayFocus, showFailure } = useSession();
   const field = useRef<HTMLTextAreaElement>(null);
-  const writing = useWriting(id, target, thread?.rootSeq);
+  const view = thread?.view();
+  const writing = useWriting(id, target, thread);
   const { text, edited: editing, quoted } = writing;
   // The user may not have seen the messages outside of the thread.
-  const reply = { replyTo: quoted ?? thread?.replyTo, keepUnread: !!thread };
+  const reply = { replyTo: quoted ?? view?.replyTo, keepUnread: !!thread };
   const canSend = !thread || !!reply.replyTo;
   const [savesEdit, setSaving] = useState(false);
   const [records, setRecords] = useState(false);
@@ -84,7 +86,7 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
     ? { kind: 'edit', message: editing }
     : quoted && { kind: 'reply', message: quoted };
   const suggestions = useSuggestions(id, field, text, onInput);
-  const { uploads, offered, dragging } = useUploads(id, thread?.rootSeq);
+  const { uploads, offered, dragging } = useUploads(id, view && (view.root?.id ?? view.rootSeq));
   const saving = savesEdit || uploads.isSending;
   const hasFiles = !editing && uploads.value.length > 0;
   const isCaption = !editing && !!captionedOf(uploads.value);
@@ -215,7 +217,7 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
     if (event.key === 'Enter' && hasKeyboard()) {
       submit(event);
     } else if (event.key === 'ArrowUp' && !text && !shown && can.edit && has('edits')) {
-      const { messages } = thread ?? chat.timeline(id);
+      const messages = view ? [view.root ?? [], view.replies].flat() : chat.timeline(id).messages;
       const message = messages.filter((x) => isEditable(x) && mayChange(chat, x, 'edit')).at(-1);
       event.preventDefault();
       onTarget(message && { kind: 'edit', message });
@@ -288,7 +290,7 @@ export function ComposerOrBarrier(props: Omit<Props, 'opensChat'>) {
   const renders = useRef(0);
   renders.current += 1;
   return barrier ? (
-    <Barrier id={id} rootSeq={props.thread?.rootSeq} reason={barrier} />
+    <Barrier id={id} thread={props.thread} reason={barrier} />
   ) : (
     <Composer {...props} opensChat={renders.current === 1} />
   );

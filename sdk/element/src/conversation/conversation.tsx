@@ -13,7 +13,8 @@ import { ComposerOrBarrier } from './composer';
 import { Details } from './details';
 import { VoiceOutput } from './files/voice_player';
 import { PinBar } from './pins';
-import { ThreadPanel } from './thread';
+import type { Source } from './source';
+import { ThreadPanel, type ThreadRoute } from './thread';
 import { Timeline } from './timeline';
 
 const pollMs = 2000;
@@ -28,7 +29,7 @@ export interface Target {
 }
 
 /** What is open beside the messages, or in their place: the details or a thread. */
-type Panel = 'details' | { rootSeq: number; openerSeq: number };
+type Panel = 'details' | ThreadRoute;
 
 function Subtitle({ id }: { id: ChatId }) {
   const session = useSession();
@@ -89,11 +90,22 @@ export function Conversation({ id }: { id: ChatId }) {
   const hasThreads = has('threads') && has('replies') && chat.features().threads;
   const thread = hasThreads && !showsDetails && panel;
   const openThread = useCallback(
-    (x: ChatMessage) => setPanel({ rootSeq: x.threadRoot ?? x.seq, openerSeq: x.seq }),
+    (x: ChatMessage) =>
+      setPanel({ rootSeq: x.threadRoot ?? x.seq, opener: x, at: x.threadRoot && x.seq }),
     [],
   );
   const header = useRef<HTMLElement>(null);
   const summary = chat.summary(id);
+  const source: Source = {
+    ...summary,
+    ...chat.timeline(id),
+    route: route.value,
+    // A press on a card, or a reply in a thread, must not skip the unread messages.
+    sent: summary.last?.keepsUnread ? undefined : summary.last,
+    open: (around) => chat.open(id, around),
+    loadOlder: () => chat.loadOlder(id),
+    loadNewer: () => chat.loadNewer(id),
+  };
   usePolling(id);
   // No notice names the new name of a member, but the list of members has it after each change.
   if (summary.memberCount > 0 && summary.memberCount <= namedGroupMax) chat.members(id);
@@ -157,7 +169,12 @@ export function Conversation({ id }: { id: ChatId }) {
           <PinBar id={id} />
         </Boundary>
         <VoiceOutput />
-        <Timeline id={id} onThread={hasThreads ? openThread : undefined} onTarget={setTarget} />
+        <Timeline
+          id={id}
+          source={source}
+          onThread={hasThreads ? openThread : undefined}
+          onTarget={setTarget}
+        />
         <ComposerOrBarrier id={id} target={target} onTarget={setTarget} />
       </section>
       {showsDetails && has('details') && <Details id={id} onClose={closeDetails} />}
@@ -165,8 +182,9 @@ export function Conversation({ id }: { id: ChatId }) {
         <ThreadPanel
           key={thread.rootSeq}
           id={id}
-          rootSeq={thread.rootSeq}
-          onClose={() => closeThread(`[data-seq="${thread.openerSeq}"]`)}
+          route={thread}
+          onRoute={setPanel}
+          onClose={() => closeThread(`[data-seq="${thread.opener.seq}"]`)}
         />
       )}
     </>

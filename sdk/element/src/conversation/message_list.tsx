@@ -32,25 +32,24 @@ export interface ListProps {
   id: ChatId;
   onTarget: (x: Target) => void;
   onThread?: (x: ChatMessage) => void;
+  /** Is set if the list shows a thread. `count` stands above the first reply. */
+  thread?: { rootSeq: number; first?: ChatMessage; count: number };
 }
 
 interface Props extends ListProps {
   messages: readonly ChatMessage[];
   /** The messages from `start` to `end` are rendered. */
   place: ReturnType<typeof useScrolling> & { start: number; end: number; lastOnScreen?: string };
-  /** The message that has a line with `dividerText` above it. */
-  dividerSeq?: number;
-  dividerText: string;
+  /** The message that has the line for new messages above it. */
+  unreadSeq?: number;
   markedSeq?: number;
-  /** Is set if the list shows a thread. */
-  rootSeq?: number;
   /** These scroll with the messages, and the children lie over them. */
   before: ComponentChildren;
   after: ComponentChildren;
   children?: ComponentChildren;
 }
 
-export function MessageList({ id, messages, place, dividerSeq, ...props }: Props) {
+export function MessageList({ id, messages, place, unreadSeq, thread, ...props }: Props) {
   const session = useSession();
   const { chat, can, t, has } = session;
   const { box, start, end } = place;
@@ -87,7 +86,8 @@ export function MessageList({ id, messages, place, dividerSeq, ...props }: Props
           {dayText(t, x.time)}
         </p>
       )}
-      {x.seq === dividerSeq && <p class="unread-line">{props.dividerText}</p>}
+      {x === thread?.first && <p class="unread-line count">{t('replyCount', thread.count)}</p>}
+      {x.seq === unreadSeq && <p class="unread-line">{t('newMessages')}</p>}
       {isHiddenLine(session, x) ? (
         <HiddenLine message={x} />
       ) : (
@@ -95,7 +95,7 @@ export function MessageList({ id, messages, place, dividerSeq, ...props }: Props
           {...rightsFor(x)}
           onTarget={props.onTarget}
           onThread={props.onThread}
-          rootSeq={props.rootSeq}
+          rootSeq={thread?.rootSeq}
           isLine={isSystemLine(chat, x)}
           isCard={has('cards') && chat.isCard(x)}
           t={t}
@@ -103,7 +103,7 @@ export function MessageList({ id, messages, place, dividerSeq, ...props }: Props
           role={x.from && has('admin-badges') ? chat.roleOf(id, x.from) : 'member'}
           logo={chat.profile(x.from).logo}
           logoUrl={chat.profile(x.from).logoUrl}
-          first={!continues(chat, messages[i - 1], x) || x.seq === dividerSeq}
+          first={!continues(chat, messages[i - 1], x) || x.seq === unreadSeq || x === thread?.first}
           reactions={chat.reactions(x)}
           url={can.profiles ? chat.previewUrl(x) : ''}
           {...countsOf(can.profiles ? chat.receipt(x) : undefined)}
@@ -124,6 +124,8 @@ export function MessageList({ id, messages, place, dividerSeq, ...props }: Props
         part="messages"
         ref={box}
         onScroll={place.onScroll}
+        onPointerOver={(e) => place.hold((e.target as Element).closest('.stop-answer'))}
+        onPointerOut={() => place.hold(null)}
         role="log"
         aria-live="off"
         aria-label={t('messages')}

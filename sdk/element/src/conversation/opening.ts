@@ -1,9 +1,10 @@
 // Loads the part of a chat that the user wants to see.
-import { type Chat, type ChatId, chatKey } from '@jindou/client';
+import type { Chat, ChatId } from '@jindou/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { type Route, useSession } from '../frame/session';
 import type { Spot } from './scrolling';
+import type { Source } from './source';
 
 /** Returns the wait after `failures` failures in a row. */
 const retryMs = (failures: number) => Math.min(1500 * 2 ** failures, 60_000);
@@ -19,27 +20,28 @@ interface Goal {
 
 const spotsOf = new WeakMap<Chat, Map<string, Spot>>();
 
-/** Notes where the user has left a chat. Without `spot`, that was its end. */
-export function noteSpot(chat: Chat, id: ChatId, spot?: Spot) {
+/** Notes where the user has left a list. Without `spot`, that was its end. */
+export function noteSpot(chat: Chat, key: string, spot?: Spot) {
   const all = spotsOf.get(chat) ?? new Map<string, Spot>();
   spotsOf.set(chat, all);
-  if (spot) all.set(chatKey(id), spot);
-  else all.delete(chatKey(id));
+  if (spot) all.set(key, spot);
+  else all.delete(key);
 }
 
-/** The message can be gone, for example with a deleted chat. */
-function spotIn(chat: Chat, id: ChatId): Spot | undefined {
-  const spot = spotsOf.get(chat)?.get(chatKey(id));
-  return chat.timeline(id).messages.some((x) => x.seq === spot?.at) ? spot : undefined;
+/** The message can be gone, for example with a deleted chat. A thread is loaded anew. */
+function spotIn(chat: Chat, { key, messages, thread }: Source): Spot | undefined {
+  const spot = spotsOf.get(chat)?.get(key);
+  return thread || messages.some((x) => x.seq === spot?.at) ? spot : undefined;
 }
 
 /** `shown` is a new object whenever the messages for a new goal are loaded. */
-export function useOpening(id: ChatId) {
-  const { chat, can, route, active } = useSession();
+export function useOpening(id: ChatId, source: Source) {
+  const { chat, can, active } = useSession();
+  const { route, loaded, hasNewer, thread } = source;
   const [newest, setNewest] = useState<Goal>();
-  const [entry] = useState(() => ({ route: route.value, spot: spotIn(chat, id) }));
-  const spot = entry.route === route.value && !route.value.at ? entry.spot : undefined;
-  const goal: Goal = newest?.leaves === route.value ? newest : (spot ?? route.value);
+  const [entry] = useState(() => ({ route, spot: spotIn(chat, source) }));
+  const spot = entry.route === route && !route.at ? entry.spot : undefined;
+  const goal: Goal = newest?.leaves === route ? newest : (spot ?? route);
   const [state, setState] = useState<{ shown?: Goal; failure?: unknown }>({});
   const [attempts, setAttempts] = useState(0);
   const retries = state.failure !== undefined && chat.status === 'online';
@@ -55,18 +57,17 @@ export function useOpening(id: ChatId) {
 
   useLayoutEffect(() => {
     let current = true;
-    const { loaded, hasNewer } = chat.timeline(id);
     // Without the client API, the node has no read position that is worth going back to.
     const skips = !!goal.leaves || (!can.profiles && !loaded && !goal.at);
     const loading =
-      skips && loaded && !hasNewer
+      skips && loaded && !hasNewer && !thread
         ? Promise.resolve()
-        : chat.open(id, skips ? undefined : (goal.at ?? 'unread'));
+        : source.open(skips ? undefined : (goal.at ?? 'unread'));
     loading.then(
       () => {
         if (!current) return;
         failures.current = 0;
-        if (skips && active !== false) chat.markRead(id);
+        if (skips && !thread && active !== false) chat.markRead(id);
         setState({ shown: goal });
       },
       (failure: unknown) => current && setState(({ shown }) => ({ shown, failure })),
@@ -84,7 +85,7 @@ export function useOpening(id: ChatId) {
   return {
     ...state,
     isLoading: state.shown !== goal && state.failure === undefined,
-    toNewest: () => setNewest({ leaves: route.value }),
+    toNewest: () => setNewest({ leaves: route }),
   };
 }
 

@@ -1,5 +1,6 @@
 // Marks the messages as read that the user has seen, and no others.
 import type { Chat, ChatId, ChatMessage } from '@jindou/client';
+import type { Thread } from '@jindou/client/threads';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -23,8 +24,8 @@ interface Options {
   isPlaced: () => boolean;
   /** The message that a search or a quote has led to. */
   at?: number;
-  /** Is true if the list leaves out messages of the chat, as a thread does. */
-  hasGaps?: boolean;
+  /** Is set if the list shows a thread. */
+  thread?: Thread;
 }
 
 export function useReading(id: ChatId, box: { current: HTMLElement | null }, options: Options) {
@@ -41,20 +42,14 @@ export function useReading(id: ChatId, box: { current: HTMLElement | null }, opt
   Object.assign(state, { options, active });
 
   function mark() {
-    const { messages, isPlaced, at = 0, hasGaps } = state.options;
+    const { messages, isPlaced, at = 0, thread } = state.options;
     if (state.active === false || !state.attention?.isPresent(!!state.active)) return;
     const seqs = [...state.seen]
       .filter((x) => seqOf(x) <= chat.summary(id).readTo || state.attention?.sees(x))
       .map(seqOf)
       .filter((x) => x > 0);
     if (!isPlaced() || (seqs.length === 0 && messages.length > 0)) return;
-    if (hasGaps) {
-      const { readTo } = chat.summary(id);
-      let seq = readTo;
-      while (seqs.includes(seq + 1) && seq < lastToMark(chat, messages)) seq += 1;
-      if (seq > readTo) chat.markRead(id, seq);
-      return;
-    }
+    if (thread) return thread.markRead(seqs.filter((x) => x <= lastToMark(chat, messages)));
     // Opening the chat has ended its unread mark. One that the user has set since then stays.
     const { markedUnread, unread } = chat.summary(id);
     if (state.hasRead && markedUnread && unread === 0) return;

@@ -7,6 +7,7 @@ import { type Range, sliceAround } from './slice';
 /** More messages are shown when the end of the rendered ones is this many pixels away. */
 const loadDistance = 400;
 const endDistance = 40;
+const holdSteps = 20;
 
 /** The room above the first unread message, for its line and the end of the message before. */
 const unreadDistance = 90;
@@ -85,10 +86,20 @@ export function useScrolling(options: Options) {
     top: 0,
     anchor: undefined as Element | undefined,
     anchorTop: 0,
+    held: null as Element | null,
+    heldTop: 0,
   }).current;
   place.options = options;
+  const isAtEnd = (x: HTMLElement) => place.options.hasNewest && distanceToEnd(x) < endDistance;
+
+  /** Keeps a button in its place while a finger or the mouse is on it. */
+  function hold(button: Element | null) {
+    place.held = button;
+    place.heldTop = button?.getBoundingClientRect().top ?? 0;
+  }
 
   function note(x: HTMLElement) {
+    hold(place.held);
     const bubbles = bubblesOnScreen(x);
     place.top = x.scrollTop;
     place.anchor = bubbles[0];
@@ -125,14 +136,19 @@ export function useScrolling(options: Options) {
     const shift = place.anchor?.isConnected ? topIn(x, place.anchor) - place.anchorTop : 0;
     if (Math.abs(shift) > 0.1) x.scrollTop = top + shift;
     if (place.follows) follow(x);
-    else place.follows = place.options.hasNewest && distanceToEnd(x) < endDistance;
+    else place.follows = isAtEnd(x);
+    // A sticky button shows only a part of the distance that it was pushed, so this takes steps.
+    for (let i = 0; i < holdSteps && place.held?.isConnected; i += 1) {
+      x.scrollTop += place.held.getBoundingClientRect().top - place.heldTop;
+      place.follows = isAtEnd(x);
+    }
     note(x);
   }
 
   function onScroll() {
     const x = box.current;
     if (!x?.clientHeight || x.scrollTop === place.top) return;
-    place.follows = place.options.hasNewest && distanceToEnd(x) < endDistance;
+    place.follows = isAtEnd(x);
     note(x);
   }
 
@@ -162,6 +178,7 @@ export function useScrolling(options: Options) {
     box,
     atEnd,
     onScroll,
+    hold,
     jump,
     restore,
     /** Returns where the list stands, unless it follows the end. */

@@ -1,4 +1,6 @@
+// The messages of a chat or of a thread: where the list opens, what it loads, and what is read.
 import type { ChatId } from '@jindou/client';
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useReducer } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -10,13 +12,13 @@ import { noteSpot, useOpening, usePaging } from './opening';
 import { useReading } from './reading';
 import { type Screen, useScrolling, useSending, useSlice } from './scrolling';
 import type { Range } from './slice';
+import type { Source } from './source';
 
 /** Decides which messages are rendered, and where the list stands. */
-function usePlace(id: ChatId) {
+function usePlace(id: ChatId, source: Source) {
   const { chat, root, mayFocus } = useSession();
-  const { messages, hasOlder, hasNewer } = chat.timeline(id);
-  const { unread, readTo } = chat.summary(id);
-  const opening = useOpening(id);
+  const { messages, hasOlder, hasNewer, unread, readTo } = source;
+  const opening = useOpening(id, source);
   const { shown, isLoading } = opening;
   const page = usePaging();
   const [, render] = useReducer((x: number) => x + 1, 0);
@@ -37,8 +39,8 @@ function usePlace(id: ChatId) {
 
   function onScreen(screen: Screen) {
     if (growFor(screen) || isLoading) return;
-    if (screen.nearEnd && hasNewer && end === messages.length) page(() => chat.loadNewer(id));
-    else if (screen.nearStart && hasOlder && start === 0) page(() => chat.loadOlder(id));
+    if (screen.nearEnd && hasNewer && end === messages.length) page(() => source.loadNewer());
+    else if (screen.nearStart && hasOlder && start === 0) page(() => source.loadOlder());
   }
 
   function onStopAtUnread() {
@@ -68,36 +70,42 @@ function usePlace(id: ChatId) {
   });
   const isShown = !!shown;
   useLayoutEffect(
-    () => (isShown ? () => noteSpot(chat, id, scrolling.spot()) : undefined),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- It runs when the user leaves the chat.
+    () => (isShown ? () => noteSpot(chat, source.key, scrolling.spot()) : undefined),
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- It runs when the user leaves the list.
     [isShown],
   );
   useReading(id, box, {
     messages,
+    thread: source.thread,
     at: shown?.at,
     isPlaced: () => !!shown && !isLoading && !scrolling.isMoving(),
   });
   return { ...opening, ...scrolling, start, end, hasNewest, lastOnScreen, line: view.line };
 }
 
-export function Timeline(props: ListProps) {
+interface Props extends ListProps {
+  source: Source;
+  /** Stands above the first message. */
+  children?: ComponentChildren;
+}
+
+export function Timeline({ source, children, ...props }: Props) {
   const { id } = props;
   const { chat, t, isGuest } = useSession();
-  const { messages, loaded, hasOlder } = chat.timeline(id);
-  const { unread, last } = chat.summary(id);
-  const place = usePlace(id);
-  const { shown, failure, start, hasNewest } = place;
-  // A press on a card, or a reply in a thread, must not skip the unread messages.
-  useSending(last, () => last?.keepsUnread || place.toNewest());
+  const { messages, loaded, hasOlder, unread } = source;
+  const place = usePlace(id, source);
+  const { shown, failure = source.error, start, hasNewest } = place;
+  useSending(source.sent, place.toNewest);
   return (
     <MessageList
       {...props}
       messages={messages}
       place={place}
-      dividerSeq={place.line}
-      dividerText={t('newMessages')}
+      unreadSeq={place.line}
       markedSeq={shown?.offset === undefined ? shown?.at : undefined}
-      before={(start > 0 || (loaded ? hasOlder : !failure && !isGuest.value)) && <Spinner />}
+      before={
+        start > 0 || (loaded ? hasOlder : !failure && !isGuest.value) ? <Spinner /> : children
+      }
       after={
         <>
           {!hasNewest && <Spinner />}
@@ -108,7 +116,7 @@ export function Timeline(props: ListProps) {
               <i />
             </div>
           )}
-          {messages.length === 0 && (!!failure || (loaded && !hasOlder)) && (
+          {(messages.length === 0 ? !!failure || (loaded && !hasOlder) : !!source.error) && (
             <div class="empty">
               <Icon name={failure ? 'alert' : 'chat'} />
               <p>{failure ? failureText(t, failure) : t('noMessages')}</p>
@@ -119,7 +127,8 @@ export function Timeline(props: ListProps) {
       {!place.atEnd && (
         <div class="to-newest">
           <IconButton icon="down" label={t('toNewest')} onClick={place.toNewest} />
-          {unread > 0 && <span class="badge">{unread}</span>}
+          {/* A thread counts only its loaded replies. */}
+          {unread > 0 && !(source.thread && source.hasNewer) && <span class="badge">{unread}</span>}
         </div>
       )}
     </MessageList>

@@ -1,11 +1,6 @@
 // What the text field holds: the draft of a chat, or the new text of a message.
-import {
-  type ChatId,
-  chatKey,
-  type ChatMessage,
-  type DraftDetails,
-  type SendOptions,
-} from '@jindou/client';
+import type { ChatId, ChatMessage, DraftDetails, SendOptions } from '@jindou/client';
+import type { Thread } from '@jindou/client/threads';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -24,17 +19,16 @@ interface Written {
 /** Stands in until the parser has arrived. A mark that has no partner stays in the text. */
 const mayHaveMarks = (text: string) => /\*\*|(^|\s)[*_`]\S|\n[-*] /.test(text);
 
-/** The client keeps the draft of a chat, also on the node. A reload loses that of a thread. */
-function useDraft(id: ChatId, chosen?: ChatMessage, rootSeq?: number) {
-  const { chat, has, threadDrafts } = useSession();
+/** The client keeps the draft of a chat, also on the node. That of a thread stays on the device. */
+function useDraft(id: ChatId, chosen?: ChatMessage, thread?: Thread) {
+  const { chat, has } = useSession();
   const [, render] = useState({});
-  const key = `${rootSeq} ${chatKey(id)}`;
-  const current = () => (rootSeq ? (threadDrafts.get(key) ?? { draft: '' }) : chat.summary(id));
+  const current = () => thread?.view() ?? chat.summary(id);
   const { draft: text, draftDetails: { replySeq, mentioned = [] } = {} } = current();
   function change(changes: DraftDetails & { text?: string }) {
     const draft = changes.text ?? current().draft;
     const draftDetails = { ...current().draftDetails, ...changes };
-    if (rootSeq) threadDrafts.set(key, { draft, draftDetails });
+    if (thread) thread.setDraft(draft, draftDetails);
     else chat.setDraft(id, draft, draftDetails);
     render({});
   }
@@ -46,11 +40,11 @@ function useDraft(id: ChatId, chosen?: ChatMessage, rootSeq?: number) {
 }
 
 /** `target` is what the user has chosen last. After an edit, the draft returns with its quote. */
-export function useWriting(id: ChatId, target?: Target, rootSeq?: number) {
+export function useWriting(id: ChatId, target?: Target, thread?: Thread) {
   const session = useSession();
   const { chat, can, t, has, formats } = session;
   const hasFormatting = usePart('typed', formats).code?.hasFormatting ?? mayHaveMarks;
-  const draft = useDraft(id, target?.message, rootSeq);
+  const draft = useDraft(id, target?.message, thread);
   const [edit, setEdit] = useState<Written & { of: Target }>();
   useLayoutEffect(() => {
     if (target?.kind === 'reply') draft.change({ replySeq: target.message.seq });
@@ -59,8 +53,9 @@ export function useWriting(id: ChatId, target?: Target, rootSeq?: number) {
 
   const editing = target?.kind === 'edit' ? target : undefined;
   const before = editing?.message;
-  /** The current copy, which has the version for an edit. */
-  const edited = before && (chat.message(id, before.seq) ?? before);
+  const now = before && chat.message(id, before.seq);
+  /** The current copy has the version for an edit. After a restore, it can be another message. */
+  const edited = now && now.id === before.id ? now : before;
   const { text, mentioned }: Written = !before
     ? draft
     : edit?.of === editing

@@ -314,7 +314,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       const client = this.#state?.chat;
       // New messages come before the place at which the user has left the chat.
       if (chat && client && (client.status !== 'online' || client.summary(chat).unread > 0))
-        noteSpot(client, chat);
+        noteSpot(client, chatKey(chat));
     }
     this.#open(chat);
   }

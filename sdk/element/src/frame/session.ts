@@ -70,7 +70,6 @@ export interface State extends Connection, Dialogs, Toasts {
   filter: Store<ChatFilter>;
   /** The group whose members are on the screen. */
   shownGroup: Store<ChatId | undefined>;
-  threadDrafts: Map<string, Pick<ChatSummary, 'draft' | 'draftDetails'>>;
   foundNames: FoundNames;
   playback: Playback;
   push?: WebPush;

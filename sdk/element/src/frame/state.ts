@@ -26,7 +26,6 @@ export const stateOf = (connection: Connection): State => ({
   search: new Store({ text: '' }),
   filter: new Store<ChatFilter>('inbox'),
   shownGroup: new Store<ChatId | undefined>(undefined),
-  threadDrafts: new Map(),
   foundNames: new FoundNames(),
   playback: new Playback((x) => connection.chat.fileUrl(x)),
 });

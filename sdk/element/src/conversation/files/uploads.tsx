@@ -142,11 +142,11 @@ const uploadsOf = new WeakMap<Chat, Map<string, Uploads>>();
  * Also takes the files that the user pastes or drops. `offered` is false if files are off, and
  * `dragging` is true while the user holds files over the element. A thread has its own files.
  */
-export function useUploads(id: ChatId, rootSeq?: number) {
+export function useUploads(id: ChatId, thread?: string | number) {
   const { chat, can, has, root, toast, showFailure } = useSession();
   const [dragging, setDragging] = useState(false);
   const all = uploadsOf.get(chat) ?? new Map<string, Uploads>();
-  const key = `${rootSeq} ${chatKey(id)}`;
+  const key = `${thread} ${chatKey(id)}`;
   const uploads = all.get(key) ?? new Uploads(chat, id, { toast, showFailure });
   uploadsOf.set(chat, all.set(key, uploads));
   uploads.makesCovers = has('covers');
@@ -160,7 +160,7 @@ export function useUploads(id: ChatId, rootSeq?: number) {
       if (!offered || isText || !data?.types.includes('Files')) return;
       event.preventDefault();
       const isInThread = event.composedPath().some((x) => x === root.querySelector('.thread'));
-      const isOwn = isInThread === !!rootSeq;
+      const isOwn = isInThread === !!thread;
       setDragging(isOwn && event.type === 'dragover');
       if (isOwn && event.type !== 'dragover') uploads.addTransfer(data);
     }
@@ -170,8 +170,8 @@ export function useUploads(id: ChatId, rootSeq?: number) {
       host.addEventListener(name, (e) => take(e, e.dataTransfer), { signal: control.signal });
     host.addEventListener('dragleave', () => setDragging(false), { signal: control.signal });
     return () => control.abort();
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- A chat keeps its `uploads` and its root.
-  }, [offered]);
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- `key` decides on `uploads`, and the root stays.
+  }, [offered, key]);
   return { uploads, offered, dragging };
 }
 
