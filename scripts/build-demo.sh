@@ -34,13 +34,13 @@ rm -rf "$to/client"
 private=$(node tools/private-names.mjs)
 scripts jindou-chat=src/main.ts embed=src/embed/main.ts --define:WITHOUT_DEMO=true \
   --define:PARTS_FOLDER='"./jindou-chat/"' --mangle-props="$private" \
-  --outdir="$to/client"
+  --define:WITH_FILE_CODE=true --inject:tools/file-code.mjs --outdir="$to/client"
 # Every page of a product loads this one. Terser's names and rewrites make it compress better.
 ../node_modules/.bin/terser --compress passes=2 --mangle --ecma 2020 \
   --output "$to/client/jindou-chat.js" -- "$to/client/jindou-chat.js"
 cp static/embed.html "$to/client/"
 
-# The parts that src/lazy.ts loads. Only the first two have libraries. Version 0.8.0 loads `threads`.
+# The parts that src/lazy.ts loads. Only the first two have libraries. 0.8.0 asks for `threads`.
 scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --outdir="$to/client/jindou-chat"
 bundle typed=src/text/typed.ts emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts \
   pictures=src/parts/pictures.ts link_previews=src/text/link_previews.ts \

@@ -1,4 +1,5 @@
 import type { CleanedFile, VideoFacts } from './file_types.js';
+import { loadFileCode } from './sync/file_code.js';
 
 /**
  * Removes the location from a picture or a video, as an upload does. Call it before you send a
@@ -6,7 +7,7 @@ import type { CleanedFile, VideoFacts } from './file_types.js';
  * folder, or for a file that has changed on the disk.
  */
 export async function cleanFile(given: File): Promise<CleanedFile> {
-  const { examined, nameAfter, needReadable } = await import('./sync/send_file.js');
+  const { examined, nameAfter, needReadable } = await loadFileCode();
   await needReadable(given);
   const { format, result } = await examined(given);
   if (!result) return { file: new File([given], given.name, { type: format }), clean: false };
@@ -17,5 +18,5 @@ export async function cleanFile(given: File): Promise<CleanedFile> {
 
 /** Finds what `queueFile` adds to the message of a video, so that you can show it before. */
 export async function measureVideo(file: Blob): Promise<VideoFacts> {
-  return (await import('./sync/send_file.js')).measuredVideo(file);
+  return (await loadFileCode()).measuredVideo(file);
 }

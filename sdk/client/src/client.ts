@@ -12,6 +12,7 @@ import { bytesOf, commandType, replyTo, textFields, textType, toBase64 } from '.
 import type { FindOptions, FoundChats, SearchOptions, SearchPage } from './search_types.js';
 import { cancelled } from './storage/waiting_files.js';
 import { findChats } from './sync/chat_search.js';
+import { loadFileCode } from './sync/file_code.js';
 import type {
   Chat,
   ChatId,
@@ -146,7 +147,7 @@ export class Client extends InboxClient implements Chat {
   }
 
   async upload(chat: ChatId, file: Blob | FileBytes, options: UploadOptions = {}): Promise<string> {
-    const { uploadFile } = await import('./sync/send_file.js');
+    const { uploadFile } = await loadFileCode();
     return (await uploadFile(this.session, chat, dataOf(file), options)).key;
   }
 

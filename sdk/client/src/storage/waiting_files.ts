@@ -6,6 +6,7 @@ import { type FileData, hasBytes } from '../logic/file_data.js';
 import { success } from '../logic/outbox.js';
 import { contentOf } from '../logic/payloads.js';
 import type { Session } from '../session.js';
+import { loadFileCode } from '../sync/file_code.js';
 import type { Uploaded } from '../sync/send_file.js';
 import type { ChatId, ChatMessage, UploadOptions } from '../types.js';
 
@@ -144,7 +145,7 @@ export class WaitingFiles {
     try {
       file.data ??= await file.load?.();
       if (!file.data) throw new ChatError(400, 'file_lost', 'the storage does not have the file');
-      const { uploadAttachment } = await import('../sync/send_file.js');
+      const { uploadAttachment } = await loadFileCode();
       if (ended()) return undefined;
       file.control = globalThis.AbortController && new AbortController();
       const options = { ...file.details, onProgress, signal: file.control?.signal };
