@@ -3,6 +3,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
 
 import { assertAccessible } from '../support/accessibility.mjs';
 import { becomes, phone, sendAs, sendText, signerOptions } from '../support/chat_page.mjs';
@@ -193,6 +195,17 @@ test('a copy of the installed script needs no other script', async (t) => {
   await tab.click('Emoji');
   await tab.shows('.emoji-grid button', '😀');
   assert.deepEqual([...tab.problems, ...tab.urls.filter((x) => x.includes('/jindou-chat/'))], []);
+});
+
+test('a part that a bundler has split off comes from the node if its own address keeps failing', async (t) => {
+  const { outputFiles } = await build({ entryPoints: [fileURLToPath(new URL('../../../sdk/element/src/main.ts', import.meta.url))],
+    bundle: true, splitting: true, format: 'esm', write: false, outdir: '/split', loader: { '.css': 'text' },
+    alias: { 'jindou-styles': fileURLToPath(new URL('../../../sdk/element/styles/frame.css', import.meta.url)) } });
+  for (const { path, text } of outputFiles.filter((x) => !x.path.startsWith('/split/markdown')))
+    site.routes.set(path, (x) => x.writeHead(200, { 'Content-Type': 'text/javascript' }).end(text));
+  await sendMarkdown('hal');
+  const tab = await site.open(t, browser, { html: site.element('hal', 'person="shop"'), script: '/split/main.js' });
+  await tab.shows('.message strong', 'Paid');
 });
 
 test('a copy of the served script gets its parts from the node, or shows plain text', async (t) => {
