@@ -148,7 +148,9 @@ it('keeps a choice through a change of the text, and goes back in a menu', async
   const { chat } = await tabOf(t, 'kai');
   const old = first(chat);
   const edit = async (...args) => {
-    await setButtons(chat, first(chat).version, ...args);
+    const { version } = first(chat);
+    await setButtons(chat, version, ...args);
+    await becomes(() => first(chat).version, version + 1);
     await settleChats(node, [chat]);
     return screenOf(chat);
   };

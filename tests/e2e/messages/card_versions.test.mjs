@@ -159,8 +159,8 @@ it('checks exactly the named press, and returns the epoch for closing the card',
   for (const x of [{ user: ben }, { choice: 'no' }, { seq: other.seq }, { seq: plain.seq }, { seq: 99 }])
     assert.equal(await result({ ...first, ...x }), 'none');
   assert.equal(await result({ ...first, seq: (await press(ben, 0)).seq }), 'none');
-  const { card: _, ...rest } = await back.choice(card, 'yes', ann);
-  assert.deepEqual(rest, { button: buttonOf('yes'), first_seq: 2, user_first_seq: 2, text_changed: 0, content_epoch: '0' });
+  assert.deepEqual({ ...await back.choice(card, 'yes', ann), card: 0 },
+    { card: 0, button: buttonOf('yes'), first_seq: 2, user_first_seq: 2, text_changed: 0, content_epoch: '0' });
   const response = await fetch(`http://${node.http}/message/choice`, { method: 'POST', headers: { token: node.token },
     body: JSON.stringify({ ...back.chat, message_id: card.id, choice: 'yes', uid: ann.uid }) });
   assert.equal(response.headers.get('X-WK-Content-Epoch'), (await response.json()).content_epoch);
