@@ -130,7 +130,7 @@ for (const [uid, when, act] of [
     const [tab, other] = [await tabOf(t, uid, browser), await tabOf(t, uid)];
     await act(tab, () => setButtons(tab.chat, 0, buttons, { price: 2000 }));
     await becomes(() => [tab.chat, other.chat].map(screenOf), ['changed', 'changed']);
-    await becomes(() => browser.text.includes('"changed":true'), true);
+    await becomes(() => /changed\W+true/.test(browser.text), true);
     await tab.crash();
     const chats = [await tabOf(t, uid, browser), other, await tabOf(t, uid)].map((x) => x.chat);
     await settleChats(node, chats);

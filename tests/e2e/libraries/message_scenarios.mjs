@@ -80,7 +80,7 @@ export const messageScenarios = {
       await chat.send({ group, text: 'Refund?', buttons: [yes] });
       const card = await newestOf(chat, { group });
       const odd = spoil(JSON.stringify(pressOf(card, 'yes')));
-      await say(clients[0], odd, group);
+      await clients[0].send(odd, group, 2); // The node rejects some of them.
       await say(clients[1], pressOf(card, 'yes'), group);
       const choices = await Promise.all((await all(chat.history({ group, after: card.seq }))).map((x) => chat.choice(x)));
       assert.equal(choices.filter((x) => x?.first).length, 1, odd.slice(0, 200));

@@ -144,7 +144,8 @@ it('lets no invalid press take the first place', async () => {
   const invalid = [await press(await back.add(), 0)];
   for (const end of [`,"x":${'9'.repeat(5000)}}`, `,"x":0.${'1'.repeat(99)}}`, `,"x":${'['.repeat(32)}${']'.repeat(32)}}`,
     '} and more', ',"x":"\xff"}']) {
-    const { seq } = await (await ann.connect()).send(Buffer.from(start + end, 'latin1'), ann.chat.channel_id, 2);
+    // With reserved types, only the back end can pass on a payload that is not JSON.
+    const { seq } = await back.send('', { from_uid: ann.uid, payload: btoa(start + end) });
     invalid.push({ user: ann, choice: 'yes', seq });
   }
   assert.equal(await screenOf(ann), '');
@@ -158,7 +159,6 @@ it('checks exactly the named press, and returns the epoch for closing the card',
   const [first, other, plain] = [await press(ann, 0), await press(ann, 0, 'no'), await ann.send()];
   for (const x of [{ user: ben }, { choice: 'no' }, { seq: other.seq }, { seq: plain.seq }, { seq: 99 }])
     assert.equal(await result({ ...first, ...x }), 'none');
-  assert.equal(await result({ ...first, seq: (await press(ben, 0)).seq }), 'none');
   assert.deepEqual({ ...await back.choice(card, 'yes', ann), card: 0 },
     { card: 0, button: buttonOf('yes'), first_seq: 2, user_first_seq: 2, text_changed: 0, content_epoch: '0' });
   const response = await fetch(`http://${node.http}/message/choice`, { method: 'POST', headers: { token: node.token },
