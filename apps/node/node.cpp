@@ -211,7 +211,7 @@ void node::stop() {
 }
 
 std::function<std::string()> node::shutdown_state() const {
-  return [of = impl_->progress()] { return of->awaited(); };
+  return [of = impl_->progress] { return of->awaited(); };
 }
 
 void node::announce(banner_printer print) const {

@@ -71,9 +71,8 @@ public:
   bool lives();
   std::string not_ready() const;
 
-  std::shared_ptr<const shutdown_progress> progress() const {
-    return progress_;
-  }
+  const std::shared_ptr<shutdown_progress> progress
+    = std::make_shared<shutdown_progress>();
 
 private:
   void complete(actors::user_services& x) override {
@@ -116,11 +115,7 @@ private:
   void start_history();
   void look_at_resources();
   void stop_serving(std::chrono::steady_clock::time_point deadline);
-  void stop_services_of(actors::node_part part,
-                        std::chrono::steady_clock::time_point deadline);
-  void stop_http();
   void stop_replicas();
-  bool serves_with_peers() const;
 
   configs::node_config caf_config_;
   /// At the start. `backup_space_` follows a reload.
@@ -180,8 +175,6 @@ private:
   std::atomic<bool> stopping_{false};
   request requested_ = request::none;
   bool stopped_ = false;
-  std::shared_ptr<shutdown_progress> progress_
-    = std::make_shared<shutdown_progress>();
 };
 
 /// Returns "" if the console is on.

@@ -52,42 +52,33 @@ void stop_if_present(const auto& x) {
     x->stop();
 }
 
+void stop_watched(shutdown_progress& progress, const actors::service_host* all,
+                  actors::node_part part,
+                  std::chrono::steady_clock::time_point deadline) {
+  if (all != nullptr)
+    progress.wait_for_services(all->reports(), part);
+  stop_services(all, part, deadline);
+}
+
+/// The listeners share the time.
+void stop_listeners(const auto& first, const auto&... others) {
+  ((others ? others->begin_stop() : void()), ...);
+  stop_if_present(first);
+  (stop_if_present(others), ...);
+}
+
 } // namespace
 
 using namespace std::chrono_literals;
 
-/// True if this node can serve its clients, and another member can take them.
-bool node::impl::serves_with_peers() const {
-  return member_ && replicas_->slots()->cache_validity->serves()
-         && std::ranges::any_of(peers_->status().links, &peer::link_status::up);
-}
-
-void node::impl::stop_services_of(
-  actors::node_part part, std::chrono::steady_clock::time_point deadline) {
-  progress_->wait_for_services(service_reports_, part);
-  stop_services(services_.get(), part, deadline);
-}
-
-void node::impl::stop_http() {
-  progress_->wait_for("HTTP requests");
-  if (client_api_)
-    client_api_->begin_stop(); // The listeners share the time.
-  if (moderators_)
-    moderators_->begin_stop();
-  if (http_)
-    http_->stop();
-  if (moderators_)
-    moderators_->stop();
-  if (client_api_)
-    client_api_->stop();
-}
-
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
-  stopping_ = true;
-  stop_services_of(actors::node_part::listeners, deadline);
-  spdlog::info("[node-stopping] node is shutting down and finishing the "
-               "requests in progress");
-  progress_->wait_for("the ports of the gateway");
+  progress->wait_for("the ports of the gateway");
+  // True if this node can serve its clients, and another member can take them.
+  const auto serves_with_peers = [this] {
+    return member_ && replicas_->slots()->cache_validity->serves()
+           && std::ranges::any_of(peers_->status().links,
+                                  &peer::link_status::up);
+  };
   auto in_waves = gateway_ && serves_with_peers();
   if (gateway_)
     gateway_->stop_accepting();
@@ -95,23 +86,23 @@ void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
     gateway_->stop_reading();
   // A node that joins or was removed leads no group.
   if (member_ && requested_ == request::none) {
-    progress_->wait_for("the responses to webhooks");
+    progress->wait_for("the responses to webhooks");
     back_end_.drain(deadline); // the next leaders go on from its positions
-    progress_->wait_for("other members to take over its Raft groups");
+    progress->wait_for("other members to take over its Raft groups");
     member_->hand_over();
   }
-  progress_->wait_for("clients to move to other members");
+  progress->wait_for("clients to move to other members");
   if (in_waves) // The other half is for the last responses and for HTTP.
-    gateway_->close_in_waves(ms(deadline - std::chrono::steady_clock::now())
-                               / 2,
-                             [this] { return serves_with_peers(); });
-  stop_http();
-  progress_->wait_for("the requests of clients");
+    gateway_->close_in_waves(
+      ms(deadline - std::chrono::steady_clock::now()) / 2, serves_with_peers);
+  progress->wait_for("HTTP requests");
+  stop_listeners(http_, moderators_, client_api_);
+  progress->wait_for("the requests of clients");
   auto quiet
     = !users_ || wait_until_quiet(deadline, users_, channels_, pushers_);
   if (!gateway_)
     return;
-  progress_->wait_for("the connections of clients to close");
+  progress->wait_for("the connections of clients to close");
   // After the waves, each session closes itself behind its last response.
   if (!in_waves || !quiet)
     gateway_->close_all(wire::reason::unknown, {}, 0ms);
@@ -123,55 +114,59 @@ void node::impl::stop() {
     return;
   auto deadline = std::chrono::steady_clock::now()
                   + ms(config_->node.shutdown_time) * 8 / 10;
+  stopping_ = true;
+  stop_watched(*progress, services_.get(), actors::node_part::listeners,
+               deadline);
+  spdlog::info("[node-stopping] node is shutting down and finishing the "
+               "requests in progress");
   stop_serving(deadline);
-  progress_->wait_for("shell commands");
+  progress->wait_for("shell commands");
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
   // Watching must store "last seen", also if the clients have used up the time.
-  stop_services_of(actors::node_part::pools,
-                   std::max(deadline, std::chrono::steady_clock::now() + 2s));
-  progress_->wait_for("the actors of users and channels");
+  stop_watched(*progress, services_.get(), actors::node_part::pools,
+               std::max(deadline, std::chrono::steady_clock::now() + 2s));
+  progress->wait_for("the actors of users and channels");
   end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();
   jwt_.close();
   end_all(users_);
   end_all(channels_);
-  progress_->wait_for("the responses to webhooks");
+  progress->wait_for("the responses to webhooks");
   back_end_.drain(deadline); // the log-outs
-  stop_services_of(actors::node_part::store, deadline);
+  stop_watched(*progress, services_.get(), actors::node_part::store, deadline);
   services_ = nullptr;
-  progress_->wait_for("the file admin-actions");
+  progress->wait_for("the file admin-actions");
   close_if_present(actions_);
-  progress_->wait_for("the requests to the back end");
+  progress->wait_for("the requests to the back end");
   back_end_.close();
   stop_replicas();
   spdlog::info("[node-stopped] node has written all data and stopped");
-  progress_->wait_for("the end of the process");
+  progress->wait_for("the end of the process");
 }
 
 void node::impl::stop_replicas() {
-  progress_->wait_for("the pushers");
+  progress->wait_for("the pushers");
   presence_ = nullptr;
   port_ = nullptr;
   probe_ = nullptr;
   http_probe_ = nullptr;
   stop_if_present(pushers_);
   if (replicas_)
-    replicas_->stop(*system_,
-                    [this](const char* x) { progress_->wait_for(x); });
-  progress_->wait_for("the links to other members");
+    replicas_->stop(*system_, [this](const char* x) { progress->wait_for(x); });
+  progress->wait_for("the links to other members");
   close_if_present(member_);
   close_if_present(peers_); // of a start that failed; receivers hold actors
-  progress_->wait_for("the threads of the HTTP ports");
+  progress->wait_for("the threads of the HTTP ports");
   for (auto* listener : {&http_, &client_api_, &moderators_})
     listener->reset();
-  progress_->wait_for("the store to close");
+  progress->wait_for("the store to close");
   user_services_ = nullptr;
   channel_services_ = nullptr;
   replicas_ = nullptr;
   pushers_ = nullptr;
-  progress_->wait_for("the remaining actors");
+  progress->wait_for("the remaining actors");
   system_ = nullptr;
 }
 

@@ -29,12 +29,12 @@ async function setUp(t) {
 const backUp = (node, dir) =>
   verb(`--node.data-dir=${node.dataFolder}`, `--monitor.addr=${node.monitor}`, '--backup-to', dir);
 
-/** Runs a command, and sends it `signal` when `draft` has the text. */
-async function interrupt(t, node, args, draft, signal) {
+/** Runs a command, and sends it `signal` when `hasCopy` is true. */
+async function interrupt(t, node, args, hasCopy, signal) {
   const child = spawn(node.program, [`--node.data-dir=${node.dataFolder}`, ...args],
     { env: { ...process.env, ...node.env }, stdio: 'ignore' });
   t.after(() => child.kill('SIGKILL'));
-  await eventually(() => hasText(draft), 'the copy');
+  await eventually(hasCopy, 'the copy');
   child.kill(signal);
   await within(once(child, 'exit'), 'the exit');
   node.env = {};
@@ -44,7 +44,7 @@ it('a start removes the copy of an interrupted --shrink', async (t) => {
   const { node, holdSyncOf } = await setUp(t);
   const draft = join(node.dataFolder, 'store.shrinking');
   holdSyncOf(draft);
-  await interrupt(t, node, ['--shrink'], draft, 'SIGINT');
+  await interrupt(t, node, ['--shrink'], () => existsSync(draft), 'SIGINT');
   await node.run();
   assert.deepEqual(readdirSync(node.dataFolder).filter((x) => x.startsWith('store.shrinking')), []);
   assert.equal((await node.history('ann', 'ben', 1))[0].payload, btoa(text));
@@ -58,7 +58,7 @@ it('a start empties the copy of a killed restore, and still makes no new store',
   rmSync(node.dataFolder, { recursive: true });
   const draft = join(node.dataFolder, 'store.restoring');
   holdSyncOf(draft);
-  await interrupt(t, node, ['--restore-from', join(folder, 'backup')], draft, 'SIGKILL');
+  await interrupt(t, node, ['--restore-from', join(folder, 'backup')], () => hasText(draft), 'SIGKILL');
   writeFileSync(`${draft}-wal`, text);
   await assert.rejects(node.run(), /restore into this directory was interrupted/);
   assert.deepEqual(filesWithText(node.dataFolder), []);
