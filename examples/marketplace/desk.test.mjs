@@ -49,21 +49,18 @@ it('makes one order of an offer, and only for its buyer', async (t) => {
   await Promise.all([desk.receive(accepted), desk.receive(accepted)]);
   assert.deepEqual((await history()).filter((x) => !x.sender).map((x) => [x.text, x.payload.price]),
     [['€162: accepted', undefined], ['Order: City bike', 162]]);
-});
 
-it('asks again if the text of an offer has changed since the press', async (t) => {
-  const { chat, desk } = await setUp(t);
-  const group = await desk.open(bike, 'alice');
-  const newest = async () => (await chat.history({ group, newestFirst: true }).next()).value;
+  // A press on an earlier text makes no order, and the card asks again.
+  const newest = async () => (await history()).at(-1);
   await desk.offer('wheels', group);
-  const card = await newest();
+  const edited = await newest();
   const accept = async (version) => {
-    await chat.send({ group, sender: 'alice', text: 'Accept', replyTo: card,
+    await chat.send({ group, sender: 'alice', text: 'Accept', replyTo: edited,
       payload: { choice: 'accept', card_version: version } });
     await desk.receive(await newest());
     return (await newest()).text;
   };
-  await chat.edit(card, { text: '€162, without the bell' });
+  await chat.edit(edited, { text: '€162, without the bell' });
   assert.deepEqual([await accept(0), await accept(2)], ['Accept', 'Order: City bike']);
 });
 
