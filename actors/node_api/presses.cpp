@@ -3,6 +3,7 @@
 #include "actors/node_api/message_search.hpp"
 #include "messages/log/queries/access_queries.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/threads/message_details.hpp"
 
 #include <algorithm>
 #include <array>
@@ -89,6 +90,29 @@ read_card_state(node_call& call, const keyed::card_row& of,
   co_return std::optional{std::move(res)};
 }
 
+/// True if a press from before level 8 was made on the card's present text.
+/// Only the stored press says that of a card which was edited at that time.
+waiting<result<bool>> has_seen_text(node_call& call, const press_row& x,
+                                    const card_state& card) {
+  const auto* button = card.find(x.choice);
+  if (button == nullptr || card.text_version != 0)
+    co_return false;
+  if (button->since_version == 0)
+    co_return true;
+  message_query wanted{x.channel};
+  wanted.seqs.push_back(x.press);
+  const auto found = co_await find_messages(call, wanted);
+  if (!found)
+    co_return found.error();
+  if (found->empty())
+    co_return false;
+  const auto& press = found->front().body;
+  const auto seen = details_of_press(press, reply_in(press.payload), false);
+  if ((seen.flags & command::detail_flags::names_version) != 0)
+    co_return seen.card_version >= button->since_version;
+  co_return seen.quote == card.quote;
+}
+
 /// Derives the row of a press from before level 8. `own` is the user's first
 /// press of that button, or 0.
 waiting<result<press_row>> judge_earlier_press(node_call& call,
@@ -101,7 +125,10 @@ waiting<result<press_row>> judge_earlier_press(node_call& call,
   res.first = card.first;
   res.verdict
     = card.first == res.press ? press_verdict::first : press_verdict::late;
-  res.seen_text = card.text_version == 0 ? card.text : 0;
+  const auto seen = co_await has_seen_text(call, res, card);
+  if (!seen)
+    co_return seen.error();
+  res.seen_text = *seen ? card.text : 0;
   if (!x.since_join)
     co_return res;
   fetch_reader_ranges query{x.uid, {x.channel}, true, {}};

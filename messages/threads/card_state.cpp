@@ -211,7 +211,11 @@ own_presses own_presses_of(const card_state& card,
     if (card.counts(x.choice, x.press))
       res.counting.push_back(std::move(x));
   }
-  res.card_changed = res.card_changed && res.counting.empty();
+  // A user can have pressed on two devices. If an edit has ended the first
+  // press, the late one must not keep the user from answering.
+  if (!res.counting.empty())
+    res.card_changed = card.first == 0 && res.counting.size() < all.size()
+                       && res.counting.front().press > card.judged_after;
   return res;
 }
 

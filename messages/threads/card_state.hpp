@@ -113,7 +113,7 @@ clues_of_press(std::uint64_t choice, std::uint32_t label, std::uint32_t quote);
 struct own_presses {
   /// The first press of each button, if it counts. The oldest comes first.
   std::vector<keyed::first_press_row> counting;
-  /// True if none counts, because the card has changed since the last one.
+  /// True if the user must choose again, because the card has changed.
   bool card_changed = false;
 };
 

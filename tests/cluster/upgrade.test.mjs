@@ -417,6 +417,44 @@ if (old.level === 6)
     }
   });
 
+if (old.level === 7)
+  test('stored presses keep their result, and versions of cards count when the upgrade is finalized', async (t) => {
+    const cluster = await Cluster.plan(chatOptions);
+    t.after(() => cluster.discard());
+    begin(cluster);
+    await cluster.run();
+    const [one, two, three] = cluster.nodes;
+    const upgrade = (node) => cluster.restart(Object.assign(node, { program: newer }).id);
+    await upgrade(one);
+    await upgrade(two);
+    const { back, ann, ben } = await retry(() => newPair(one));
+    const offer = (price) => ({ ...cardWith('yes'), content: `${price} euros?`, price });
+    const [same, edited] = [await back.send(offer(200)), await back.send(offer(200))];
+    const press = (user, card, version) => user.send({ ...pressOf(card, 'yes'), card_version: version });
+    const presses = [[same, await press(ben, same, 0)], [edited, await press(ben.at(three), edited, 0)]];
+    assert.equal(await back.edit(edited, offer(2000)), '200');
+    const resultsAt = (node) => Promise.all(presses.map(async ([card, { seq }]) => {
+      const x = await back.at(node).choice(card, 'yes', ben, seq);
+      return [x.first, x.text_changed];
+    }));
+    assert.deepEqual(await resultsAt(one), [[1, 0], [1, 1]]);
+    assert.equal((await back.at(three).choice(edited, 'yes', ben)).first_seq, presses[1][1].seq);
+
+    await upgrade(three);
+    await order(one, 'upgrade finalize');
+    for (const node of cluster.nodes)
+      await retry(async () => assert.equal((await node.must('/features', {})).card_versions, 1));
+    for (const version of [0, undefined])
+      assert.deepEqual(await back.choice(edited, 'yes', ann, (await press(ann, edited, version)).seq), {});
+    for (const node of cluster.nodes)
+      assert.deepEqual(await resultsAt(node), [[1, 0], [1, 1]]);
+    assert.equal(await back.edit(same, offer(300)), '200');
+    assert.deepEqual(await back.choice(same, 'yes', ben), {});
+    const { seq } = await press(ben, same, 1);
+    for (const node of cluster.nodes)
+      assert.equal((await back.at(node).choice(same, 'yes', ben)).first_seq, seq);
+  });
+
 test('a send with once is stored once while nodes of both releases run', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);
   t.after(() => cluster.discard());

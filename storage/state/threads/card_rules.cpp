@@ -42,6 +42,15 @@ result<maybe_card> stored_card(state& in, const channel& of, message_seq seq) {
   return found ? card_state::decode(found->state) : std::nullopt;
 }
 
+/// The earlier versions of a card from before level 8 are not known. So only a
+/// quote can show that a press without a version was made on the present one.
+void distrust_labels(keyed_tables& rows, const keyed::card_row& card,
+                     const card_digests& digests) {
+  for (const auto& x : digests.buttons)
+    for (const auto clue : clues_of_press(x.choice, x.label, 0))
+      rows.put(card_clue_row{card.channel, card.seq, clue});
+}
+
 /// Derives the state of a card from before level 8, whose record is `rec`.
 result<maybe_card> earlier_card(state& in, const channel& of, message_seq seq,
                                 byte_span rec, message_seq judged_after) {
@@ -55,6 +64,8 @@ result<maybe_card> earlier_card(state& in, const channel& of, message_seq seq,
   const auto& edited = *revision;
   auto res
     = card_state::of(*digests, edited ? edited->version : 0, judged_after);
+  if (edited)
+    distrust_labels(in.rows(), {of.row.key, seq}, *digests);
   for (const auto& x : digests->buttons) {
     const auto row = in.rows().find<first_press_row>(of.row.key, seq,
                                                      std::string{}, x.choice);
@@ -64,6 +75,28 @@ result<maybe_card> earlier_card(state& in, const channel& of, message_seq seq,
       res.note_valid(x.choice, first->press);
   }
   return maybe_card{std::move(res)};
+}
+
+/// Below level 8, a user who could not see the card `seq` took its first place
+/// with a press that is no choice. This frees that place.
+result<void> drop_hidden_first(state& in, channel& of, message_seq seq,
+                               card_state& card) {
+  if (card.first == 0 || card.first > card.judged_after)
+    return {};
+  const auto rec = current_record(in, of, card.first);
+  if (!rec)
+    return rec.error();
+  const auto& bytes = *rec;
+  const auto press = bytes ? intact_message(*bytes) : std::nullopt;
+  if (!press)
+    return {};
+  const auto joined
+    = joined_after(in, of.row.key, std::string{press->from_uid});
+  if (!joined)
+    return joined.error();
+  if (seq <= *joined && *joined < card.first)
+    card.first = card.first_choice = 0;
+  return {};
 }
 
 result<std::vector<card_clue>> find_clues(keyed_tables& rows,
@@ -222,6 +255,9 @@ result<void> add_press(state& in, channel& of, const command::append_message& x,
   auto& card = *found;
   if (!card)
     return {};
+  if ((x.details.flags & command::detail_flags::history_since_join) != 0)
+    if (auto done = drop_hidden_first(in, of, x.reply.parent_seq, *card); !done)
+      return done;
   const auto judged = judge_press(in, of, x, *card);
   if (!judged)
     return judged.error();

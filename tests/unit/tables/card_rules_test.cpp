@@ -168,6 +168,15 @@ TEST_F(card_rules_test, ends_only_the_presses_of_a_button_with_a_new_label) {
   EXPECT_EQ(press("cat", "n", 0), first);
 }
 
+TEST_F(card_rules_test, asks_again_if_the_first_of_two_own_presses_has_ended) {
+  press("ann", "y", 0);
+  press("ann", "n", 0);
+  change({.ids = "n"});
+  EXPECT_EQ(shown_to("ann"), "changed3");
+  EXPECT_EQ(press("ann", "n", 1), first);
+  EXPECT_EQ(shown_to("ann"), "3");
+}
+
 TEST_F(card_rules_test, keeps_a_press_after_a_new_text_and_notes_the_old_one) {
   const auto before = press_row_of("ann", "y", 0);
   EXPECT_EQ(before.seen_text, card().text);
@@ -260,10 +269,24 @@ TEST(card_level_test, keeps_the_presses_and_the_rules_of_level_7) {
   x.begin_at_level(eighth_feature_level);
   EXPECT_EQ(x.press("cat", "y", 0), press_verdict::card_changed);
   EXPECT_EQ(x.press("cat", "y", 1), press_verdict::late);
+  EXPECT_EQ(x.press_quoting("y", "Other"), press_verdict::version_unknown);
+  EXPECT_EQ(x.press_quoting("y", "Repair?"), press_verdict::late);
   EXPECT_EQ(x.card().first, 2U);
   EXPECT_EQ(x.shown_to("ben"), "3");
   x.change({.price = 3'000});
   EXPECT_EQ(x.shown_to("ben"), "changed");
+}
+
+TEST(card_level_test, frees_the_first_place_of_a_late_joiner_of_level_7) {
+  card_world x;
+  x.begin_at_level(seventh_feature_level);
+  x.run(command::members_add{x.a, command::list::subscriber, false, {"ann"}});
+  x.send_card();
+  x.run(command::members_add{x.a, command::list::subscriber, false, {"late"}});
+  x.press("late", "y", 0);
+  x.begin_at_level(eighth_feature_level);
+  x.since_join = true;
+  EXPECT_EQ(x.press("ann", "y", 0), press_verdict::first);
 }
 
 } // namespace jindou::test
