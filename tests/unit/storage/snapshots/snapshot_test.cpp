@@ -118,6 +118,11 @@ protected:
     x.flags = command::append_flags::has_reply;
     const auto seq = source.run(source.make(x)).seq;
     source.run(source.make(put_row(keyed::first_press_row{group, seq, "ben"})));
+    source.run(source.make(put_row(keyed::card_row{group, seq, "1 "})));
+    source.run(source.make(put_row(keyed::card_clue_row{group, seq, 1})));
+    source.run(source.make(put_row(keyed::press_row{group, seq, seq})));
+    source.run(
+      source.make(put_row(keyed::outdated_press_row{group, seq, "ben"})));
   }
 
   void add_evidence(const channel_key& group) {
