@@ -39,6 +39,8 @@ waiting<result<bool>> may_still_upload(node_call& call, uploader by,
 waiting<result<bool>> may_reach_holder(node_call& call, const file_hold& x,
                                        const uploader& by,
                                        const option_values& options) {
+  if (x.revoked != keyed::revocation::none && is_hold_of_upload(x.id))
+    co_return false;
   if (by.uid.empty() || !x.is_live()
       || x.id.holder.id == channel_hash_of(by.channel))
     co_return true;
@@ -69,10 +71,7 @@ waiting<result<bool>> do_holds_admit(node_call& call, const std::string& key,
       // The prefix also matches the same key with an extension.
       if (x.id.key != key)
         continue;
-      if (x.revoked == keyed::revocation::none)
-        is_kept = is_kept || x.keeps_file();
-      else if (is_hold_of_upload(x.id))
-        co_return false;
+      is_kept |= x.revoked == keyed::revocation::none && x.keeps_file();
       if (auto ok = co_await may_reach_holder(call, x, by, options);
           !ok || !*ok)
         co_return ok;

@@ -3,7 +3,7 @@
 #include "actors/services/reminders/reminder_reads.hpp"
 #include "messages/reminders/fetch_reminder_page.hpp"
 
-#include <optional>
+#include <ranges>
 #include <utility>
 
 namespace jindou::actors::reminders {
@@ -29,30 +29,47 @@ waiting<std::string> cause_of_due_chat(const reminder_services& services,
   co_return x.is_silent(*found) ? "" : reminder_time_cause;
 }
 
+struct search_times {
+  /// Reminders that are due later do not count.
+  std::int64_t until_ms;
+  /// The end of the search, on the steady clock.
+  std::int64_t end_ms;
+};
+
+waiting<std::string> cause_in_group(const reminder_services& services,
+                                    group_id group, search_times times) {
+  for (fetch_reminder_page page{group};;) {
+    auto call = services.call();
+    const auto rows = co_await call.read(page);
+    if (!rows || services.feeds.steady_ms() > times.end_ms)
+      co_return reminder_time_cause;
+    const auto is_due = [&times](const auto& row) {
+      return std::cmp_less_equal(row.due_ms, times.until_ms);
+    };
+    for (const auto& row : *rows | std::views::filter(is_due)) {
+      if (services.feeds.steady_ms() > times.end_ms)
+        co_return reminder_time_cause;
+      if (auto res = co_await cause_of_due_chat(services, chat_reminder{row});
+          !res.empty())
+        co_return res;
+    }
+    if (rows->size() < fetch_reminder_page::rows_max)
+      co_return "";
+    page = {group, rows->back().uid, rows->back().channel};
+  }
+}
+
 } // namespace
 
 waiting<std::string> find_coming_reminder(const reminder_services& services,
                                           std::vector<group_id> groups,
                                           std::int64_t until_ms) {
-  const auto end_ms = services.feeds.steady_ms() + coming_search_ms_max;
+  const search_times times{until_ms,
+                           services.feeds.steady_ms() + coming_search_ms_max};
   for (const auto group : groups)
-    for (std::optional page{fetch_reminder_page{group}}; page;) {
-      auto call = services.call();
-      const auto rows = co_await call.read(*std::exchange(page, std::nullopt));
-      if (!rows)
-        co_return reminder_time_cause;
-      for (const auto& row : *rows) {
-        if (services.feeds.steady_ms() > end_ms)
-          co_return reminder_time_cause;
-        if (std::cmp_greater(row.due_ms, until_ms))
-          continue;
-        if (auto res = co_await cause_of_due_chat(services, chat_reminder{row});
-            !res.empty())
-          co_return res;
-      }
-      if (rows->size() >= fetch_reminder_page::rows_max)
-        page = {group, rows->back().uid, rows->back().channel};
-    }
+    if (auto res = co_await cause_in_group(services, group, times);
+        !res.empty())
+      co_return res;
   co_return "";
 }
 

@@ -38,14 +38,16 @@ void add_sixth_level(json_object& to, const node_functions& node) {
 }
 
 /// A client can trust a card or a line only if no user can send its type.
-void add_seventh_level(json_object& to, const http_call& call) {
+void add_cards_and_threads(json_object& to, const http_call& call) {
   const auto on = call.options.node.has_level(seventh_feature_level) ? 1U : 0U;
   const auto& reserved = call.options.config->moderation.reserved_types;
   to.number("cards", moderation::lists_number(reserved, card_type) ? on : 0)
     .number("lines",
             moderation::lists_number(reserved, group_line_type) ? on : 0)
     .number("stream_stop", on)
-    .number("threads", on);
+    .number("threads", on)
+    .number("card_versions",
+            call.options.node.has_level(eighth_feature_level) ? 1U : 0U);
 }
 
 std::string features_json(const http_call& call) {
@@ -63,9 +65,8 @@ std::string features_json(const http_call& call) {
     res.text("uid", call.caller.user().uid);
   add_channel_types(res, config->moderation);
   add_sixth_level(res, call.options.node);
-  add_seventh_level(res, call);
+  add_cards_and_threads(res, call);
   return res.number("blocks", bit(privacy && config->moderation.on))
-    .number("card_versions", bit(level(eighth_feature_level)))
     .number("catch_up", bit(social))
     .number("closed", bit(config->client_api.closed_on))
     .number("drafts", bit(social))
