@@ -36,8 +36,9 @@ add_library(bad_names MODULE e2e/preload/bad_names.cpp)
 add_library(failing_disk MODULE e2e/preload/failing_disk.cpp)
 add_library(bad_machine MODULE cluster/preload/bad_machine.cpp)
 add_library(slow_disk MODULE e2e/preload/slow_disk.cpp)
+add_library(slow_cores MODULE e2e/preload/slow_cores.cpp)
 add_library(random_pauses MODULE e2e/preload/random_pauses.cpp)
-foreach(preload bad_names failing_disk bad_machine slow_disk random_pauses)
+foreach(preload bad_names failing_disk bad_machine slow_disk slow_cores random_pauses)
   # Not instrumented, because a sanitizer calls them while it starts.
   target_compile_options(${preload} PRIVATE -Wall -Wextra -Wpedantic -Werror
                                             -fno-sanitize=all)

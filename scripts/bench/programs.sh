@@ -4,7 +4,7 @@
 # set, it uses the programs there and builds nothing.
 if [ -z "${JINDOU_BIN_DIR:-}" ]; then
   scripts/install.sh test >&2 # for Node.js
-  scripts/build.sh package jindou-node jindou-bench jindou-shell slow_disk >&2
+  scripts/build.sh package jindou-node jindou-bench jindou-shell slow_disk slow_cores >&2
   export JINDOU_BIN_DIR=$PWD/build/package/bin
 fi
 # shellcheck disable=SC2034 # used by the benchmarks

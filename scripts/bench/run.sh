@@ -42,6 +42,7 @@ group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,00
 instructions    instructions.sh  Instructions per message. Argument: --save
 labels          labels.sh        The first page and the count of an agent with 20,000 chats, by label
 light           light.sh         50 one-to-one messages per second with read marks
+many-cores      many-cores.sh    The highest rate of the whole product on 32 simulated cores, and its limit
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
 product         product.sh       The chat load with the whole product, on a new or an old store
 push            push.sh          The chat load without push, with push and with a provider that hangs

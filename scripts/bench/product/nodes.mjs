@@ -4,6 +4,10 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join, resolve } from 'node:path';
 
 import { freeAddresses, Member } from '../../../tests/e2e/support/cluster.mjs';
+import { binFolder } from '../../../tests/e2e/support/node_process.mjs';
+
+// many-cores.sh sets these.
+const { CORES, SLOWDOWN } = process.env;
 
 const all = [];
 process.on('exit', () => all.forEach((x) => x.child?.kill('SIGKILL')));
@@ -49,6 +53,9 @@ export async function startNodes(build, store, count, options, readUs = 0) {
     node.program = resolve(build, 'jindou-node');
     if (readUs > 0)
       node.slowDisk(readUs);
+    if (SLOWDOWN)
+      node.env = { LD_PRELOAD: join(binFolder, '../tests/slow_cores.so'), JINDOU_SLOW_CORES: CORES,
+        JINDOU_SLOWDOWN: SLOWDOWN };
     return node;
   });
   all.push(...nodes);
