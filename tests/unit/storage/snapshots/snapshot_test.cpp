@@ -70,9 +70,6 @@ protected:
     source.run(source.make(
       command::group_create{group, "ann", "ann", {"ann", "ben"}, 1, {"Team"}}));
     source.run(source.make(command::settings_put{"ben", group, true}));
-    const auto put = [this](const auto&... rows) {
-      (source.run(source.make(keyed::put_row(rows))), ...);
-    };
     put(keyed::muted_row{group, "ben"}, keyed::upload_row{"ann", 1, 2, 3},
         keyed::receipt_row{group, "ben", 1, 1},
         keyed::receipt_change_row{group, 1}, keyed::last_seen_row{"ann", 5},
@@ -109,20 +106,20 @@ protected:
 
   void add_ticket(const channel_key& group) {
     source.run(source.make(command::observers_add{group, {"dan"}}));
-    source.run(source.make(put_row(keyed::promotion_row{group, "ben", 1})));
     source.run(source.make(command::labels_put{group, "open"}));
     command::append_message x;
     x.channel_type = group.type;
     x.channel_id = group.id;
     x.reply.parent_seq = source.run(source.make(x)).seq & UINT32_MAX;
     x.flags = command::append_flags::has_reply;
-    const auto seq = source.run(source.make(x)).seq;
-    source.run(source.make(put_row(keyed::first_press_row{group, seq, "ben"})));
-    source.run(source.make(put_row(keyed::card_row{group, seq, "1 "})));
-    source.run(source.make(put_row(keyed::card_clue_row{group, seq, 1})));
-    source.run(source.make(put_row(keyed::press_row{group, seq, seq})));
-    source.run(
-      source.make(put_row(keyed::outdated_press_row{group, seq, "ben"})));
+    const auto n = source.run(source.make(x)).seq;
+    put(keyed::first_press_row{group, n, "ben"}, keyed::card_row{group, n},
+        keyed::outdated_press_row{group, n, "ben"}, keyed::press_row{group, n},
+        keyed::card_clue_row{group, n}, keyed::promotion_row{group, "ben", 1});
+  }
+
+  void put(const auto&... rows) {
+    (source.run(source.make(keyed::put_row(rows))), ...);
   }
 
   void add_evidence(const channel_key& group) {
