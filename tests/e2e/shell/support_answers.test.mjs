@@ -8,7 +8,7 @@ import { words } from '../support/api.mjs';
 import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { cardWith, chatOptions, newGroup, pressOf, replyTo } from '../support/raw_chat.mjs';
-import { ask } from '../support/shell.mjs';
+import { ask, run, toNode } from '../support/shell.mjs';
 
 let node, browser;
 
@@ -134,6 +134,8 @@ test('the shell and the console say why a press was first, late or invalid', asy
 
   assert.equal(await back.edit(card, cardWith()), '200');
   assert.deepEqual(await factsOf(first), ['first', 'first', 'no', card.seq]);
+  const { out } = await run([...toNode(node, 'look'), '-e', `message ${channelOf(back)} ${first.seq}`]);
+  assert.match(out, /It no longer counts/);
 });
 
 test('the console explains each cause of a press', () => {
