@@ -28,7 +28,7 @@ export function noteSpot(chat: Chat, key: string, spot?: Spot) {
   else all.delete(key);
 }
 
-/** The message can be gone, for example with a deleted chat. A thread is loaded anew. */
+/** The message can be gone, for example with a deleted chat. A thread is loaded again. */
 function spotIn(chat: Chat, { key, messages, thread }: Source): Spot | undefined {
   const spot = spotsOf.get(chat)?.get(key);
   return thread || messages.some((x) => x.seq === spot?.at) ? spot : undefined;
