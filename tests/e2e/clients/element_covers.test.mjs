@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 
 import { becomes, ChatTab, sendText } from '../support/chat_page.mjs';
 import { settleChats } from '../support/settle_chats.mjs';
+import { countTones, tonesOf } from '../support/sounds.mjs';
 import { ShopSite } from '../support/shop_site.mjs';
 
 let shop;
@@ -99,9 +100,7 @@ test('open() shows the new message, and not the place at which the user has left
 
 test('no tab plays a sound for the chat that the user is reading', async (t) => {
   await sendText(node, 'ben', 'fay', 'Hello');
-  const other = await shop.open(t, 'fay', 'sound', `window.tones = 0;
-    OscillatorNode.prototype.start = OscillatorNode.prototype.stop = () => { tones += 0.5; };
-    Object.defineProperty(AudioContext.prototype, 'state', { value: 'running' });`);
+  const other = await shop.open(t, 'fay', 'sound', countTones);
   await other.page.click('#search');
   const reader = await ChatTab.inContext(other.page.context());
   await reader.page.goto(other.page.url());
@@ -112,11 +111,10 @@ test('no tab plays a sound for the chat that the user is reading', async (t) => 
   await becomes(readers, 1);
   await sendText(node, 'ben', 'fay', 'Seen');
   await settleChats(node, [reader, other]);
-  await readers(); // The query of the element is earlier.
-  assert.equal(await other.page.evaluate('tones'), 0);
+  assert.equal(await tonesOf(other), 0);
 
   await reader.click('New chat');
   await becomes(readers, 0);
   await sendText(node, 'ben', 'fay', 'Covered');
-  await becomes(() => other.page.evaluate('tones'), 1);
+  await becomes(() => tonesOf(other), 1);
 });

@@ -12,6 +12,7 @@ import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { binFolder, NodeProcess } from '../support/node_process.mjs';
 import { settleChats } from '../support/settle_chats.mjs';
+import { countTones, tonesOf } from '../support/sounds.mjs';
 
 let node;
 let site;
@@ -39,10 +40,12 @@ test('a pop-up counts while it is closed, and reads and sounds only when it shou
   await sendText(node, 'shop', 'ann', 'Welcome');
   const tab = await site.open(t, browser, {
     html: inShop(site.element('ann', 'id="a" popup sound person="shop"')),
-    js: `window.toggles = []; window.tones = 0;
+    // The element gives up its reading lock some frames after the chat has closed, and here never.
+    js: `window.toggles = []; ${countTones}
       addEventListener('jindou-toggle', (e) => toggles.push(e.detail.expanded));
-      OscillatorNode.prototype.start = OscillatorNode.prototype.stop = () => { tones += 0.5; };
-      Object.defineProperty(AudioContext.prototype, 'state', { value: 'running' });`,
+      const { request } = navigator.locks;
+      navigator.locks.request = (name, options, work) =>
+        request(name, options, name.includes('reading') ? () => new Promise(() => {}) : work);`,
   });
   await tab.shows('.launcher .badge', '1');
   assert.deepEqual(await tab.page.evaluate('[a.unread, a.canGoBack, a.offsetHeight]'), [1, false, 0]);
@@ -53,14 +56,15 @@ test('a pop-up counts while it is closed, and reads and sounds only when it shou
   await sendText(node, 'shop', 'ann', 'Seen at once');
   await tab.endsWith('Seen at once');
   await settleChats(node, [tab]);
-  assert.deepEqual(await tab.page.evaluate('[a.unread, a.expanded, tones]'), [0, true, 0]);
+  assert.deepEqual([await tab.page.evaluate('[a.unread, a.expanded]'), await tonesOf(tab)], [[0, true], 0]);
   await assertAccessible(tab.page);
 
   await tab.page.press('textarea', 'Escape');
   await tab.page.waitForSelector('.launcher[aria-expanded=false]:focus');
   await sendText(node, 'shop', 'ann', 'Still there?');
   await tab.shows('.launcher .badge', '1');
-  assert.deepEqual(await tab.page.evaluate('[toggles, tones]'), [[true, false], 1]);
+  await settleChats(node, [tab]);
+  assert.deepEqual([await tab.page.evaluate('toggles'), await tonesOf(tab)], [[true, false], 1]);
   await tab.page.evaluate("a.active = false; a.open({ id: 'shop', type: 1 })");
   await tab.endsWith('Still there?');
   await sendText(node, 'shop', 'ann', 'Hello?');

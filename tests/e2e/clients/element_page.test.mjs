@@ -8,6 +8,8 @@ import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 import { checkEscape, checkScrolling, checkTabs, fillChat } from '../support/page_dialog.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
+import { countTones, tonesOf } from '../support/sounds.mjs';
 
 let node, site, browser;
 
@@ -68,14 +70,7 @@ test('Escape closes a view of the element before a dialog that listens first', a
 });
 
 test('four tabs play one sound for a message', async (t) => {
-  const first = await site.open(t, browser, { html: element('bea', 'sound'),
-    js: `window.tones = window.claims = 0;
-      OscillatorNode.prototype.start = OscillatorNode.prototype.stop = () => { tones += 0.5; };
-      Object.defineProperty(AudioContext.prototype, 'state', { value: 'running' });
-      const { request } = LockManager.prototype;
-      navigator.locks.request = (name, ...rest) => name.includes('sound')
-        ? request.call(navigator.locks, name, rest[0], (x) => (claims += 1, rest[1](x)))
-        : request.call(navigator.locks, name, ...rest);` });
+  const first = await site.open(t, browser, { html: element('bea', 'sound'), js: countTones });
   const tabs = [first];
   while (tabs.length < 4) {
     tabs.push(await ChatTab.inContext(first.page.context()));
@@ -85,10 +80,9 @@ test('four tabs play one sound for a message', async (t) => {
     await tab.is('online');
     await tab.page.click('#search');
   }
-  const sum = async (code) => (await Promise.all(tabs.map((x) => x.page.evaluate(code)))).reduce((x, y) => x + y);
   await sendText(node, 'ben', 'bea', 'Hi');
-  await becomes(() => sum('Number(claims + tones > 0)'), 4);
-  assert.equal(await sum('tones'), 1);
+  await settleChats(node, tabs);
+  assert.deepEqual((await Promise.all(tabs.map(tonesOf))).sort(), [0, 0, 0, 1]);
 });
 
 for (const [name, options] of [['desktop', {}], ['phone', phone]]) {

@@ -42,21 +42,25 @@ function chime(audio: AudioContext) {
   tone.stop(now + 0.45);
 }
 
-/** Calls `play`, unless a tab shows the chat to its user. */
-async function unlessRead(lock: string, play: () => void) {
+/**
+ * Calls `play`, unless another element shows the chat to its user. The lock of `reader` itself does
+ * not count, because it ends only in an effect, which a hidden tab can delay by seconds.
+ */
+async function unlessRead(lock: string, reader: number, play: () => void) {
   const all = await locks()
     ?.query()
     .catch(() => undefined);
-  if (!all?.held?.some((x) => x.name === lock)) play();
+  if (!all?.held?.some(({ name }) => name?.startsWith(lock) && name !== lock + reader)) play();
 }
 
-const readingLock = (uid: string, id: ChatId) => `jindou reading ${uid} ${chatKey(id)}`;
+/** Each element appends its own number. */
+const readingLock = (uid: string, id: ChatId) => `jindou reading ${uid} ${chatKey(id)}\n`;
 
 /**
  * Returns a function that says whether the user is looking at the open chat. A lock says that to
  * the other tabs in advance, because they can get a message first.
  */
-function useLooking(): () => boolean {
+function useLooking(reader: number): () => boolean {
   const { chat, root, route, layers, search, active } = useSession();
   const [, render] = useState({});
   const [attention] = useState(() => new Attention(() => render({})));
@@ -70,7 +74,7 @@ function useLooking(): () => boolean {
     attention.isPresent(!!active) &&
     [...root.querySelectorAll('.timeline')].some((x) => !isCovered(x));
   // eslint-disable-next-line react-hooks/exhaustive-deps -- It measures the page after each render.
-  useEffect(() => setLock(open && isLooking() ? readingLock(chat.uid, open) : undefined));
+  useEffect(() => setLock(open && isLooking() ? readingLock(chat.uid, open) + reader : undefined));
   useEffect(() => () => attention.stop(), [attention]);
   useEffect(() => {
     if (!lock) return undefined;
@@ -90,7 +94,8 @@ function useLooking(): () => boolean {
 /** Is silent for the chat that the user is looking at in any tab, even in one that has no sound. */
 export function Sound({ isOn }: { isOn: boolean }) {
   const { chat } = useSession();
-  const isLooking = useLooking();
+  const [reader] = useState(Math.random);
+  const isLooking = useLooking(reader);
   const state = useRef<{ audio?: AudioContext; playedAt: number }>({ playedAt: 0 }).current;
   useEffect(() => {
     if (!isOn) return undefined;
@@ -117,7 +122,7 @@ export function Sound({ isOn }: { isOn: boolean }) {
       claim(name, () => chime(audio));
     }
     if (isOpen && isLooking()) claim(name);
-    else if (isOn) void unlessRead(readingLock(chat.uid, message.chat), play);
+    else if (isOn) void unlessRead(readingLock(chat.uid, message.chat), reader, play);
   });
   return null;
 }
