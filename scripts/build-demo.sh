@@ -27,14 +27,15 @@ mkdir -p "$to"
 # This script includes its parts, so that a product can serve a copy of this one file. It loads
 # only further languages from the node.
 scripts jindou-chat=src/main.ts --define:LANGUAGES_APART=true --outdir="$to"
-scripts app=src/login/main.tsx --define:PARTS_FOLDER='"./"' --outdir="$to"
+file_code=(--define:FILE_CODE_APART=true --inject:tools/file-code.mjs)
+scripts app=src/login/main.tsx --define:PARTS_FOLDER='"./"' "${file_code[@]}" --outdir="$to"
 
 # The port of the client API serves the folder `client`.
 rm -rf "$to/client"
 private=$(node tools/private-names.mjs)
 scripts jindou-chat=src/main.ts embed=src/embed/main.ts --define:WITHOUT_DEMO=true \
   --define:PARTS_FOLDER='"./jindou-chat/"' --mangle-props="$private" \
-  --define:WITH_FILE_CODE=true --inject:tools/file-code.mjs --outdir="$to/client"
+  "${file_code[@]}" --outdir="$to/client"
 # Every page of a product loads this one. Terser's names and rewrites make it compress better.
 ../node_modules/.bin/terser --compress passes=2 --mangle --ecma 2020 \
   --output "$to/client/jindou-chat.js" -- "$to/client/jindou-chat.js"
@@ -45,6 +46,8 @@ scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --out
 bundle typed=src/text/typed.ts emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts \
   pictures=src/parts/pictures.ts link_previews=src/text/link_previews.ts \
   cards=../client/src/cards.ts threads{,2}=../client/src/threads.ts \
+  --format=esm --outdir="$to/client/jindou-chat"
+bundle uploads=../client/src/sync/send_file.ts --inject:tools/same-errors.mjs \
   --format=esm --outdir="$to/client/jindou-chat"
 # English is in every script.
 languages=()

@@ -1,8 +1,8 @@
 // Loads code when it is first needed. All elements of a page share it.
 //
 // A part can come from a node of another version. So it imports no Preact and shares no state with
-// the element, and a part whose exports change their meaning needs a new name. `cards` and
-// `threads2` read private fields of the client, so they also need one when those fields change.
+// the element, and a part whose exports change their meaning needs a new name. `cards`,
+// `threads2` and `uploads` read inner fields of the client, so they need one when those change.
 import { useRef } from 'preact/hooks';
 
 import { Store, useChanges } from './store';
@@ -21,6 +21,7 @@ interface Parts {
   recorder: typeof import('./conversation/files/recorder');
   cards: typeof import('@jindou/client/cards');
   threads2: typeof import('@jindou/client/threads');
+  uploads: typeof import('../../client/src/sync/send_file');
 }
 
 type Name = keyof Parts;
@@ -92,6 +93,7 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
       recorder: () => import('./conversation/files/recorder'),
       cards: () => import('@jindou/client/cards'),
       threads2: () => import('@jindou/client/threads'),
+      uploads: () => import('../../client/src/sync/send_file'),
     };
     return importBundled(name, attempt, imports[name]);
   }
@@ -125,6 +127,20 @@ export function part<T extends Name>(name: T): Parts[T] | undefined {
   if (!last) load(name, 0);
   else if (last.state === 'due') load(name, last.count + 1);
   return loaded[name];
+}
+
+/** Waits for a part that an action needs now. Returns nothing if the download fails. */
+export function awaitedPart<T extends Name>(name: T): Promise<Parts[T] | undefined> {
+  if (attempts[name]?.state === 'paused') retryDownloads();
+  return new Promise((resolve) => {
+    const leave = partChanges.subscribe(check);
+    function check() {
+      if (!part(name) && attempts[name]?.state !== 'paused') return;
+      leave();
+      resolve(loaded[name]);
+    }
+    check();
+  });
 }
 
 /**

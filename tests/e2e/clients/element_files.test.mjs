@@ -121,6 +121,22 @@ test('pictures from offline wait through a reload, and keep their order', async 
   await becomes(() => storedKeys(tab), 0);
 });
 
+test('without the code for uploads a picture fails and a video needs consent, until it loads', async (t) => {
+  const tab = await tabOf(t, 'ivy');
+  await becomes(() => tab.urls.some((x) => x.endsWith('/jindou-chat/uploads.js')), true);
+  const isPart = (url) => url.pathname.endsWith('/uploads.js');
+  await tab.page.route(isPart, (x) => x.abort());
+  await tab.page.reload();
+  await tab.page.waitForSelector('.attach');
+  await sendPicture(tab, 'late');
+  await tab.shows('[data-state=failed]', 'late');
+  await tab.page.setInputFiles('[type=file]', { name: 'a.mp4', mimeType: 'video/mp4', buffer: Buffer.from('video') });
+  await tab.page.getByText('May contain a location').waitFor();
+  await tab.page.unroute(isPart);
+  await tab.click('Try again');
+  await becomes(() => stored('ivy'), ['late+']);
+});
+
 test('a full disk has its text, and logOut removes the file', async (t) => {
   const tab = await tabOf(t, 'dan', 'lang="zh"');
   obstacles.set('PUT', 507);

@@ -1,7 +1,9 @@
-/** A script that cannot be split defines these. It is smaller without the code of a late import. */
-declare const WITH_FILE_CODE: boolean | undefined;
-declare const fileCode: typeof import('./send_file.js');
+type FileCode = typeof import('./send_file.js');
+
+/** The scripts of the element that a node serves define these, and load the code in their way. */
+declare const FILE_CODE_APART: boolean | undefined;
+declare const importFileCode: () => Promise<FileCode>;
 
 /** Loads the code that cleans and uploads files. Most sessions never need it. */
-export const loadFileCode = (): Promise<typeof fileCode> =>
-  typeof WITH_FILE_CODE === 'boolean' ? Promise.resolve(fileCode) : import('./send_file.js');
+export const loadFileCode = (): Promise<FileCode> =>
+  typeof FILE_CODE_APART === 'boolean' ? importFileCode() : import('./send_file.js');

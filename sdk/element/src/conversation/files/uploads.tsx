@@ -12,6 +12,7 @@ import {
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../../frame/session';
+import { usePart } from '../../lazy';
 import { Dialog } from '../../parts/dialog';
 import { Icon, IconButton } from '../../parts/icon';
 import type { Toasts } from '../../parts/toast';
@@ -113,14 +114,19 @@ class Uploads extends Store<readonly Attached[]> {
     this.toasts.toast.set({ icon: 'alert', text: (t) => t(label, oneLine(name)) });
   }
 
-  /** After another error than that of an unreadable file, the upload cleans the file, or fails. */
+  /**
+   * After another error than that of an unreadable file, the upload cleans a picture, or fails.
+   * It would send a video that it cannot clean, so the user must agree to that.
+   */
   private cleaned(file: File): Attached {
     const x: Attached = { file };
     x.cleaning = cleanFile(file)
       .catch((error: unknown) => {
-        if (!(error instanceof ChatError) || error.code !== 'file_unreadable') return;
+        if (!(error instanceof ChatError) || error.code !== 'file_unreadable')
+          return file.type.startsWith('video/') ? { file, clean: false } : undefined;
         this.value = this.value.filter((y) => y !== x);
         this.reject('fileUnreadable', file.name);
+        return undefined;
       })
       .then((result) => {
         Object.assign(x, result, { cleaning: undefined });
@@ -151,6 +157,8 @@ export function useUploads(id: ChatId, thread?: string | number) {
   uploadsOf.set(chat, all.set(key, uploads));
   uploads.makesCovers = has('covers');
   const offered = can.profiles && has('files') && chat.fileBytesMax() > 0;
+  // The first file then waits for no download, and can be cleaned while the device is offline.
+  usePart('uploads', offered);
   useChanges(uploads);
   useLayoutEffect(() => {
     const control = new AbortController();
