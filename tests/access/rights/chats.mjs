@@ -20,6 +20,7 @@ const settings = (fields) => ({ of }) => ['/channel/settings', { ...of, ...field
 const flags = (fields) => ({ of }) => ['/channel/flags', { ...of, ...fields }];
 const list = (path, field) => ({ of }, uid) => [`/channel/${path}`, { ...of, [field]: [uid] }];
 const rank = (role) => ({ of }, member_uid) => ['/channel/role', { ...of, member_uid, role }];
+const silence = ({ of }, member_uid) => ['/channel/silence', { ...of, member_uid, silenced: 1 }];
 const [deny, allow] = [list('blacklist_add', 'uids'), list('whitelist_add', 'uids')];
 const blockedBy = (name) => (chat, target_uid) => ['/user/block', { uid: chat[name], target_uid, blocked: 1 }];
 const userFlags = (fields) => (uid) => ['/channel/flags', { ...peer(uid), ...fields }];
@@ -27,7 +28,7 @@ const systemAccount = (uid) => ['/user/systemuids_add', { uids: [uid] }];
 
 /**
  * The columns. `account` changes the user after its login, and `steps` give it its place in a chat.
- * The user is a member of a new group, unless it is an `outsider`.
+ * The user is a member of a new group, unless it is an `outsider`. "+" marks an administrator.
  */
 const groupRoles = {
   owner: { steps: [rank(1)] },
@@ -36,7 +37,7 @@ const groupRoles = {
   observer: { steps: [list('observer_add', 'observers')] },
   former: { steps: [list('subscriber_remove', 'subscribers')] },
   denied: { steps: [deny] },
-  'denied+': { steps: [rank(2), deny] },
+  'silenced+': { steps: [rank(2), silence] },
   'blocked+': { steps: [rank(2)], isBlocked: true },
   'muted+': { steps: [rank(2)], account: userFlags({ send_ban: 1 }) },
   bot: { account: systemAccount },
@@ -72,26 +73,33 @@ const withoutRank = ['member', 'former', 'denied', 'bot', 'stranger', 'system'];
 export const states = {
   open: { steps: [allRules] },
   'read-only': { like: 'open', steps: [allRules, readOnly] },
-  'allow list': { like: 'open', steps: [allRules, (chat) => allow(chat, chat.uids.admin)] },
-  joinable: { like: 'open', steps: [allRules, joinable] },
-  'rules off': { like: 'open' },
-  'no roles': { like: 'rules off', only: withoutRank },
-  'user group': { like: 'open', ofUser: true },
   frozen: { like: 'open', steps: [allRules, frozen] },
-  'frozen, read-only, joinable': { like: 'frozen', steps: [allRules, readOnly, joinable, frozen] },
   banned: { like: 'open', steps: [allRules, banned] },
   disbanded: { like: 'banned', steps: [allRules, disbanded] },
-  'frozen, banned, disbanded': { like: 'frozen', steps: [allRules, frozen, flags({ ban: 1, disband: 1 })] },
-  unknown: { like: 'open', only: outsiders, isUnknown: true },
   'being erased': { steps: [allRules, erased], lasts: isHiding },
-  'groups off': { like: 'open', service: 'groups off', steps: [allRules] },
-  'groups off, user group': { like: 'user group', service: 'groups off', ofUser: true },
+  unknown: { like: 'open', only: outsiders, isUnknown: true },
   'closed service': { like: 'open', service: 'closed', steps: [allRules] },
-  'closed service, banned': { like: 'banned', service: 'closed', steps: [allRules, banned] },
+  'closed service, banned': { like: 'banned', service: 'closed', steps: [allRules, banned],
+    only: ['member', 'observer', 'former', ...outsiders] },
   'closed service, unknown': { like: 'unknown', service: 'closed', only: outsiders, isUnknown: true },
-  'data channel': { like: 'no roles', service: 'groups off', only: withoutRank, type: 7 },
-  'data channel, banned': { like: 'data channel', service: 'groups off', only: withoutRank, type: 7, steps: [banned] },
-  'data channel, type turned off': { like: 'data channel', only: ['member', 'stranger'], type: 7 },
+  'allow list': { like: 'open', steps: [allRules, (chat) => allow(chat, chat.uids.admin)],
+    only: ['owner', 'admin', 'member', 'observer', 'bot', 'stranger'] },
+  joinable: { like: 'open', steps: [allRules, joinable], only: ['member', 'observer', 'former', 'denied', 'stranger'] },
+  'frozen, read-only, joinable': { like: 'frozen', steps: [allRules, readOnly, joinable, frozen],
+    only: ['member', 'observer', 'stranger'] },
+  'frozen, banned, disbanded': { like: 'frozen', steps: [allRules, frozen, flags({ ban: 1, disband: 1 })],
+    only: ['owner', 'observer', 'denied', 'stranger'] },
+  'rules off': { like: 'open', only: ['owner', 'admin', ...withoutRank] },
+  'no roles': { like: 'rules off', only: withoutRank },
+  'user group': { like: 'open', ofUser: true,
+    only: ['owner', 'admin', 'member', 'observer', 'denied', 'silenced+', 'muted+', 'stranger'] },
+  'groups off': { like: 'open', service: 'groups off', steps: [allRules], only: ['owner', 'member', 'observer', 'stranger'] },
+  'groups off, user group': { like: 'user group', service: 'groups off', ofUser: true,
+    only: ['owner', 'member', 'muted+', 'stranger'] },
+  'data channel': { like: 'no roles', service: 'groups off', type: 7, only: withoutRank },
+  'data channel, banned': { like: 'data channel', service: 'groups off', type: 7, steps: [banned],
+    only: ['member', 'stranger'] },
+  'data channel, type turned off': { like: 'data channel', type: 7, only: ['member', 'stranger'] },
   'one-to-one': { isPair: true },
   'one-to-one, banned peer': { like: 'one-to-one', isPair: true, only: ['contact'], steps: [banned] },
   'one-to-one, closed service': { like: 'one-to-one', isPair: true, service: 'closed' },

@@ -38,7 +38,7 @@ function blockText(title, block, base) {
     .map(([name, row]) => [name, ...roles.map((x) => row[x] === base?.get(name)?.[x] ? same : row[x])])
     .filter(([, ...cells]) => cells.some((x) => x !== same))
     .map(([name, ...cells]) => cells.length > 2 && new Set(cells).size === 1 ? [name, forAll + cells[0]] : [name, ...cells]);
-  const line = ([name, ...cells]) => `${[name.padEnd(32), ...cells.map((x) => x.padEnd(8))].join('  ').trimEnd()}\n`;
+  const line = ([name, ...cells]) => `${[name.padEnd(32), ...cells.map((x) => x.padEnd(9))].join('  ').trimEnd()}\n`;
   return `${title}\n${[['', ...roles], ...rows].map(line).join('')}`;
 }
 
