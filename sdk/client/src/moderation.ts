@@ -117,8 +117,7 @@ export class ModerationClient implements Moderation {
         member_uid: member,
       }),
     );
-    if (!loader.state.find(message.seq)?.recalled)
-      loader.state.react({ message_seq: message.seq, uid: member ?? api.uid, emoji, seq });
+    loader.state.react({ message_seq: message.seq, uid: member ?? api.uid, emoji, seq });
   }
 
   protected async changeMembers<Path extends CallPath>(

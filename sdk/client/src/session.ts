@@ -8,6 +8,7 @@ import type { ReceiptRow } from './logic/marks.js';
 import { type Envelope, hasStatus, messageOf } from './logic/messages.js';
 import { commandOf, type Notice } from './logic/notices.js';
 import { commandType, textOr, utf8 } from './logic/payloads.js';
+import { takeReactions } from './logic/reaction_notices.js';
 import { knowsReading, takeReading } from './logic/reading_notices.js';
 import { typingMs } from './logic/typing.js';
 import { soon } from './soon.js';
@@ -279,7 +280,7 @@ export class Session implements Host {
   }
 
   /** Most notices are only hints, and the conversation sync says what has changed. */
-  private onNotice({ name, chat, param }: Notice): void {
+  private onNotice({ name, chat, param, feed }: Notice): void {
     const state = chat && this.list.find(chat)?.state;
     if (name === 'blocksUpdate') this.account.outdate('blocks');
     if (name === 'syncConversationExtra' && chat?.type === personType && !state?.listed)
@@ -294,9 +295,10 @@ export class Session implements Host {
     } else if (state?.listed && name === 'syncReceipts') {
       this.touch(state.chat, () => state.receipts.raise(param.receipts as ReceiptRow[]));
     } else if (state?.listed && name === 'syncMessageReaction') {
-      this.touch(state.chat, () => {
-        state.reactions.stale = true;
-      });
+      // As the rows of the feed, those of a notice keep their order with the reads of the history.
+      void this.list
+        .of(state.chat)
+        .inOrder(() => this.touch(state.chat, () => takeReactions(state, feed)));
     } else if (state?.listed && name === 'unreadClear' && takeReading(state, param)) {
       this.changed();
     } else if (name !== 'unreadClear' || !state || !knowsReading(state, param)) {

@@ -41,7 +41,7 @@ it('takes a notice only from the node', () => {
   const param = { channel_id: 'g', channel_type: 2 };
   const payload = { type: 99, cmd: 'memberUpdate', param };
   assert.deepEqual(commandOf({ payload, from: '' }),
-    { kind: 'notice', name: 'memberUpdate', chat: { id: 'g', type: 2 }, param });
+    { kind: 'notice', name: 'memberUpdate', chat: { id: 'g', type: 2 }, param, feed: undefined });
   for (const from of ['ann', '____system'])
     assert.equal(commandOf({ payload, from }).kind, 'forged');
   assert.equal(commandOf({ payload: { ...payload, param: null }, from: '' }).chat, undefined);

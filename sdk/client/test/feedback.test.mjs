@@ -5,6 +5,7 @@ import { it } from 'node:test';
 import { cleanName, payloadOfFile } from '../build/logic/attachments.js';
 import { Receipts } from '../build/logic/marks.js';
 import { recalled } from '../build/logic/messages.js';
+import { takeReactions } from '../build/logic/reaction_notices.js';
 import { knowsReading } from '../build/logic/reading_notices.js';
 import { Watches } from '../build/logic/watches.js';
 import { chatState, conversation, message, row, seqs } from './chats.mjs';
@@ -84,6 +85,22 @@ it('takes reactions in any order, and drops them with their message', () => {
   assert.equal(state.reactions.stale, true);
   state.revise(recalled(message(1)));
   assert.deepEqual(state.reactions.of(1), []);
+});
+
+it('takes the reactions of a notice only if they continue its own', () => {
+  const after = (position, feed, recall = false) => {
+    const { state } = chatState();
+    state.report(conversation(1, { reaction_seq: position, recents: [row(1)] }), true);
+    if (recall) state.revise(recalled(message(1)));
+    takeReactions(state, feed);
+    return [state.reactions.position, state.reactions.stale, state.reactions.of(1).length];
+  };
+  const notice = { after_seq: 2, seq: 4, reactions: [{ message_seq: 1, uid: 'ann', emoji: '👍', seq: 4 }] };
+  assert.deepEqual([1, 2, 3, 4, 5].map((x) => after(x, notice)),
+    [[1, true, 0], [4, false, 1], [4, false, 1], [4, false, 1], [5, true, 0]]);
+  assert.deepEqual(after(2, { ...notice, reactions: [] }), [4, false, 0]);
+  assert.deepEqual(after(2, notice, true), [4, false, 0]);
+  assert.deepEqual(after(0, undefined), [0, true, 0]);
 });
 
 it('lists mentions until they are read, edited away or recalled', () => {

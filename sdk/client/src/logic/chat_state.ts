@@ -186,10 +186,11 @@ export class ChatState {
     return through > before || wasMarked;
   }
 
-  /** Takes a change of a reaction. */
+  /** Takes a change of a reaction. It can arrive after the recall of its message. */
   react(row: ReactionRow): void {
-    if (row.message_seq > this.hiddenTo && this.reactions.apply(row))
-      this.announceReactions(row.message_seq);
+    const seq = row.message_seq;
+    if (seq > this.hiddenTo && !this.find(seq)?.recalled && this.reactions.apply(row))
+      this.announceReactions(seq);
   }
 
   announceReactions(seq: number): void {

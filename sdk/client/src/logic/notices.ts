@@ -23,6 +23,8 @@ export interface Notice {
   name: string;
   chat?: ChatId;
   param: Payload;
+  /** The changes that a notice of reactions can carry. */
+  feed?: unknown;
 }
 
 export type Command = Notice | { kind: 'typing' | 'forged' | 'other' };
@@ -36,5 +38,5 @@ export function commandOf({ payload, from }: Pick<ChatMessage, 'payload' | 'from
   const param: Payload = isObject(payload?.param) ? payload.param : {};
   const { channel_id: id, channel_type: type } = param;
   const chat = typeof id === 'string' && typeof type === 'number' ? { id, type } : undefined;
-  return { kind: 'notice', name, chat, param };
+  return { kind: 'notice', name, chat, param, feed: payload?.feed };
 }

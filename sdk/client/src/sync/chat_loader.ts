@@ -120,7 +120,7 @@ export class ChatLoader {
   }
 
   /** Runs `work` after all calls of this chat that have begun. */
-  inOrder<Result>(work: () => Promise<Result>): Promise<Result> {
+  inOrder<Result>(work: () => Result | Promise<Result>): Promise<Result> {
     const result = this.queue.then(work);
     this.queue = result.catch(() => undefined);
     return result;
