@@ -50,6 +50,8 @@ struct host_limits {
   /// separately. This much data can still reach the peer transport after its
   /// flow control has told the sender to pause.
   std::size_t unread_bytes_max = 1 << 20;
+  /// The node's appliers. Each is watched on its own.
+  std::size_t appliers = 1;
   /// The number of ticks between two write attempts while the disk is full.
   std::uint32_t retry_ticks = 10;
   raft::core_limits core;

@@ -5,6 +5,7 @@
 #include "messages/log/commands/command_traits.hpp"
 
 #include <algorithm>
+#include <bitset>
 #include <utility>
 
 namespace jindou::cluster {
@@ -159,8 +160,12 @@ void replica_set::hand_over_again() {
 void replica_set::tick() {
   for (auto x : all_)
     touch(*x);
-  auto applying = std::ranges::any_of(all_, &hosted_replica::applying);
-  applier_silence_ = applying ? applier_silence_ + 1 : 0;
+  std::bitset<parallel_parts_max> applying;
+  for (const auto* x : all_)
+    if (x->applying())
+      applying.set(applier_of_group(x->group(), limits_.appliers));
+  for (std::size_t i = 0; i < limits_.appliers; ++i)
+    applier_silence_.at(i) = applying[i] ? applier_silence_.at(i) + 1 : 0;
   if (queue_.in_flight() > 0) {
     ++writer_silence_;
   } else if (queue_.full() && ticks_to_retry_-- == 0) {
@@ -174,7 +179,7 @@ void replica_set::tick() {
 void replica_set::applied(group_id group, raft::log_index index) {
   auto x = find(group);
   JINDOU_ASSERT(x != nullptr);
-  applier_silence_ = 0;
+  applier_silence_.at(applier_of_group(group, limits_.appliers)) = 0;
   x->applied(index);
   if (slots_[group].led != x->core.term() && !x->quarantined
       && x->core.read_index())

@@ -5,7 +5,10 @@
 #include "cluster/host_output.hpp"
 #include "cluster/hosted_replica.hpp"
 #include "messages/basics/id_generator.hpp"
+#include "messages/scheduling/parallel_parts.hpp"
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -122,10 +125,10 @@ public:
     return writer_silence_;
   }
 
-  /// Returns the number of ticks for which the applier has had entries to apply
-  /// without reporting progress.
+  /// Returns the number of ticks for which an applier has had entries to apply
+  /// without reporting progress. It is that of the most silent one.
   unsigned applier_silence() const {
-    return applier_silence_;
+    return std::ranges::max(applier_silence_);
   }
 
   hosted_replica* find(group_id group) const {
@@ -188,7 +191,7 @@ private:
   std::size_t quarantined_ = 0;
   std::uint32_t ticks_to_retry_ = 0;
   unsigned writer_silence_ = 0;
-  unsigned applier_silence_ = 0;
+  std::array<unsigned, parallel_parts_max> applier_silence_{};
   disk_state disk_ = disk_state::ample;
 };
 

@@ -8,4 +8,4 @@
 #include "storage/start/store_start.hpp"
 #include "storage/state/replica_store.hpp"
 #include "storage/state/rules/apply.hpp"
-#include "storage/state/state_store.hpp"
+#include "storage/state/state_connection.hpp"

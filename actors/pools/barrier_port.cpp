@@ -8,6 +8,7 @@
 #include <caf/send.hpp>
 
 #include <initializer_list>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -34,9 +35,9 @@ groups_without_lease(const slot_map& slots,
 /// (a read barrier).
 /// Shape: `keys` are the hashes of the one or two keys that `x` reads.
 template <class Question>
-void ask_after_barrier(const slot_map& slots, const Question& x,
+void ask_after_barrier(const slot_map& slots, const read_port& applier,
+                       const Question& x,
                        std::initializer_list<std::uint64_t> keys) {
-  auto& applier = slots.groups.front().applier;
   auto groups = groups_without_lease(slots, keys);
   if (groups.empty())
     return caf::anon_send(applier, x);
@@ -53,8 +54,8 @@ void ask_after_barrier(const slot_map& slots, const Question& x,
 /// The actor that `add_barrier_port` starts. It is dynamically typed, so that
 /// it can forward all other read requests without listing their types.
 caf::behavior barrier_port(caf::event_based_actor* self,
-                           const slot_map_ptr& direct) {
-  auto applier = caf::actor_cast<caf::actor>(direct->groups.front().applier);
+                           const slot_map_ptr& direct, const read_port& to) {
+  auto applier = caf::actor_cast<caf::actor>(to);
   self->set_default_handler(
     [applier](caf::scheduled_actor*,
               caf::message_view& x) -> caf::result<caf::message> {
@@ -62,17 +63,17 @@ caf::behavior barrier_port(caf::event_based_actor* self,
       return caf::delegated<caf::message>{};
     });
   return {
-    [direct](const fetch_user_ptr& x) {
+    [direct, to](const fetch_user_ptr& x) {
       ask_after_barrier(
-        *direct, x,
+        *direct, to, x,
         {hash_of_user(x->uid), hash_of_channel(channel_type::person, x->uid)});
     },
-    [direct](const fetch_channel_ptr& x) {
-      ask_after_barrier(*direct, x,
+    [direct, to](const fetch_channel_ptr& x) {
+      ask_after_barrier(*direct, to, x,
                         {hash_of_channel(x->channel.type, x->channel.id)});
     },
-    [direct](const fetch_person_ptr& x) {
-      ask_after_barrier(*direct, x,
+    [direct, to](const fetch_person_ptr& x) {
+      ask_after_barrier(*direct, to, x,
                         {hash_of_channel(channel_type::person, x->owner)});
     },
   };
@@ -83,10 +84,15 @@ caf::behavior barrier_port(caf::event_based_actor* self,
 void add_barrier_port(caf::actor_system& system, slot_map& slots) {
   if (!slots.barrier)
     return;
-  auto port = caf::actor_cast<read_port>(system.spawn<caf::hidden>(
-    barrier_port, std::make_shared<const slot_map>(slots)));
-  for (auto& group : slots.groups)
+  const auto direct = std::make_shared<const slot_map>(slots);
+  std::map<caf::actor_id, read_port> ports;
+  for (auto& group : slots.groups) {
+    auto& port = ports[group.applier.id()];
+    if (!port)
+      port = caf::actor_cast<read_port>(
+        system.spawn<caf::hidden>(barrier_port, direct, group.applier));
     group.applier = port;
+  }
 }
 
 } // namespace jindou::actors

@@ -27,14 +27,14 @@ auto spawn_detached(caf::actor_system& system, const char* thread,
   return system.spawn<caf::detached + caf::hidden>(named, std::move(args)...);
 }
 
-/// Spawns the Raft host, the applier or the log writer. These never wait behind
+/// Spawns the Raft host, an applier or the log writer. These never wait behind
 /// users and channels, but they have no thread of their own.
 template <class Fun, class Options>
 auto spawn_service(caf::actor_system& system, scheduling::job_kind kind,
-                   Fun fun, Options options) {
+                   Fun fun, Options options, std::size_t number = 0) {
   auto res = system.spawn<caf::hidden>(fun, std::move(options));
-  scheduling::declare_service(caf::actor_cast<caf::strong_actor_ptr>(res),
-                              kind);
+  scheduling::declare_service(caf::actor_cast<caf::strong_actor_ptr>(res), kind,
+                              number);
   return res;
 }
 

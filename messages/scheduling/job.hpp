@@ -32,7 +32,7 @@ enum class thread_kind : std::uint8_t {
   client_io,
   /// Runs ordinary actors.
   worker,
-  /// Runs the Raft host, the applier and the log writer.
+  /// Runs the Raft host, the appliers and the log writer.
   service,
 };
 

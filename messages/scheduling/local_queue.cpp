@@ -2,13 +2,13 @@
 
 #include "messages/scheduling/busy_time.hpp"
 #include "messages/scheduling/job_queue.hpp"
+#include "messages/scheduling/processor_time.hpp"
 #include "messages/scheduling/thread_names.hpp"
 #include "messages/scheduling/watchdog.hpp"
 
 #include <caf/resumable.hpp>
 
 #include <algorithm>
-#include <ctime>
 #include <system_error>
 #include <utility>
 
@@ -28,14 +28,6 @@ void submit_all(std::span<const job> jobs) {
     home->submit(jobs.first(n));
     jobs = jobs.subspan(n);
   }
-}
-
-/// It takes a system call.
-std::chrono::microseconds thread_processor_time() {
-  timespec x{};
-  ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &x);
-  return std::chrono::seconds{x.tv_sec}
-         + std::chrono::microseconds{x.tv_nsec / 1'000};
 }
 
 /// Gives the actor one run. Returns true if it has more messages.
@@ -92,8 +84,14 @@ void local_queue::schedule(job x) {
     x.home->submit(x);
 }
 
+/// A second applier gets another thread, so that both run in parallel.
 void local_queue::add(job x) {
   std::unique_lock guard{mutex_};
+  if (x.kind == job_kind::applier
+      && std::ranges::count(jobs_, x.kind, &job::kind) != 0) {
+    guard.unlock();
+    return x.home->submit(x);
+  }
   jobs_.insert(std::ranges::upper_bound(jobs_, x.kind, {}, &job::kind), x);
   note_added(std::move(guard));
 }

@@ -1,5 +1,6 @@
 #include "messages/scheduling/scheduler.hpp"
 
+#include "messages/basics/assert.hpp"
 #include "messages/scheduling/job_queue.hpp"
 #include "messages/scheduling/thread_names.hpp"
 #include "messages/scheduling/timer_clock.hpp"
@@ -13,15 +14,23 @@
 #include <array>
 #include <thread>
 #include <utility>
+#include <vector>
 
 namespace jindou::scheduling {
 
 namespace {
 
-constexpr auto service_kinds = static_cast<std::size_t>(job_kind::ordinary);
+/// The places of the services. The appliers follow those two.
+constexpr std::size_t raft_host_place = 0;
+constexpr std::size_t log_writer_place = 1;
+constexpr std::size_t first_applier_place = 2;
+constexpr std::size_t places_max = first_applier_place + parallel_parts_max;
 
-/// One for each service, and one that may be running an ordinary actor.
-constexpr std::size_t service_threads = service_kinds + 1;
+constexpr std::size_t place_of(job_kind kind, std::size_t number) {
+  if (kind == job_kind::applier)
+    return first_applier_place + number;
+  return kind == job_kind::raft_host ? raft_host_place : log_writer_place;
+}
 
 template <class F>
 std::thread named_thread(const char* name, F f) {
@@ -45,10 +54,9 @@ public:
   }
 
   void enqueue(caf::resumable* actor) override {
-    for (std::size_t i = 0; i < service_kinds; ++i)
+    for (std::size_t i = 0; i < places_; ++i)
       if (services_[i].load(std::memory_order_relaxed) == actor)
-        return local_queue::schedule(
-          service_job(actor, static_cast<job_kind>(i)));
+        return local_queue::schedule(service_job(actor, i));
     local_queue::schedule({actor, job_kind::ordinary, &*worker_queue_});
   }
 
@@ -61,15 +69,17 @@ public:
   }
 
   void start() override {
+    places_ = first_applier_place + parallel_parts(num_workers());
     worker_queue_.emplace(this, max_throughput());
     for (std::size_t i = 0; i < num_workers(); ++i)
       workers_.push_back(named_thread("jindou-worker", [this] {
         serve(*worker_queue_, options_for(thread_kind::worker));
       }));
-    for (auto& x : service_threads_)
-      x = named_thread("jindou-service", [this] {
+    // One for each service, and one that may be running an ordinary actor.
+    for (std::size_t i = 0; i <= places_; ++i)
+      service_threads_.push_back(named_thread("jindou-service", [this] {
         serve(service_queue_, options_for(thread_kind::service));
-      });
+      }));
     clock_thread_ = named_thread("jindou-clock", [this] { clock_.run(); });
     watchdog_thread_
       = named_thread("jindou-watchdog", [this] { watcher.run(); });
@@ -91,8 +101,10 @@ public:
           cleanup_and_release(x.actor);
   }
 
-  void declare(const caf::strong_actor_ptr& actor, job_kind kind) {
-    const auto i = static_cast<std::size_t>(kind);
+  void declare(const caf::strong_actor_ptr& actor, std::size_t i) {
+    JINDOU_ASSERT(i < places_);
+    if (i >= first_applier_place + times->appliers_declared)
+      times->appliers_declared = i - first_applier_place + 1;
     service_memory_.at(i) = actor.get();
     services_.at(i) = dynamic_cast<caf::resumable*>(actor->get());
   }
@@ -107,12 +119,14 @@ public:
     = std::make_shared<service_times>();
 
 private:
-  job service_job(caf::resumable* actor, job_kind kind) {
-    if (kind == job_kind::log_writer)
-      return {actor, kind, &service_queue_, &times->log_writer,
+  job service_job(caf::resumable* actor, std::size_t place) {
+    if (place == raft_host_place)
+      return {actor, job_kind::raft_host, &service_queue_, &times->raft_host};
+    if (place == log_writer_place)
+      return {actor, job_kind::log_writer, &service_queue_, &times->log_writer,
               &times->log_writer_processor};
-    return {actor, kind, &service_queue_,
-            kind == job_kind::applier ? &times->applier : &times->raft_host};
+    return {actor, job_kind::applier, &service_queue_,
+            &times->appliers.at(place - first_applier_place)};
   }
 
   static void serve(job_queue& shared, local_queue_options options) {
@@ -133,12 +147,14 @@ private:
   timer_clock clock_;
   std::optional<job_queue> worker_queue_;
   job_queue service_queue_{this, 1};
-  std::array<std::atomic<caf::resumable*>, service_kinds> services_{};
+  /// The places that this node can use.
+  std::size_t places_ = 0;
+  std::array<std::atomic<caf::resumable*>, places_max> services_{};
   /// Keeps other actors from getting the address of a service that has ended.
-  std::array<caf::weak_actor_ptr, service_kinds> service_memory_;
+  std::array<caf::weak_actor_ptr, places_max> service_memory_;
   std::atomic<bool> ordinary_runs_{false};
   std::vector<std::thread> workers_;
-  std::array<std::thread, service_threads> service_threads_;
+  std::vector<std::thread> service_threads_;
   std::thread clock_thread_;
   std::thread watchdog_thread_;
 };
@@ -151,9 +167,10 @@ void use_scheduler(caf::actor_system_config& config) {
     [](caf::actor_system& system) { return new node_scheduler{system}; });
 }
 
-void declare_service(const caf::strong_actor_ptr& actor, job_kind kind) {
+void declare_service(const caf::strong_actor_ptr& actor, job_kind kind,
+                     std::size_t number) {
   if (auto* x = node_scheduler::of(*actor->home_system))
-    x->declare(actor, kind);
+    x->declare(actor, place_of(kind, number));
 }
 
 local_queue_options client_io_options(caf::actor_system& system) {

@@ -3,18 +3,24 @@
 #include "messages/scheduling/busy_time.hpp"
 #include "messages/scheduling/job.hpp"
 #include "messages/scheduling/local_queue.hpp"
+#include "messages/scheduling/parallel_parts.hpp"
 
 #include <caf/fwd.hpp>
 
+#include <array>
+#include <atomic>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 
 namespace jindou::scheduling {
 
-/// The time in the runs of the Raft host, the applier and the log writer.
+/// The time in the runs of the Raft host, the appliers and the log writer.
 struct service_times {
   busy_time raft_host;
-  busy_time applier;
+  std::array<busy_time, parallel_parts_max> appliers;
+  /// How many of them the node has.
+  std::atomic<std::size_t> appliers_declared{1};
   busy_time log_writer;
   /// Without the waits for the disk. This clock takes a system call, but each
   /// message of the log writer is a whole batch.
@@ -28,9 +34,12 @@ void use_scheduler(caf::actor_system_config& config);
 // The following functions also accept a system with another scheduler, such as
 // the deterministic one of tests.
 
-/// Declares that `actor` is the only one of this kind, which is not `ordinary`.
+/// Declares that `actor` is a service of this kind, which is not `ordinary`.
 /// From then on a service thread is always available for it.
-void declare_service(const caf::strong_actor_ptr& actor, job_kind kind);
+/// Shape: only appliers have a `number`. It is below the `parallel_parts` of
+/// the workers.
+void declare_service(const caf::strong_actor_ptr& actor, job_kind kind,
+                     std::size_t number = 0);
 
 /// Returns the options for the local queue of a thread that serves clients.
 /// With another scheduler, that queue stays empty.

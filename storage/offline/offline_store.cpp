@@ -92,7 +92,7 @@ result<void> offline_store::load(replica_start& x, duplicate_window window) {
     x.cut = {};
     x.cut.rep = x.row.rep;
   }
-  replica_context shared{tables_, clean_, nullptr, cached_rows_};
+  replica_context shared{&tables_, clean_, nullptr, cached_rows_};
   auto& to
     = replicas_.try_emplace(x.row.group, shared, x, window, 0U).first->second;
   if (auto done = x.healthy() ? to.load() : damaged(x.quarantine_reason);

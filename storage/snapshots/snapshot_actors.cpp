@@ -1,5 +1,6 @@
 #include "storage/snapshots/snapshot_actors.hpp"
 
+#include "messages/scheduling/parallel_parts.hpp"
 #include "storage/log.hpp"
 #include "storage/snapshots/snapshot_work.hpp"
 
@@ -43,7 +44,7 @@ snapshot_reader(snapshot_reader_actor::pointer,
 
 snapshot_port make_snapshot_port(const snapshot_reader_actor& reader,
                                  const log_writer_actor& writer,
-                                 const applier_actor& applier) {
+                                 const std::vector<applier_actor>& appliers) {
   using step = snapshot_work::step;
   snapshot_port res;
   res.read = [reader](snapshot_read x, reply_ptr<snapshot_chunk> to) {
@@ -57,13 +58,14 @@ snapshot_port make_snapshot_port(const snapshot_reader_actor& reader,
       writer,
       {.what = step::write, .write = std::move(x), .written = std::move(to)});
   };
-  res.install
-    = [writer, applier](snapshot_install x, reply_ptr<raft::restored> to) {
-        post_work(writer, {.what = step::install,
-                           .install = std::move(x),
-                           .restored = std::move(to),
-                           .applier = applier});
-      };
+  res.install = [writer, appliers](snapshot_install x,
+                                   reply_ptr<raft::restored> to) {
+    const auto& applier = appliers[applier_of_group(x.group, appliers.size())];
+    post_work(writer, {.what = step::install,
+                       .install = std::move(x),
+                       .restored = std::move(to),
+                       .applier = applier});
+  };
   res.discard = [writer](group_id group) {
     post_work(writer, {.what = step::discard, .write = {group}});
   };

@@ -18,6 +18,6 @@ snapshot_reader(snapshot_reader_actor::pointer self,
 /// Returns a port that passes each call to the actors of one store.
 snapshot_port make_snapshot_port(const snapshot_reader_actor& reader,
                                  const log_writer_actor& writer,
-                                 const applier_actor& applier);
+                                 const std::vector<applier_actor>& appliers);
 
 } // namespace jindou::storage

@@ -35,7 +35,7 @@ replica_store::replica_store(const replica_context& shared,
       damage_(shared.damage),
       group_(from.row.group),
       channels_(shared, mark_),
-      rows_(tables_.keyed(), mark_, &shared.rows),
+      rows_(tables_->keyed(), mark_, &shared.rows),
       removal_(*this, shared.damage),
       dedupe_(ring_, mark_.rep),
       sealed_applied_(mark_.applied) {
@@ -44,14 +44,14 @@ replica_store::replica_store(const replica_context& shared,
 
 result<void> replica_store::load() {
   // Millions of look-ups; those of the locks of each took a third of a start.
-  auto held = tables_.hold();
+  auto held = tables_->hold();
   if (!held)
     return held.error();
   if (auto done = channels_.load(); !done)
     return done;
   if (auto done = load_log_block(); !done)
     return done;
-  if (auto done = dedupe_.load(tables_, mark_); !done)
+  if (auto done = dedupe_.load(*tables_, mark_); !done)
     return done;
   JINDOU_MUTANT_POINT("duplicates-in-memory", ring_.expire(UINT32_MAX));
   if (auto done = held->commit(); !done)

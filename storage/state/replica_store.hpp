@@ -23,6 +23,13 @@ public:
   /// Reads journal and duplicate records; before that nothing may be asked.
   result<void> load();
 
+  /// Makes all further reads of the disk use another connection.
+  void read_through(state_tables& tables) {
+    tables_ = &tables;
+    channels_.read_through(tables);
+    rows_.read_through(tables.keyed());
+  }
+
   bool loaded() const {
     return loaded_;
   }
@@ -108,7 +115,7 @@ private:
   result<void> load_log_block();
   void seal_log_blocks(state_change& to);
 
-  state_tables& tables_;
+  state_tables* tables_;
   damage_list* damage_;
   group_id group_;
   channel_overlay channels_;

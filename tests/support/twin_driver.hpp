@@ -2,10 +2,10 @@
 
 #include "storage/log/log_store.hpp"
 #include "storage/state/rules/apply.hpp"
-#include "storage/state/state_store.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/memory_tables.hpp"
+#include "tests/support/state_store.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

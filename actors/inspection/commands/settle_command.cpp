@@ -120,7 +120,7 @@ private:
     add_row(row_of(id).name, res);
   }
 
-  /// The applier responds when it has handed on all that it applied before.
+  /// An applier responds when it has handed on all that it applied before.
   waiting<void> groups() {
     if (lags())
       co_return;
@@ -128,15 +128,17 @@ private:
     const auto owners = all_groups(call);
     if (!co_await call.catch_up(owners))
       co_return add_row("groups", {lag_of_barrier(call, owners)});
-    log_page_request query;
-    for (const auto owner : call.data_groups())
-      query.page.cursors.push_back(
-        {.group = call.group_of(owner), .wanted = false});
-    const auto page = co_await call.read_local(std::move(query));
-    if (page)
+    // A query for one group goes to the applier of that group.
+    for (const auto owner : call.data_groups()) {
+      log_page_request query;
+      query.page.cursors = {{.group = call.group_of(owner), .wanted = false}};
+      const auto page = co_await call.read_local(std::move(query));
+      if (!page)
+        co_return add_row("groups", {"the applier"});
       for (const auto& x : page->cursors)
         goal_.applied[x.group] = x.applied;
-    add_row("groups", {page ? "" : "the applier"});
+    }
+    add_row("groups", {});
   }
 
   static std::string lag_of_barrier(const node_call& call,

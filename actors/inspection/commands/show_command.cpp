@@ -185,7 +185,7 @@ void add_show_command(registry& to, const node_parts& of) {
   x.name = "show";
   x.usage = "user:ID|channel:ID/TYPE|session:NUMBER|ACTOR";
   x.sentence = "Show a user, channel, session or internal actor (pusher:N, "
-               "raft-host, log-writer, applier, reader:N)";
+               "raft-host, log-writer, applier, applier-N, reader:N)";
   x.example = "show channel:g1/2";
   x.arguments_min = x.arguments_max = 1;
   x.run = [of](const request& r, const reply_ptr<table>& answer) {

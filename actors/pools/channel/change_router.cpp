@@ -174,8 +174,8 @@ void change_router::add_lists(const pools& of, channel_news& x, lease& to,
   auto mark = to.lists_mark.load();
   auto id = without_command_suffix(x.channel.id);
   auto slot = slot_of(hash_of_channel(x.channel.type, id));
-  if (mark != 0 && mark >= oldest_marks_[slot]
-      && !is_command_channel(x.channel.id))
+  if (mark != 0 && !is_command_channel(x.channel.id)
+      && mark >= oldest_marks_[slot])
     return;
   x.version = of.slots->cache_validity->version_of(slot);
   if (mark == lists_mark_of(x.version))

@@ -114,7 +114,7 @@ private:
   std::vector<replacement_watcher> replacement_watchers_;
   /// For each slot, the `lists_mark_of` its version at the last replacement.
   /// Lists with a lower mark were read from the old replica. Only the applier
-  /// uses this field.
+  /// of a slot uses its element.
   std::array<std::uint32_t, limits::slots> oldest_marks_{};
 };
 

@@ -44,15 +44,17 @@ follow_named_tokens(actors::change_router& router,
     if (const auto* put = std::get_if<command::control_put>(&x))
       tokens->follow(put->name, put->value);
   });
-  router.watch_replacements([tokens, from = replicas.applier()](group_id x) {
-    if (x != 0)
-      return;
-    // The snapshot may have revoked any token, so none is valid until the read.
-    tokens->clear();
-    load_tokens(tokens, from, make_reply<void>(report_tokens));
-  });
+  router.watch_replacements(
+    [tokens, from = replicas.appliers().of_group(0)](group_id x) {
+      if (x != 0)
+        return;
+      // The snapshot may have revoked any token, so none is valid until the
+      // read.
+      tokens->clear();
+      load_tokens(tokens, from, make_reply<void>(report_tokens));
+    });
   report_tokens(await_reply<void>([&](const reply_ptr<void>& done) {
-    load_tokens(tokens, replicas.applier(), done);
+    load_tokens(tokens, replicas.appliers().of_group(0), done);
   }));
   return tokens;
 }

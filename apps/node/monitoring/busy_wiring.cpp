@@ -1,5 +1,6 @@
 #include "apps/node/monitoring/busy_wiring.hpp"
 
+#include "apps/node/replicas/applier_router.hpp"
 #include "messages/scheduling/scheduler.hpp"
 
 #include <string>
@@ -17,7 +18,8 @@ using actors::inspection::serial_part;
 void add_store_parts(std::vector<serial_part>& to, caf::actor_system& system) {
   const auto x = scheduling::service_times_of(system);
   to.push_back({"raft-host", {x, &x->raft_host}});
-  to.push_back({"applier", {x, &x->applier}});
+  for (std::size_t i = 0; i < x->appliers_declared; ++i)
+    to.push_back({applier_name(i), {x, &x->appliers.at(i)}});
   to.push_back({"log-writer", {x, &x->log_writer}, false});
   to.push_back({"log-writer-cpu", {x, &x->log_writer_processor}});
 }

@@ -41,13 +41,14 @@ follow_move(bool requested, actors::change_router& router,
     if (put != nullptr && put->name == actors::move_mark::name)
       state->follow(actors::move_mark::parse(put->value).phase);
   });
-  router.watch_replacements([state, from = replicas.applier()](group_id x) {
-    if (x == 0)
-      load_move_mark(state, from, make_reply<void>([](result<void>) {}));
-  });
+  router.watch_replacements(
+    [state, from = replicas.appliers().of_group(0)](group_id x) {
+      if (x == 0)
+        load_move_mark(state, from, make_reply<void>([](result<void>) {}));
+    });
   // A corrupt group 0 is reported elsewhere, and does not stop the start.
   static_cast<void>(await_reply<void>([&](const reply_ptr<void>& done) {
-    load_move_mark(state, replicas.applier(), done);
+    load_move_mark(state, replicas.appliers().of_group(0), done);
   }));
   stats.gauge("jindou_receiving_move",
               "1 while the node serves no clients because node.receive-move is "

@@ -21,10 +21,13 @@
 #include "storage/snapshots/snapshot_actors.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/state/applier/applier.hpp"
+#include "storage/state/applier/applier_team.hpp"
 #include "storage/store_health.hpp"
 
+#include <caf/scheduler/abstract_coordinator.hpp>
 #include <caf/scoped_actor.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <thread>
 #include <utility>
@@ -143,14 +146,8 @@ result<void, start_error> local_replicas::settle(const shared_options& config) {
                      "control group: " + std::string{to_string(e)}};
 }
 
-void local_replicas::introduce(caf::actor_system& system,
-                               const shared_options& config,
-                               metrics_ptr stats) {
-  auto versions = std::make_shared<cache_validity>();
-  host_port_ = std::make_shared<cluster::host_port>();
-  ages_ = std::make_shared<age_clock>(config->node.data_dir,
-                                      peers_ ? host_port_ : nullptr);
-  auto options = applier_options_of(config, report_, versions, stats);
+void local_replicas::spawn_appliers(caf::actor_system& system,
+                                    storage::applier_options options) {
   options.now = [of = ages_] { return of->now(); };
   options.groups = group_of_slot_;
   options.writer = writer_;
@@ -158,20 +155,38 @@ void local_replicas::introduce(caf::actor_system& system,
   options.readers = readers_;
   options.state.damage = damage_;
   options.health = health_;
-  applier_ = spawn_service(system, job_kind::applier, storage::applier,
-                           std::move(options));
+  const auto count = std::min<std::size_t>(
+    parallel_parts(system.scheduler().num_workers()), data_groups_);
+  options.team = storage::applier_team::make(options, count);
+  std::vector<applier_actor> all;
+  for (; options.number < count; ++options.number)
+    all.push_back(spawn_service(system, job_kind::applier, storage::applier,
+                                options, options.number));
+  appliers_ = std::make_unique<applier_router>(std::move(all), group_of_slot_);
+}
+
+void local_replicas::introduce(caf::actor_system& system,
+                               const shared_options& config,
+                               metrics_ptr stats) {
+  auto versions = std::make_shared<cache_validity>();
+  host_port_ = std::make_shared<cluster::host_port>();
+  ages_ = std::make_shared<age_clock>(config->node.data_dir,
+                                      peers_ ? host_port_ : nullptr);
+  spawn_appliers(system, applier_options_of(config, report_, versions, stats));
   auto map = std::make_shared<slot_map>();
   map->group_of = *group_of_slot_;
   map->cache_validity = std::move(versions);
   auto hosting = host_options_of(config, *report_, health_, std::move(stats));
   hosting.writer = writer_;
-  hosting.appliers.assign(report_->replicas.size(), applier_);
+  for (group_id i = 0; i < report_->replicas.size(); ++i)
+    hosting.appliers.push_back(appliers_->of_group(i));
+  hosting.limits.appliers = appliers_->all().size();
   hosting.ids = ids_;
   hosting.restart_above = [to = requests_](auto x) { to->restart_above = x; };
   hosting.removed = [to = requests_] { to->removed = true; };
   if (snapshot_reader_)
-    hosting.snapshots
-      = storage::make_snapshot_port(snapshot_reader_, writer_, applier_);
+    hosting.snapshots = storage::make_snapshot_port(snapshot_reader_, writer_,
+                                                    appliers_->all());
   groups_ = static_cast<std::uint32_t>(hosting.groups.size());
   status_ = hosting.status;
   hosting.port = host_port_;
@@ -180,10 +195,11 @@ void local_replicas::introduce(caf::actor_system& system,
     join_cluster(hosting, *map, *peers_, *report_, config);
   host_ = spawn_service(system, job_kind::raft_host, cluster::raft_host,
                         std::move(hosting));
-  map->groups.assign(report_->replicas.size(), {host_, applier_});
+  for (group_id i = 0; i < report_->replicas.size(); ++i)
+    map->groups.push_back({host_, appliers_->of_group(i)});
   actors::add_barrier_port(system, *map);
   slots_ = std::move(map);
-  port_ = std::make_unique<replica_port>(system, slots_, applier_, ages_);
+  port_ = std::make_unique<replica_port>(system, slots_, *appliers_, ages_);
 }
 
 bool local_replicas::wait_until_ready() const {
@@ -203,7 +219,9 @@ bool local_replicas::wait_until_ready() const {
 std::vector<std::pair<std::string, status_actor>>
 local_replicas::actors() const {
   std::vector<std::pair<std::string, status_actor>> res{
-    {"raft-host", host_}, {"log-writer", writer_}, {"applier", applier_}};
+    {"raft-host", host_}, {"log-writer", writer_}};
+  for (std::size_t i = 0; i < appliers_->all().size(); ++i)
+    res.emplace_back(applier_name(i), appliers_->all()[i]);
   for (std::size_t i = 0; i < readers_.size(); ++i)
     res.emplace_back("reader:" + std::to_string(i), readers_[i]);
   return res;
@@ -239,7 +257,10 @@ void local_replicas::stop(caf::actor_system& system,
   };
   end(host_, "Raft");
   end(snapshot_reader_, "the reader of snapshots");
-  end(applier_, "the applier");
+  if (appliers_)
+    for (auto hdl : appliers_->all())
+      end(hdl, "the applier");
+  appliers_.reset();
   for (auto& hdl : readers_)
     end(hdl, "a read of the store");
   end(writer_, "the last write to the store");

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apps/node/replicas/applier_router.hpp"
 #include "apps/node/replicas/replica_health.hpp"
 #include "apps/node/retention/age_clock.hpp"
 #include "apps/node/start/start_error.hpp"
@@ -47,7 +48,7 @@ struct replica_neighbours {
   memory_gate_ptr memory = std::make_shared<memory_gate>();
 };
 
-/// The replicas of this node: store, log writer, readers, applier
+/// The replicas of this node: store, log writer, readers, appliers
 /// and raft host, introduced to each other.
 class local_replicas {
 public:
@@ -104,8 +105,8 @@ public:
     return *port_;
   }
 
-  const applier_actor& applier() const {
-    return applier_;
+  const applier_router& appliers() const {
+    return *appliers_;
   }
 
   /// Reports whether the replicas can serve, and what is corrupt.
@@ -170,6 +171,8 @@ private:
                                   metrics_ptr stats);
   void introduce(caf::actor_system& system, const shared_options& config,
                  metrics_ptr stats);
+  void spawn_appliers(caf::actor_system& system,
+                      storage::applier_options options);
   bool wait_until_ready() const;
 
   /// What the start found. Not kept beyond it: it holds the tail of the log.
@@ -191,7 +194,8 @@ private:
   slot_map_ptr slots_;
   std::unique_ptr<replica_port> port_;
   raft_host_actor host_;
-  applier_actor applier_;
+  /// Null before the start, and after `stop`.
+  std::unique_ptr<applier_router> appliers_;
   log_writer_actor writer_;
   /// Null on a single node.
   snapshot_reader_actor snapshot_reader_;

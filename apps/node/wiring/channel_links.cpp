@@ -96,7 +96,7 @@ follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
     [accounts](const command::any& x, bool) { accounts->follow(x); });
   auto key = actors::system_accounts::kept_in();
   auto group = replicas.slots()->group_of_owner(data_owner::channel(key));
-  const auto& from = replicas.applier();
+  const auto& from = replicas.appliers().of_group(group);
   router.watch_replacements([accounts, group, from](group_id x) {
     if (x != group)
       return;

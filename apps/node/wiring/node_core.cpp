@@ -73,11 +73,13 @@ actors::user_services node_core::user_services_of() {
     return host->snapshot()->has_level(level);
   };
   x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
-  x.look_up = [to = replicas_->applier()](look_up_ptr query) {
-    caf::anon_send(to, std::move(query));
+  x.look_up = [to = replicas_->appliers()](look_up_ptr query) {
+    to.ask(std::move(query));
   };
-  x.read_history = [to = replicas_->applier()](history_request query) {
-    caf::anon_send(to, std::make_shared<history_request>(std::move(query)));
+  x.read_history = [to = replicas_->appliers()](history_request query) {
+    const auto& applier = to.of_owner(owner_of(query));
+    caf::anon_send(applier,
+                   std::make_shared<history_request>(std::move(query)));
   };
   x.forget = [this](std::string_view uid, const lease* who) {
     users_->forget(uid, who);

@@ -62,11 +62,11 @@ proposing(http_proposer_actor::stateful_pointer<proposer_state> self,
 } // namespace
 
 replica_port::replica_port(caf::actor_system& system, const slot_map_ptr& slots,
-                           applier_actor applier,
+                           applier_router appliers,
                            std::shared_ptr<age_clock> clock)
     : node_port(slots),
       clock_(std::move(clock)),
-      applier_(std::move(applier)),
+      appliers_(std::move(appliers)),
       proposer_(system.spawn<caf::hidden>(proposing, slots)) {
   // nop
 }
@@ -76,7 +76,7 @@ replica_port::~replica_port() {
 }
 
 void replica_port::ask_applier(look_up_ptr query) {
-  caf::anon_send(applier_, std::move(query));
+  appliers_.ask(std::move(query));
 }
 
 void replica_port::propose(propose_ptr records,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_port.hpp"
+#include "apps/node/replicas/applier_router.hpp"
 #include "apps/node/retention/age_clock.hpp"
 #include "messages/actors.hpp"
 
@@ -14,12 +15,12 @@ struct proposal_order {
   reply_ptr<actors::applied_list> answer;
 };
 
-/// Connects the node API to the applier and the Raft host. Destroy it before
+/// Connects the node API to the appliers and the Raft host. Destroy it before
 /// the actor system.
 class replica_port : public actors::node_port {
 public:
   replica_port(caf::actor_system& system, const slot_map_ptr& slots,
-               applier_actor applier, std::shared_ptr<age_clock> clock);
+               applier_router appliers, std::shared_ptr<age_clock> clock);
   replica_port(const replica_port&) = delete;
   ~replica_port() override;
 
@@ -41,7 +42,7 @@ public:
 
 private:
   std::shared_ptr<age_clock> clock_;
-  applier_actor applier_;
+  applier_router appliers_;
   http_proposer_actor proposer_;
 };
 

@@ -19,7 +19,7 @@ class whole_node_port final : public replica_port {
 public:
   whole_node_port(caf::actor_system& system, const local_replicas& replicas,
                   node_core& pools)
-      : replica_port(system, replicas.slots(), replicas.applier(),
+      : replica_port(system, replicas.slots(), replicas.appliers(),
                      replicas.ages()),
         pools_(pools) {
     // nop

@@ -3,6 +3,7 @@
 #include "messages/basics/assert.hpp"
 #include "storage/log.hpp"
 #include "storage/snapshots/snapshot_work.hpp"
+#include "storage/state/applier/applier_team.hpp"
 
 #include <caf/exit_reason.hpp>
 
@@ -57,9 +58,13 @@ applier_actor::behavior_type applier_state::start(applier_options options) {
     return caf::exit_reason::unhandled_exception;
   });
   options_.state.dedupe = window_of(*options_.config);
+  if (!options_.team)
+    options_.team = applier_team::make(options_, 1);
+  options_.team->join(options_.number, self_->address());
   replicas_.open();
   orders_.start();
-  cuts_.start();
+  reads_.start();
+  cuts_.plan_tick();
   options_.report.reset();
   return handlers();
 }
@@ -82,10 +87,9 @@ void applier_state::on_installed(const snapshot_work_ptr& work) {
   if (replicas_.dead())
     return;
   const auto& start = work->installed.start;
-  auto i = replicas_.put(start);
-  orders_.replaced(i);
-  cuts_.replaced(i);
-  reads_.replaced();
+  replicas_.put(start);
+  orders_.refuse_all(start.row.group);
+  cuts_.replaced(start.row.group);
   if (options_.state.damage)
     options_.state.damage->replaced(work->installed.forgotten);
   for (std::size_t slot = 0; slot < limits::slots; ++slot)
@@ -100,30 +104,27 @@ void applier_state::on_installed(const snapshot_work_ptr& work) {
 }
 
 void applier_state::on_exit(const caf::error& reason) {
-  for (std::size_t i = 0; i < replicas_.size() && !replicas_.dead(); ++i) {
+  for (std::size_t i = 0; i < replicas_.groups() && !replicas_.dead(); ++i) {
+    if (!replicas_.has(i) || !replicas_.owns(i))
+      continue;
     cuts_.final_state_checkpoint(i);
     orders_.refuse_all(i);
   }
   self_->quit(reason);
 }
 
-std::string applier_state::on_status() const {
+std::string applier_state::on_status() {
   auto line = [](const char* key, std::size_t x) {
     return std::string{key} + ' ' + std::to_string(x) + '\n';
   };
-  std::size_t channels = 0, broken = 0, journal = 0;
-  for (std::size_t i = 0; i < replicas_.size(); ++i) {
-    channels += replicas_[i].channels().size();
-    journal += replicas_[i].fold().left().journal_bytes;
-    broken += replicas_.broken(i) ? 1U : 0U;
-  }
-  return line("replicas", replicas_.size()) + line("damaged", broken)
-         + line("waiting_orders", orders_.waiting())
-         + line("channels", channels)
-         + line("clean_bytes", replicas_.clean_bytes())
-         + line("journal_bytes", journal)
-         + line("to_cut", cuts_.changed_replicas())
-         + line("under_way", cuts_.under_way());
+  auto& team = *options_.team;
+  const auto all = replicas_.count();
+  return line("replicas", all.replicas) + line("damaged", all.broken)
+         + line("waiting_orders", team.waiting_requests)
+         + line("channels", all.channels) + line("clean_bytes", all.clean_bytes)
+         + line("journal_bytes", all.journal_bytes)
+         + line("to_cut", team.schedule.changed_replicas())
+         + line("under_way", team.schedule.under_way());
 }
 
 } // namespace jindou::storage

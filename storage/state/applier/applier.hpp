@@ -10,7 +10,8 @@
 
 namespace jindou::storage {
 
-/// Memory of the APPLIER: the applied state of its groups.
+/// An APPLIER applies the entries of some Raft groups, and answers queries
+/// about all of them.
 class applier_state {
 public:
   static constexpr const char* name = "jindou.applier";
@@ -30,7 +31,8 @@ private:
   /// Switches a group to the replica that the log writer has installed.
   void on_installed(const snapshot_work_ptr& work);
 
-  std::string on_status() const;
+  /// Describes the whole node.
+  std::string on_status();
 
   /// Hands the writer a last cut of everything, then ends.
   void on_exit(const caf::error& reason);
@@ -38,7 +40,7 @@ private:
   applier_actor::pointer self_;
   applier_options options_;
   served_replicas replicas_{options_,
-                            [this](std::size_t i) { cuts_.quarantine(i); }};
+                            [this](const auto& x) { cuts_.quarantine(x); }};
   applier_checkpoints cuts_{self_, options_, replicas_};
   applier_requests orders_{self_, options_, replicas_, cuts_};
   applier_reads reads_{self_, options_, replicas_, cuts_};

@@ -16,19 +16,20 @@ void applier_reads::on_history(const history_request_ptr& what) {
 }
 
 void applier_reads::read_history(const history_request_ptr& what) {
-  auto index = replicas_.of_owner(owner_of(*what));
-  if (!index)
-    return respond(*what, index.error());
-  auto search = search_for(what, replicas_[*index]);
+  const auto owner = owner_of(*what);
+  auto search = replicas_.read(
+    owner, [&](replica_store& in) { return search_for(what, in); });
   if (!search)
-    return respond(*what, replicas_.failed(*index, search.error()));
+    return respond(*what, search.error());
   if (*search && !cached_reads::has_missed())
     return self_->send(queries_.next_reader(), std::move(*search));
-  auto rows = resolve(what, replicas_[*index], begin_step());
+  auto* lifetimes = begin_step();
+  auto rows = replicas_.read(
+    owner, [&](replica_store& in) { return resolve(what, in, lifetimes); });
   if (lifetimes_.exhausted())
     return queries_.repeat_later();
   if (!rows)
-    return respond(*what, replicas_.failed(*index, rows.error()));
+    return respond(*what, rows.error());
   if (cached_reads::has_missed())
     return;
   options_.counters->add(counter::history_reads);
@@ -45,21 +46,23 @@ void applier_reads::read_history(const history_request_ptr& what) {
 /// Notes what was found, so that nobody looks there again, and goes on.
 void applier_reads::on_searched(const search_own& x) {
   auto& range = x.request->range;
-  auto index = replicas_.of_owner(owner_of(*x.request));
-  if (!index)
-    return x.request->answer->answer(index.error());
-  auto& of = replicas_[*index];
-  auto to = of.channels().find(range.channel.type, range.channel.id);
-  if (!to || *to == nullptr)
-    return x.request->answer->answer(to ? errc::corrupt
-                                        : replicas_.failed(*index, to.error()));
-  auto seq = last_own_message(of, **to, x);
-  if (!seq)
-    return x.request->answer->answer(replicas_.failed(*index, seq.error()));
-  auto last
-    = *seq != 0 ? last_sent{*seq, true} : last_sent{x.first - 1, x.first == 1};
-  of.channels().found_last(**to, range.own_of, last);
-  checkpoints_.schedule_compaction(*index);
+  const auto owner = owner_of(*x.request);
+  const auto noted
+    = replicas_.read(owner, [&](replica_store& of) -> result<bool> {
+        auto to = of.channels().find(range.channel.type, range.channel.id);
+        if (!to || *to == nullptr)
+          return to ? result<bool>{false} : to.error();
+        auto seq = last_own_message(of, **to, x);
+        if (!seq)
+          return seq.error();
+        auto last = *seq != 0 ? last_sent{*seq, true}
+                              : last_sent{x.first - 1, x.first == 1};
+        of.channels().found_last(**to, range.own_of, last);
+        return true;
+      });
+  if (!noted || !*noted)
+    return x.request->answer->answer(noted ? errc::corrupt : noted.error());
+  checkpoints_.schedule_compaction(owner.group_in(*options_.groups));
   checkpoints_.plan_tick();
   on_history(x.request);
 }

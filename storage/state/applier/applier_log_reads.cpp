@@ -25,19 +25,21 @@ void applier_reads::on_log_page(const log_page_request_ptr& what) {
 }
 
 void applier_reads::on_fetch_entries(const fetch_entries_ptr& what) {
-  auto index = replicas_.of_owner(owner_of(*what));
-  if (!index)
-    return what->answer->answer(index.error());
-  auto places = locate_entries(replicas_[*index], what->first, what->last);
-  if (places)
-    return self_->send(queries_.next_reader(),
-                       std::make_shared<const read_entries>(
-                         read_entries{*std::move(places), what}));
-  const auto& why = places.error();
-  if (why.what == fault::not_found)
-    return what->answer->answer(errc::not_found);
-  what->answer->answer(is_damage(why) ? errc::corrupt
-                                      : replicas_.failed(*index, why));
+  auto places = replicas_.read(owner_of(*what), [&](replica_store& in) {
+    auto found = locate_entries(in, what->first, what->last);
+    using outcome = jindou::result<decltype(found)::value_type>;
+    if (found)
+      return result<outcome>{*std::move(found)};
+    if (found.error().what == fault::not_found)
+      return result<outcome>{errc::not_found};
+    return is_damage(found.error()) ? result<outcome>{errc::corrupt}
+                                    : result<outcome>{found.error()};
+  });
+  if (!places || !*places)
+    return what->answer->answer(places ? places->error() : places.error());
+  self_->send(queries_.next_reader(),
+              std::make_shared<const read_entries>(
+                read_entries{**std::move(places), what}));
 }
 
 } // namespace jindou::storage

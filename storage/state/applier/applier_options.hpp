@@ -6,7 +6,8 @@
 #include "messages/options.hpp"
 #include "messages/raft/cache_validity.hpp"
 #include "storage/sqlite_cached_reads.hpp"
-#include "storage/state/state_store.hpp"
+#include "storage/start/store_start.hpp"
+#include "storage/state/state_connection.hpp"
 #include "storage/store_health.hpp"
 
 #include <array>
@@ -23,7 +24,13 @@ namespace jindou::storage {
 /// group that stores it.
 using group_map = std::array<group_id, limits::slots>;
 
+class applier_team;
+
 struct applier_options {
+  /// If it is null, the applier is the only one of its node.
+  std::shared_ptr<applier_team> team;
+  /// The applier's place in the team, from 0.
+  std::size_t number = 0;
   shared_options config;
   /// The options of the state store. The applier replaces their limits for
   /// duplicate detection with those from `config`.

@@ -2,8 +2,8 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/hash.hpp"
 #include "messages/users/kept_ban.hpp"
+#include "storage/state/applier/applier_team.hpp"
 #include "storage/state/applier/browse_reads.hpp"
 #include "storage/state/applier/group_news.hpp"
 #include "storage/state/applier/marked_chats.hpp"
@@ -24,6 +24,7 @@
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/threads/thread_reads.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <type_traits>
 #include <utility>
@@ -31,14 +32,6 @@
 namespace jindou::storage {
 
 namespace {
-
-std::uint64_t hash_of(const channel_key& key) {
-  return hash_of_channel(key.type, key.id);
-}
-
-channel_key person(const std::string& uid) {
-  return {channel_type::person, uid};
-}
 
 template <class Query>
 result<std::vector<answer_of<Query>>> view_of(const fetch_each<Query>& what,
@@ -57,17 +50,20 @@ result<std::vector<answer_of<Query>>> view_of(const fetch_each<Query>& what,
 
 } // namespace
 
+void applier_reads::start() {
+  lifetimes_ = message_lifetimes{options_.team->size()};
+}
+
 template <class Fetch>
 void applier_reads::answer_fetch(const Fetch& what, data_owner owner) {
-  auto index = replicas_.of_owner(owner);
-  if (!index)
-    return respond(what, index.error());
-  const auto held
-    = requires { what.queries; } ? replicas_.hold() : std::nullopt;
-  auto view = view_of(what, replicas_[*index]);
-  if (!view)
-    return respond(what, replicas_.failed(*index, view.error()));
-  respond(what, std::move(*view));
+  respond(what, replicas_.read(owner, [&](replica_store& in) {
+    if constexpr (requires { what.queries; }) {
+      const auto held = replicas_.hold();
+      return view_of(what, in);
+    } else {
+      return view_of(what, in);
+    }
+  }));
 }
 
 template <class Fetch>
@@ -85,21 +81,22 @@ void applier_reads::answer_for_pushes(const Fetch& what) {
 message_lifetimes* applier_reads::begin_step() {
   if (!options_.config->retention.expire_on)
     return nullptr;
+  const auto replacements = options_.team->replicas.replacements.load();
+  if (std::exchange(replacements_, replacements) != replacements)
+    lifetimes_.clear();
   lifetimes_.begin_step(options_.now());
   return &lifetimes_;
 }
 
 template <class Fetch>
 void applier_reads::answer_in_steps(const Fetch& what) {
-  auto index = replicas_.of_owner(owner_of(what));
-  if (!index)
-    return respond(what, index.error());
-  auto view = view_of(what, replicas_[*index], begin_step());
+  auto* lifetimes = begin_step();
+  auto view = replicas_.read(owner_of(what), [&](replica_store& in) {
+    return view_of(what, in, lifetimes);
+  });
   if (lifetimes_.exhausted())
     return queries_.repeat_later();
-  if (!view)
-    return respond(what, replicas_.failed(*index, view.error()));
-  respond(what, std::move(*view));
+  respond(what, std::move(view));
 }
 
 template <class Verdict, class Fetch>
@@ -107,16 +104,15 @@ void applier_reads::check_messages(const Fetch& what) {
   std::vector<Verdict> res(what.messages.size());
   auto* lifetimes = begin_step();
   for (std::size_t i = 0; i < res.size(); ++i) {
-    auto index = replicas_.of_hash(hash_of(what.messages[i].channel));
-    if (!index)
-      continue;
-    auto readable = view_of(what.messages[i], replicas_[*index], lifetimes);
+    const auto& x = what.messages[i];
+    const auto readable
+      = replicas_.read(data_owner::channel(x.channel), [&](replica_store& in) {
+          return view_of(x, in, lifetimes);
+        });
     if (lifetimes_.exhausted())
       return queries_.repeat_later();
     if (readable)
       res[i] = *readable;
-    else
-      replicas_.failed(*index, readable.error());
   }
   respond(what, std::move(res));
 }
@@ -126,15 +122,14 @@ void applier_reads::check_messages(const Fetch& what) {
 /// Begins with the group of `what.channel`, and skips corrupt groups.
 void applier_reads::on_fetch_origins(const fetch_stream_origins& what) {
   std::vector<stream_origin> res;
-  auto first = replicas_.of_owner(owner_of(what));
-  for (std::size_t n = 0; n < replicas_.size(); ++n) {
-    auto i = (n + (first ? *first : 0)) % replicas_.size();
-    if (!replicas_.usable(i))
+  const auto first = owner_of(what).group_in(*options_.groups);
+  for (group_id n = 0; n < replicas_.groups(); ++n) {
+    auto row = replicas_.read(
+      data_owner::group((first + n) % replicas_.groups()),
+      [&](state& in) { return stream_origin_of(in, what.client_msg_no); });
+    if (!row)
       continue;
-    auto row = stream_origin_of(replicas_[i], what.client_msg_no);
-    if (!row) {
-      replicas_.failed(i, row.error());
-    } else if (auto& x = *row) {
+    if (auto& x = *row) {
       res.push_back(*std::move(x));
       if (res.back().channel == what.channel)
         break;
@@ -146,7 +141,7 @@ void applier_reads::on_fetch_origins(const fetch_stream_origins& what) {
 void applier_reads::on_fetch_access(const fetch_access& what) {
   std::vector<errc> res;
   res.reserve(what.channels.size());
-  auto held = replicas_.hold();
+  const auto held = replicas_.hold();
   for (const auto& channel : what.channels)
     res.push_back(access_to(channel, what));
   if (replicas_.dead())
@@ -159,79 +154,84 @@ errc applier_reads::access_to(const channel_key& channel,
   reader_facts facts;
   if (needs_reader_facts(channel, by.uid)) {
     auto base = without_command_suffix(channel.id);
-    auto index = replicas_.of_owner(owner_of_subscribers(channel));
-    if (!index)
-      return index.error();
-    auto found = reader_facts_of(by, channel.type, base, replicas_[*index]);
+    auto found = replicas_.read(owner_of_subscribers(channel), [&](state& in) {
+      return reader_facts_of(by, channel.type, base, in);
+    });
     if (!found)
-      return replicas_.failed(*index, found.error());
+      return found.error();
     facts = *found;
   }
   return may_read(channel, by.uid, facts) ? errc::none : errc::not_subscribed;
 }
 
-void applier_reads::on_fetch_named_values(const fetch_named_values& what) {
-  if (what.group != 0)
-    if (auto index = replicas_.of_group(what.group); !index)
-      return respond(what, index.error());
+jindou::result<std::vector<named_value>>
+applier_reads::named_values_of(const fetch_named_values& what) {
   std::vector<named_value> res;
-  for (std::size_t i = 0; i < replicas_.size(); ++i) {
-    const auto group = replicas_.broken(i) ? 0 : replicas_[i].group();
-    if (group == 0 || (what.group != 0 && group != what.group))
+  const auto first = std::max<group_id>(what.group, 1);
+  const auto end = what.group != 0 ? what.group + 1 : replicas_.groups();
+  for (auto group = first; group < end; ++group) {
+    if (what.group == 0 && (!replicas_.has(group) || replicas_.broken(group)))
       continue;
-    auto all = control_values_with(replicas_[i].rows(), what.prefix);
+    auto all = replicas_.read(data_owner::group(group), [&](state& in) {
+      return control_values_with(in.rows(), what.prefix);
+    });
     if (!all)
-      return respond(what, replicas_.failed(i, all.error()));
+      return all.error();
     for (auto& [name, value] : *all)
       res.push_back({group, name, std::move(value)});
   }
-  respond(what, std::move(res));
+  return res;
 }
 
 void applier_reads::on_start_checkpoint(const start_checkpoint& what) {
-  auto index = replicas_.of_owner(owner_of(what));
-  if (!index)
-    return respond(what, index.error());
-  checkpoints_.final_state_checkpoint(*index);
-  respond(what, replicas_[*index].mark().applied);
+  const auto applied
+    = replicas_.read(owner_of(what), [](state& in) -> result<std::uint64_t> {
+        return in.mark().applied;
+      });
+  if (applied)
+    checkpoints_.final_state_checkpoint(what.group);
+  respond(what, applied);
 }
 
-void applier_reads::read_user(const fetch_user& what) {
-  // The record of (uid, person) may lie in another group than the user, and
-  // what is damaged there is no fault of this one.
-  auto key = person(what.uid);
-  auto other = replicas_.of_hash(hash_of(key));
-  if (!other)
-    return respond(what, other.error());
-  auto mine = replicas_.of_hash(hash_of_user(what.uid));
-  if (!mine)
-    return respond(what, mine.error());
+/// The record of (uid, person) may lie in another group than the user. An
+/// erasure stores the kept ban before it clears the flag, so the flag is read
+/// first.
+jindou::result<user_view> applier_reads::user_view_of(const fetch_user& what) {
   // Every call of the client API makes these lookups.
   const auto held = replicas_.hold();
-  auto view = view_of(what, replicas_[*mine]);
+  auto view
+    = replicas_.read(data_owner::user(what.uid),
+                     [&](replica_store& in) { return view_of(what, in); });
   if (!view)
-    return respond(what, replicas_.failed(*mine, view.error()));
-  auto record = replicas_[*other].channels().find(key.type, key.id);
-  if (!record)
-    return respond(what, replicas_.failed(*other, record.error()));
+    return view;
+  const channel_key key{channel_type::person, what.uid};
+  const auto has_record
+    = replicas_.read(data_owner::channel(key), [&](state& in) -> result<bool> {
+        const auto record = in.channels().find(key.type, key.id);
+        if (!record)
+          return record.error();
+        const auto found = *record != nullptr;
+        if (found)
+          view->channel_flags = (*record)->row.flags;
+        const auto done = what.with_revocation ? add_last_claims(in, key, *view)
+                                               : result<void>{};
+        return done ? result<bool>{found} : done.error();
+      });
   // A ban creates the record, and an erasure leaves it. So users without one
   // need no further lookup.
-  if (*record != nullptr) {
-    view->channel_flags = (*record)->row.flags;
-    auto kept
-      = replicas_[*mine].rows().has<control_row>(kept_ban_name(what.uid));
-    if (!kept)
-      return respond(what, replicas_.failed(*mine, kept.error()));
-    view->channel_flags |= *kept ? command::channel_flags::ban : 0;
-  }
-  if (what.with_revocation)
-    if (auto done = add_last_claims(replicas_[*other], key, *view); !done)
-      return respond(what, replicas_.failed(*other, done.error()));
-  respond(what, std::move(*view));
+  if (!has_record || !*has_record)
+    return has_record ? std::move(view) : has_record.error();
+  const auto kept = replicas_.read(data_owner::user(what.uid), [&](state& in) {
+    return in.rows().has<control_row>(kept_ban_name(what.uid));
+  });
+  if (!kept)
+    return kept.error();
+  view->channel_flags |= *kept ? command::channel_flags::ban : 0;
+  return view;
 }
 
 void applier_reads::on_fetch_user(const fetch_user_ptr& x) {
-  queries_.run_urgent([this, x] { read_user(*x); });
+  queries_.run_urgent([this, x] { respond(*x, user_view_of(*x)); });
 }
 
 void applier_reads::on_fetch_channel(const fetch_channel_ptr& x) {
@@ -288,10 +288,12 @@ void applier_reads::read_any(const look_up_ptr& x) {
     else if constexpr (listed_in<Fetch, fetch_push_facts, fetch_badge_page>)
       answer_for_pushes(what);
     else if constexpr (std::is_same_v<Fetch, fetch_named_values>)
-      on_fetch_named_values(what);
+      respond(what, named_values_of(what));
     else if constexpr (std::is_same_v<Fetch, browse>)
       respond(what, browse_replicas(what, replicas_));
-    else if constexpr (requires { view_of(what, replicas_[0], &lifetimes_); })
+    else if constexpr (requires(replica_store& in) {
+                         view_of(what, in, &lifetimes_);
+                       })
       answer_in_steps(what);
     else
       answer_fetch(what, owner_of(what));
@@ -305,17 +307,12 @@ void applier_reads::on_fetch_ends(const fetch_ends& what) {
   res.reserve(what.channels.size());
   auto* lifetimes = begin_step();
   for (auto& key : what.channels) {
-    auto& end = res.emplace_back();
-    auto index = replicas_.of_hash(hash_of(key));
-    if (!index)
-      continue;
-    auto found = end_of(key, replicas_[*index], lifetimes);
+    const auto found = replicas_.read(data_owner::channel(key), [&](state& in) {
+      return end_of(key, in, lifetimes);
+    });
     if (lifetimes_.exhausted())
       return queries_.repeat_later();
-    if (found)
-      end = *found;
-    else
-      replicas_.failed(*index, found.error());
+    res.push_back(found ? *found : channel_end{});
   }
   if (replicas_.dead())
     return respond(what, errc::disk_failed);

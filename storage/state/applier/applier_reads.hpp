@@ -5,7 +5,9 @@
 #include "storage/state/applier/query_runner.hpp"
 #include "storage/state/reads/message_lifetimes.hpp"
 
+#include <cstdint>
 #include <utility>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -22,6 +24,9 @@ public:
     // nop
   }
 
+  /// Shape: `applier_options::team` is set.
+  void start();
+
   void on_fetch_user(const fetch_user_ptr& x);
   void on_fetch_channel(const fetch_channel_ptr& x);
   void on_fetch_person(const fetch_person_ptr& x);
@@ -36,11 +41,6 @@ public:
     return queries_;
   }
 
-  /// Forgets what was read from a replica that a snapshot has replaced.
-  void replaced() {
-    lifetimes_.clear();
-  }
-
 private:
   /// The receiver's code runs here, and must not inherit the rule for reads.
   template <class Fetch, class Value>
@@ -53,7 +53,7 @@ private:
 
   message_lifetimes* begin_step();
   void read_any(const look_up_ptr& x);
-  void read_user(const fetch_user& what);
+  jindou::result<user_view> user_view_of(const fetch_user& what);
   void read_history(const history_request_ptr& what);
   void on_fetch_ends(const fetch_ends& what);
   void on_fetch_origins(const fetch_stream_origins& what);
@@ -61,7 +61,8 @@ private:
   void check_messages(const Fetch& what);
   void on_fetch_access(const fetch_access& what);
   errc access_to(const channel_key& channel, const fetch_access& by);
-  void on_fetch_named_values(const fetch_named_values& what);
+  jindou::result<std::vector<named_value>>
+  named_values_of(const fetch_named_values& what);
   void on_start_checkpoint(const start_checkpoint& what);
   template <class Fetch>
   void answer_in_steps(const Fetch& what);
@@ -76,6 +77,8 @@ private:
   applier_checkpoints& checkpoints_;
   query_runner queries_{self_, options_};
   message_lifetimes lifetimes_;
+  /// The snapshots that were installed when `lifetimes_` was last empty.
+  std::uint64_t replacements_ = 0;
 };
 
 } // namespace jindou::storage

@@ -1,6 +1,7 @@
 #include "storage/state/applier/applier_requests.hpp"
 
 #include "messages/metrics/counter.hpp"
+#include "storage/state/applier/applier_team.hpp"
 #include "storage/state/applier/entry_preview.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/rules/apply.hpp"
@@ -32,15 +33,12 @@ void publish_progress(const replica_store& of, store_health& to) {
 } // namespace
 
 void applier_requests::start() {
-  queues_.resize(replicas_.size());
+  queues_.resize(replicas_.groups());
   notifier_options x;
   x.listener = options_.listener;
   x.key_of = [this](auto group, auto no) { return key_of(group, no); };
   x.read = [this](const channel_key& key) { return lists_of(key); };
-  x.wake = [weak = self_->address()] {
-    if (auto to = caf::actor_cast<applier_actor>(weak))
-      caf::anon_send(to, atom::tick::value);
-  };
+  x.load = options_.team->load;
   x.first_fresh = options_.report->next_position;
   notifier_ = change_notifier{std::move(x)};
 }
@@ -49,21 +47,22 @@ void applier_requests::on_request(const apply_order_ptr& order) {
   using namespace std::chrono;
   if (replicas_.dead())
     return; // After a fatal error, the applier sends no responses.
-  auto i = replicas_.find(order->group);
-  if (!i)
+  const auto i = order->group;
+  if (!replicas_.has(i))
     return refuse(*order, errc::unavailable);
   auto now
     = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
-  queues_[*i].requests.push_back(
+  ++options_.team->waiting_requests;
+  queues_[i].requests.push_back(
     {apply_progress{order, now.count()},
      caf::actor_cast<raft_host_actor>(self_->current_sender())});
-  apply_queued(*i);
+  apply_queued(i);
   checkpoints_.plan_tick();
 }
 
 void applier_requests::apply_queued(std::size_t i) {
   auto& requests = queues_[i].requests;
-  for (; !requests.empty(); requests.pop_front()) {
+  while (!requests.empty()) {
     if (notifier_.crowded() && !replicas_.broken(i)) {
       paused_at_ = paused_at_.value_or(i);
       return;
@@ -80,6 +79,8 @@ void applier_requests::apply_queued(std::size_t i) {
       return;
     if (x.host && x.progress.next() > 0)
       self_->send(x.host, x.progress.reached());
+    requests.pop_front();
+    --options_.team->waiting_requests;
   }
 }
 
@@ -96,44 +97,58 @@ void applier_requests::resume() {
 /// early, to wait for a state checkpoint or because of an error.
 bool applier_requests::apply_items(std::size_t i, pending_request& order) {
   auto& x = order.progress;
-  auto& to = replicas_[i];
   std::uint64_t stored = 0;
   std::size_t bytes = 0;
   auto before = x.next();
-  auto* observer = options_.listener ? options_.listener->observer() : nullptr;
-  while (!x.done() && checkpoints_.state_checkpoint_if_due(i)) {
-    if (change_notifier::due_before_next(x)) {
+  while (!x.done()) {
+    if (change_notifier::due_before_next(x))
       answer(order, queues_[i].parts);
-      if (!replicas_.usable(i))
-        return false;
-    }
     const auto& item = x.order()->items[x.next()];
-    if (observer != nullptr)
-      preview_entry(to, x.order()->group, item.record.span(), *observer);
-    changed_slots_.clear();
-    to.reported_changes = notifier_.changes_of(item);
-    auto done = apply(to, item.record.span(), item.pos, changed_slots_);
-    if (!done) {
-      replicas_.failed(i, done.error());
-      return false;
-    }
-    to.note_applied(record::peek(item.record.span()));
+    const auto done = apply_next(i, x);
+    if (!done)
+      break;
     bytes += item.record.size();
-    std::ranges::for_each(changed_slots_, [this](auto slot) {
-      options_.cache_validity->raise(slot);
-    });
     stored += stored_messages_in(*done);
-    x.note(*done, to.mark().digest);
     notifier_.note(x);
     if (!report_cached_rows(i, item, *done))
       return false;
   }
+  if (replicas_.dead() || replicas_.broken(i))
+    return false;
   options_.counters->add(counter::entries_applied, x.next() - before);
   options_.counters->add(counter::messages_stored, stored);
+  const auto to = replicas_.change(i);
   if (x.next() != before)
-    checkpoints_.changed(i, bytes);
-  publish_progress(to, *options_.health);
+    checkpoints_.changed(*to, bytes);
+  publish_progress(*to, *options_.health);
   return x.done();
+}
+
+/// Returns no value if it has applied nothing, or after an error.
+/// Other appliers see the replica only between two entries. So whoever learns
+/// of an entry from the observer, or from the version of a slot, also reads it.
+std::optional<command::applied>
+applier_requests::apply_next(std::size_t i, apply_progress& x) {
+  const auto& item = x.order()->items[x.next()];
+  const auto to = replicas_.change(i);
+  if (replicas_.dead() || replicas_.broken(i)
+      || !checkpoints_.state_checkpoint_if_due(*to))
+    return std::nullopt;
+  if (options_.listener)
+    if (auto* observer = options_.listener->observer())
+      preview_entry(*to, to->group(), item.record.span(), *observer);
+  changed_slots_.clear();
+  to->reported_changes = notifier_.changes_of(item);
+  auto done = apply(*to, item.record.span(), item.pos, changed_slots_);
+  if (!done) {
+    replicas_.failed(*to, done.error());
+    return std::nullopt;
+  }
+  to->note_applied(record::peek(item.record.span()));
+  for (const auto slot : changed_slots_)
+    options_.cache_validity->raise(slot);
+  x.note(*done, to->mark().digest);
+  return *std::move(done);
 }
 
 /// If the applied entry has changed rows that a channel actor caches, sends
@@ -147,11 +162,11 @@ bool applier_requests::report_cached_rows(std::size_t i, const apply_item& x,
   if (!key)
     return true;
   options_.cache_validity->raise(slot_of(hash_of_channel(key->type, key->id)));
-  auto rows = cached_rows_of(*key, replicas_[i]);
-  if (!rows) {
-    replicas_.failed(i, rows.error());
+  auto rows
+    = replicas_.read(data_owner::group(static_cast<group_id>(i)),
+                     [&](state& in) { return cached_rows_of(*key, in); });
+  if (!rows)
     return false;
-  }
   notifier_.send_rows(*std::move(key), *std::move(rows));
   return true;
 }
@@ -167,27 +182,27 @@ void applier_requests::answer(pending_request& x, proposal_parts& parts) {
 
 std::optional<channel_key> applier_requests::key_of(group_id group,
                                                     std::uint32_t chan_no) {
-  auto i = replicas_.of_group(group);
-  if (!i)
+  std::optional<channel_key> res;
+  replicas_.try_read(data_owner::group(group), [&](state& in) -> result<void> {
+    const auto found = in.channels().find(chan_no);
+    if (!found)
+      return found.error();
+    if (*found != nullptr)
+      res = (*found)->row.key;
     return {};
-  auto found = replicas_[*i].channels().find(chan_no);
-  if (!found)
-    replicas_.failed(*i, found.error());
-  if (!found || *found == nullptr)
-    return {};
-  return (*found)->row.key;
+  });
+  return res;
 }
 
+/// A command channel has the lists of its base channel, which can belong to
+/// another applier.
 std::shared_ptr<const channel_view>
 applier_requests::lists_of(const channel_key& key) {
-  auto i = replicas_.of_hash(hash_of_channel(key.type, key.id));
-  if (!i)
-    return nullptr;
-  auto view = view_of(fetch_channel{key, nullptr}, replicas_[*i]);
-  if (view)
-    return std::make_shared<const channel_view>(*std::move(view));
-  replicas_.failed(*i, view.error());
-  return nullptr;
+  auto view = replicas_.read(data_owner::channel(key), [&](state& in) {
+    return view_of(fetch_channel{key, nullptr}, in);
+  });
+  return view ? std::make_shared<const channel_view>(*std::move(view))
+              : nullptr;
 }
 
 void applier_requests::refuse(const apply_order& x, errc why,
@@ -205,19 +220,8 @@ void applier_requests::refuse(const apply_order& x, errc why,
 void applier_requests::refuse_all(std::size_t i) {
   for (const auto& x : queues_[i].requests)
     refuse(*x.progress.order(), errc::unknown, x.notified.origin);
+  options_.team->waiting_requests -= queues_[i].requests.size();
   queues_[i] = {};
-}
-
-void applier_requests::replaced(std::size_t i) {
-  queues_.resize(replicas_.size());
-  refuse_all(i);
-}
-
-std::size_t applier_requests::waiting() const {
-  std::size_t res = 0;
-  for (const auto& x : queues_)
-    res += x.requests.size();
-  return res;
 }
 
 } // namespace jindou::storage

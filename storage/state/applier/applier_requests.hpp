@@ -46,11 +46,6 @@ public:
   /// not know the results.
   void refuse_all(std::size_t i);
 
-  /// Must be called when a snapshot has added or replaced the replica `i`.
-  void replaced(std::size_t i);
-
-  std::size_t waiting() const;
-
 private:
   /// An apply request whose entries have not all been applied yet.
   struct pending_request {
@@ -67,6 +62,7 @@ private:
   };
 
   bool apply_items(std::size_t i, pending_request& order);
+  std::optional<command::applied> apply_next(std::size_t i, apply_progress& x);
   bool report_cached_rows(std::size_t i, const apply_item& x,
                           const command::applied& done);
   void answer(pending_request& x, proposal_parts& parts);
@@ -78,6 +74,7 @@ private:
   const applier_options& options_;
   served_replicas& replicas_;
   applier_checkpoints& checkpoints_;
+  /// By group id.
   std::vector<queue> queues_;
   std::vector<slot_id> changed_slots_;
   change_notifier notifier_;

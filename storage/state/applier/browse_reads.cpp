@@ -90,7 +90,7 @@ private:
   using group_read = std::function<result<void>(replica_store&)>;
   using channel_read = std::function<result<void>(replica_store&, channel&)>;
 
-  errc in_group(std::uint64_t hash, const group_read& f);
+  errc in_group(data_owner owner, const group_read& f);
   errc in_channel(const channel_key& key, const channel_read& f);
   std::vector<channel_key> page_of_names(const channel_key& after,
                                          std::size_t limit);
@@ -117,17 +117,13 @@ private:
   std::size_t limit_;
 };
 
-errc state_browser::in_group(std::uint64_t hash, const group_read& f) {
-  const auto index = replicas_.of_hash(hash);
-  if (!index)
-    return index.error();
-  const auto done = f(replicas_[*index]);
-  return done ? errc::none : replicas_.failed(*index, done.error());
+errc state_browser::in_group(data_owner owner, const group_read& f) {
+  return replicas_.try_read(owner, f);
 }
 
 /// Does not call `f` if the channel is not stored.
 errc state_browser::in_channel(const channel_key& key, const channel_read& f) {
-  return in_group(hash_of_channel(key.type, key.id),
+  return in_group(data_owner::channel(key),
                   [&](replica_store& in) -> result<void> {
                     auto found = in.channels().find(key.type, key.id);
                     if (!found)
@@ -160,17 +156,11 @@ std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
   const std::uint8_t type = users ? 0 : what_.key.type;
   const std::uint8_t type_max = users || type != 0 ? type : UINT8_MAX;
   first_names page{{type, type_max, what_.key.id, after, limit + 1}};
-  for (std::size_t i = 0; i < replicas_.size(); ++i) {
-    if (!replicas_.usable(i)) {
-      res.partial = true;
-      continue;
-    }
-    auto& in = replicas_[i];
-    const auto done
-      = users ? add_uids(in, page) : in.channels().add_names(page);
-    if (!done)
-      tolerate(replicas_.failed(i, done.error()));
-  }
+  for (group_id i = 0; i < replicas_.groups(); ++i)
+    if (replicas_.has(i))
+      tolerate(in_group(data_owner::group(i), [&](replica_store& in) {
+        return users ? add_uids(in, page) : in.channels().add_names(page);
+      }));
   std::vector<channel_key> keys{page.keys().begin(), page.keys().end()};
   res.next.reset();
   if (keys.size() > limit) {
@@ -181,18 +171,19 @@ std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
 }
 
 errc state_browser::add_user(const std::string& uid) {
-  return in_group(hash_of_user(uid), [&](replica_store& in) -> result<void> {
-    const auto row = in.rows().find<user_row>(uid);
-    if (!row)
-      return row.error();
-    const auto& x = *row;
-    const auto known = x ? true : in.rows().has<keyed::last_seen_row>(uid);
-    if (!known)
-      return known.error();
-    if (*known)
-      res.users.push_back({uid, x ? x->created : 0});
-    return {};
-  });
+  return in_group(
+    data_owner::user(uid), [&](replica_store& in) -> result<void> {
+      const auto row = in.rows().find<user_row>(uid);
+      if (!row)
+        return row.error();
+      const auto& x = *row;
+      const auto known = x ? true : in.rows().has<keyed::last_seen_row>(uid);
+      if (!known)
+        return known.error();
+      if (*known)
+        res.users.push_back({uid, x ? x->created : 0});
+      return {};
+    });
 }
 
 errc state_browser::add_channel(const channel_key& key) {
@@ -265,7 +256,7 @@ errc state_browser::read_user() {
     return e;
   if (const auto e = add_channel({channel_type::person, uid}); e != errc::none)
     return e;
-  return in_group(hash_of_user(uid),
+  return in_group(data_owner::user(uid),
                   [this](replica_store& in) { return add_devices(in); });
 }
 
@@ -273,7 +264,7 @@ errc state_browser::read_conversations() {
   const auto& uid = what_.key.id;
   if (const auto e = add_user(uid); e != errc::none)
     return e;
-  const auto e = in_group(hash_of_user(uid), [this](replica_store& in) {
+  const auto e = in_group(data_owner::user(uid), [this](replica_store& in) {
     return add_conversations(in);
   });
   for (auto& x : res.conversations)
@@ -291,7 +282,7 @@ errc state_browser::read_channel() {
     return in_channel(key, [this](replica_store& in, channel& of) {
       return add_members(in, of);
     });
-  return in_group(hash_of_channel(key.type, key.id),
+  return in_group(data_owner::channel(key),
                   [&](replica_store& in) -> result<void> {
                     const auto view = retention_of(in, key);
                     if (!view)

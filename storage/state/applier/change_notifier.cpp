@@ -74,8 +74,8 @@ notification_kind notification_kind_of(const apply_item& x,
 } // namespace
 
 change_notifier::change_notifier(notifier_options options)
-    : options_(std::move(options)), load_(std::make_shared<load>()) {
-  load_->wake = options_.wake;
+    : options_(std::move(options)) {
+  // nop
 }
 
 std::vector<chat_change>* change_notifier::changes_of(const apply_item& x) {
@@ -182,8 +182,8 @@ void change_notifier::send(channel_news x) {
   auto weight = weight_of_one;
   for (auto& entry : x.entries)
     weight += entry.record.size();
-  load_->weight += weight;
-  auto give_back = [all = load_, weight](const void*) {
+  options_.load->weight += weight;
+  auto give_back = [all = options_.load, weight](const void*) {
     auto before = all->weight.fetch_sub(weight);
     if (before > weight_max / 2 && before - weight <= weight_max / 2)
       all->wake();

@@ -14,6 +14,14 @@
 
 namespace jindou::storage {
 
+/// The size of the notifications that channel actors have not processed yet.
+struct notification_load {
+  std::atomic<std::size_t> weight{0};
+  /// Lets paused appliers continue. It is called, from any thread, when the
+  /// weight has dropped to half of `change_notifier::weight_max`.
+  std::function<void()> wake = [] {};
+};
+
 struct notifier_options {
   /// Receives the change notifications. If it is null, none are sent, and only
   /// the proposers get responses.
@@ -23,10 +31,7 @@ struct notifier_options {
   std::function<std::optional<channel_key>(group_id, std::uint32_t chan_no)>
     key_of;
   applied_listener::read_fun read;
-  /// Lets a paused applier continue. It is called, from any thread, when the
-  /// size of the unprocessed notifications has dropped to half of the limit
-  /// `change_notifier::weight_max`.
-  std::function<void()> wake;
+  std::shared_ptr<notification_load> load;
   /// Entries before this position were already in the log when the process
   /// started. They are not pushed, because no current connection existed when
   /// they were sent.
@@ -86,15 +91,10 @@ public:
   /// True if so many notifications are pending that the applier must not start
   /// another apply request.
   bool crowded() const {
-    return load_ && load_->weight > weight_max;
+    return options_.load && options_.load->weight > weight_max;
   }
 
 private:
-  struct load {
-    std::atomic<std::size_t> weight{0};
-    std::function<void()> wake;
-  };
-
   /// Notifies the channel actors of the applied log entries from `at` up to
   /// `end`.
   /// Shape: `own` is the proposal of the entries if a channel actor of this
@@ -104,7 +104,6 @@ private:
   void send(channel_news x);
 
   notifier_options options_;
-  std::shared_ptr<load> load_;
   std::vector<chat_change> changes_;
 };
 

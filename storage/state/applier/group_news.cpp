@@ -64,16 +64,12 @@ private:
   T read(data_owner owner, auto from_replica) {
     if (failure_ != errc::none)
       return {};
-    const auto index = all_.of_owner(owner);
-    if (!index) {
-      failure_ = index.error();
-      return {};
-    }
-    auto& replica = all_[*index];
-    auto res = from_replica(replica, position_in(what_.after, replica.group()));
+    auto res = all_.read(owner, [&](replica_store& of) {
+      return from_replica(of, position_in(what_.after, of.group()));
+    });
     if (res)
       return *std::move(res);
-    failure_ = all_.failed(*index, res.error());
+    failure_ = res.error();
     return {};
   }
 
@@ -86,21 +82,23 @@ private:
 
 group_positions news_of(const fetch_positions& what, served_replicas& all) {
   group_positions res(what.groups);
-  for (std::size_t i = 0; i < res.size(); ++i) {
-    const auto index = all.of_group(static_cast<group_id>(i + 1));
-    if (index && all[*index].mark().feature_level >= third_feature_level)
-      res[i] = all[*index].mark().applied;
-  }
+  for (group_id i = 0; i < res.size(); ++i)
+    all.try_read(data_owner::group(i + 1), [&](state& of) -> result<void> {
+      if (of.mark().feature_level >= third_feature_level)
+        res[i] = of.mark().applied;
+      return {};
+    });
   return res;
 }
 
 group_terms news_of(const fetch_terms& what, served_replicas& all) {
   group_terms res(what.positions.size());
-  for (std::size_t i = 0; i < res.size(); ++i) {
-    const auto index = all.of_group(static_cast<group_id>(i + 1));
-    if (index && what.positions[i] <= all[*index].mark().applied)
-      res[i] = known_term(all[*index].mark(), what.positions[i]);
-  }
+  for (group_id i = 0; i < res.size(); ++i)
+    all.try_read(data_owner::group(i + 1), [&](state& of) -> result<void> {
+      if (what.positions[i] <= of.mark().applied)
+        res[i] = known_term(of.mark(), what.positions[i]);
+      return {};
+    });
   return res;
 }
 
@@ -122,41 +120,44 @@ jindou::result<std::vector<std::string>> news_of(const fetch_labels& what,
   const auto held = all.hold();
   std::vector<std::string> res(what.channels.size());
   for (std::size_t i = 0; i < res.size(); ++i) {
-    const auto index = all.of_owner(data_owner::channel(what.channels[i]));
-    if (!index)
-      continue;
-    if (auto found = labels_of(all[*index].rows(), what.channels[i]))
+    const auto& chat = what.channels[i];
+    if (auto found = all.read(data_owner::channel(chat), [&](state& of) {
+          return labels_of(of.rows(), chat);
+        }))
       res[i] = *std::move(found);
-    else
-      all.failed(*index, found.error());
   }
   if (all.dead())
     return errc::disk_failed;
   return res;
 }
 
+/// A repair compares the rows of several groups.
 jindou::result<repair_page> news_of(const fetch_repairs& what,
                                     served_replicas& all) {
-  const auto own = all.of_group(what.group);
+  const auto locks = all.lock_all();
+  const auto held = all.hold();
+  const auto replica_of = [&all](data_owner x) {
+    return all.read(
+      x, [](replica_store& of) -> result<replica_store*> { return &of; });
+  };
+  const auto own = replica_of(data_owner::group(what.group));
   if (!own)
     return own.error();
-  const auto held = all.hold();
-  auto last_read = *own;
+  auto* last_read = *own;
   const auto find = [&](data_owner x) -> state* {
-    const auto index = all.of_owner(x);
-    if (!index)
+    const auto found = replica_of(x);
+    if (!found)
       return nullptr;
-    auto& replica = all[*index];
+    const auto group = (*found)->group();
     // A group below this level would reject a part of the repair.
-    if (replica.group() >= what.current.size() || !what.current[replica.group()]
-        || replica.mark().feature_level < fourth_feature_level)
+    if (group >= what.current.size() || !what.current[group]
+        || (*found)->mark().feature_level < fourth_feature_level)
       return nullptr;
-    last_read = *index;
-    return &replica;
+    return last_read = *found;
   };
-  auto res = find_repairs(what, all[*own], find);
+  auto res = find_repairs(what, **own, find);
   if (!res)
-    return all.failed(last_read, res.error());
+    return all.failed(*last_read, res.error());
   return *std::move(res);
 }
 

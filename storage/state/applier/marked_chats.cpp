@@ -14,32 +14,25 @@ namespace {
 template <class T>
 jindou::result<T> read_marked_chat(served_replicas& all, const std::string& uid,
                                    const channel_key& channel, auto read) {
-  const auto own = all.of_owner(data_owner::user(uid));
-  if (!own)
-    return own.error();
-  const auto row = all[*own].rows().find<conversation_row>(uid, channel);
+  const auto row = all.read(data_owner::user(uid), [&](state& of) {
+    return of.rows().find<conversation_row>(uid, channel);
+  });
   if (!row)
-    return all.failed(*own, row.error());
-  const auto other = all.of_owner(data_owner::channel(channel));
-  if (!other)
-    return other.error();
-  result<T> res = read(all[*other], *row);
-  if (!res)
-    return all.failed(*other, res.error());
-  return *std::move(res);
+    return row.error();
+  return all.read(data_owner::channel(channel),
+                  [&](state& of) -> result<T> { return read(of, *row); });
 }
 
 jindou::result<bool> hides_read_marks(served_replicas& all,
                                       const std::string& uid) {
-  const auto own = all.of_owner(data_owner::user(uid));
-  if (!own)
-    return own.error();
-  if (all[*own].mark().feature_level < fourth_feature_level)
-    return false;
-  const auto row = all[*own].rows().find<keyed::privacy_row>(uid);
-  if (!row)
-    return all.failed(*own, row.error());
-  return row->value_or(keyed::privacy_row{}).hide_read_marks;
+  return all.read(data_owner::user(uid), [&](state& of) -> result<bool> {
+    if (of.mark().feature_level < fourth_feature_level)
+      return false;
+    const auto row = of.rows().find<keyed::privacy_row>(uid);
+    if (!row)
+      return row.error();
+    return row->value_or(keyed::privacy_row{}).hide_read_marks;
+  });
 }
 
 } // namespace

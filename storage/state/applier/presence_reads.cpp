@@ -83,13 +83,9 @@ presence_facts facts_for(const presence_question& x,
                          served_replicas& replicas) {
   presence_facts res;
   const auto add_from = [&](data_owner owner, auto* add) {
-    if (res.error != errc::none)
-      return;
-    const auto index = replicas.of_owner(owner);
-    if (!index)
-      res.error = index.error();
-    else if (const auto done = add(x, replicas[*index], res); !done)
-      res.error = replicas.failed(*index, done.error());
+    if (res.error == errc::none)
+      res.error
+        = replicas.try_read(owner, [&](state& of) { return add(x, of, res); });
   };
   add_from(data_owner::channel(channel_type::person, x.uid),
            add_privacy_settings);

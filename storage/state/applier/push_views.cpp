@@ -125,33 +125,31 @@ bool is_with_erased_peer(const push_question& x, served_replicas& replicas) {
   const auto peer = peer_channel_id(x.channel, x.uid);
   if (peer.empty() || x.items.empty())
     return false;
-  const auto chat = replicas.of_owner(data_owner::channel(x.channel));
-  if (!chat)
+  const auto purged = replicas.read(
+    data_owner::channel(x.channel), [&](state& of) -> result<bool> {
+      const auto found = of.channels().find(x.channel.type, x.channel.id);
+      return found && *found != nullptr
+             && x.items.back().seq <= (*found)->row.hidden_to;
+    });
+  if (!purged || !*purged)
     return false;
-  const auto found
-    = replicas[*chat].channels().find(x.channel.type, x.channel.id);
-  if (!found || *found == nullptr
-      || x.items.back().seq > (*found)->row.hidden_to)
-    return false;
-  const auto home = replicas.of_owner(data_owner::user(peer));
   const auto holds
     = [](const result<bool>& found_one) { return found_one && *found_one; };
-  return home
-         && (holds(has_running_erasure(replicas[*home].rows(), peer))
-             || holds(has_finished_erasure(replicas[*home], peer)));
+  const auto erased
+    = replicas.read(data_owner::user(peer), [&](state& of) -> result<bool> {
+        return holds(has_running_erasure(of.rows(), peer))
+               || holds(has_finished_erasure(of, peer));
+      });
+  return erased && *erased;
 }
 
 push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
   push_facts res;
   res.items.resize(x.items.size());
   const auto add_from = [&](data_owner owner, auto* add) {
-    if (res.error != errc::none)
-      return;
-    const auto index = replicas.of_owner(owner);
-    if (!index)
-      res.error = index.error();
-    else if (const auto done = add(x, replicas[*index], res); !done)
-      res.error = replicas.failed(*index, done.error());
+    if (res.error == errc::none)
+      res.error
+        = replicas.try_read(owner, [&](state& of) { return add(x, of, res); });
   };
   add_from(data_owner::user(x.uid), add_receiver_facts);
   add_from(data_owner::channel(channel_type::person, x.uid),
@@ -235,29 +233,23 @@ std::optional<badge_chat> badge_chat_of(served_replicas& replicas,
                                         const std::string& uid,
                                         const conversation_view& x,
                                         listing_rules rules) {
-  const auto index = replicas.of_owner(data_owner::channel(x.channel));
-  if (!index
-      || (x.channel.type == channel_type::person
-          && peer_channel_id(x.channel, uid) == well_known::system_uid))
+  if (x.channel.type == channel_type::person
+      && peer_channel_id(x.channel, uid) == well_known::system_uid)
     return std::nullopt;
-  const auto res = listed_chat_of(replicas[*index], uid, x, rules);
-  if (res)
-    return *res;
-  if (rules.lifetimes == nullptr || !rules.lifetimes->exhausted())
-    replicas.failed(*index, res.error());
-  return std::nullopt;
+  const auto res
+    = replicas.read(data_owner::channel(x.channel), [&](state& of) {
+        return listed_chat_of(of, uid, x, rules);
+      });
+  return res ? *res : std::nullopt;
 }
 
 /// If the marks cannot be read, the chat counts without them.
 conversation_view view_with(const push_question& x, const push_facts& facts,
                             served_replicas& replicas) {
   conversation_view res{x.channel, facts.read_to, facts.deleted_to};
-  const auto own = replicas.of_owner(data_owner::user(x.uid));
-  if (!own)
-    return res;
-  const auto marked = with_inbox_marks(replicas[*own], x.uid, {res});
-  if (!marked)
-    replicas.failed(*own, marked.error());
+  const auto marked = replicas.read(data_owner::user(x.uid), [&](state& of) {
+    return with_inbox_marks(of, x.uid, {res});
+  });
   return marked ? marked->front() : res;
 }
 
@@ -285,16 +277,15 @@ push_view_of(const fetch_push_facts& what, served_replicas& replicas,
 jindou::result<badge_page> push_view_of(const fetch_badge_page& what,
                                         served_replicas& replicas,
                                         listing_rules rules) {
-  const auto own = replicas.of_owner(owner_of(what));
-  if (!own)
-    return own.error();
+  const auto own = owner_of(what);
   const auto held = replicas.hold();
   const fetch_conversations query{what.uid, command::conversation_kind::chat,
                                   what.after, fetch_badge_page::chats_max,
                                   nullptr};
-  const auto all = view_of(query, replicas[*own]);
+  const auto all
+    = replicas.read(own, [&](state& of) { return view_of(query, of); });
   if (!all)
-    return replicas.failed(*own, all.error());
+    return all.error();
   badge_page res;
   if (all->size() == fetch_badge_page::chats_max)
     res.next = all->back().channel;
@@ -302,11 +293,12 @@ jindou::result<badge_page> push_view_of(const fetch_badge_page& what,
     const auto chat = badge_chat_of(replicas, what.uid, x, rules);
     if (!chat)
       continue;
-    const auto muted = chat->counts
-                         ? has_muted(replicas[*own], what.uid, x.channel)
-                         : result<bool>{false};
+    const auto is_muted
+      = [&](state& of) { return has_muted(of, what.uid, x.channel); };
+    const auto muted = chat->counts ? replicas.read(own, is_muted)
+                                    : jindou::result<bool>{false};
     if (!muted)
-      return replicas.failed(*own, muted.error());
+      return muted.error();
     const auto counts = chat->counts && !*muted;
     res.chats.push_back(
       {chat->last_id, counts, counts ? x.channel : channel_key{}});

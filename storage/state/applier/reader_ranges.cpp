@@ -54,28 +54,27 @@ reader_range range_of_reader(const fetch_reader_ranges& by,
                              served_replicas& replicas) {
   if (!needs_reader_facts(channel, by.uid))
     return {may_read(channel, by.uid) ? errc::none : errc::not_subscribed};
-  const auto index = replicas.of_owner(owner_of_subscribers(channel));
-  if (!index)
-    return {index.error()};
-  const auto found = range_of_subscriber(by, channel, replicas[*index]);
-  return found ? *found : reader_range{replicas.failed(*index, found.error())};
+  const auto found
+    = replicas.read(owner_of_subscribers(channel), [&](state& of) {
+        return range_of_subscriber(by, channel, of);
+      });
+  return found ? *found : reader_range{found.error()};
 }
 
 } // namespace
 
 jindou::result<std::vector<reader_range>>
 reader_ranges_of(const fetch_reader_ranges& what, served_replicas& replicas) {
-  const auto own = replicas.of_owner(data_owner::user(what.uid));
-  if (!own)
-    return own.error();
+  const auto own = data_owner::user(what.uid);
   std::vector<reader_range> res;
   res.reserve(what.channels.size());
   const auto held = replicas.hold();
   for (const auto& channel : what.channels) {
-    const auto chat
-      = replicas[*own].rows().find<conversation_row>(what.uid, channel);
+    const auto chat = replicas.read(own, [&](state& of) {
+      return of.rows().find<conversation_row>(what.uid, channel);
+    });
     if (!chat)
-      return replicas.failed(*own, chat.error());
+      return chat.error();
     const auto deleted_at = *chat ? (*chat)->deleted_at : 0;
     res.push_back(range_of_reader(what, channel, replicas));
     res.back().deleted_at = deleted_at;

@@ -1,86 +1,160 @@
 #include "storage/state/applier/served_replicas.hpp"
 
-#include "messages/basics/hash.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/scheduling/parallel_parts.hpp"
 #include "storage/log.hpp"
+#include "storage/state/applier/applier_team.hpp"
+#include "storage/state/reads/message_lifetimes.hpp"
 
 #include <utility>
 
 namespace jindou::storage {
 
-served_replicas::served_replicas(const applier_options& options,
-                                 std::function<void(std::size_t)> on_damage)
+served_replicas::served_replicas(
+  const applier_options& options,
+  std::function<void(const replica_store&)> on_damage)
     : options_(options), on_damage_(std::move(on_damage)) {
   // nop
 }
 
 void served_replicas::open() {
-  auto opened = state_store::open(options_.state, *options_.report);
+  shared_ = &options_.team->replicas;
+  auto own = options_.state;
+  own.cache_kib /= static_cast<std::uint32_t>(options_.team->size());
+  auto opened = state_connection::open(own);
   if (!opened)
     return give_up(opened.error());
-  store_ = std::move(*opened);
-  broken_.resize(store_->all().size());
-  for (std::size_t i = 0; i < size(); ++i)
-    by_group_.emplace((*this)[i].group(), i);
+  connection_ = *std::move(opened);
+  std::call_once(shared_->filled, [this] {
+    for (const auto& x : options_.report->replicas)
+      if (x.healthy())
+        create(x);
+  });
 }
 
-std::size_t served_replicas::put(const replica_start& x) {
-  auto i = store_->put(x);
-  by_group_.emplace(x.row.group, i);
-  broken_.resize(store_->all().size());
-  broken_[i] = false;
-  return i;
+void served_replicas::create(const replica_start& x) {
+  auto& caches = shared_->stripe_of(x.row.group);
+  const auto& state = options_.state;
+  auto& to = shared_->all[x.row.group];
+  to.store = std::make_unique<replica_store>(
+    replica_context{&connection_->tables, caches.clean, state.damage.get(),
+                    caches.rows},
+    x, state.dedupe, state.salt);
+  to.state = health::healthy;
 }
 
-std::optional<std::size_t> served_replicas::find(group_id group) const {
-  auto found = by_group_.find(group);
-  if (found == by_group_.end())
-    return std::nullopt;
-  return found->second;
+// -- locks and transactions ---------------------------------------------------
+
+/// After a change, the replica can need rows that were committed after the
+/// start of the open transaction: a state checkpoint takes rows out of memory,
+/// and an entry refers to its log row. So the transaction then begins again.
+void served_replicas::lock_stripe(std::size_t group) {
+  auto& stripe = shared_->stripe_of(group);
+  if (!has_all_locks_) {
+    JINDOU_ASSERT(locked_ == nullptr);
+    stripe.mutex.lock();
+    locked_ = &stripe;
+  }
+  if (held_ && stripe.changed_at >= held_number_)
+    begin_transaction();
 }
 
-jindou::result<std::size_t> served_replicas::of_group(group_id group) {
-  if (dead_)
-    return errc::disk_failed;
-  auto i = find(group);
-  if (!i)
-    return errc::not_leader;
-  if (!usable(*i))
-    return errc::corrupt;
-  return *i;
+served_replicas::locked served_replicas::lock(std::size_t group) {
+  lock_stripe(group);
+  auto* store = shared_->all[group].store.get();
+  store->read_through(connection_->tables);
+  return {{*this, has_all_locks_ ? nullptr : &served_replicas::unlock}, store};
 }
 
-jindou::result<std::size_t> served_replicas::of_hash(std::uint64_t hash) {
-  return of_group((*options_.groups)[slot_of(hash)]);
+void served_replicas::unlock() {
+  std::exchange(locked_, nullptr)->mutex.unlock();
 }
 
-jindou::result<std::size_t> served_replicas::of_owner(data_owner owner) {
-  return of_group(owner.group_in(*options_.groups));
+served_replicas::scope served_replicas::lock_all() {
+  JINDOU_ASSERT(locked_ == nullptr && !has_all_locks_ && !held_);
+  for (auto& x : shared_->stripes)
+    x.mutex.lock();
+  has_all_locks_ = true;
+  return {*this, &served_replicas::unlock_all};
 }
 
-bool served_replicas::usable(std::size_t i) {
-  if (dead_ || broken_[i])
+void served_replicas::unlock_all() {
+  has_all_locks_ = false;
+  for (auto& x : shared_->stripes)
+    x.mutex.unlock();
+}
+
+served_replicas::scope served_replicas::hold() {
+  if (dead() || held_)
+    return {*this, nullptr};
+  begin_transaction();
+  return {*this, &served_replicas::end_transaction};
+}
+
+/// The lookups also work without a transaction, so a failure is ignored.
+void served_replicas::begin_transaction() {
+  held_.reset();
+  held_number_ = ++shared_->transactions;
+  if (auto begun = connection_->tables.hold())
+    held_.emplace(*std::move(begun));
+}
+
+void served_replicas::end_transaction() {
+  held_.reset();
+}
+
+// -- the applier's own replicas -----------------------------------------------
+
+bool served_replicas::owns(std::size_t group) const {
+  return applier_of_group(group, options_.team->size()) == options_.number;
+}
+
+served_replicas::locked served_replicas::change(std::size_t group) {
+  JINDOU_ASSERT(owns(group) && !has_all_locks_);
+  lock_stripe(group);
+  locked_->changed_at = shared_->transactions;
+  auto* store = shared_->all[group].store.get();
+  if (store != nullptr && connection_)
+    store->read_through(connection_->tables);
+  return {{*this, &served_replicas::unlock}, store};
+}
+
+void served_replicas::put(const replica_start& x) {
+  const auto old = change(x.row.group);
+  create(x);
+  ++shared_->replacements;
+}
+
+bool served_replicas::usable(std::size_t group) {
+  return !dead() && has(group) && load(*lock(group));
+}
+
+bool served_replicas::load(replica_store& x) {
+  if (dead() || broken(x.group()))
     return false;
-  if ((*this)[i].loaded())
+  if (x.loaded())
     return true;
   const cached_reads::suspension may_wait; // A load cannot be repeated.
-  auto done = (*this)[i].load();
+  auto done = x.load();
   if (!done)
-    failed(i, done.error());
+    failed(x, done.error());
   return static_cast<bool>(done);
 }
 
-errc served_replicas::failed(std::size_t i, const error& why) {
-  if (cached_reads::has_missed())
+// -- errors -------------------------------------------------------------------
+
+errc served_replicas::failed(const replica_store& in, const error& why) {
+  if (cached_reads::has_missed() || message_lifetimes::is_step_limit(why))
     return errc::busy;
   if (is_damage(why)) {
     log().error("[replica-damaged] the replica of group {} has a corrupt row "
                 "({}). It is quarantined and serves no more requests.",
-                (*this)[i].group(), why.context);
-    if (take_out(i))
-      on_damage_(i);
+                in.group(), why.context);
+    if (take_out(in.group()))
+      on_damage_(in);
     return errc::corrupt;
   }
-  if (!dead_)
+  if (!dead())
     log().critical("[reading-failed] the applier cannot read the store, so the "
                    "node stops ({}, sqlite {}, errno {}): {}",
                    to_string(why.what), why.sqlite_code, why.os_errno,
@@ -89,16 +163,33 @@ errc served_replicas::failed(std::size_t i, const error& why) {
   return errc::disk_failed;
 }
 
-bool served_replicas::take_out(std::size_t i) {
-  if (broken_[i])
-    return false;
-  broken_[i] = true;
-  return true;
+bool served_replicas::take_out(std::size_t group) {
+  auto expected = health::healthy;
+  return shared_->all[group].state.compare_exchange_strong(expected,
+                                                           health::broken);
 }
 
 void served_replicas::give_up(const error& why) {
-  if (!std::exchange(dead_, true))
+  if (!shared_->dead.exchange(true))
     options_.fatal(why);
+}
+
+served_replicas::totals served_replicas::count() {
+  totals res;
+  for (std::size_t i = 0; i < groups() && connection_; ++i) {
+    if (!has(i))
+      continue;
+    const auto in = lock(i);
+    ++res.replicas;
+    res.broken += broken(i) ? 1U : 0U;
+    res.channels += in->channels().size();
+    res.journal_bytes += in->fold().left().journal_bytes;
+  }
+  for (auto& x : shared_->stripes) {
+    const std::lock_guard guard{x.mutex};
+    res.clean_bytes += x.clean.bytes();
+  }
+  return res;
 }
 
 } // namespace jindou::storage

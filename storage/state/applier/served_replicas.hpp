@@ -2,99 +2,204 @@
 
 #include "messages/log/queries/data_owner.hpp"
 #include "storage/state/applier/applier_options.hpp"
+#include "storage/state/applier/shared_replicas.hpp"
 
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
-#include <vector>
+#include <type_traits>
+#include <utility>
 
 namespace jindou::storage {
 
-/// Holds the applier's replicas, indexed from 0, and handles their errors.
+/// One applier's access to the replicas of its node, and the handling of their
+/// errors. It can read each replica, but changes only those of its own groups.
+///
+/// Each access locks the replica, and nothing that points into a replica may
+/// outlive the access. These rules prevent deadlocks:
+/// - Accesses do not nest, except under `lock_all`.
+/// - No response and no notification is sent during an access, because their
+///   receivers take other locks.
 class served_replicas {
 public:
-  /// `on_damage` is called once for each replica in which the applier finds
-  /// corrupt data.
-  served_replicas(const applier_options& options,
-                  std::function<void(std::size_t)> on_damage);
+  /// Calls a function of `served_replicas` at the end of a scope.
+  class [[nodiscard]] scope {
+  public:
+    using end_fun = void (served_replicas::*)();
 
-  /// Opens the state of all healthy replicas. A failure stops the node.
+    scope(served_replicas& of, end_fun end) : of_(of), end_(end) {
+      // nop
+    }
+
+    scope(const scope&) = delete;
+    scope& operator=(const scope&) = delete;
+
+    ~scope() {
+      if (end_ != nullptr)
+        (of_.*end_)();
+    }
+
+  private:
+    served_replicas& of_;
+    end_fun end_;
+  };
+
+  /// Holds the lock of a replica.
+  struct [[nodiscard]] locked {
+    replica_store* operator->() const {
+      return store;
+    }
+
+    replica_store& operator*() const {
+      return *store;
+    }
+
+    scope lock;
+    replica_store* store;
+  };
+
+  /// `on_damage` is called once for each replica in which this applier finds
+  /// corrupt data, while the replica is locked.
+  served_replicas(const applier_options& options,
+                  std::function<void(const replica_store&)> on_damage);
+
+  /// Opens the connection. A failure stops the node.
   void open();
 
-  /// Adds the replica of a snapshot, or replaces that of its group. Returns its
-  /// index.
-  std::size_t put(const replica_start& x);
-
-  std::size_t size() const {
-    return broken_.size();
+  /// The ids of all groups are below this number.
+  group_id groups() const {
+    return static_cast<group_id>(shared_->all.size());
   }
 
-  replica_store& operator[](std::size_t i) const {
-    return *store_->all()[i];
+  /// False if the node has no replica of the group, or has found it corrupt at
+  /// its start.
+  bool has(std::size_t group) const {
+    return group < groups() && health_of(group) != health::absent;
   }
 
-  std::optional<std::size_t> find(group_id group) const;
+  // -- reading any replica ----------------------------------------------------
 
-  /// Returns the index of a group's replica, and loads the replica if
-  /// necessary.
-  jindou::result<std::size_t> of_group(group_id group);
+  /// Calls `f` with the replica of `owner`, which is loaded if necessary. `f`
+  /// returns a `storage::result`, whose error goes through `failed`.
+  template <class F>
+  auto read(data_owner owner, F f) {
+    using found_type = std::invoke_result_t<F&, replica_store&>;
+    return read_as(std::type_identity<found_type>{},
+                   owner.group_in(*options_.groups), f);
+  }
 
-  /// Returns the index of the replica that stores the key with this hash, and
-  /// loads the replica if necessary.
-  jindou::result<std::size_t> of_hash(std::uint64_t hash);
+  /// Like `read`, for an `f` without a value. Returns `errc::none` or the
+  /// error.
+  template <class F>
+  errc try_read(data_owner owner, F f) {
+    const auto done = read(owner, std::move(f));
+    return done ? errc::none : done.error();
+  }
 
-  /// The same for the replica that stores the data of `owner`.
-  jindou::result<std::size_t> of_owner(data_owner owner);
+  /// Lets accesses nest, and shows all replicas at one moment. All other
+  /// appliers wait meanwhile, so it is only for rare queries.
+  scope lock_all();
+
+  /// Makes many lookups cheaper while the result lives.
+  scope hold();
+
+  // -- changing the applier's own replicas ------------------------------------
+
+  bool owns(std::size_t group) const;
+
+  /// Shape: `has(group)` and `owns(group)`.
+  locked change(std::size_t group);
+
+  /// Adds the replica of a snapshot, or replaces that of its group.
+  void put(const replica_start& x);
 
   /// True if the replica can serve requests. Loads the replica on first use.
-  bool usable(std::size_t i);
+  bool usable(std::size_t group);
 
-  /// Handles an error of the replica `i`. A corrupt row quarantines the
+  // -- errors -----------------------------------------------------------------
+
+  /// Handles an error of a locked replica. A corrupt row quarantines the
   /// replica, and any other error stops the node. Returns the error code for
   /// the response to the failed request. It ignores the errors of a query that
-  /// lacks a page, because that query runs again.
-  errc failed(std::size_t i, const error& why);
+  /// lacks a page or has ended its step, because that query runs again.
+  errc failed(const replica_store& in, const error& why);
 
   /// True if the replica is corrupt. It then applies no entries and serves no
   /// reads.
-  bool broken(std::size_t i) const {
-    return broken_[i];
+  bool broken(std::size_t group) const {
+    return health_of(group) == health::broken;
   }
 
   /// Marks the replica as corrupt. Returns false if it was already marked.
-  bool take_out(std::size_t i);
+  bool take_out(std::size_t group);
 
-  /// True after a fatal error. The applier then serves no more requests.
+  /// True after a fatal error. The appliers then serve no more requests.
   bool dead() const {
-    return dead_;
+    return shared_->dead;
   }
 
   /// Records a fatal error and calls `applier_options::fatal` the first time.
   void give_up(const error& why);
 
-  /// Makes many lookups cheaper while the result lives. They also work without
-  /// it, so a failure returns no value.
-  std::optional<transaction> hold() {
-    if (dead_ || !store_)
-      return std::nullopt;
-    auto res = store_->hold();
-    return res ? std::optional{std::move(*res)} : std::nullopt;
-  }
+  // -- status -----------------------------------------------------------------
 
-  std::size_t clean_bytes() const {
-    return store_ ? store_->clean_bytes() : 0;
-  }
+  struct totals {
+    std::size_t replicas = 0;
+    std::size_t broken = 0;
+    std::size_t channels = 0;
+    std::size_t clean_bytes = 0;
+    std::size_t journal_bytes = 0;
+  };
+
+  /// Covers the replicas of all appliers.
+  totals count();
 
 private:
+  using health = shared_replicas::health;
+
+  template <class T, class F>
+  jindou::result<T> read_as(std::type_identity<result<T>>, group_id group,
+                            F& f) {
+    if (dead())
+      return errc::disk_failed;
+    if (!has(group))
+      return errc::not_leader;
+    const auto in = lock(group);
+    if (!load(*in))
+      return errc::corrupt;
+    auto found = f(*in);
+    if (!found)
+      return failed(*in, found.error());
+    if constexpr (std::is_void_v<T>)
+      return {};
+    else
+      return *std::move(found);
+  }
+
+  health health_of(std::size_t group) const {
+    return shared_->all[group].state;
+  }
+
+  locked lock(std::size_t group);
+  void lock_stripe(std::size_t group);
+  void unlock();
+  void unlock_all();
+  void begin_transaction();
+  void end_transaction();
+  bool load(replica_store& x);
+  void create(const replica_start& x);
+
   const applier_options& options_;
-  std::function<void(std::size_t)> on_damage_;
-  std::unique_ptr<state_store> store_;
-  std::map<group_id, std::size_t> by_group_;
-  std::vector<bool> broken_;
-  bool dead_ = false;
+  std::function<void(const replica_store&)> on_damage_;
+  shared_replicas* shared_ = nullptr;
+  std::unique_ptr<state_connection> connection_;
+  shared_replicas::stripe* locked_ = nullptr;
+  bool has_all_locks_ = false;
+  std::optional<transaction> held_;
+  /// The number of `held_` among `shared_replicas::transactions`.
+  std::uint64_t held_number_ = 0;
 };
 
 } // namespace jindou::storage

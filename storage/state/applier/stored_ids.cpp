@@ -120,23 +120,28 @@ jindou::result<browsed> list_stored_ids(const browse& what,
   const auto held = replicas.hold();
   stored_ids page{what.key, what.after.key.id, limit};
   auto failure = errc::none;
-  for (std::size_t i = 0; i < replicas.size(); ++i)
+  for (group_id i = 0; i < replicas.groups(); ++i) {
+    if (!replicas.has(i))
+      continue;
     if (!replicas.usable(i))
       failure = errc::unavailable;
-    else if (const auto done = page.add(replicas[i]); !done)
-      failure = replicas.failed(i, done.error());
+    else if (const auto done
+             = replicas.read(data_owner::group(i),
+                             [&](replica_store& of) { return page.add(of); });
+             !done)
+      failure = done.error();
+  }
   browsed res;
   const auto all = page.candidates();
   for (const auto& key : all) {
-    const auto i = replicas.of_owner(data_owner::channel(key));
-    if (!i)
-      return i.error();
-    const auto listed = page.is_certain(key)
-                          ? result<bool>{true}
-                          : stored_ids::has_data(replicas[*i], key);
+    const auto listed
+      = replicas.read(data_owner::channel(key), [&](replica_store& of) {
+          return page.is_certain(key) ? result<bool>{true}
+                                      : stored_ids::has_data(of, key);
+        });
     if (!listed)
-      failure = replicas.failed(*i, listed.error());
-    else if (*listed)
+      return listed.error();
+    if (*listed)
       res.ids.push_back(key.id);
   }
   if (failure != errc::none)

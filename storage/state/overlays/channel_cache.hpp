@@ -54,7 +54,7 @@ struct cached_channel : channel {
   }
 };
 
-/// The clean channels of all replicas of one applier, the longest unused one
+/// The clean channels of several replicas, the longest unused one
 /// first; bounds what they take together.
 class clean_channels {
 public:

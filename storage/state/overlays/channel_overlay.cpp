@@ -43,7 +43,7 @@ result<channel*> channel_overlay::find(std::uint8_t type, std::string_view id) {
   const auto key = cached_key(type, id);
   if (shared_.rows.find(missing_, key, {}) != row_cache::outcome::unknown)
     return nullptr;
-  auto res = take(shared_.tables.channel(mark_.rep, type, id));
+  auto res = take(shared_.tables->channel(mark_.rep, type, id));
   if (res && *res == nullptr)
     shared_.rows.add(missing_, key, {});
   return res;
@@ -57,7 +57,7 @@ result<channel*> channel_overlay::find(chan_t chan_no) {
   }
   if (chan_no == 0 || chan_no >= mark_.next_chan)
     return nullptr;
-  return take(shared_.tables.channel(mark_.rep, chan_no));
+  return take(shared_.tables->channel(mark_.rep, chan_no));
 }
 
 /// Adds the channel in `row` to the cache, after reading its head (its last
@@ -70,7 +70,7 @@ result<channel*> channel_overlay::take(result<std::optional<channel_row>> row) {
   // The cache has this channel number under another key, so a row is corrupt.
   if (cache_.find((*row)->chan_no))
     return damaged("row of a channel");
-  auto head = shared_.tables.head(mark_.rep, (*row)->chan_no);
+  auto head = shared_.tables->head(mark_.rep, (*row)->chan_no);
   if (!head)
     return head.error();
   auto& res
@@ -106,7 +106,7 @@ result<void> channel_overlay::add_names(first_names& to) {
     for (const auto chan_no : *unsaved)
       to.add(cache_.find(chan_no)->row.key);
   return to.add_sorted([this](const auto& from, const auto& visit) {
-    return shared_.tables.scan_channels(mark_.rep, from, visit);
+    return shared_.tables->scan_channels(mark_.rep, from, visit);
   });
 }
 
@@ -218,7 +218,7 @@ result<const position_block*> channel_overlay::block_of(channel& x,
 result<const position_block*> channel_overlay::stored_block(std::int64_t key) {
   if (key == memo_key_)
     return &memo_;
-  auto block = shared_.tables.block(key);
+  auto block = shared_.tables->block(key);
   if (!block)
     return block.error();
   if (!*block || !(*block)->full())
@@ -229,7 +229,7 @@ result<const position_block*> channel_overlay::stored_block(std::int64_t key) {
 }
 
 result<byte_vector> channel_overlay::record_at(position pos) {
-  return shared_.tables.record_at(pos);
+  return shared_.tables->record_at(pos);
 }
 
 void channel_overlay::pass_over(const channel& of, message_seq seq,
@@ -313,7 +313,7 @@ void channel_overlay::done() {
 result<void> channel_overlay::load() {
   if (auto checked = check_channels(); !checked)
     return checked;
-  auto unnoted_to = shared_.tables.unnoted_to(mark_.rep);
+  auto unnoted_to = shared_.tables->unnoted_to(mark_.rep);
   if (!unnoted_to)
     return unnoted_to.error();
   unnoted_to_ = *unnoted_to;
@@ -323,8 +323,8 @@ result<void> channel_overlay::load() {
     compaction_.left().journal_bytes += row.bytes;
     return replay(row);
   };
-  return shared_.tables.each_journal(mark_.rep, state_tables::if_corrupt::fail,
-                                     add);
+  return shared_.tables->each_journal(mark_.rep, state_tables::if_corrupt::fail,
+                                      add);
 }
 
 /// Checks that the counter for new channel numbers (`next_chan`) is one more
@@ -332,7 +332,7 @@ result<void> channel_overlay::load() {
 /// is saved together with the channels, and channels are never deleted. With a
 /// counter that is too low, a new channel would overwrite an existing one.
 result<void> channel_overlay::check_channels() {
-  auto last = shared_.tables.last_channel(mark_.rep);
+  auto last = shared_.tables->last_channel(mark_.rep);
   if (!last)
     return last.error();
   if (*last + 1 != mark_.next_chan)

@@ -10,9 +10,10 @@
 
 namespace jindou::storage {
 
-/// The objects that all replicas of one applier share.
+/// The objects that several replicas share.
 struct replica_context {
-  state_tables& tables;
+  /// Never null.
+  state_tables* tables;
   clean_channels& clean;
   /// The list to which corrupt rows are reported. May be null.
   damage_list* damage;
@@ -28,6 +29,10 @@ public:
   /// `mark` is the replica's checkpoint row. New channels take their numbers
   /// from its counter `next_chan`.
   channel_overlay(const replica_context& shared, cut_row& mark);
+
+  void read_through(state_tables& tables) {
+    shared_.tables = &tables;
+  }
 
   /// Loads the journal, which lists the recently stored messages, from disk
   /// into the channel cache.

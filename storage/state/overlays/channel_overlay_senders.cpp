@@ -26,7 +26,7 @@ channel_overlay::stored_sender(chan_t chan_no, std::string_view uid) {
   });
   if (found == row_cache::outcome::visited)
     return known;
-  auto res = shared_.tables.last_of(mark_.rep, chan_no, uid);
+  auto res = shared_.tables->last_of(mark_.rep, chan_no, uid);
   if (!res)
     return res;
   std::vector<row_values> rows;

@@ -186,13 +186,13 @@ result<void> keyed_overlay::scan_uncached(const row_range& x,
   const auto is_on_disk = has_table(*x.of);
   const auto changed = changed_.find(x.of->id);
   if (changed == changed_.end())
-    return is_on_disk ? stored_.scan(mark_.rep, x, visit) : result<void>{};
+    return is_on_disk ? stored_->scan(mark_.rep, x, visit) : result<void>{};
   range_merge merge{changed->second.changes(), x, visit};
   if (changed->second.has_dropped_prefix)
     merge.find_earlier_deletions();
   if (is_on_disk && !merge.hides_all_stored_rows()) {
     auto add = [&merge](row_values& row) { return merge.add_stored(row); };
-    if (auto done = stored_.scan(mark_.rep, x, add); !done)
+    if (auto done = stored_->scan(mark_.rep, x, add); !done)
       return done;
   }
   merge.add_remaining_changes();
@@ -239,7 +239,7 @@ keyed_overlay::revisions(const revision_range& x) {
     return std::vector<revision_key>{};
   const auto changed = changed_.find(table::revision);
   if (changed == changed_.end())
-    return stored_.revisions(mark_.rep, x);
+    return stored_->revisions(mark_.rep, x);
   const auto& changes = changed->second.changes();
   auto first = changes.begin();
   auto last = changes.end();
@@ -250,7 +250,7 @@ keyed_overlay::revisions(const revision_range& x) {
   // Each change in memory can replace one row of the table.
   auto wider = x;
   wider.limit += static_cast<std::uint64_t>(std::distance(first, last));
-  auto res = stored_.revisions(mark_.rep, wider);
+  auto res = stored_->revisions(mark_.rep, wider);
   if (!res)
     return res;
   std::erase_if(*res, [&](const revision_key& key) {

@@ -23,8 +23,12 @@ public:
   /// changes of the replica pass through this object.
   keyed_overlay(keyed_queries& stored, const cut_row& mark,
                 row_cache* cache = nullptr)
-      : stored_(stored), mark_(mark), cache_(cache) {
+      : stored_(&stored), mark_(mark), cache_(cache) {
     // nop
+  }
+
+  void read_through(keyed_queries& stored) {
+    stored_ = &stored;
   }
 
   result<void> scan(const row_range& x, const row_visitor& visit) override;
@@ -71,7 +75,7 @@ private:
   bool has_table(const keyed::declaration& x) const;
   changed_table& changes_of(const keyed::description& x);
 
-  keyed_queries& stored_;
+  keyed_queries* stored_;
   const cut_row& mark_;
   row_cache* cache_;
   /// Only the tables that can have rows in the cache.

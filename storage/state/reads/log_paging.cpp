@@ -191,26 +191,19 @@ result<void> name_group(state& of, log_page_request& x, std::size_t& next) {
 
 void locate_page(served_replicas& replicas, log_page_request& x) {
   std::size_t blocks = 0;
-  for (auto& at : x.page.cursors) {
-    auto i = replicas.of_group(at.group);
-    if (!i)
-      continue;
-    if (auto done = pass_group(replicas[*i], at, x, blocks); !done)
-      replicas.failed(*i, done.error());
-  }
+  for (auto& at : x.page.cursors)
+    replicas.try_read(data_owner::group(at.group), [&](replica_store& of) {
+      return pass_group(of, at, x, blocks);
+    });
   if (x.rows.size() < x.messages_min)
     x.keep_rows(0);
 }
 
 void name_page(served_replicas& replicas, log_page_request& x) {
   for (std::size_t n = 0; n < x.rows.size();) {
-    auto i = replicas.of_group(x.rows[n].group);
-    if (!i)
+    const auto name = [&](state& of) { return name_group(of, x, n); };
+    if (!replicas.read(data_owner::group(x.rows[n].group), name))
       return x.keep_rows(n);
-    if (auto done = name_group(replicas[*i], x, n); !done) {
-      replicas.failed(*i, done.error());
-      return x.keep_rows(n);
-    }
   }
 }
 

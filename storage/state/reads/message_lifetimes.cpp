@@ -20,6 +20,8 @@ constexpr std::size_t pending_lifetime_bytes = 16;
 /// A large record counts as one more read for each page of this size.
 constexpr std::size_t record_bytes_per_read = 4'096;
 
+constexpr auto step_limit_text = "the step has read enough records";
+
 std::int64_t lifetime_key(const state& in, const channel& of, message_seq seq) {
   return ix_key(in.mark().rep, of.row.chan_no,
                 static_cast<std::uint32_t>((seq - 1) / lifetimes_per_block));
@@ -31,11 +33,15 @@ std::uint64_t lifetime_bit(std::uint64_t index) {
 
 } // namespace
 
+bool message_lifetimes::is_step_limit(const error& x) {
+  return x.what == fault::full && x.context == step_limit_text;
+}
+
 void message_lifetimes::begin_step(std::uint64_t now) {
   now_ = now;
   reads_ = 0;
   exhausted_ = false;
-  if (bytes_ > cache_bytes_max)
+  if (bytes_ > bytes_max_)
     clear();
 }
 
@@ -50,7 +56,7 @@ result<std::uint64_t> message_lifetimes::read_end(state& in, channel& of,
   constexpr std::uint64_t never = 0;
   exhausted_ = reads_ >= step_reads_max;
   if (exhausted_)
-    return error{fault::full, 0, 0, "the step has read enough records"};
+    return error{fault::full, 0, 0, step_limit_text};
   ++reads_;
   auto rec = facts_record(in, of, seq);
   if (!rec && !is_malformed_page(rec.error()))

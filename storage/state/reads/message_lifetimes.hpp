@@ -26,6 +26,15 @@ public:
   /// or a million that have not expired yet.
   static constexpr std::size_t cache_bytes_max = 16 << 20;
 
+  /// The appliers of a node each have a part of `cache_bytes_max`.
+  explicit message_lifetimes(std::size_t appliers = 1)
+      : bytes_max_(cache_bytes_max / appliers) {
+    // nop
+  }
+
+  /// True for the error of a call that `exhausted` the step.
+  static bool is_step_limit(const error& x);
+
   /// Begins a step of a read request. Units: ms since 1970.
   void begin_step(std::uint64_t now);
 
@@ -61,6 +70,7 @@ private:
   result<std::uint64_t> read_end(state& in, channel& of, message_seq seq);
 
   std::unordered_map<std::int64_t, block> blocks_;
+  std::size_t bytes_max_;
   std::size_t bytes_ = 0;
   std::uint64_t now_ = 0;
   std::size_t reads_ = 0;

@@ -4,11 +4,11 @@
 #include "storage/snapshots/snapshot_sender.hpp"
 #include "storage/sqlite.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
-#include "storage/state/state_store.hpp"
 #include "tests/simulation/nodes/node_store.hpp"
 #include "tests/simulation/report.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/sim_vfs.hpp"
+#include "tests/support/state_store.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <memory>

@@ -131,7 +131,8 @@ TEST_F(applier_changes_test, keeps_responses_and_notifications_in_order) {
   for (message_seq seq = 1; seq <= 3; ++seq)
     x.note({.chan_no = 1, .seq = seq}, 0);
   change_notifier notifier{{listener, [&](auto, auto) { return g; },
-                            [](auto&) { return nullptr; }, [] {}}};
+                            [](auto&) { return nullptr; },
+                            std::make_shared<storage::notification_load>()}};
   change_notifier::cursor at;
   EXPECT_NE(notifier.notify(x, at), nullptr);
   EXPECT_EQ(notifications.size(), 1u);
@@ -150,9 +151,9 @@ TEST_F(applier_changes_test, notifies_only_of_new_edits_and_deletions) {
   x.note({.chan_no = 1, .changed = 0}, 0);
   x.note({.chan_no = 1, .changed = 5}, 0);
   x.note({.chan_no = 1, .seq = 2}, 0);
-  change_notifier notifier{{listener, [&](auto, auto) { return g; },
-                            [](auto&) { return nullptr; }, [] {},
-                            x.order()->items[1].pos}};
+  change_notifier notifier{
+    {listener, [&](auto, auto) { return g; }, [](auto&) { return nullptr; },
+     std::make_shared<storage::notification_load>(), x.order()->items[1].pos}};
   change_notifier::cursor at;
   notifier.notify(x, at);
   ASSERT_EQ(notifications.size(), 3U);

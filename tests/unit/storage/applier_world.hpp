@@ -11,6 +11,7 @@
 
 #include <chrono>
 #include <deque>
+#include <map>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -25,8 +26,8 @@ class applier_world : public actor_fixture {
 protected:
   static constexpr group_id group = 1;
 
-  applier_world() {
-    test::edit(driver.options.config)->cluster.groups = 1;
+  explicit applier_world(group_id groups = 1) : groups_(groups) {
+    test::edit(driver.options.config)->cluster.groups = groups;
     driver.open();
     writer = sys.spawn(writer_part, this);
     reader = sys.spawn(reader_part, this);
@@ -51,7 +52,8 @@ protected:
     res.report
       = std::make_shared<const storage::start_report>(std::move(driver.report));
     storage::group_map groups{};
-    groups.fill(group);
+    for (group_id slot = 0; slot < groups.size(); ++slot)
+      groups.at(slot) = group + (slot % groups_);
     res.groups = std::make_shared<const storage::group_map>(groups);
     res.cache_validity = versions;
     res.counters = counters;
@@ -80,19 +82,19 @@ protected:
   apply_order_ptr order(const std::vector<command::any>& commands) {
     std::vector<byte_vector> records;
     for (auto& x : commands)
-      records.push_back(driver.maker(group)(x));
+      records.push_back(driver.maker(ordered_group)(x));
     return order_of(std::move(records));
   }
 
   apply_order_ptr order_of(std::vector<byte_vector> records) {
-    log_job job{group, ++job_, {}, {}, {}};
+    log_job job{ordered_group, ++jobs_[ordered_group], {}, {}, {}};
     for (auto& rec : records) {
       auto h = record::peek(rec);
       job.append.push_back(
         {h.index, h.term, h.kind, shared_bytes{std::move(rec)}});
     }
     auto res = std::make_shared<apply_order>();
-    res->group = group;
+    res->group = ordered_group;
     res->first = job.append.front().index;
     for (auto& x : job.append)
       res->items.push_back({x.bytes, 0});
@@ -178,6 +180,7 @@ protected:
   raft_host_actor host;
   proposer_actor proposer;
 
+  group_id ordered_group = group;
   bool hold = false; // works stay in `works`
   std::deque<cut_work_ptr> works;
   std::size_t written = 0;
@@ -257,7 +260,8 @@ private:
     }};
   }
 
-  std::uint64_t job_ = 0;
+  group_id groups_;
+  std::map<group_id, std::uint64_t> jobs_;
   std::uint64_t request_ = 100;
 };
 

@@ -2,7 +2,7 @@
 
 #include "messages/raft/membership.hpp"
 #include "storage/state/rules/apply.hpp"
-#include "storage/state/state_store.hpp"
+#include "tests/support/state_store.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -38,7 +38,7 @@ private:
   delivery_history* history_;
   std::atomic<std::uint64_t> changes_{1};
   /// For each group, the value of `changes_` at its last mark. A message costs
-  /// only one comparison while nothing changes. Only the applier uses this.
+  /// only one comparison while nothing changes. Only its applier uses it.
   std::array<std::uint64_t, limits::slots + 1> marked_at_{};
 };
 

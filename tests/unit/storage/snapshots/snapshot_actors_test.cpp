@@ -76,7 +76,7 @@ protected:
                       fatal});
     reader = sys.spawn(snapshot_reader,
                        std::shared_ptr<snapshot_sender>{source.sender()});
-    port = make_snapshot_port(reader, writer, applying);
+    port = make_snapshot_port(reader, writer, {applying});
     settle();
   }
 

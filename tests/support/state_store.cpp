@@ -1,4 +1,4 @@
-#include "storage/state/state_store.hpp"
+#include "tests/support/state_store.hpp"
 
 #include <algorithm>
 
@@ -6,23 +6,18 @@ namespace jindou::storage {
 
 result<std::unique_ptr<state_store>>
 state_store::open(const state_options& options, const start_report& report) {
-  connection_options how;
-  how.path = options.path;
-  how.vfs = options.vfs;
-  how.read_only = true;
-  how.cache_kib = options.cache_kib;
-  auto db = connection::open(how);
+  auto db = state_connection::open(options);
   if (!db)
     return db.error();
   return std::unique_ptr<state_store>{
     new state_store(std::move(*db), options, report)};
 }
 
-state_store::state_store(connection db, const state_options& options,
+state_store::state_store(std::unique_ptr<state_connection> db,
+                         const state_options& options,
                          const start_report& report)
     : db_(std::move(db)),
       damage_(options.damage),
-      tables_(db_),
       clean_(options.clean_bytes_max),
       rows_(options.clean_bytes_max),
       dedupe_(options.dedupe),
@@ -37,7 +32,8 @@ std::size_t state_store::put(const replica_start& x) {
   auto i = static_cast<std::size_t>(std::ranges::find(all_, owner.get())
                                     - all_.begin());
   owner = std::make_unique<replica_store>(
-    replica_context{tables_, clean_, damage_.get(), rows_}, x, dedupe_, salt_);
+    replica_context{&db_->tables, clean_, damage_.get(), rows_}, x, dedupe_,
+    salt_);
   all_.resize(replicas_.size());
   all_[i] = owner.get();
   return i;

@@ -1,31 +1,15 @@
 #pragma once
 
-#include "storage/state/replica_store.hpp"
+#include "storage/state/state_connection.hpp"
 
 #include <map>
 #include <memory>
-#include <string>
 #include <vector>
 
 namespace jindou::storage {
 
-struct state_options {
-  /// The database file, opened for reading by this store.
-  std::string path;
-  std::string vfs;
-  std::uint32_t cache_kib = 16'384;
-  /// Bound of what clean channels take in memory, and separately cached rows.
-  std::size_t clean_bytes_max = 64 << 20;
-  /// For replicas whose log has not said it yet.
-  duplicate_window dedupe;
-  /// Salt of the tables in memory; no replicated state.
-  std::uint64_t salt = 0;
-  /// Where damaged messages are named; may be null.
-  std::shared_ptr<damage_list> damage = nullptr;
-};
-
-/// The applied state of all replicas of one applier, over one connection for
-/// reading. For one thread.
+/// The applied state of all replicas without an applier, over one connection
+/// for reading. For one thread.
 class state_store {
 public:
   /// Opens the connection and makes a store of each healthy replica; nothing
@@ -49,7 +33,7 @@ public:
 
   /// See `state_tables::hold`.
   result<transaction> hold() {
-    return tables_.hold();
+    return db_->tables.hold();
   }
 
   std::size_t clean_bytes() const {
@@ -57,12 +41,11 @@ public:
   }
 
 private:
-  state_store(connection db, const state_options& options,
-              const start_report& report);
+  state_store(std::unique_ptr<state_connection> db,
+              const state_options& options, const start_report& report);
 
-  connection db_;
+  std::unique_ptr<state_connection> db_;
   std::shared_ptr<damage_list> damage_;
-  state_tables tables_;
   clean_channels clean_;
   row_cache rows_;
   duplicate_window dedupe_;

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "storage/start/store_start.hpp"
+#include "storage/state/state_connection.hpp"
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <mutex>
+#include <vector>
+
+namespace jindou::storage {
+
+/// The replicas of a node, which all its appliers can read (ADR 19). Each
+/// applier reaches them through its own `served_replicas`, which has the rules
+/// for the locks.
+struct shared_replicas {
+  /// With this many locks, eight appliers rarely want the same one.
+  static constexpr std::size_t stripes_max = 32;
+
+  /// A lock, and the caches of the replicas that it protects. A read changes
+  /// the caches too, so readers cannot share the lock.
+  struct stripe {
+    explicit stripe(std::size_t cache_bytes)
+        : clean(cache_bytes), rows(cache_bytes) {
+      // nop
+    }
+
+    std::mutex mutex;
+    clean_channels clean;
+    row_cache rows;
+    /// The value of `transactions` when a replica was last changed.
+    std::uint64_t changed_at = 0;
+  };
+
+  /// A replica is absent if it was corrupt at the start.
+  enum class health : std::uint8_t { absent, healthy, broken };
+
+  struct replica {
+    std::unique_ptr<replica_store> store;
+    std::atomic<health> state{health::absent};
+  };
+
+  /// Shape: the ids of the groups are below `groups`, which counts group 0.
+  shared_replicas(std::size_t groups, std::size_t appliers,
+                  std::size_t cache_bytes)
+      : all(groups) {
+    const auto n
+      = appliers == 1 ? 1 : std::clamp<std::size_t>(groups - 1, 1, stripes_max);
+    for (std::size_t i = 0; i < n; ++i)
+      stripes.emplace_back(cache_bytes / n);
+  }
+
+  stripe& stripe_of(std::size_t group) {
+    return stripes[group % stripes.size()];
+  }
+
+  std::deque<stripe> stripes;
+  /// By group id. A replica uses the caches of its stripe until it has ended.
+  std::vector<replica> all;
+  std::once_flag filled;
+  /// Counts the read transactions that span several locks.
+  std::atomic<std::uint64_t> transactions{0};
+  /// Counts the snapshots that were installed.
+  std::atomic<std::uint64_t> replacements{0};
+  /// True after a fatal error.
+  std::atomic<bool> dead{false};
+};
+
+} // namespace jindou::storage

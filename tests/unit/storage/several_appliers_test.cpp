@@ -1,0 +1,162 @@
+#include "storage/state/applier/applier_team.hpp"
+#include "storage/state/formats/rows.hpp"
+#include "tests/unit/storage/applier_world.hpp"
+
+#include <string>
+#include <vector>
+
+namespace jindou::test {
+
+namespace {
+
+/// Applier 0 has the groups 2 and 4, and applier 1 has the groups 1 and 3.
+class several_appliers_test : public applier_world {
+protected:
+  static constexpr group_id groups = 4;
+
+  several_appliers_test() : applier_world(groups) {
+    // nop
+  }
+
+  ~several_appliers_test() override {
+    stop_all();
+  }
+
+  void start_all(std::size_t count) {
+    chosen = options();
+    chosen.team = storage::applier_team::make(chosen, count);
+    for (; chosen.number < count; ++chosen.number)
+      appliers.push_back(sys.spawn(storage::applier, chosen));
+    settle();
+  }
+
+  void stop_all() {
+    for (const auto& x : std::exchange(appliers, {})) {
+      aut = x;
+      stop();
+    }
+    chosen = {};
+  }
+
+  void run_in(group_id id, const std::vector<command::any>& commands) {
+    ordered_group = id;
+    aut = appliers.at(id % appliers.size());
+    run(commands);
+  }
+
+  std::string uid_in(group_id id) const {
+    for (int i = 0;; ++i)
+      if (auto res = "u" + std::to_string(i);
+          data_owner::user(res).group_in(*chosen.groups) == id)
+        return res;
+  }
+
+  result<user_view> user_at(std::size_t applier, const std::string& uid) {
+    aut = appliers.at(applier);
+    return fetch<user_view>(fetch_user{uid, -1, {}});
+  }
+
+  void pass_slowly(caf::timespan time) {
+    for (; time > 0ms; time -= 20ms)
+      pass(20ms);
+  }
+
+  /// Returns the writes that half a minute of steady messages causes.
+  std::size_t writes_with(std::size_t count) {
+    start_all(count);
+    written = 0;
+    for (int i = 0; i < 100; ++i) {
+      for (group_id id = 1; id <= groups; ++id)
+        run_in(id, {message("g", std::to_string((count * 1'000) + i))});
+      pass_slowly(200ms);
+    }
+    const auto res = written;
+    pass_slowly(60s);
+    stop_all();
+    driver.open();
+    return res;
+  }
+
+  storage::applier_options chosen;
+  std::vector<applier_actor> appliers;
+};
+
+} // namespace
+
+TEST_F(several_appliers_test, each_reads_the_unsaved_changes_of_the_other) {
+  start_all(2);
+  EXPECT_FALSE(user_at(0, uid_in(1))->exists);
+  run_in(1, {command::user_put{uid_in(1), ""}});
+  run_in(2, {command::user_put{uid_in(2), ""}});
+  EXPECT_EQ(written, 0U);
+  EXPECT_TRUE(user_at(0, uid_in(1))->exists);
+  EXPECT_TRUE(user_at(1, uid_in(2))->exists);
+}
+
+TEST_F(several_appliers_test, a_query_sees_rows_that_left_memory_meanwhile) {
+  start_all(2);
+  chosen.number = 0;
+  storage::served_replicas other{chosen, [](const auto&) {}};
+  other.open();
+  const auto has_user = [&](const std::string& uid) {
+    return *other.read(data_owner::user(uid), [&](storage::state& in) {
+      return in.rows().has<storage::user_row>(uid);
+    });
+  };
+  const auto held = other.hold();
+  EXPECT_FALSE(has_user(uid_in(2))); // The transaction now has its snapshot.
+  run_in(1, {command::user_put{uid_in(1), ""}});
+  pass_slowly(1s);
+  ASSERT_EQ(written, 1U);
+  // A scan of the whole table does not come from the cache of rows.
+  std::size_t users = 0;
+  ASSERT_TRUE(other.read(data_owner::group(1), [&](storage::state& in) {
+    return in.rows().scan(storage::rows_with<storage::user_row>(),
+                          [&](storage::row_values&) { return ++users > 0; });
+  }));
+  EXPECT_EQ(users, 1U);
+}
+
+TEST_F(several_appliers_test, four_write_as_often_as_one) {
+  const auto one = writes_with(1);
+  EXPECT_GE(one, 30U);
+  EXPECT_NEAR(static_cast<double>(writes_with(4)), static_cast<double>(one), 2);
+}
+
+TEST_F(several_appliers_test, compact_all_journals_one_after_the_other) {
+  start_all(4);
+  for (group_id id = 1; id <= groups; ++id)
+    run_in(id, {message("g", "1")});
+  pass_slowly(2s);
+  EXPECT_EQ(written, groups);
+  hold = true;
+  pass_slowly(40s);
+  EXPECT_EQ(works.size(), 1U);
+  hold = false;
+  write_works();
+  pass_slowly(1s);
+  EXPECT_EQ(written, 2 * groups);
+}
+
+TEST_F(several_appliers_test, corruption_that_one_finds_stops_the_other) {
+  storage::state_change damage;
+  damage.what = storage::state_change::kind::fold;
+  damage.group = 1;
+  damage.puts.push_back(
+    {storage::table::journal,
+     {storage::serial_key(driver.start_of(1).row.rep, 1), byte_vector(20)}});
+  storage::write_batch all;
+  all.fold = &damage;
+  ASSERT_TRUE(driver.store->flush(all));
+  start_all(2);
+  EXPECT_EQ(user_at(0, uid_in(1)).error(), errc::corrupt);
+  run_in(1, {message("g", "1")});
+  run_in(3, {message("g", "1")});
+  ASSERT_EQ(answers.size(), 2U);
+  EXPECT_EQ(answers[0]->error, errc::unknown);
+  EXPECT_EQ(answers[1]->error, errc::none);
+  EXPECT_EQ(aside, std::vector<group_id>{1});
+  EXPECT_TRUE(faults.empty());
+}
+
+} // namespace jindou::test
