@@ -9,13 +9,27 @@
 #include "apps/node/wiring/background_tasks.hpp"
 #include "apps/node/wiring/channel_links.hpp"
 #include "messages/rate_limits.hpp"
+#include "messages/scheduling/parallel_parts.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
 namespace jindou::app {
+
+namespace {
+
+/// Returns the number of threads for the client API, and also for Web Push.
+std::size_t http_threads(const option_values& x) {
+  // Each of the two needs less than a tenth of a node's processor time.
+  constexpr std::size_t threads_max = 4;
+  return std::min(parallel_parts(configs::scheduler_threads(x.scheduler)),
+                  threads_max);
+}
+
+} // namespace
 
 // -- start --------------------------------------------------------------------
 
@@ -30,8 +44,7 @@ node::impl::build(const std::function<void()>& before_serving) {
   add_file_alerts(*watch_, file_status_);
   service_reports_ = services_->reports();
   add_service_alerts(*watch_, service_reports_);
-  io_times_
-    = add_busy_shares(watch_, *stats_, *system_, *services_, io_threads_);
+  add_busy_shares(watch_, *stats_, *system_, *services_, loop_times_);
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
   add_message_repair(*services_);
   if (peers_)
@@ -78,6 +91,10 @@ void node::impl::look_at_resources() {
   memory_ = make_memory_gate(configs::memory_limit(*config_));
   io_threads_ = configs::io_threads(
     config_->gateway, configs::own_resources().cores, memory_->limit());
+  loop_times_.gateway = make_busy_times(io_threads_);
+  if (!config_->client_api.addr.empty())
+    loop_times_.client_api = make_busy_times(http_threads(*config_));
+  loop_times_.pushes = make_busy_times(http_threads(*config_));
   spdlog::info("[node-resources] node runs its actors on {} threads and may "
                "use {} MiB of memory. I/O threads: {}. The caches of channels "
                "and of rows have up to {} MiB each.",
@@ -150,6 +167,8 @@ result<void, start_error> node::impl::open_back_end() {
   of.online = online_;
   of.user_events = user_events_;
   of.services = services_.get();
+  of.webhook_time = loop_times_.webhooks;
+  of.push_times = loop_times_.pushes;
   auto ok = back_end_.open(of);
   if (ok)
     back_end_.attach(*watch_);

@@ -16,6 +16,7 @@
 #include "apps/node/cluster/cluster_member.hpp"
 #include "apps/node/cluster/member_join.hpp"
 #include "apps/node/monitoring/certificate_ends.hpp"
+#include "apps/node/monitoring/loop_times.hpp"
 #include "apps/node/monitoring/scheduler_probe.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/shutdown_progress.hpp"
@@ -163,7 +164,7 @@ private:
   std::unique_ptr<cluster_member> member_;
   std::shared_ptr<actors::inspection::shell_relay> shell_relay_;
   std::unique_ptr<actors::http::http_listener> http_;
-  std::vector<scheduling::busy_time_ptr> io_times_;
+  loop_times loop_times_;
   std::unique_ptr<actors::gateway> gateway_;
   /// Null if the client API is off.
   std::unique_ptr<actors::http::http_listener> client_api_;

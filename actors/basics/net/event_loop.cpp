@@ -1,5 +1,7 @@
 #include "actors/basics/net/event_loop.hpp"
 
+#include "messages/scheduling/processor_time.hpp"
+
 #include <boost/asio/executor_work_guard.hpp>
 
 #include <chrono>
@@ -10,7 +12,8 @@ namespace jindou::actors {
 
 struct event_loop::parts {
   void run(const std::function<std::int64_t()>& step,
-           void (*report)(const std::exception&)) {
+           void (*report)(const std::exception&),
+           scheduling::processor_meter meter) {
     constexpr int tasks_per_step_max = 64;
     auto stay = boost::asio::make_work_guard(io);
     for (std::int64_t wait_ms = 0; !io.stopped();)
@@ -19,6 +22,7 @@ struct event_loop::parts {
         for (int i = 0; i < tasks_per_step_max && io.poll_one() != 0; ++i)
           continue;
         wait_ms = step();
+        meter.update();
       } catch (const std::exception& e) {
         report(e);
         wait_ms = 1'000;
@@ -39,9 +43,12 @@ event_loop::~event_loop() {
 }
 
 void event_loop::start(const char* name, std::function<std::int64_t()> step,
-                       void (*report)(const std::exception&)) {
-  parts_->thread = std::thread{
-    [this, report, f = std::move(step)] { parts_->run(f, report); }};
+                       void (*report)(const std::exception&),
+                       scheduling::busy_time_ptr time) {
+  parts_->thread
+    = std::thread{[this, report, f = std::move(step), to = std::move(time)] {
+        parts_->run(f, report, scheduling::processor_meter{to});
+      }};
   pthread_setname_np(parts_->thread.native_handle(), name);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/basics/net/asio_gate.hpp"
+#include "messages/scheduling/busy_time.hpp"
 
 #include <cstdint>
 #include <exception>
@@ -22,9 +23,11 @@ public:
 
   /// Starts the thread. It calls `step` after each round of tasks or I/O
   /// events. `step` returns the maximum number of milliseconds until its next
-  /// call. If a task throws, the thread calls `report` and continues.
+  /// call. If a task throws, the thread calls `report` and continues. `time`
+  /// gets the processor time of the thread, unless it is null.
   void start(const char* name, std::function<std::int64_t()> step,
-             void (*report)(const std::exception&));
+             void (*report)(const std::exception&),
+             scheduling::busy_time_ptr time = nullptr);
 
   /// Stops the loop and waits until its thread has exited.
   void stop();

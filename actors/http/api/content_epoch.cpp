@@ -7,22 +7,24 @@
 namespace jindou::actors::http {
 
 waiting<result<content_epoch>> read_epoch(http_call& call) {
-  if (call.shared.epoch)
-    co_return content_epoch{*call.shared.epoch};
+  if (const auto known = call.shared.epoch())
+    co_return content_epoch{*known};
   // A member that has just joined may not have applied the restore's entry.
   const fetch_control query;
   auto all = co_await call.read(query);
   if (!all)
     co_return all.error();
   auto stored = all->find(std::string{content_epoch_name});
-  call.shared.epoch = stored == all->end() ? 0 : decimal_in(stored->second);
-  if (!call.shared.epoch)
+  const std::optional<std::uint64_t> res
+    = stored == all->end() ? 0 : decimal_in(stored->second);
+  if (!res)
     co_return errc::corrupt;
-  co_return content_epoch{*call.shared.epoch};
+  *call.shared.all->epoch.lock() = res;
+  co_return content_epoch{*res};
 }
 
 bool lacks_epoch(const http_call& call) {
-  return !call.shared.epoch && call.has_read_lease(data_owner::cluster());
+  return !call.shared.epoch() && call.has_read_lease(data_owner::cluster());
 }
 
 waiting<void> learn_epoch(http_call& call) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/basics/synchronized.hpp"
 #include "actors/http/api/api_error.hpp"
 #include "actors/http/api/caller.hpp"
 #include "actors/http/api/http_options.hpp"
@@ -34,15 +35,24 @@ struct http_context {
   }
 };
 
-/// What the calls of one listener share. Only its thread uses this.
-struct listener_state {
-  synced_commands synced;
+/// What the calls on all threads of a listener share.
+struct listener_memory {
+  synchronized<synced_commands> synced;
   /// The content epoch, once any call has read it. See `read_epoch`.
-  std::optional<std::uint64_t> epoch;
+  synchronized<std::optional<std::uint64_t>> epoch;
+  /// The users who have work on a side thread. See `render_aside`.
+  synchronized<std::map<std::string, std::weak_ptr<bool>>> users_aside;
+};
+
+/// What the calls on one thread of a listener share.
+struct listener_state {
+  std::shared_ptr<listener_memory> all = std::make_shared<listener_memory>();
   /// Null until the first call of this thread stores a mark.
-  std::shared_ptr<mark_queue> marks;
-  /// The users who have work on the side thread. See `render_aside`.
-  std::map<std::string, std::weak_ptr<bool>> users_aside;
+  std::shared_ptr<mark_queue> marks = nullptr;
+
+  std::optional<std::uint64_t> epoch() const {
+    return *all->epoch.lock();
+  }
 };
 
 /// The API through which a call has come. It decides the form of a response,
@@ -55,7 +65,7 @@ constexpr std::uint32_t client_rows_max = 100;
 /// The number of rows in a page of the history below /demo/.
 constexpr std::uint32_t demo_rows_max = 50;
 
-/// One request of a known caller while it is being answered. Lives on the
+/// One request of a known caller while it is being answered. Lives on one
 /// thread of its listener.
 struct http_call : node_call, http_context {
   listener_state& shared;

@@ -132,7 +132,7 @@ waiting<http_answer> run_for_manager(const route& row, http_call& call) {
   auto done = co_await run_handler(row, call);
   auto res = done ? *std::move(done) : failure_of(call, done.error());
   if (row.has_epoch)
-    res.content_epoch = call.shared.epoch;
+    res.content_epoch = call.shared.epoch();
   co_return res;
 }
 
@@ -236,7 +236,8 @@ make_manager_service(const http_options& options) {
 
 result<std::unique_ptr<http_listener>, std::string>
 serve_api(const http_options& options) {
-  return http_listener::start(options, make_manager_service(options));
+  return http_listener::start(options,
+                              [&] { return make_manager_service(options); });
 }
 
 } // namespace jindou::actors::http

@@ -18,14 +18,20 @@ namespace jindou::actors::http {
 template <class T>
 waiting<result<T>> render_aside(http_call& call, std::function<T()> work) {
   constexpr std::chrono::milliseconds turn_pause{2};
-  auto& turns = call.shared.users_aside;
+  auto& turns = call.shared.all->users_aside;
   const auto turn = std::make_shared<bool>(); // It also ends at an exception.
   const auto is_user = call.caller.is_user();
-  while (is_user && !turns[call.caller.user().uid].expired())
+  const auto take_turn = [&] {
+    const auto all = turns.lock();
+    auto& current = (*all)[call.caller.user().uid];
+    if (!current.expired())
+      return false;
+    current = turn;
+    return true;
+  };
+  while (is_user && !take_turn())
     co_await call.pause(turn_pause);
-  if (is_user)
-    turns[call.caller.user().uid] = turn;
-  // The client API has a side thread of its own. Its work must not take a core
+  // The client API has side threads of its own. Their work must not take a core
   // from the short requests of other users.
   if (call.dialect == api_dialect::client)
     work = [all = std::move(work)] {
@@ -36,7 +42,7 @@ waiting<result<T>> render_aside(http_call& call, std::function<T()> work) {
   auto res = co_await compute_aside(call, std::move(work));
   call.renew_deadline();
   if (is_user)
-    turns.erase(call.caller.user().uid);
+    turns.lock()->erase(call.caller.user().uid);
   co_return res;
 }
 

@@ -52,9 +52,17 @@ bool http_connection::enter_client_port() {
   peer_ = plain_address(peer_);
   if (!take_place())
     return false;
-  if (shared_.places.size() > shared_.options.connections_max)
-    shared_.places.next_to_close()->evict();
-  return socket_.is_open();
+  const auto places = shared_.all.places.lock();
+  if (places->size() <= shared_.options.connections_max)
+    return true;
+  // The lock keeps that connection alive, but only its thread may close it.
+  auto& oldest = *places->next_to_close();
+  places->leave(oldest.place_, std::exchange(oldest.ticket_, 0));
+  oldest.shared_.gate->post([weak = oldest.weak_from_this()] {
+    if (const auto x = weak.lock())
+      x->evict();
+  });
+  return true;
 }
 
 /// A proxy connects for many clients, so the limit of one address omits it.
@@ -62,18 +70,22 @@ bool http_connection::take_place() {
   leave_place();
   place_ = peer_.to_string();
   const auto most = shared_.options.config->gateway.connections_per_ip_max;
-  if (most != 0 && !shared_.proxies.contains(peer_)
-      && shared_.places.count_of(place_) >= most) {
-    shared_.note_full_port(peer_);
-    return false;
+  if (const auto places = shared_.all.places.lock();
+      most == 0 || shared_.proxies.contains(peer_)
+      || places->count_of(place_) < most) {
+    ticket_ = places->enter(place_, this);
+    return true;
   }
-  ticket_ = shared_.places.enter(place_, this);
-  return true;
+  shared_.note_full_port(peer_);
+  return false;
 }
 
 void http_connection::leave_place() {
+  if (port_ != http_port::client)
+    return;
+  const auto places = shared_.all.places.lock();
   if (ticket_ != 0)
-    shared_.places.leave(place_, std::exchange(ticket_, 0));
+    places->leave(place_, std::exchange(ticket_, 0));
 }
 
 // -- before the first request -------------------------------------------------
@@ -117,7 +129,8 @@ waiting<bool> http_connection::read_proxy_line() {
 waiting<bool> http_connection::shake_hands() {
   const auto& options = shared_.options;
   if (!shared_.proxies.contains(peer_)
-      && shared_.handshakes.take(handshake_rate, place_, 1, steady_ms()) == 0) {
+      && shared_.all.handshakes.take(handshake_rate, place_, 1, steady_ms())
+           == 0) {
     shared_.note_full_port(peer_);
     co_return false;
   }
@@ -195,9 +208,9 @@ http_connection::write_tls(std::string_view head, std::string_view body) {
 
 /// Also marks the connection as the most recently used one.
 client_headers http_connection::client_part() {
-  if (ticket_ != 0) {
-    leave_place();
-    ticket_ = shared_.places.enter(place_, this);
+  if (const auto places = shared_.all.places.lock(); ticket_ != 0) {
+    places->leave(place_, ticket_);
+    ticket_ = places->enter(place_, this);
   }
   const auto& head = parser_->get();
   return {

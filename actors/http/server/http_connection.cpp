@@ -76,7 +76,7 @@ bool can_keep(const http_shared& shared, const http_answer& answer) {
 /// The signature of an upload limits its size.
 std::uint64_t body_limit_for(const http_shared& shared, std::string_view head) {
   constexpr std::string_view method = "PUT ";
-  if (!shared.transfers || !head.starts_with(method))
+  if (!shared.all.transfers || !head.starts_with(method))
     return shared.body_bytes_max();
   head.remove_prefix(method.size());
   const auto path = head.substr(0, head.find_first_of(" ?#"));
@@ -120,8 +120,7 @@ http_connection::~http_connection() {
     --shared_.browser_connections;
 }
 
-waiting<void> http_connection::run() {
-  auto self = shared_from_this(); // keeps this alive while it waits
+waiting<void> http_connection::run(std::shared_ptr<http_connection>) {
   const auto& times = shared_.options.times;
   auto wait = times.idle;
   auto more = true;
@@ -190,7 +189,7 @@ waiting<bool> http_connection::serve_one() {
   auto asked = request();
   if (shared_.is_public() && asked.path == public_socket_path)
     co_return co_await public_request{*this}.serve_socket();
-  if (shared_.transfers && asked.path.starts_with(transfer_path)) {
+  if (shared_.all.transfers && asked.path.starts_with(transfer_path)) {
     file_transfer transfer{*this};
     co_return co_await transfer.run(asked.path.substr(transfer_path.size()),
                                     asked.query);

@@ -25,8 +25,8 @@ class tls_stream;
 
 namespace jindou::actors::http {
 
-/// One connection: reads a request, answers it, reads the next. Lives on the
-/// HTTP thread, kept alive by whatever it waits for.
+/// One connection: reads a request, answers it, reads the next. Lives on one
+/// thread of its listener, kept alive by whatever it waits for.
 class http_connection : public std::enable_shared_from_this<http_connection> {
 public:
   /// No data has arrived before `arrived_ms`. See `arrival_clock`.
@@ -37,8 +37,9 @@ public:
   http_connection(const http_connection&) = delete;
   http_connection& operator=(const http_connection&) = delete;
 
-  /// Serves until the peer or a limit ends it. Call once.
-  waiting<void> run();
+  /// Serves until the peer or a limit ends it. Call once. `self` keeps the
+  /// connection alive until then.
+  waiting<void> run(std::shared_ptr<http_connection> self);
 
   /// Ends the connection after the request under way, at once if none has come
   /// whole: nobody was promised anything. To be repeated: it does not end a
@@ -58,7 +59,7 @@ public:
   void evict();
 
   /// Applies the connection limits of the client API. Returns false if the
-  /// connection must not run.
+  /// connection must not run. The thread that has accepted it calls this.
   bool enter_client_port();
 
   /// Notes how many bytes have arrived, which dates the later ones. Returns
@@ -136,7 +137,8 @@ private:
   std::uint16_t peer_port_ = 0;
   bool has_proxy_line_ = false;
   std::unique_ptr<tls_stream> tls_;
-  /// The entry in `http_shared::places`, or 0, and the address of that entry.
+  /// The entry in `listener_limits::places`, or 0, and the address of that
+  /// entry. The lock of the places guards the ticket.
   std::uint64_t ticket_ = 0;
   std::string place_;
   std::optional<request_parser> parser_;

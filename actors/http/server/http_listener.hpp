@@ -6,6 +6,7 @@
 #include "messages/memory_gate.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/scheduling/busy_time.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -13,6 +14,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 struct ssl_ctx_st; // SSL_CTX
 
@@ -74,16 +76,24 @@ struct server_options {
   /// Passes a WebSocket to the gateway, and returns false if that is full. If
   /// it is set, the client API's port is the public port of `node.public-url`.
   std::function<bool(upgraded_socket&&)> adopt_socket;
+  /// Has one entry for each thread, which gets the processor time of that
+  /// thread unless it is null. Only the client API can have several threads.
+  std::vector<scheduling::busy_time_ptr> threads = {nullptr};
 };
 
-/// The HTTP side of a node: two ports and the one thread that serves them. The
+/// The HTTP side of a node: two ports and the thread that serves them. The
 /// client API has a listener of its own, so that it cannot delay back ends.
+/// There, the first thread gives each new connection to the thread with the
+/// fewest, on which it stays.
 class http_listener {
 public:
-  /// Opens both ports and starts the thread.
+  /// Returns the service for one thread.
+  using service_factory = std::function<std::unique_ptr<http_service>()>;
+
+  /// Opens both ports and starts the threads.
   /// Errors: in words, if an address is wrong or a port is taken.
   static result<std::unique_ptr<http_listener>, std::string>
-  start(const server_options& options, std::unique_ptr<http_service> service);
+  start(const server_options& options, const service_factory& make_service);
 
   /// Stops.
   ~http_listener();
@@ -95,7 +105,7 @@ public:
   std::uint16_t monitor_port() const;
 
   /// Closes the ports, lets requests under way finish within
-  /// `time_limits::stop`, then ends the thread. Answers that come later lead
+  /// `time_limits::stop`, then ends the threads. Answers that come later lead
   /// nowhere.
   void stop();
 
@@ -103,11 +113,11 @@ public:
   void begin_stop();
 
 private:
-  class loop;
+  class ports;
 
-  explicit http_listener(std::unique_ptr<loop> l);
+  explicit http_listener(std::unique_ptr<ports> x);
 
-  std::unique_ptr<loop> loop_;
+  std::unique_ptr<ports> ports_;
 };
 
 } // namespace jindou::actors::http

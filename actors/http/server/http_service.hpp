@@ -79,8 +79,8 @@ struct admission {
     before_body = {};
 };
 
-/// The interface through which the HTTP server calls the API. It is used only
-/// on the HTTP thread.
+/// The interface through which the HTTP server calls the API. Each thread of a
+/// listener has its own.
 class http_service {
 public:
   virtual ~http_service() = default;

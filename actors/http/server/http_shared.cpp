@@ -48,7 +48,8 @@ http_shared::client_of(const asio::ip::address& peer,
 void http_shared::complain(const asio::ip::address& peer,
                            const std::optional<std::string>& forwarded,
                            std::string_view why) {
-  if (auto others = complaints.admit(why, steady_ms()))
+  const auto others = all.complaints.lock()->admit(why, steady_ms());
+  if (others)
     log().info(
       "[http-refused] {} was rejected: {} ({} similar lines suppressed)",
       client_of(peer, forwarded), why, *others);

@@ -4,6 +4,7 @@
 #include "actors/basics/net/address_list.hpp"
 #include "actors/basics/net/asio_gate.hpp"
 #include "actors/basics/rate_limits/rate_limit.hpp"
+#include "actors/basics/synchronized.hpp"
 #include "actors/http/server/arrival_clock.hpp"
 #include "actors/http/server/connection_places.hpp"
 #include "actors/http/server/http_listener.hpp"
@@ -14,6 +15,7 @@
 #include <boost/asio/ip/tcp.hpp>
 
 #include <array>
+#include <atomic>
 #include <cstddef>
 #include <memory>
 #include <optional>
@@ -25,8 +27,28 @@ namespace jindou::actors::http {
 
 class http_connection;
 
-/// What all connections of a listener share. Lives on the HTTP thread.
+/// What the threads of a listener share, so that its limits do not depend on
+/// their number.
+struct listener_limits {
+  synchronized<log_limits<std::string_view>> complaints{
+    log_limits<std::string_view>{1'000}};
+  /// These two are used only by the client API. A connection leaves `places`
+  /// before it is destroyed.
+  synchronized<connection_places<http_connection*>> places;
+  rate_table handshakes{16'384};
+  /// Null unless this is the client API of a node with `files.dir`.
+  std::unique_ptr<transfer_service> transfers;
+  /// It is set only on the public port.
+  std::optional<synchronized<proxy_check>> proxy_mistakes;
+};
+
+/// What the connections of one thread of a listener share.
 struct http_shared {
+  explicit http_shared(listener_limits& of) : all(of) {
+    // nop
+  }
+
+  listener_limits& all;
   server_options options;
   std::unique_ptr<http_service> service;
   address_list proxies;
@@ -35,24 +57,19 @@ struct http_shared {
   /// The connections that have served a request since the last tick of
   /// `arrivals`. They may never wait long enough for it to date their requests.
   std::vector<std::weak_ptr<http_connection>> busy;
-  std::size_t connections = 0;
+  /// The thread that accepts a connection counts it.
+  std::atomic<std::size_t> connections{0};
   /// The connections that are kept open for the web console.
   std::size_t browser_connections = 0;
   bool stopping = false;
-  log_limits<std::string_view> complaints{1'000};
   std::array<char, 64 << 10> waste; // where unread bodies go
-  /// These three are used only by the client API.
+  /// It is used only by the client API.
   address_list header_required;
-  connection_places<http_connection*> places;
-  rate_table handshakes{16'384};
-  /// Null unless this is the client API of a node with `files.dir`.
-  std::unique_ptr<transfer_service> transfers;
-  /// These two are set only on the public port.
-  std::optional<proxy_check> proxy_mistakes;
+  /// It is set only on the public port.
   std::string public_prefix;
 
   bool is_public() const {
-    return proxy_mistakes.has_value();
+    return all.proxy_mistakes.has_value();
   }
 
   /// Returns the path that the service gets for the path of a request.

@@ -74,7 +74,8 @@ void public_request::check_proxy(bool lacks_upgrade) const {
   if (const std::string_view first = head["X-Forwarded-Host"];
       !first.empty() && x.peer == request_route::peer_kind::trusted)
     x.host = first.substr(0, first.find(','));
-  for (const auto what : shared_.proxy_mistakes->check(x, steady_ms()))
+  const auto found = shared_.all.proxy_mistakes->lock()->check(x, steady_ms());
+  for (const auto what : found)
     log_mistake(what, connection_.peer_.to_string(), x.host,
                 shared_.options.config->node.public_url);
 }

@@ -5,6 +5,8 @@
 #include "actors/pools/channel/change_router.hpp"
 #include "actors/services/push_notifications/push_service.hpp"
 #include "actors/services/supervision/service_host.hpp"
+#include "configs/src/node_config.hpp"
+#include "messages/scheduling/parallel_parts.hpp"
 
 namespace jindou::app {
 
@@ -128,8 +130,9 @@ result<void, start_error> device_pushes::open(const back_end::parts& of,
   has_webhook_ = has_webhook;
   stats_ = std::make_shared<device_push::push_stats>();
   add_push_gauges(*of.stats, stats_);
-  return providers_.open(*of.config, of.stats,
-                         [&node = of.node] { return node.external_ms(); });
+  return providers_.open(
+    *of.config, of.stats, [&node = of.node] { return node.external_ms(); },
+    of.push_times);
 }
 
 void device_pushes::add_service(const back_end::parts& of,
@@ -147,6 +150,8 @@ void device_pushes::add_service(const back_end::parts& of,
     of.user_events,
     stats_};
   parts.connections_max = connections_per_provider(*of.config);
+  parts.parallel_reads
+    = parallel_parts(configs::scheduler_threads(of.config->scheduler));
   service_ = of.services->add<push_service>(actors::service_id::push,
                                             std::move(feeds), parts);
   of.router->watch([to = service_, config = of.config,

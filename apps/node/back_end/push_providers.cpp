@@ -70,8 +70,10 @@ std::size_t push_connections_max(const option_values& x) {
 }
 
 result<void, start_error>
-push_providers::open(const option_values& x, std::shared_ptr<metrics> stats,
-                     std::function<std::int64_t()> now_ms) {
+push_providers::open(const option_values& x,
+                     const std::shared_ptr<metrics>& stats,
+                     const std::function<std::int64_t()>& now_ms,
+                     const std::vector<scheduling::busy_time_ptr>& threads) {
   auto settings = read_push_settings(x, {});
   if (!settings)
     return settings.error();
@@ -79,8 +81,7 @@ push_providers::open(const option_values& x, std::shared_ptr<metrics> stats,
     web_key_ = {x.push.web_key_file, settings->web->key.private_text()};
   if (calls_a_provider(x.push))
     sender_ = std::make_unique<actors::device_push::providers::push_sender>(
-      *std::move(settings), std::move(stats), std::move(now_ms),
-      connections_per_provider(x));
+      *settings, stats, now_ms, connections_per_provider(x), threads);
   return {};
 }
 
@@ -91,7 +92,7 @@ push_providers::reload(const option_values& chosen) const {
   auto settings = read_push_settings(chosen, web_key_);
   if (!settings)
     return settings.error();
-  sender_->use(*std::move(settings));
+  sender_->use(*settings);
   return {};
 }
 

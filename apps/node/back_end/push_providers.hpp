@@ -17,15 +17,16 @@ std::size_t connections_per_provider(const option_values& x);
 /// Returns the number of connections that the push providers can have.
 std::size_t push_connections_max(const option_values& x);
 
-/// Reads the files of Web Push, APNs and FCM, and owns the thread that calls
+/// Reads the files of Web Push, APNs and FCM, and owns the threads that call
 /// these providers.
 class push_providers {
 public:
-  /// Starts the thread if a provider is on. `now_ms` returns the time for
-  /// tokens, in ms since 1970.
-  result<void, start_error> open(const option_values& x,
-                                 std::shared_ptr<metrics> stats,
-                                 std::function<std::int64_t()> now_ms);
+  /// Starts the threads if a provider is on. `push_sender` explains the
+  /// arguments.
+  result<void, start_error>
+  open(const option_values& x, const std::shared_ptr<metrics>& stats,
+       const std::function<std::int64_t()>& now_ms,
+       const std::vector<scheduling::busy_time_ptr>& threads);
 
   /// Reads the files again. After an error, the previous keys stay in use.
   result<void, start_error> reload(const option_values& chosen) const;

@@ -266,7 +266,8 @@ back_end::open_client(const parts& of, const webhooks::destinations& all) {
   uses_tls_
     = std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; });
   client_ = std::make_unique<webhooks::http_client>(
-    of.config, all, health_, [&node = of.node] { return node.external_ms(); });
+    of.config, all, health_, [&node = of.node] { return node.external_ms(); },
+    of.webhook_time);
   return read_hook_files(*of.config);
 }
 

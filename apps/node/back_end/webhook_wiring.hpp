@@ -11,11 +11,13 @@
 #include "actors/sessions/presence/online_users.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "messages/raft/raft_snapshot.hpp"
+#include "messages/scheduling/busy_time.hpp"
 #include "storage/store_health.hpp"
 
 #include <atomic>
 #include <chrono>
 #include <memory>
+#include <vector>
 
 namespace jindou::actors {
 class change_router;
@@ -59,6 +61,9 @@ public:
     actors::online_users online = {};
     actors::user_history_ptr user_events = actors::no_user_history();
     actors::service_host* services = nullptr;
+    /// The processor times of the threads that send requests.
+    scheduling::busy_time_ptr webhook_time = nullptr;
+    std::vector<scheduling::busy_time_ptr> push_times = {nullptr};
   };
 
   back_end();

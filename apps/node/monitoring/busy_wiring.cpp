@@ -24,22 +24,33 @@ void add_store_parts(std::vector<serial_part>& to, caf::actor_system& system) {
   to.push_back({"log-writer-cpu", {x, &x->log_writer_processor}});
 }
 
+void add_http_parts(std::vector<serial_part>& to, const loop_times& x) {
+  const auto add_each = [&to](const std::string& name, const auto& all) {
+    for (std::size_t i = 0; i < all.size(); ++i)
+      to.push_back({name + std::to_string(i + 1) + "-cpu", all[i]});
+  };
+  add_each("client-api-", x.client_api);
+  to.push_back({"manager-api-cpu", x.manager_api});
+  to.push_back({"webhook-http-cpu", x.webhooks});
+  add_each("push-http-", x.pushes);
+}
+
 /// The watch and the services hold the metrics, so these must hold neither.
 void add_busy_gauges(metrics& to, const std::vector<serial_part>& parts,
                      const std::weak_ptr<actors::inspection::watch>& watching) {
   for (std::size_t i = 0; i < parts.size(); ++i)
-    to.gauge("jindou_busy_ratio",
-             "Share of the last minute, from 0 to 1, for which a part has "
-             "worked that can use only one core. The label part is "
-             "io-thread-N, raft-host, applier, log-writer, log-writer-cpu or "
-             "service-NAME. Only log-writer-cpu leaves out the waits for the "
-             "disk.",
-             "part=\"" + parts[i].name + '"', [watching, i] {
-               const auto of = watching.lock();
-               const auto report = of ? of->last() : nullptr;
-               return report && i < report->busy.size() ? report->busy[i].minute
-                                                        : 0.0;
-             });
+    to.gauge(
+      "jindou_busy_ratio",
+      "Share of the last minute, from 0 to 1, for which a part has "
+      "worked that can use only one core. The label part is "
+      "io-thread-N, raft-host, applier, applier-N, log-writer, log-writer-cpu, "
+      "service-NAME, client-api-N-cpu, manager-api-cpu, webhook-http-cpu "
+      "or push-http-N-cpu. A name with -cpu counts only processor time.",
+      "part=\"" + parts[i].name + '"', [watching, i] {
+        const auto of = watching.lock();
+        const auto report = of ? of->last() : nullptr;
+        return report && i < report->busy.size() ? report->busy[i].minute : 0.0;
+      });
   for (const auto& x : parts)
     to.gauge("jindou_busy_seconds_total",
              "Time for which a part has worked. The label part is that of "
@@ -54,23 +65,21 @@ void add_busy_gauges(metrics& to, const std::vector<serial_part>& parts,
 
 } // namespace
 
-std::vector<scheduling::busy_time_ptr>
-add_busy_shares(const std::shared_ptr<actors::inspection::watch>& to,
-                metrics& stats, caf::actor_system& system,
-                const actors::service_host& services, std::size_t io_threads) {
-  std::vector<scheduling::busy_time_ptr> res(io_threads);
+void add_busy_shares(const std::shared_ptr<actors::inspection::watch>& to,
+                     metrics& stats, caf::actor_system& system,
+                     const actors::service_host& services,
+                     const loop_times& loops) {
   std::vector<serial_part> parts;
-  for (auto& x : res) {
-    x = std::make_shared<scheduling::busy_time>();
+  parts.reserve(loops.gateway.size());
+  for (const auto& x : loops.gateway)
     parts.push_back({"io-thread-" + std::to_string(parts.size() + 1), x});
-  }
   add_store_parts(parts, system);
   for (const auto& x : actors::service_table)
     parts.push_back(
       {"service-" + std::string{x.name}, services.busy_time_of(x.id)});
+  add_http_parts(parts, loops);
   add_busy_gauges(stats, parts, to);
   to->measure_busy(std::move(parts));
-  return res;
 }
 
 } // namespace jindou::app

@@ -2,18 +2,17 @@
 
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/services/supervision/service_host.hpp"
+#include "apps/node/monitoring/loop_times.hpp"
 
 #include <memory>
-#include <vector>
 
 namespace jindou::app {
 
-/// Gives each I/O thread, the Raft host, the applier, the log writer and each
-/// service its busy share in `to`, and its metrics. Returns the times for the
-/// `io_threads` threads of the gateway.
-std::vector<scheduling::busy_time_ptr>
-add_busy_shares(const std::shared_ptr<actors::inspection::watch>& to,
-                metrics& stats, caf::actor_system& system,
-                const actors::service_host& services, std::size_t io_threads);
+/// Gives each socket loop, the Raft host, each applier, the log writer and each
+/// service its busy share in `to`, and its metrics.
+void add_busy_shares(const std::shared_ptr<actors::inspection::watch>& to,
+                     metrics& stats, caf::actor_system& system,
+                     const actors::service_host& services,
+                     const loop_times& loops);
 
 } // namespace jindou::app

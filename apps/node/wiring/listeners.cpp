@@ -45,7 +45,7 @@ actors::gateway_options node::impl::gateway_options_of() {
   x.senders = senders_;
   x.deliver = [this](const user_delivery_ptr& d) { deliver(d); };
   x.ready_actors = scheduling::client_io_options(*system_);
-  x.busy_times = io_times_;
+  x.busy_times = loop_times_.gateway;
   x.next_message_id
     = [this, now = cluster_clock()] { return ids_->next(now()); };
   x.stats = stats_;
@@ -342,6 +342,7 @@ result<void, start_error> node::impl::open_listeners() {
     auto of_clients = options;
     of_clients.connections_max = files_.client_api;
     of_clients.demo_folder = shared_folder("demo");
+    of_clients.threads = loop_times_.client_api;
     of_clients.veto = user_services_->veto;
     auto listener = open_client_api(std::move(of_clients), *gateway_);
     if (!listener)
@@ -357,6 +358,7 @@ result<void, start_error> node::impl::open_listeners() {
     moderators_ = *std::move(listener);
   }
   options.demo_secret = demo_secret_;
+  options.threads = {loop_times_.manager_api};
   auto http = actors::http::serve_api(options);
   if (!http)
     return start_error{1, http.error()};

@@ -10,6 +10,12 @@ const sampleOf = (metrics) => ({ ms: performance.now(),
     .map((x) => [x[1], Number(x[2])])) });
 
 /**
+ * A slow core sleeps after it has computed, and processor time does not include that.
+ * @type {(part: string) => number}
+ */
+const slowdownOf = (part) => (part.endsWith('-cpu') ? Number(process.env.SLOWDOWN ?? 1) : 1);
+
+/**
  * Reads the metrics until `load` ends, and returns the figures of its last `seconds`. The set-up
  * of a load is busier than the load itself, so it must not count.
  * @param {{ metrics: () => Promise<string> }} node
@@ -25,5 +31,5 @@ export async function busyFigures(node, load, seconds) {
   const last = samples[samples.length - 1];
   const first = samples[Math.max(0, samples.length - 5)];
   return first === last ? [] : [...last.busy].map(([part, busy]) => ({ name: `busy.${part}`, unit: '%',
-    median: 100 * 1000 * (busy - (first.busy.get(part) ?? 0)) / (last.ms - first.ms) }));
+    median: 100 * 1000 * slowdownOf(part) * (busy - (first.busy.get(part) ?? 0)) / (last.ms - first.ms) }));
 }

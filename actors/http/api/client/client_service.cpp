@@ -4,6 +4,7 @@
 #include "actors/basics/log.hpp"
 #include "actors/basics/rate_limits/declared_rate.hpp"
 #include "actors/basics/steady_ms.hpp"
+#include "actors/basics/synchronized.hpp"
 #include "actors/http/api/client/call_budget.hpp"
 #include "actors/http/api/client/client_login.hpp"
 #include "actors/http/api/client/public_files.hpp"
@@ -67,13 +68,34 @@ waiting<api_result> run_for_user(const route& row, http_call& call) {
   co_return co_await row.user_handler.with_caller(call);
 }
 
+/// What the threads of the client API share, so that each limit counts all
+/// calls to the node.
+struct client_state {
+  explicit client_state(const http_options& options)
+      : files(read_public_files(options.demo_folder)) {
+    if (options.adopt_socket && options.config->demo.on)
+      page.emplace(options.demo_folder);
+  }
+
+  public_files files;
+  /// The chat page. Only the public port has it.
+  std::optional<demo_files> page;
+  std::shared_ptr<listener_memory> memory = std::make_shared<listener_memory>();
+  synchronized<call_budget> budget;
+  salted_hash hash;
+  rate_table tokens{rated_names_max};
+  /// The uids of the tokens of `rates.exempt-uids`, by `name_of_credentials`.
+  synchronized<std::map<std::string, std::string>> exempt_tokens;
+  rate_table unpaid{rated_names_max};
+};
+
 class client_service final : public http_service {
 public:
-  explicit client_service(http_options options)
+  client_service(http_options options, std::shared_ptr<client_state> all)
       : options_(std::move(options)),
-        files_(read_public_files(options_.demo_folder)) {
-    if (options_.adopt_socket && options_.config->demo.on)
-      page_.emplace(options_.demo_folder);
+        all_(std::move(all)),
+        shared_{all_->memory} {
+    // nop
   }
 
   bool has_path(std::string_view path) const override {
@@ -111,11 +133,11 @@ private:
   };
 
   bool is_page_part(std::string_view path) const {
-    return page_ && is_public_page_part(path, *page_);
+    return all_->page && is_public_page_part(path, *all_->page);
   }
 
   bool has_file(std::string_view path) const {
-    return files_.contains(path) || path == "/jindou-chat.js"
+    return all_->files.contains(path) || path == "/jindou-chat.js"
            || path == "/embed" || is_page_part(path);
   }
 
@@ -130,29 +152,30 @@ private:
 
   /// Before its check, a token has the rate of the user whom it last proved.
   rate token_rate(const std::string& name) const {
-    const auto found = exempt_tokens_.find(name);
-    return call_rate_of(options_, found == exempt_tokens_.end()
-                                    ? std::string_view{}
-                                    : found->second);
+    const auto exempt = all_->exempt_tokens.lock();
+    const auto found = exempt->find(name);
+    return call_rate_of(options_, found == exempt->end() ? std::string_view{}
+                                                         : found->second);
   }
 
   /// `uid` is empty if the token was rejected.
   void note_token(const std::string& name, const std::string& uid) {
-    if (exempt_tokens_.size() >= rated_names_max)
-      exempt_tokens_.clear();
+    const auto exempt = all_->exempt_tokens.lock();
+    if (exempt->size() >= rated_names_max)
+      exempt->clear();
     if (is_exempt(*options_.config, uid))
-      exempt_tokens_[name] = uid;
+      (*exempt)[name] = uid;
     else
-      exempt_tokens_.erase(name);
+      exempt->erase(name);
   }
 
   /// Limits the rate of a token first, because its check reads the store.
   waiting<result<user_caller, api_error>> identify(attempt& x) {
-    const auto name = name_of_credentials(x.request.client, hash_);
+    const auto name = name_of_credentials(x.request.client, all_->hash);
     const auto limit = token_rate(name);
     if (!x.paid && !x.request.client.authorization.empty()
-        && tokens_.take(limit, name, 1, steady_ms()) == 0)
-      co_return too_many_calls(tokens_.wait_ms(limit, name, steady_ms()));
+        && all_->tokens.take(limit, name, 1, steady_ms()) == 0)
+      co_return too_many_calls(all_->tokens.wait_ms(limit, name, steady_ms()));
     auto who = co_await authenticate_client(x, x, x.login);
     if (who)
       x.login.uid = who->uid;
@@ -162,28 +185,29 @@ private:
 
   api_error budget_is_used(const attempt& x) {
     return too_many_calls(
-      budget_.wait_ms(x.login.uid, user_rate(x), steady_ms()));
+      all_->budget.lock()->wait_ms(x.login.uid, user_rate(x), steady_ms()));
   }
 
   /// The token owes as much as its user, so that either limit knows the wait.
   void charge_extra(const attempt& x, std::size_t calls) {
     if (calls == 0)
       return;
-    budget_.charge(x.login.uid, calls, user_rate(x), steady_ms());
-    tokens_.charge(user_rate(x), name_of_credentials(x.request.client, hash_),
-                   calls, steady_ms());
+    all_->budget.lock()->charge(x.login.uid, calls, user_rate(x), steady_ms());
+    all_->tokens.charge(user_rate(x),
+                        name_of_credentials(x.request.client, all_->hash),
+                        calls, steady_ms());
     options_.counters->add(counter::client_api_extra_calls, calls);
   }
 
   waiting<void> slow_down_flood(attempt& x) {
     constexpr auto limit = declared_rate<rate_limits::unpaid_responses>;
-    if (unpaid_.take(limit, x.request.client.address, 1, steady_ms()) == 0)
+    if (all_->unpaid.take(limit, x.request.client.address, 1, steady_ms()) == 0)
       co_await x.pause(flood_delay);
   }
 
   waiting<http_answer> respond_unpaid(attempt& x, http_answer res) {
     co_await slow_down_flood(x);
-    res.content_epoch = shared_.epoch;
+    res.content_epoch = shared_.epoch();
     co_return res;
   }
 
@@ -193,8 +217,8 @@ private:
   }
 
   http_answer client_file(const attempt& x) const {
-    const auto found = files_.find(x.request.path);
-    if (found == files_.end())
+    const auto found = all_->files.find(x.request.path);
+    if (found == all_->files.end())
       return reject(x, {404, "not_found",
                         "the file is not installed. Run "
                         "scripts/build-demo.sh, and restart the node"});
@@ -209,7 +233,7 @@ private:
   waiting<http_answer> serve_file(http_request request) {
     auto x = attempt_of(nullptr, request);
     co_await slow_down_flood(x);
-    auto res = is_page_part(request.path) ? serve_public_page(x, *page_)
+    auto res = is_page_part(request.path) ? serve_public_page(x, *all_->page)
                                           : client_file(x);
     if (options_.memory->note(res.body.size()) == memory_gate::level::critical)
       co_return reject(x, unavailable("the node is low on memory"));
@@ -220,7 +244,8 @@ private:
   admit_large_body(const route* row, const http_request& request) {
     auto x = attempt_of(row, request);
     const auto who = co_await identify(x);
-    if (who && budget_.admit(who->uid, 1, user_rate(x), steady_ms())) {
+    if (who
+        && all_->budget.lock()->admit(who->uid, 1, user_rate(x), steady_ms())) {
       charge_extra(x, request.client.body_bytes
                         / rate_limits::request_bytes_per_call);
       co_return std::nullopt;
@@ -234,8 +259,8 @@ private:
     const auto end = node_call::clock::now() + options_.times.request;
     for (std::chrono::milliseconds pause{1}; node_call::clock::now() < end;
          pause = std::min(2 * pause, turn_pause_max)) {
-      const auto turn = budget_.begin(x.login.uid, user_rate(x), steady_ms(),
-                                      x.paid, kind_of(*x.row));
+      const auto turn = all_->budget.lock()->begin(
+        x.login.uid, user_rate(x), steady_ms(), x.paid, kind_of(*x.row));
       if (turn != call_budget::verdict::wait)
         co_return turn == call_budget::verdict::run;
       co_await x.pause(pause);
@@ -259,9 +284,9 @@ private:
       x.writes.add();
       res = reject(x, unavailable("internal error"));
     }
-    budget_.end(x.login.uid, kind_of(*x.row));
+    all_->budget.lock()->end(x.login.uid, kind_of(*x.row));
     charge_extra(x, call_budget::extra_calls(call.work, res.body.size()));
-    res.content_epoch = shared_.epoch;
+    res.content_epoch = shared_.epoch();
     co_return res;
   }
 
@@ -288,24 +313,17 @@ private:
   }
 
   http_options options_;
-  public_files files_;
-  /// The chat page. Only the public port has it.
-  std::optional<demo_files> page_;
+  std::shared_ptr<client_state> all_;
   listener_state shared_;
-  call_budget budget_;
-  salted_hash hash_;
-  rate_table tokens_{rated_names_max};
-  /// The uids of the tokens of `rates.exempt-uids`, by `name_of_credentials`.
-  std::map<std::string, std::string> exempt_tokens_;
-  rate_table unpaid_{rated_names_max};
 };
 
 } // namespace
 
 result<std::unique_ptr<http_listener>, std::string>
 serve_client_api(const http_options& options) {
-  return http_listener::start(options,
-                              std::make_unique<client_service>(options));
+  const auto all = std::make_shared<client_state>(options);
+  return http_listener::start(
+    options, [&] { return std::make_unique<client_service>(options, all); });
 }
 
 } // namespace jindou::actors::http

@@ -43,8 +43,8 @@ private:
 
 result<std::unique_ptr<http_listener>, std::string>
 serve_moderators(const http_options& options) {
-  return http_listener::start(options,
-                              std::make_unique<moderator_service>(options));
+  return http_listener::start(
+    options, [&] { return std::make_unique<moderator_service>(options); });
 }
 
 } // namespace jindou::actors::http

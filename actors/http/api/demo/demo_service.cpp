@@ -151,7 +151,7 @@ waiting<http_answer> run_alias(const demo_alias& alias, const route& row,
   fields.act_for(call.caller.user().uid);
   auto res = co_await run_parsed_alias(alias, row, call, *std::move(channel));
   if (alias.has_epoch)
-    res.content_epoch = call.shared.epoch;
+    res.content_epoch = call.shared.epoch();
   co_return res;
 }
 

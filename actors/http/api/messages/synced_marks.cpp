@@ -46,7 +46,7 @@ std::vector<read_mark> marks_in(std::string_view json) {
 waiting<result<void>> keep_synced(http_call& call, const std::string& uid,
                                   std::vector<read_mark> marks) {
   if (!call.options.members) {
-    call.shared.synced.remember(uid, std::move(marks));
+    call.shared.all->synced.lock()->remember(uid, std::move(marks));
     co_return result<void>{};
   }
   auto json = marks_json(marks);
@@ -59,7 +59,7 @@ waiting<result<void>> keep_synced(http_call& call, const std::string& uid,
 
 waiting<result<void>> acknowledge_synced(http_call& call,
                                          const std::string& uid) {
-  auto marks = call.shared.synced.take(uid);
+  auto marks = call.shared.all->synced.lock()->take(uid);
   auto alone = !call.options.members;
   if (!alone) {
     auto note = co_await read_note(call, synced_note(uid));
@@ -71,7 +71,7 @@ waiting<result<void>> acknowledge_synced(http_call& call,
   if (!done && alone)
     // The write failed. Keep the synced positions in memory, so that a retry
     // can acknowledge them.
-    call.shared.synced.remember(uid, std::move(marks));
+    call.shared.all->synced.lock()->remember(uid, std::move(marks));
   co_return done;
 }
 

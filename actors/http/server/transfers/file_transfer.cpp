@@ -30,7 +30,7 @@ std::string uploader_of(std::string_view key) {
 
 file_transfer::file_transfer(http_connection& connection)
     : connection_(connection),
-      service_(*connection.shared_.transfers),
+      service_(*connection.shared_.all.transfers),
       head_(connection.parser_->get()),
       counters_(*connection.shared_.options.counters),
       holder_{counted_network_of(connection.client_part().address)} {
@@ -93,7 +93,8 @@ file_transfer::outcome file_transfer::take_place() {
     holder_.user = uploader_of(grant_.key);
   else
     holder_.file = grant_.key;
-  switch (service_.places().enter(holder_)) {
+  const auto lacking = service_.places()->enter(holder_);
+  switch (lacking) {
   case shortage::of_user:
     return rejection{429, "resource_exhausted",
                      "the user has too many uploads in progress", limited};
@@ -116,7 +117,7 @@ file_transfer::outcome file_transfer::take_place() {
 void file_transfer::end_transfer() {
   connection_.keeps_pace_ = nullptr;
   if (std::exchange(has_place_, false))
-    service_.places().leave(holder_);
+    service_.places()->leave(holder_);
 }
 
 /// Replaces the time limit of the connection until `end_transfer`.

@@ -7,7 +7,8 @@ namespace jindou::actors::http {
 running_upload::running_upload(disk_files& files, by_key& all, std::string key,
                                std::uint64_t size, std::string draft)
     : files_(files), all_(all), key_(std::move(key)), draft_(std::move(draft)) {
-  if (auto* earlier = std::exchange(all_[key_], this)) {
+  const auto uploads = all_.lock();
+  if (auto* earlier = std::exchange((*uploads)[key_], this)) {
     earlier->space_.reset();
     replaced_draft_.swap(earlier->draft_);
   }
@@ -16,12 +17,14 @@ running_upload::running_upload(disk_files& files, by_key& all, std::string key,
 }
 
 running_upload::~running_upload() {
+  const auto uploads = all_.lock();
   files_.unfinished().end(key_, is_stored_);
-  if (!is_replaced())
-    all_.erase(key_);
+  if (space_)
+    uploads->erase(key_);
 }
 
 void running_upload::note_written(std::uint64_t bytes) {
+  const auto guard = all_.lock();
   if (space_)
     space_->note_written(bytes);
 }

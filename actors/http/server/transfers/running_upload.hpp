@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/basics/synchronized.hpp"
 #include "actors/http/server/transfers/disk_files.hpp"
 
 #include <cstdint>
@@ -11,10 +12,11 @@ namespace jindou::actors::http {
 
 /// The one upload of a key that has space on the disk. A later upload replaces
 /// it, because a client can retry before the node has noticed that the old
-/// connection is dead. Only the thread of the listener uses this class.
+/// connection is dead. The two can run on different threads.
 class running_upload {
 public:
-  using by_key = std::map<std::string, running_upload*>;
+  /// Its lock also guards the space and the draft of each upload.
+  using by_key = synchronized<std::map<std::string, running_upload*>>;
 
   /// `draft` is the `incoming_file::draft` of this upload.
   running_upload(disk_files& files, by_key& all, std::string key,
@@ -30,6 +32,7 @@ public:
   }
 
   bool is_replaced() const {
+    const auto guard = all_.lock();
     return !space_;
   }
 

@@ -7,6 +7,7 @@
 #include <boost/asio/async_result.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
 #include <chrono>
@@ -22,7 +23,8 @@ namespace {
 /// With several threads, the fsync of an upload does not delay downloads.
 constexpr std::size_t disk_thread_count = 4;
 
-waiting<void> wait_a_second(boost::asio::io_context& loop) {
+waiting<void> wait_a_second() {
+  const auto loop = co_await boost::asio::this_coro::executor;
   boost::asio::steady_timer timer{loop, std::chrono::seconds{1}};
   co_await timer.async_wait(boost::asio::use_awaitable);
 }
@@ -38,14 +40,13 @@ result_of_disk_work(const std::function<std::error_code()>& work) {
 
 } // namespace
 
-transfer_service::transfer_service(boost::asio::io_context& loop,
-                                   std::shared_ptr<disk_files> files)
-    : loop_(loop),
-      files_(std::move(files)),
-      places_({.of_node = files_->given().transfers_max,
-               .of_address = rate_limits::address_transfers.amount,
-               .of_user = rate_limits::running_uploads.amount,
-               .of_file = rate_limits::file_downloads.amount}),
+transfer_service::transfer_service(std::shared_ptr<disk_files> files)
+    : files_(std::move(files)),
+      places_(
+        transfer_places{{.of_node = files_->given().transfers_max,
+                         .of_address = rate_limits::address_transfers.amount,
+                         .of_user = rate_limits::running_uploads.amount,
+                         .of_file = rate_limits::file_downloads.amount}}),
       threads_(disk_thread_count) {
   // The latch makes each thread take exactly one of these tasks.
   const auto all_named = std::make_shared<std::latch>(disk_thread_count);
@@ -77,19 +78,20 @@ waiting<void> transfer_service::watch_space() {
       files_->check_space();
       return std::error_code{};
     });
-    co_await wait_a_second(loop_);
+    co_await wait_a_second();
   }
 }
 
 waiting<void> transfer_service::slow_down_flood(std::string address) {
   constexpr auto limit = declared_rate<rate_limits::unpaid_responses>;
   if (unpaid_.take(limit, address, 1, steady_ms()) == 0)
-    co_await wait_a_second(loop_);
+    co_await wait_a_second();
 }
 
 void transfer_service::note_disk_error(std::string_view action,
                                        std::error_code why) {
-  if (const auto others = disk_errors_.admit(steady_ms()))
+  const auto others = disk_errors_.lock()->admit(steady_ms());
+  if (others)
     log().warn("[file-disk-error] cannot {} a file in {}: {}. Check the disk "
                "and the permissions of that folder ({} similar lines "
                "suppressed)",

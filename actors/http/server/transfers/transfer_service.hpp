@@ -3,11 +3,11 @@
 #include "actors/basics/log_limit.hpp"
 #include "actors/basics/net/loop_gate.hpp"
 #include "actors/basics/rate_limits/rate_limit.hpp"
+#include "actors/basics/synchronized.hpp"
 #include "actors/http/server/transfers/disk_files.hpp"
 #include "actors/http/server/transfers/running_upload.hpp"
 #include "actors/http/server/transfers/transfer_rules.hpp"
 
-#include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
 
 #include <functional>
@@ -18,19 +18,18 @@
 
 namespace jindou::actors::http {
 
-/// What the uploads and downloads of a listener share. Only the thread of the
-/// listener calls it.
+/// What the uploads and downloads of a listener share. Any of its threads may
+/// call it.
 class transfer_service {
 public:
-  transfer_service(boost::asio::io_context& loop,
-                   std::shared_ptr<disk_files> files);
+  explicit transfer_service(std::shared_ptr<disk_files> files);
 
   disk_files& files() const {
     return *files_;
   }
 
-  transfer_places& places() {
-    return places_;
+  auto places() {
+    return places_.lock();
   }
 
   running_upload::by_key& uploads() {
@@ -49,17 +48,16 @@ public:
   /// Logs a disk error, at most once in ten seconds.
   void note_disk_error(std::string_view action, std::error_code why);
 
-  /// Waits for the disk threads. Call it after the loop has stopped and before
-  /// the loop is destroyed, because their work refers to its coroutines.
+  /// Waits for the disk threads. Call it after the loops have stopped and
+  /// before they are destroyed, because that work refers to their coroutines.
   void stop();
 
 private:
-  boost::asio::io_context& loop_;
   std::shared_ptr<disk_files> files_;
-  transfer_places places_;
+  synchronized<transfer_places> places_;
   running_upload::by_key uploads_;
   rate_table unpaid_{16'384};
-  log_limit disk_errors_{10'000};
+  synchronized<log_limit> disk_errors_{log_limit{10'000}};
   boost::asio::thread_pool threads_;
 };
 

@@ -10,14 +10,17 @@ namespace jindou::actors::webhooks {
 
 http_client::http_client(shared_options config, destinations all,
                          std::shared_ptr<hook_health> health,
-                         std::function<std::int64_t()> now_ms)
+                         std::function<std::int64_t()> now_ms,
+                         scheduling::busy_time_ptr time)
     : config_(std::move(config)),
       all_(std::move(all)),
       health_(std::move(health)),
       now_ms_(std::move(now_ms)),
       pool_([this](const outbound::url& to) { return connect(to); },
             config_->webhook.pool_size) {
-  loop_.start("webhook-http", [this] { return step(); }, report_exception);
+  loop_.start(
+    "webhook-http", [this] { return step(); }, report_exception,
+    std::move(time));
 }
 
 http_client::~http_client() {

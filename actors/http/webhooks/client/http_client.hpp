@@ -11,10 +11,12 @@ namespace jindou::actors::webhooks {
 /// wait for its `msg.veto` responses.
 class http_client {
 public:
-  /// `now_ms` returns the time for signatures, in ms since 1970.
+  /// `now_ms` returns the time for signatures, in ms since 1970. `time` gets
+  /// the processor time of the thread.
   http_client(shared_options config, destinations all,
               std::shared_ptr<hook_health> health,
-              std::function<std::int64_t()> now_ms);
+              std::function<std::int64_t()> now_ms,
+              scheduling::busy_time_ptr time = nullptr);
   ~http_client();
 
   /// Returns a function that posts requests from any thread. The callbacks run

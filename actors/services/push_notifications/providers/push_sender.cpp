@@ -13,6 +13,7 @@
 #include "messages/metrics/metrics.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <cstdint>
 #include <random>
 #include <sched.h>
@@ -59,11 +60,11 @@ bool has_same_key(const std::optional<Settings>& x,
 class push_sender::worker {
 public:
   worker(std::shared_ptr<metrics> stats, std::function<std::int64_t()> now_ms,
-         std::size_t connections)
+         std::size_t web_connections, std::size_t fcm_connections)
       : stats_(std::move(stats)),
         now_ms_(std::move(now_ms)),
-        web_pool_(dial_with(web_hosts_), connections),
-        fcm_pool_(dial_with(fcm_hosts_), connections + 1) {
+        web_pool_(dial_with(web_hosts_), web_connections),
+        fcm_pool_(dial_with(fcm_hosts_), fcm_connections + 1) {
     // nop
   }
 
@@ -73,9 +74,10 @@ public:
     loop_.stop();
   }
 
-  void start() {
+  void start(scheduling::busy_time_ptr time) {
     loop_.start(
-      "push-http", [this] { return step(); }, report_sender_exception);
+      "push-http", [this] { return step(); }, report_sender_exception,
+      std::move(time));
     // The encryption and the TLS handshakes for a large group can fill a core,
     // and must not delay SENDs.
     loop_.entrance()(give_way_to_waking_threads);
@@ -111,6 +113,10 @@ public:
     else
       x->done({.reason = "the provider is off"});
   }
+
+  /// Counts the running requests, if there are several workers.
+  const std::shared_ptr<std::atomic<std::size_t>> web_requests
+    = std::make_shared<std::atomic<std::size_t>>(0);
 
 private:
   struct attempt {
@@ -276,30 +282,53 @@ private:
   apns_environment sandbox_{http2_client{loop_}};
 };
 
-push_sender::push_sender(provider_settings settings,
-                         std::shared_ptr<metrics> stats,
-                         std::function<std::int64_t()> now_ms,
-                         std::size_t connections)
-    : worker_(std::make_unique<worker>(std::move(stats), std::move(now_ms),
-                                       connections)) {
-  use(std::move(settings));
-  worker_->start();
+push_sender::push_sender(
+  const provider_settings& settings, const std::shared_ptr<metrics>& stats,
+  const std::function<std::int64_t()>& now_ms, std::size_t connections,
+  const std::vector<scheduling::busy_time_ptr>& threads) {
+  const auto n = std::clamp<std::size_t>(connections, 1, threads.size());
+  for (std::size_t i = 0; i < n; ++i)
+    workers_.push_back(std::make_unique<worker>(
+      stats, now_ms, (connections + n - 1 - i) / n, connections));
+  use(settings);
+  for (std::size_t i = 0; i < n; ++i)
+    workers_[i]->start(threads[i]);
 }
 
 push_sender::~push_sender() = default;
 
+/// The thread with the fewest Web Push requests has a free connection, if any
+/// thread has one.
 send_fun push_sender::entrance() const {
-  return [to = worker_.get(), run = worker_->entrance()](push_job job,
-                                                         outcome_fun done) {
-    run([to, x = std::move(job), f = std::move(done)]() mutable {
+  struct way {
+    worker* to;
+    executor run;
+    std::shared_ptr<std::atomic<std::size_t>> web_requests;
+  };
+  std::vector<way> all;
+  all.reserve(workers_.size());
+  for (const auto& x : workers_)
+    all.push_back({x.get(), x->entrance(), x->web_requests});
+  return [all](push_job job, outcome_fun done) {
+    auto by = all.begin();
+    if (all.size() > 1 && job.to.at == service::webpush) {
+      by = std::ranges::min_element(
+        all, {}, [](const way& x) { return x.web_requests->load(); });
+      ++*by->web_requests;
+      done = [count = by->web_requests, f = std::move(done)](const outcome& x) {
+        --*count;
+        f(x);
+      };
+    }
+    by->run([to = by->to, x = std::move(job), f = std::move(done)]() mutable {
       to->send(std::move(x), std::move(f));
     });
   };
 }
 
-void push_sender::use(provider_settings settings) const {
-  worker_->entrance()(
-    [to = worker_.get(), x = std::move(settings)] { to->use(x); });
+void push_sender::use(const provider_settings& settings) const {
+  for (const auto& x : workers_)
+    x->entrance()([to = x.get(), settings] { to->use(settings); });
 }
 
 } // namespace jindou::actors::device_push::providers

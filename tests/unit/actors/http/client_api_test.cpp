@@ -13,6 +13,8 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <deque>
+#include <unistd.h>
 
 namespace jindou::actors::http {
 
@@ -207,6 +209,87 @@ TEST_F(client_listener_test, applies_reloaded_origins_and_rates) {
   auto rejected = false;
   for (int i = 0; i < 20 && !rejected; ++i)
     rejected = raw(request).status == 429;
+  EXPECT_TRUE(rejected);
+}
+
+/// Responds with the id of its thread.
+class thread_id_service final : public http_service {
+public:
+  admission admit(const http_request&) override {
+    return {.answer = {200, std::to_string(::gettid())}};
+  }
+};
+
+class client_threads_test : public test::http_fixture {
+protected:
+  client_threads_test() {
+    options.for_clients = true;
+    options.threads.resize(4);
+  }
+
+  void start_with_thread_ids() {
+    listener = *http_listener::start(
+      options, [] { return std::make_unique<thread_id_service>(); });
+  }
+
+  test::response call(test::raw_client& on, const std::string& token = "x") {
+    on.write(
+      text("POST", "/route", "", "Authorization: Bearer " + token + "\r\n"));
+    return on.read();
+  }
+
+  /// Adds a connection that stays open, and makes a call on it.
+  test::response connect() {
+    return call(clients.emplace_back(api()));
+  }
+
+  std::deque<test::raw_client> clients;
+};
+
+TEST_F(client_threads_test, keeps_each_connection_on_the_emptiest_thread) {
+  start_with_thread_ids();
+  std::vector<std::string> ids(8);
+  std::ranges::generate(ids, [this] { return connect().body; });
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    EXPECT_EQ(std::ranges::count(ids, ids[i]), 2);
+    EXPECT_EQ(call(clients[i]).body, ids[i]);
+  }
+  listener->stop();
+  for (auto& x : clients)
+    EXPECT_TRUE(x.closed());
+}
+
+TEST_F(client_threads_test, closes_the_oldest_connection_of_any_thread) {
+  options.connections_max = 4;
+  start_with_thread_ids();
+  for (std::size_t i = 0; i < 12; ++i) {
+    ASSERT_EQ(connect().status, 200U);
+    if (i >= 4) {
+      EXPECT_TRUE(clients[i - 4].closed());
+    }
+  }
+  for (std::size_t i = 8; i < 12; ++i)
+    EXPECT_EQ(call(clients[i]).status, 200U);
+}
+
+TEST_F(client_threads_test, counts_the_connections_of_an_address_together) {
+  jindou::test::edit(options.config)->gateway.connections_per_ip_max = 3;
+  start_with_thread_ids();
+  for (const auto status : {200U, 200U, 200U, 0U})
+    EXPECT_EQ(connect().status, status);
+}
+
+TEST_F(client_threads_test, counts_the_calls_of_a_token_together) {
+  listener = *serve_client_api(options);
+  for (int i = 0; i < 4; ++i)
+    ASSERT_EQ(connect().status, 401U);
+  jindou::test::edit(options.config)->client_api.calls_per_second = 1;
+  jindou::test::edit(options.config)->client_api.call_burst = 3;
+  // Each thread sees a token only once. A slow round refills the bucket.
+  auto rejected = false;
+  for (int round = 0; round < 20 && !rejected; ++round)
+    for (auto& x : clients)
+      rejected = call(x, "t" + std::to_string(round)).status == 429;
   EXPECT_TRUE(rejected);
 }
 
