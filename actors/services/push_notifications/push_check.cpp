@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace jindou::actors::device_push {
@@ -47,6 +48,15 @@ private:
   using current_messages
     = std::map<message_key, std::optional<current_message>>;
 
+  /// The chats that count for each user. It lacks a user whose read has failed.
+  using badge_map = std::map<std::string, decltype(push_effect::counted)>;
+
+  /// The next page of a user, and the chats of the earlier ones.
+  struct badge_read {
+    fetch_badge_page next;
+    std::vector<badge_chat> chats = {};
+  };
+
   static const push_message& chosen_in(const checked_push& x) {
     return *x.push.all[*x.decision.chosen].message;
   }
@@ -80,7 +90,7 @@ private:
   void add_update(checked_push& x, const current_message& now,
                   const push_texts& texts) const;
   waiting<void> add_contents();
-  waiting<result<std::vector<channel_key>>> read_counted(std::string uid);
+  waiting<void> read_counted(std::vector<badge_read> all, badge_map& to);
   waiting<void> add_badges();
 
   const push_services& services_;
@@ -111,22 +121,26 @@ waiting<void> push_checker::add_devices() {
 }
 
 waiting<void> push_checker::add_decisions() {
-  fetch_push_facts query;
+  constexpr auto per_query = fetch_push_facts::questions_max;
+  std::vector<fetch_push_facts> queries;
   for (const auto* x : open_) {
-    auto& question = query.questions.emplace_back(
+    if (queries.empty() || queries.back().questions.size() == per_query)
+      queries.emplace_back();
+    auto& question = queries.back().questions.emplace_back(
       push_question{x->push.uid, x->push.channel});
     question.with_count = x->push.shown && x->push.shown->counted;
     for (const auto& one : x->push.all)
       question.items.push_back(
         {one.message->seq, one.message->from_uid, one.message->is_reaction});
   }
-  auto found = co_await call_.read(std::move(query));
-  if (!found)
+  auto found = co_await call_.read_all(std::move(queries));
+  if (!std::ranges::all_of(found,
+                           [](const auto& x) { return static_cast<bool>(x); }))
     co_return fail_all();
   const auto now = services_.now();
   for (std::size_t i = 0; i < open_.size(); ++i) {
     auto& x = *open_[i];
-    x.facts = std::move((*found)[i]);
+    x.facts = std::move((*found[i / per_query])[i % per_query]);
     if (x.facts.error != errc::none)
       fail(x);
     else if (x.push.shown)
@@ -245,45 +259,56 @@ waiting<void> push_checker::add_contents() {
   keep_chosen();
 }
 
-/// The pages are read one after the other, so that a SEND never waits for more
-/// than one.
-waiting<result<std::vector<channel_key>>>
-push_checker::read_counted(std::string uid) {
-  std::vector<badge_chat> chats;
-  fetch_badge_page query{std::move(uid), {}, {}};
-  for (std::size_t n = 0; n < badge_pages_max; ++n) {
+/// The pages of a user are read one after the other, so that a SEND waits for
+/// about one page.
+waiting<void> push_checker::read_counted(std::vector<badge_read> all,
+                                         badge_map& to) {
+  for (std::size_t n = 1; !all.empty(); ++n) {
+    std::vector<fetch_badge_page> queries;
+    queries.reserve(all.size());
+    for (const auto& x : all)
+      queries.push_back(x.next);
     call_.renew_deadline();
-    auto page = co_await call_.read_local(query);
-    if (!page)
-      co_return page.error();
-    std::ranges::move(page->chats, std::back_inserter(chats));
-    query.after = page->next;
-    if (query.after.id.empty())
-      break;
+    auto pages = co_await call_.read_all(std::move(queries));
+    auto next_page = pages.begin();
+    for (auto& x : std::exchange(all, {})) {
+      auto& page = *next_page++;
+      if (!page)
+        continue;
+      std::ranges::move(page->chats, std::back_inserter(x.chats));
+      x.next.after = page->next;
+      if (!page->next.id.empty() && n < badge_pages_max)
+        all.push_back(std::move(x));
+      else
+        to[x.next.uid] = std::make_shared<std::vector<channel_key>>(
+          counted_among(std::move(x.chats)));
+    }
   }
-  co_return counted_among(std::move(chats));
 }
 
 /// Web Push has no badge.
 waiting<void> push_checker::add_badges() {
-  const auto has_badge = [](const push_registration& x) {
-    return x.provider != push_provider::webpush;
-  };
-  std::map<std::string_view, decltype(push_effect::counted)> of_user;
+  std::erase_if(open_, [](const auto* x) {
+    return std::ranges::all_of(x->devices, [](const auto& y) {
+      return y.provider == push_provider::webpush;
+    });
+  });
+  std::set<std::string> uids;
+  for (const auto* x : open_)
+    uids.insert(x->push.uid);
+  badge_map of_user;
+  for (auto uid = uids.begin(); uid != uids.end();) {
+    std::vector<badge_read> some;
+    for (; uid != uids.end() && some.size() < services_.parallel_reads; ++uid)
+      some.push_back({{*uid, {}, {}}});
+    co_await read_counted(std::move(some), of_user);
+  }
   for (auto* x : open_) {
-    if (std::ranges::none_of(x->devices, has_badge))
-      continue;
-    auto& counted = of_user[x->push.uid];
-    if (!counted) {
-      auto found = co_await read_counted(x->push.uid);
-      if (!found) {
-        fail(*x);
-        continue;
-      }
-      counted = std::make_shared<std::vector<channel_key>>(*std::move(found));
-    }
-    x->effect.counted = counted;
-    x->what.badge = static_cast<std::uint32_t>(counted->size());
+    const auto& counted = x->effect.counted = of_user[x->push.uid];
+    if (counted)
+      x->what.badge = static_cast<std::uint32_t>(counted->size());
+    else
+      fail(*x);
   }
 }
 

@@ -32,7 +32,8 @@ fetch_streams streams_query(const channel_key& channel, message_seq seq,
 
 /// Makes the checks that precede each attempt, and builds the content. It sees
 /// every change that any node had acknowledged when it began.
-/// Shape: `all` has at most `fetch_push_facts::questions_max` pushes.
+/// Shape: `all` has at most `fetch_push_facts::questions_max` pushes for each
+/// of the `parallel_reads`.
 waiting<void> check_pushes(const push_services& services,
                            std::vector<checked_push>& all);
 

@@ -138,7 +138,7 @@ waiting<void> push_feed::check_and_send(std::vector<checked_push> all) {
   checking_ = false;
   batch_size_ = std::ranges::any_of(all, &checked_push::failed)
                   ? (batch_size_ + 1) / 2
-                  : std::min(2 * batch_size_, fetch_push_facts::questions_max);
+                  : std::min(2 * batch_size_, batch_size_max());
   for (auto& x : all) {
     auto& failures = x.push.failed_reads;
     failures = x.failed ? failures + 1 : 0;

@@ -38,6 +38,10 @@ public:
   }
 
 private:
+  std::size_t batch_size_max() const {
+    return services_.parallel_reads * fetch_push_facts::questions_max;
+  }
+
   void publish_stats() const;
   void take_changes();
   std::vector<chat_push> take_due();
@@ -52,7 +56,7 @@ private:
   push_attempts attempts_;
   /// One Raft group that cannot be read fails a whole batch. So a failure
   /// halves the size, until the pushes of the other groups pass.
-  std::size_t batch_size_ = fetch_push_facts::questions_max;
+  std::size_t batch_size_ = batch_size_max();
   bool checking_ = false;
   /// The number of steps in which no check was running.
   std::uint64_t rounds_ = 0;

@@ -23,6 +23,9 @@ struct push_parts {
   std::shared_ptr<change_inbox> changes = std::make_shared<change_inbox>();
   /// See `provider_connections_max`.
   std::size_t connections_max = 64;
+  /// A check runs this many of its long queries at a time, about one for each
+  /// applier. Its batches grow by the same factor.
+  std::size_t parallel_reads = 1;
 };
 
 /// Everything through which the pushes reach the node and the providers.

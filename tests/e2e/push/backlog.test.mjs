@@ -56,3 +56,27 @@ for (const [provider, count, most] of [['apns', 700, 250], ['fcm', 400, 150], ['
     await eventually(() => devices.every((x) => x.requests.length > 0), 'all pushes');
     await eventually(async () => await node.metric(`jindou_push_late_seconds{waits_for="${provider}"}`) === 0, 'no wait');
   }));
+
+test('with four threads for Web Push and four reads at a time, each device gets its push and its badge', async (t) => {
+  const providers = await PushProviders.start();
+  t.after(() => providers.close());
+  const node = await NodeProcess.startFor(t, '--scheduler.max-threads=8', ...providers.options(['webpush', 'apns']));
+  const members = Array.from({ length: 60 }, (_, i) => `user${i}`);
+  const oneEach = (provider) => Promise.all(members.map(async (x) => (await devicesOf(node, providers, provider, x, 1))[0]));
+  const phones = await oneEach('apns');
+  await node.must('/channel', { channel_id: 'all', channel_type: 2, subscribers: ['ann', ...members] });
+  await say(node, 'user57', 1);
+  assert.equal((await phones[57].next()).badge, 1);
+  const browsers = await oneEach('webpush');
+
+  const held = [];
+  providers.webpush.answer = () => new Promise((done) => held.push(done));
+  await say(node, 'all', 2);
+  await eventually(() => held.length >= 4, 'a request of each thread');
+  providers.webpush.answer = { status: 200 };
+  held.forEach((done) => done({ status: 200 }));
+  await Promise.all(browsers.map((x) => x.next()));
+  const badges = await Promise.all(phones.map(async (x) => (await x.next()).badge));
+  assert.deepEqual(badges, members.map((x) => (x === 'user57' ? 2 : 1)));
+  assert.ok(await node.metric('jindou_busy_seconds_total{part="push-http-4-cpu"}') > 0);
+});

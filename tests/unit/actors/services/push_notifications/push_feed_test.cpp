@@ -4,6 +4,8 @@
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 #include "tests/unit/actors/webhooks/feed_world.hpp"
 
+#include <deque>
+
 namespace jindou::actors::device_push {
 
 namespace {
@@ -22,6 +24,7 @@ protected:
     push_services of{{[this](auto) { return connected; }, {}}, services};
     of.is_on.back() = true;
     of.stats = stats;
+    of.parallel_reads = parallel_reads;
     auto x = std::make_unique<push_feed>(of, logs_now(webhooks::hook::push));
     react = [to = x.get()](const auto& one) { to->on_reaction(one); };
     changes = of.changes;
@@ -69,6 +72,11 @@ protected:
   /// When ben has marked all messages as read, or 0.
   std::int64_t marked_ms = 0;
   std::size_t queries = 0;
+  std::size_t parallel_reads = 1;
+  /// If its id is set, ben has muted all other chats.
+  channel_key only_unmuted;
+  /// The value of `queries` at each query for facts, and its questions.
+  std::vector<std::pair<std::size_t, std::size_t>> fact_queries;
 
 private:
   void answer(const fetch_each<fetch_rows>& x) const {
@@ -91,11 +99,14 @@ private:
     x.answer->answer(std::move(res));
   }
 
-  void answer(const fetch_push_facts& x) const {
+  void answer(const fetch_push_facts& x) {
+    fact_queries.emplace_back(queries, x.questions.size());
     std::vector<push_facts> res;
     for (const auto& question : x.questions) {
       res.push_back({.error = store_error, .may_read = true});
       res.back().marked_ms = marked_ms;
+      res.back().muted
+        = !only_unmuted.id.empty() && question.channel != only_unmuted;
       res.back().read_to = marked_ms != 0 ? 1'000 : 0;
       res.back().counts = question.channel == unread;
       for (const auto& one : question.items)
@@ -140,6 +151,24 @@ TEST_F(push_feed_test, keeps_the_position_until_the_provider_has_responded) {
   EXPECT_EQ(taken.size(), 1U);
   EXPECT_EQ(reads_while_idle(), 0U);
   EXPECT_EQ(stats->waiting_bytes, 0U);
+}
+
+TEST_F(push_feed_test, sends_the_small_queries_of_a_large_check_together) {
+  parallel_reads = 4;
+  start();
+  only_unmuted = {channel_type::person, "a110@ben"};
+  std::deque<std::string> senders;
+  for (int i = 0; i < 120; ++i) {
+    const auto& from = senders.emplace_back("a" + std::to_string(i));
+    say({channel_type::person, from + "@ben"}).stored.body.from_uid = from;
+  }
+  pass(3'000);
+  ASSERT_EQ(fact_queries.size(), 3U);
+  const auto first = fact_queries.front().first;
+  const decltype(fact_queries) expected{
+    {first, 50}, {first + 1, 50}, {first + 2, 20}};
+  EXPECT_EQ(fact_queries, expected);
+  EXPECT_EQ(taken.size(), 1U);
 }
 
 TEST_F(push_feed_test, leaves_waiting_messages_to_the_next_leader) {
