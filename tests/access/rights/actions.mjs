@@ -6,7 +6,7 @@
 // in which each user changes only what is the user's own.
 import { say, textPayload } from '../../e2e/support/pushes.mjs';
 
-/** These calls take no chat, and only concern the caller's own data. */
+/** These calls take no existing chat. Neither do CONNECT, PING, RECVACK and the only EVENT of a client, its opt-in. */
 export const callsWithoutChat = ['/route', '/features', '/file/limits', '/push/info', '/push/register',
   '/push/unregister', '/message/sync', '/message/syncack', '/user/block', '/user/blocks', '/user/blocked_groups',
   '/user/privacy', '/conversation/drafts', '/channel/create'];
