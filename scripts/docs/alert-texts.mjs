@@ -99,7 +99,7 @@ function consoleTexts(all) {
   /** @type {(name: string, phraseOf: (x: Problem) => string[] | undefined) => string} */
   const table = (name, phraseOf) => `export const ${name} = {\n${
     shown.map((x) => `  ${x.name}: ${JSON.stringify(phraseOf(x))},\n`).join('')}} satisfies Record<string, Phrase>;\n`;
-  return [`// ${notice}\nimport type { Phrase } from './language';\n`, table('alerts', (x) => x.title),
+  return [`// ${notice}\nimport type { Phrase } from './phrase';\n`, table('alerts', (x) => x.title),
     table('advice', ({ advice, console: [english, chinese] = [] }) => [english || advice.replaceAll('`', ''), chinese]),
   ].join('\n');
 }

@@ -12,6 +12,5 @@ export type * from './rights_types.js';
 export type * from './search_types.js';
 export { clearStorage } from './storage/clear.js';
 export { indexedDbStorage } from './storage/indexed_db.js';
-export type { ChatStorage } from './storage/storage.js';
 export type * from './types.js';
 export { fetchUnread } from './unread.js';

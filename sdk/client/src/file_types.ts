@@ -1,21 +1,5 @@
 // The part of the public interface that describes pictures and files.
-import type { ChatMessage, SendOptions } from './types.js';
-
-/** An uploaded picture or file. The sender has stated all values. Unknown ones are 0. */
-export interface Attachment {
-  readonly key: string;
-  readonly name: string;
-  readonly size: number;
-  readonly picture: boolean;
-  readonly width: number;
-  readonly height: number;
-  /** The key of a small copy of the picture, or of the cover of a video. */
-  readonly thumbnail?: string;
-  /** Is set if the key has the extension of a sound or a video, which the node gives it. */
-  readonly media?: 'audio' | 'video';
-  /** The length of `media` in seconds, if the sender has stated it. */
-  readonly duration?: number;
-}
+import type { ChatMessage, SendOptions } from './data_types.js';
 
 /** A file on a platform that cannot make a `Blob`, such as React Native or a mini-program. */
 export interface FileBytes {
@@ -63,20 +47,6 @@ export interface FileGetters {
    * that the file is gone. The getters then no longer return that address.
    */
   isFileGone(url: string): Promise<boolean>;
-}
-
-/** The file of an own message, until it is uploaded. */
-export interface Upload {
-  readonly name: string;
-  /** The media type, such as `image/png`. */
-  readonly type: string;
-  readonly size: number;
-  /** Is undefined while the storage is read, if that lacks the file, and for `FileBytes`. */
-  readonly data?: Blob;
-  /** From 0 to 1. It grows as `onProgress` says, and only in the tab that uploads. */
-  readonly progress: number;
-  /** Is true if no storage keeps the file, so that it is lost when the page closes. */
-  readonly memoryOnly: boolean;
 }
 
 export interface UploadOptions {

@@ -1,6 +1,7 @@
 import { flag } from './api.js';
+import type { InboxMarks } from './data_types.js';
 import { Getters } from './getters.js';
-import type { ChatFilter, ChatSelection, InboxMarks, Pin, PinnedMessages } from './inbox_types.js';
+import type { ChatFilter, ChatSelection, Pin, PinnedMessages } from './inbox_types.js';
 import { chatKey, named, personType } from './logic/ids.js';
 import type { ChatId, ChatMessage, Settings } from './types.js';
 

@@ -1,13 +1,5 @@
 // The part of the public interface with which users sort their chats and messages.
-import type { ChatId, ChatMessage, ChatSummary } from './types.js';
-
-/** They follow the user to other devices, and move no read position or receipt. */
-export interface InboxMarks {
-  /** A new message brings an archived chat back, unless the chat is muted. */
-  readonly archived: boolean;
-  /** It ends with `markRead`, and when the user sends a message. */
-  readonly markedUnread: boolean;
-}
+import type { ChatId, ChatMessage, ChatSummary } from './data_types.js';
 
 /**
  * `inbox` has the chats that are not archived. `unread` has those of them that have unread

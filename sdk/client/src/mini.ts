@@ -1,5 +1,5 @@
 // The entry `@jindou/client/mini`, for WeChat mini-programs and uni-app.
-import type { ChatStorage } from './storage/storage.js';
+import type { ChatStorage } from './option_types.js';
 import type { Options, SocketClass } from './types.js';
 
 export * from './cards.js';

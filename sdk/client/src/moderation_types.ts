@@ -1,5 +1,5 @@
 // The part of the public interface for a chat that strangers can join.
-import type { ChatId, ChatMessage, Profile } from './types.js';
+import type { ChatId, ChatMessage, Profile } from './data_types.js';
 
 /** What the node offers. A node before 0.5.0 cannot say that, and has only `rename`. */
 export interface Features {

@@ -1,5 +1,5 @@
 // The part of the public interface that says what the user may do.
-import type { ChatId, ChatMessage, Role } from './types.js';
+import type { ChatId, ChatMessage, Role } from './data_types.js';
 
 /** `allowed`, or the reason why not. Later nodes can have further reasons. */
 export type Verdict =

@@ -1,5 +1,5 @@
+import type { ChatId, ChatMessage, ChatSummary } from './data_types.js';
 import type { LabelOptions } from './inbox_types.js';
-import type { ChatId, ChatMessage, ChatSummary } from './types.js';
 
 export interface SearchPage {
   readonly messages: readonly ChatMessage[];

@@ -1,5 +1,6 @@
 import type { ClientApi } from './api.js';
-import type { Command, Ack, Link, Outgoing } from './link/link.js';
+import type { Command, Link } from './link/link.js';
+import type { Ack, Outgoing } from './link/outgoing.js';
 import { Listeners } from './listeners.js';
 import type { ChatState } from './logic/chat_state.js';
 import { GetterCache } from './logic/getter_cache.js';

@@ -1,252 +1,34 @@
-// The public interface of the client. All values are immutable.
+// The public interface of the client.
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import type {
-  Attachment,
-  FileBytes,
-  FileGetters,
-  FileOptions,
-  Upload,
-  UploadOptions,
-} from './file_types.js';
-import type { ChatLists, InboxMarks, PinnedMessages } from './inbox_types.js';
+  ChatId,
+  ChatMessage,
+  ChatSummary,
+  DiscardResult,
+  DraftDetails,
+  InboxMarks,
+  Member,
+  Presence,
+  Profile,
+  ProfileChanges,
+  Reaction,
+  Receipt,
+  Role,
+  SendOptions,
+  Settings,
+  Status,
+  Timeline,
+  Watch,
+} from './data_types.js';
+import type { FileBytes, FileGetters, FileOptions, UploadOptions } from './file_types.js';
+import type { ChatLists, PinnedMessages } from './inbox_types.js';
 import type { Moderation } from './moderation_types.js';
 import type { RightGetters } from './rights_types.js';
 import type { Searches } from './search_types.js';
 
+export type * from './data_types.js';
 export type * from './file_types.js';
 export type * from './option_types.js';
-
-/** A channel. For type 1 (person), `id` is the other user. Type 2 is a group. */
-export interface ChatId {
-  readonly id: string;
-  readonly type: number;
-}
-
-/** The JSON of a message. Type 1 is text, with the field `content`. */
-export type Payload = Readonly<Record<string, unknown>>;
-
-export type StreamState = 'open' | 'closed' | 'error' | 'cancelled';
-
-/**
- * The message that a reply answers. Unless a timeline has loaded that message, the fields are only
- * what the sender of the reply claims. Show the result of `chat.message(id, seq)` instead.
- */
-export interface Quote {
-  readonly seq: number;
-  readonly from: string;
-  readonly text: string;
-  readonly recalled: boolean;
-  /** Is true if the user has blocked the sender of the quoted message. */
-  readonly blocked?: boolean;
-}
-
-/** The users that a message mentions. `all` stands for all members. */
-export interface Mention {
-  readonly uids: readonly string[];
-  readonly all: boolean;
-}
-
-export interface MessageRef {
-  readonly id: string;
-  readonly seq: number;
-}
-
-/** The users who have reacted to a message with the same emoji, which can be any short text. */
-export interface Reaction {
-  readonly emoji: string;
-  readonly uids: readonly string[];
-}
-
-/** The uids of the other members, by how far a message has come. Each is in one list. */
-export interface Receipt {
-  readonly read: readonly string[];
-  readonly delivered: readonly string[];
-  readonly waiting: readonly string[];
-}
-
-/** A user, and a chat in which that user has written. The default is the one-to-one chat. */
-export interface Watch {
-  readonly uid: string;
-  readonly chat?: ChatId;
-}
-
-export interface Presence {
-  readonly online: boolean;
-  /** Milliseconds since 1970. It is 0 while the user is online, and if it is not known. */
-  readonly lastSeen: number;
-}
-
-export interface SendOptions {
-  readonly replyTo?: ChatMessage;
-  /** With `replyTo`, the message does not mark its chat as read. It needs `features().threads`. */
-  readonly keepUnread?: boolean;
-  readonly mention?: Partial<Mention>;
-  /**
-   * With `markdown`, receivers show the text as CommonMark. Use `typed` for a text that a person
-   * has typed. It gets bold, italics, code and lists, but only paired marks around words disappear.
-   */
-  readonly format?: 'markdown' | 'typed' | 'plain';
-}
-
-/** What belongs to a draft besides its text. */
-export interface DraftDetails {
-  /** The sequence number of the message that the draft answers. */
-  readonly replySeq?: number;
-  /** The users that were chosen for its mentions. They stay on this device. */
-  readonly mentioned?: readonly string[];
-}
-
-export interface ChatMessage {
-  /** Is unique in its chat, and stays the same when a message is acknowledged. */
-  readonly key: string;
-  readonly chat: ChatId;
-  /** The message id. It is empty, and `seq` is 0, until the node has stored the message. */
-  readonly id: string;
-  readonly seq: number;
-  readonly clientMsgNo: string;
-  /** The uid of the sender. It is empty for the system account. */
-  readonly from: string;
-  readonly mine: boolean;
-  /** Milliseconds since 1970. */
-  readonly time: number;
-  readonly state: 'sending' | 'sent' | 'failed';
-  /** The reason code of a failed message. With 0, the message may have been sent. */
-  readonly reason?: number;
-  /** Is `frozen` if the message has failed because the back end has frozen its group. */
-  readonly cause?: 'frozen';
-  /** With the reason -1, the file is the cause. This is then the code of its `ChatError`. */
-  readonly fileError?: string;
-  /** Is true if the message has failed only because it is older than `Options.confirmAfterMs`. */
-  readonly held?: boolean;
-  /** The field `content`, the text of a stream, or the whole payload if it is plain text. */
-  readonly text: string;
-  /** Is undefined if the message is recalled, or its payload is not a JSON object. */
-  readonly payload?: Payload;
-  readonly reply?: Quote;
-  /** The `seq` of the root of this reply, once that is known. Events and previews lack it. */
-  readonly threadRoot?: number;
-  /** The number of replies in the thread of this root, if any. Events and previews lack it. */
-  readonly replyCount?: number;
-  /** The id of the button that the sender claims to have pressed. A press cannot be edited. */
-  readonly choice?: string;
-  readonly mention?: Mention;
-  /** Is true if another user mentions this user, or all members. */
-  readonly mentionsMe: boolean;
-  /** Is true while the user has blocked the sender. The text is still there, so hide it. */
-  readonly blocked: boolean;
-  /** Is true if a preview has only the start of the text. See `Options.previewBytes`. */
-  readonly shortened?: boolean;
-  /** Is true if it has not marked the chat as read for its sender. */
-  readonly keepsUnread?: boolean;
-  readonly file?: Attachment;
-  /** An own message has this in place of `file`, until the file is uploaded. */
-  readonly upload?: Upload;
-  readonly edited: boolean;
-  readonly recalled: boolean;
-  /** Counts the edits and the recall. */
-  readonly version: number;
-  /** Only a streamed message has it. */
-  readonly stream?: StreamState;
-  /** The flags of the client protocol. A timeline has no message with the flag `command`. */
-  readonly flags: Readonly<{
-    setting: number;
-    redDot: boolean;
-    syncOnce: boolean;
-    noPersist: boolean;
-    command: boolean;
-  }>;
-}
-
-/**
- * After `discarded`, the node never gets the message. After `uncertain`, it is not sent again, but
- * an earlier attempt can have stored it. With `too_late`, it is on the wire or sent, and stays.
- */
-export type DiscardResult = 'discarded' | 'uncertain' | 'too_late';
-
-/** The name and picture of a user or a group. Without a profile, `name` is the id. */
-export interface Profile {
-  readonly name: string;
-  /** The address or the key of a picture, as its owner has set it, or empty. */
-  readonly logo: string;
-  /** The address of `logo`, if that is an uploaded picture of up to 5 MiB. The client renews it. */
-  readonly logoUrl?: string;
-  readonly memberCount: number;
-  readonly extra?: unknown;
-  /** Is true if the user lets nobody see whether they are online. */
-  readonly hidePresence: boolean;
-  /** Is true if only the owner and the administrators can write in the group. */
-  readonly readOnly: boolean;
-  /** Is true if users can join the group by themselves. */
-  readonly open: boolean;
-  /** Is true if this user may not write in the group. */
-  readonly silenced: boolean;
-  readonly disbanded: boolean;
-  /** Is true if no user can change anything in the group. */
-  readonly frozen: boolean;
-}
-
-export type ProfileChanges = Partial<Pick<Profile, 'name' | 'logo' | 'extra' | 'hidePresence'>>;
-
-export interface Settings {
-  readonly mute: boolean;
-  readonly pinned: boolean;
-  readonly draft: string;
-}
-
-/** A row in the list of chats. */
-export interface ChatSummary extends Profile, Settings, InboxMarks {
-  readonly chat: ChatId;
-  /** Is unique among the chats. */
-  readonly key: string;
-  /** The labels that the back end has given to the group, sorted. */
-  readonly labels: readonly string[];
-  /** Is true if the user only observes the group. `mute` is then true too. */
-  readonly observer: boolean;
-  readonly unread: number;
-  /** What the chat adds to `unread()`: 0 if it is muted or archived, else at least 1 if marked. */
-  readonly badge: number;
-  /** The user has read the messages up to this sequence number. */
-  readonly readTo: number;
-  /** The ten newest unread messages that mention the user, newest first. */
-  readonly mentions: readonly MessageRef[];
-  readonly draftDetails?: DraftDetails;
-  /** The newest message, for the preview. If it is recalled, it has no text. */
-  readonly last?: ChatMessage;
-  /** The time of the last activity, in milliseconds since 1970. */
-  readonly time: number;
-}
-
-/** The loaded part of a chat. */
-export interface Timeline {
-  /** Oldest first, without gaps. Messages that are not stored yet come last. */
-  readonly messages: readonly ChatMessage[];
-  /** Is false until the first page has arrived. */
-  readonly loaded: boolean;
-  readonly hasOlder: boolean;
-  /** Is true after `open` with a sequence number, until `loadNewer` reaches the end. */
-  readonly hasNewer: boolean;
-}
-
-export type Role = 'member' | 'owner' | 'admin';
-
-export interface Member {
-  readonly uid: string;
-  readonly name: string;
-  readonly logo: string;
-  readonly logoUrl?: string;
-  readonly role: Role;
-  readonly silenced: boolean;
-  readonly silencedByBackEnd?: true;
-}
-
-/**
- * `connecting` lasts until the list of chats has arrived or the first attempt has failed.
- * While `offline`, the client keeps trying. After `rejected` (the node accepts no token),
- * `banned` and `kicked` (a logout, or a login elsewhere), it waits for `reconnect`.
- * `other_user` (the token function has returned another user's token) and `closed` are final.
- */
-export type Status =
-  'connecting' | 'online' | 'offline' | 'rejected' | 'banned' | 'kicked' | 'other_user' | 'closed';
 
 export interface Events {
   /** A message was stored. Those of a chat come once and in order, also after a reconnect. */

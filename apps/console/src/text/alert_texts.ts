@@ -1,5 +1,5 @@
 // Generated from actors/inspection/alerts/alerts.def by "make docs".
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const alerts = {
   NodeSilent: ["A node does not respond","节点没有响应"],

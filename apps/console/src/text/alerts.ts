@@ -1,6 +1,6 @@
 // The texts about problems that alerts.def does not declare.
 import { advice } from './alert_texts';
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 /** What a problem is about. */
 export const subjects = {

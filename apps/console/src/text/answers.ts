@@ -1,5 +1,5 @@
 // The texts of streamed answers and of presses. docs/operate/support.md has the same words.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 import type { Explanation } from './social';
 
 export const answers = {

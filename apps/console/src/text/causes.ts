@@ -1,7 +1,7 @@
 // The causes in the user history. docs/operate/support.md has the same list.
 import { uploadCauses } from './files';
-import type { Phrase } from './language';
 import { loginCauses } from './login_causes';
+import type { Phrase } from './phrase';
 
 export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   ...loginCauses,

@@ -1,5 +1,5 @@
 // The texts of admin commands and of their confirmation.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const changes = {
   confirm: ['Confirm', '确认'],

@@ -1,5 +1,5 @@
 // The error codes of the HTTP routes, and the outcomes of a command that has failed.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const failures = {
   unreachable: ['The node does not respond.', '节点没有响应。'],

@@ -1,5 +1,5 @@
 // The texts about stored files, and the causes of rejected uploads.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const files = {
   files: ['Files', '文件'],

@@ -2,7 +2,7 @@
 import { answers } from './answers';
 import { changes } from './changes';
 import { files } from './files';
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 import { reports } from './reports';
 import { social } from './social';
 import { support } from './support';

@@ -1,9 +1,8 @@
 // Chooses the language, and looks texts up in it.
 import { preference } from '../store';
 import { labels } from './labels';
+import type { Phrase } from './phrase';
 
-/** Every text has both languages, so a missing translation does not compile. */
-export type Phrase = readonly [english: string, chinese: string];
 export type Label = keyof typeof labels;
 
 export const language = preference(

@@ -1,5 +1,5 @@
 // The causes of rejected logins in the user history. `causes.ts` adds the other causes.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const loginCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   // Tokens

@@ -1,5 +1,5 @@
 // The titles of the columns, facts and series that the shell's commands return.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const names = {
   // General

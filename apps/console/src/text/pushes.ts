@@ -1,5 +1,5 @@
 // The results of pushes. docs/operate/support.md has the same list.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const pushCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   sent: [

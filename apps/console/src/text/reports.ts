@@ -1,5 +1,5 @@
 // The texts of the page Reports.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const reports = {
   reports: ['Reports', '举报'],

@@ -1,5 +1,5 @@
 // What each background service does. The node's own English text is used for any other.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const purposes = {
   'admin-actions': ['Saves the list of admin actions', '保存管理操作列表'],

@@ -1,5 +1,5 @@
 // The texts of names, reactions, receipts and presence. docs/operate/support.md has the same words.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 import type { Tone } from './states';
 
 export const social = {

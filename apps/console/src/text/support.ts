@@ -1,5 +1,5 @@
 // The texts of the user history, the rejections and the search for sent messages.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const support = {
   userEvents: ['Logins, rejections and pushes', '登录、拒绝与推送记录'],

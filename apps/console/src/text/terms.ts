@@ -1,5 +1,5 @@
 // Other fixed words in the responses of the shell's commands.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const terms = {
   yes: ['Yes', '是'],

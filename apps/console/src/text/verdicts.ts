@@ -1,5 +1,5 @@
 // The answers of the command `why`.
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 import type { Tone } from './states';
 
 export interface Verdict {

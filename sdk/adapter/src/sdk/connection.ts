@@ -1,7 +1,7 @@
 import type * as Library from 'wukongimjssdk';
 
 import { Connection } from '../../../client/src/link/connection.js';
-import type { Outgoing } from '../../../client/src/link/link.js';
+import type { Outgoing } from '../../../client/src/link/outgoing.js';
 import type { Session } from '../../../client/src/session.js';
 import type { Patches } from './patches.js';
 

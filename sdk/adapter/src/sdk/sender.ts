@@ -1,6 +1,6 @@
 import type * as Library from 'wukongimjssdk';
 
-import type { Outgoing } from '../../../client/src/link/link.js';
+import type { Outgoing } from '../../../client/src/link/outgoing.js';
 import { failure, Sender, type SenderObserver } from '../../../client/src/link/sender.js';
 import type { ChatId } from '../../../client/src/types.js';
 import type { SdkConnection, SdkOutgoing } from './connection.js';

@@ -2,8 +2,8 @@ import { ChatError, type ClientApi } from '../api.js';
 import { backoff } from '../logic/backoff.js';
 import { loginRejected, noSocket, notTheApi } from '../setup_errors.js';
 import type { Status } from '../types.js';
-import type { Outgoing } from './link.js';
 import { watchNetwork } from './network.js';
+import type { Outgoing } from './outgoing.js';
 
 const authFail = 2;
 const ban = 19;

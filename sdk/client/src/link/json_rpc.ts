@@ -2,7 +2,7 @@
 import type { Envelope } from '../logic/messages.js';
 import { fromBase64, objectIn, toBase64 } from '../logic/payloads.js';
 import type { Payload } from '../types.js';
-import type { Ack, Outgoing } from './link.js';
+import type { Ack, Outgoing } from './outgoing.js';
 import { failure, payloadDecodeError } from './sender.js';
 
 const settingBits = { receipt: 0x80, signal: 0x20, topic: 0x08, stream: 0x02 };

@@ -3,7 +3,7 @@ import { ackWaitMs, noFile, Outbox, rateLimit, systemError, undecided } from '..
 import { soon } from '../soon.js';
 import type { ChatId } from '../types.js';
 import type { Connection } from './connection.js';
-import type { Ack, Outgoing } from './link.js';
+import type { Ack, Outgoing } from './outgoing.js';
 
 /** `wukongimjssdk` overflows the stack on larger payloads, also as their receiver. */
 const payloadBytesMax = 64 * 1024;

@@ -6,7 +6,8 @@ import type { Session } from '../session.js';
 import type { SocketClass } from '../types.js';
 import { Connection } from './connection.js';
 import { connectText, type Frame, frameOf, pingText, recvackText, sendText } from './json_rpc.js';
-import type { Link, Outgoing } from './link.js';
+import type { Link } from './link.js';
+import type { Outgoing } from './outgoing.js';
 import { Sender } from './sender.js';
 
 /**

@@ -1,4 +1,5 @@
-import type { ChatFilter, InboxMarks } from '../inbox_types.js';
+import type { InboxMarks } from '../data_types.js';
+import type { ChatFilter } from '../inbox_types.js';
 import type { ChatSummary } from '../types.js';
 
 /** What decides whether a mark still holds. */

@@ -3,10 +3,10 @@ import { backoff } from '../logic/backoff.js';
 import { merged, type OwnDraft, winnerOf, withSeen } from '../logic/draft_conflicts.js';
 import { chatKey, named } from '../logic/ids.js';
 import { utf8 } from '../logic/payloads.js';
-import type { Session } from '../session.js';
 import type { ChatId, ChatSummary, DraftDetails } from '../types.js';
-import type { Stamp } from './generations.js';
+import type { Generations, Stamp } from './generations.js';
 import type { UserStorage } from './storage.js';
+import type { StorageHost } from './storage_host.js';
 
 const pauseMs = 1000;
 
@@ -41,7 +41,7 @@ export class Drafts {
   private timer?: ReturnType<typeof setTimeout>;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: StorageHost<{ generations: Generations }>,
     private readonly storage: UserStorage,
   ) {}
 

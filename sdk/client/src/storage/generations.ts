@@ -1,8 +1,15 @@
 import { isFinal } from '../api.js';
 import { groupType, named } from '../logic/ids.js';
-import type { Session } from '../session.js';
 import { pageRowsMax } from '../sync/chat_loader.js';
 import type { ChatId } from '../types.js';
+import type { StorageHost } from './storage_host.js';
+
+/** The parts that have values of a group. */
+interface Parts {
+  waiting: { discardAll(group: ChatId): void };
+  drafts: { drop(group: ChatId): void };
+  threadDrafts: { drop(group: ChatId): void };
+}
 
 /** A stored value of a group has its generation, or null if that was not known. 0.7.0 has none. */
 export interface Stamp {
@@ -14,7 +21,7 @@ export interface Stamp {
  * group belong to one generation, which is the number of its erasures.
  */
 export class Generations {
-  constructor(private readonly session: Session) {}
+  constructor(private readonly session: StorageHost<Parts>) {}
 
   /** Returns the field to store with a draft or an unsent message. */
   stamp(chat: ChatId): Stamp {

@@ -1,5 +1,5 @@
 import { textOr } from '../logic/payloads.js';
-import type { ChatStorage } from './storage.js';
+import type { ChatStorage } from '../option_types.js';
 
 const table = 'entries';
 

@@ -1,5 +1,5 @@
 // What the stored outbox knows about a message, and where the storage keeps it.
-import type { Ack } from '../link/link.js';
+import type { Ack } from '../link/outgoing.js';
 import type { FileDetails } from '../logic/attachments.js';
 import { systemError, undecided } from '../logic/outbox.js';
 import type { ChatId } from '../types.js';

@@ -1,11 +1,11 @@
 import { ChatError } from '../api.js';
-import type { Outgoing } from '../link/link.js';
-import type { Session } from '../session.js';
+import type { Outgoing } from '../link/outgoing.js';
 import { soon } from '../soon.js';
 import type { ChatMessage, Status } from '../types.js';
 import { Drafts } from './drafts.js';
 import { Generations } from './generations.js';
 import { UserStorage, within } from './storage.js';
+import type { StorageHost } from './storage_host.js';
 import { StoredChats } from './stored_chats.js';
 import { StoredOutbox } from './stored_outbox.js';
 import { ThreadDrafts } from './thread_drafts.js';
@@ -40,7 +40,7 @@ export class Persistence {
   /** While `close` waits, this ends the wait. */
   private drained?: () => void;
 
-  constructor(private readonly session: Session) {
+  constructor(private readonly session: StorageHost<Persistence>) {
     const { storage, keepChats } = session.options;
     this.storage = new UserStorage(storage, (x) => session.failed(x));
     this.drafts = new Drafts(session, this.storage);

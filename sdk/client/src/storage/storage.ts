@@ -2,23 +2,7 @@ import { ChatError } from '../api.js';
 import { blobOf, type FileData } from '../logic/file_data.js';
 import type { Claims } from '../logic/identity.js';
 import { objectIn } from '../logic/payloads.js';
-
-/** Keeps texts by key beyond the life of a page. Calls must take effect in their order. */
-export interface ChatStorage {
-  /** Returns the keys that begin with `prefix`, each with its value. */
-  read(prefix: string): Promise<readonly (readonly [string, string])[]>;
-  /** Without `value`, it deletes the key. */
-  write(key: string, value?: string): Promise<unknown>;
-  /** Keeps a waiting file. `read` must list its key with an empty text, and `write` deletes it. */
-  writeFile?(key: string, file: Blob): Promise<unknown>;
-  readFile?(key: string): Promise<Blob | undefined>;
-  /** Runs `work` while no other tab runs work with this `name`. Only tabs need it. */
-  lock?(name: string, work: () => Promise<void>): unknown;
-  /** Passes a text to the listeners of the other tabs. Only tabs need it. */
-  announce?(text: string): void;
-  /** Calls `listener` with each text that another tab announces. The result ends that. */
-  listen?(listener: (text: string) => void): () => void;
-}
+import type { ChatStorage } from '../option_types.js';
 
 /** A storage, or another tab, that takes longer than this no longer delays a message. */
 const waitMs = 5000;

@@ -1,9 +1,10 @@
 import { restoreChat, type SavedChat, saveChat } from '../logic/saved_chat.js';
 import type { BlockedUser, Features } from '../moderation_types.js';
-import type { Session } from '../session.js';
 import type { ListPosition } from '../sync/chat_list.js';
 import type { KnownChat } from '../sync/directory.js';
+import type { Generations } from './generations.js';
 import type { UserStorage } from './storage.js';
+import type { StorageHost } from './storage_host.js';
 
 /** Raise the number when `Saved` changes. A copy in another format is ignored and replaced. */
 const format = 1;
@@ -36,7 +37,7 @@ export class StoredChats {
   private timer?: ReturnType<typeof setTimeout>;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: StorageHost<{ generations: Generations }>,
     private readonly storage: UserStorage,
   ) {}
 

@@ -1,12 +1,13 @@
 import { ChatError, isFinal } from '../api.js';
-import type { Ack, Outgoing } from '../link/link.js';
+import type { Ack, Outgoing } from '../link/outgoing.js';
 import { fileFailure } from '../link/sender.js';
 import { keysIn } from '../logic/attachments.js';
 import { named } from '../logic/ids.js';
 import { bytesOf, contentOf, fromBase64, toBase64 } from '../logic/payloads.js';
-import type { Session } from '../session.js';
 import { type Checked, type Entry, keyOf, type Saved } from './outbox_entries.js';
 import { fileSuffix, type UserStorage } from './storage.js';
+import type { StorageHost } from './storage_host.js';
+import type { WaitingFiles } from './waiting_files.js';
 
 /** The storage keeps waiting files of this size in all. Further ones wait only in memory. */
 const storedBytesMax = 200 * 1024 * 1024;
@@ -28,7 +29,7 @@ interface Steps {
 /** Keeps the files of the stored outbox, and makes sure that the node has them before a SEND. */
 export class StoredFiles {
   constructor(
-    private readonly session: Session,
+    private readonly session: StorageHost<{ files: WaitingFiles }>,
     private readonly storage: UserStorage,
   ) {}
 

@@ -1,13 +1,13 @@
 import { isFinal } from '../api.js';
-import type { Ack, Outgoing } from '../link/link.js';
+import type { Ack, Outgoing } from '../link/outgoing.js';
 import { failure, payloadDecodeError } from '../link/sender.js';
 import { named } from '../logic/ids.js';
 import { lookUp } from '../logic/lookup.js';
 import { rateLimit, success, systemError, undecided } from '../logic/outbox.js';
 import { fromBase64, toBase64 } from '../logic/payloads.js';
-import type { Session } from '../session.js';
 import { pageRowsMax } from '../sync/chat_loader.js';
 import type { ChatId } from '../types.js';
+import type { Generations } from './generations.js';
 import {
   type Checked,
   type Claim,
@@ -20,8 +20,12 @@ import {
   type Saved,
 } from './outbox_entries.js';
 import { fileSuffix, type UserStorage } from './storage.js';
+import type { StorageHost } from './storage_host.js';
 import { StoredFiles } from './stored_files.js';
-import { failedBy } from './waiting.js';
+import { failedBy, type Waiting } from './waiting.js';
+import type { WaitingFiles } from './waiting_files.js';
+
+type Parts = { files: WaitingFiles; generations: Generations; waiting: Waiting };
 
 /** For this long after its first attempt, a tab relies on the duplicate window of the node. */
 const trustMs = 60_000;
@@ -42,7 +46,7 @@ export class StoredOutbox {
   private listening?: Promise<(() => void) | undefined>;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: StorageHost<Parts>,
     private readonly storage: UserStorage,
   ) {
     this.files = new StoredFiles(session, storage);

@@ -1,9 +1,18 @@
-import type { Ack, Outgoing } from '../link/link.js';
+import type { Ack, Outgoing } from '../link/outgoing.js';
 import { chatKey, groupType } from '../logic/ids.js';
 import { notAllowSend, success, systemError, undecided } from '../logic/outbox.js';
-import type { Session } from '../session.js';
 import { soon } from '../soon.js';
 import type { ChatId, ChatMessage, DiscardResult } from '../types.js';
+import type { StorageHost } from './storage_host.js';
+import type { WaitingFiles } from './waiting_files.js';
+
+interface Parts {
+  files: WaitingFiles;
+  outbox?: {
+    finish(clientMsgNo: string, ack: Ack): void;
+    discard(clientMsgNo: string, failed: boolean): Promise<boolean>;
+  };
+}
 
 type Sent = Pick<Outgoing, 'chat' | 'clientMsgNo'>;
 
@@ -30,7 +39,7 @@ export class Waiting {
   /** By the id of their group, the rejected messages that wait for its profile. */
   private readonly unexplained = new Map<string, Sent[]>();
 
-  constructor(private readonly session: Session) {}
+  constructor(private readonly session: StorageHost<Parts>) {}
 
   isTooOld(time: number): boolean {
     return Date.now() - time > (this.session.options.confirmAfterMs ?? Infinity);

@@ -1,14 +1,14 @@
 import { ChatError } from '../api.js';
-import type { Ack, Outgoing } from '../link/link.js';
+import type { Ack, Outgoing } from '../link/outgoing.js';
 import { fileFailure } from '../link/sender.js';
 import type { FileDetails } from '../logic/attachments.js';
 import { type FileData, hasBytes } from '../logic/file_data.js';
 import { success } from '../logic/outbox.js';
 import { contentOf } from '../logic/payloads.js';
-import type { Session } from '../session.js';
 import { loadFileCode } from '../sync/file_code.js';
 import type { Uploaded } from '../sync/send_file.js';
 import type { ChatId, ChatMessage, UploadOptions } from '../types.js';
+import type { StorageHost } from './storage_host.js';
 
 const retryMs = 2000;
 
@@ -45,7 +45,7 @@ export interface WaitingFile extends Pick<UploadOptions, 'onProgress'> {
 export class WaitingFiles {
   readonly all = new Map<string, WaitingFile>();
 
-  constructor(private readonly session: Session) {}
+  constructor(private readonly session: StorageHost) {}
 
   /** Changes a file, and shows that in its message. */
   change(clientMsgNo: string, changes?: Partial<WaitingFile>): void {

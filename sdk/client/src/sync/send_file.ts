@@ -1,18 +1,22 @@
 // All that uploads. It is a separate file of the bundle, which is loaded at the first upload.
+import type { ClientApi } from '../api.js';
 import { ChatError } from '../chat_error.js';
 import type { VideoFacts } from '../file_types.js';
 import { isFileKey, isVideoKey, payloadOfFile } from '../logic/attachments.js';
 import type { FileData } from '../logic/file_data.js';
 import { bytesOf, contentOf } from '../logic/payloads.js';
-import type { Session } from '../session.js';
-import type { ChatId, FileOptions } from '../types.js';
+import type { ChatId, FileOptions, Options } from '../types.js';
 import { cleaned, needReadable } from './cleaning.js';
+import type { Files } from './files.js';
 import { measured } from './pictures.js';
 import { upload } from './uploads.js';
 import { measuredVideo } from './videos.js';
 
 export { examined, nameAfter, needReadable } from './cleaning.js';
 export { measuredVideo } from './videos.js';
+
+/** What an upload needs from the session. */
+type Uploader = { api: ClientApi; files: Files; options: Options };
 
 /** The payload of a message with the keys of its file, and the time of the upload. */
 export interface Uploaded {
@@ -25,7 +29,7 @@ export interface Uploaded {
  * its transfer.
  */
 export async function uploadFile(
-  { api, files, options: { cleanPictures } }: Session,
+  { api, files, options: { cleanPictures } }: Uploader,
   chat: ChatId,
   given: FileData,
   options: FileOptions,
@@ -73,7 +77,7 @@ async function previewOf(
 
 /** Uploads the file of a message and its preview. `bytes` is the payload without their keys. */
 export async function uploadAttachment(
-  session: Session,
+  session: Uploader,
   chat: ChatId,
   given: FileData,
   bytes: Uint8Array,

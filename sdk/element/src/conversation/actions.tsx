@@ -11,9 +11,9 @@ import { type Choice, MenuButton } from '../parts/menu';
 import { nameOf } from '../text/names';
 import { readable } from '../text/plain';
 import { isText } from '../text/previews';
-import type { Target } from './conversation';
 import { focusMessage } from './focus';
 import { pinChoice } from './pins';
+import type { Target } from './target';
 import { discard } from './unsent';
 
 export interface Rights {

@@ -13,7 +13,6 @@ import { replyText } from '../text/names';
 import { previewLine } from '../text/previews';
 import { isEditable } from './actions';
 import { Barrier } from './barrier';
-import type { Target } from './conversation';
 import { EmojiButton } from './emoji_picker';
 import type { Recording } from './files/recorder';
 import {
@@ -28,6 +27,7 @@ import {
 import { canRecord, RecorderBar } from './files/voice';
 import { mayChange, writingBarrier } from './rights';
 import { useSuggestions } from './suggestions';
+import type { Target } from './target';
 import { useWriting } from './writing';
 
 /** On a touch screen, the focus would open the keyboard, and that has no Shift+Enter. */

@@ -14,6 +14,7 @@ import { Details } from './details';
 import { VoiceOutput } from './files/voice_player';
 import { PinBar } from './pins';
 import type { Source } from './source';
+import type { Target } from './target';
 import { ThreadPanel, type ThreadRoute } from './thread';
 import { Timeline } from './timeline';
 
@@ -21,12 +22,6 @@ const pollMs = 2000;
 
 /** A larger group has no system lines, and its members would cost many calls. */
 const namedGroupMax = 200;
-
-/** The message that the text field answers or edits. */
-export interface Target {
-  kind: 'reply' | 'edit';
-  message: ChatMessage;
-}
 
 /** What is open beside the messages, or in their place: the details or a thread. */
 type Panel = 'details' | ThreadRoute;

@@ -12,13 +12,13 @@ import { clockText } from '../text/times';
 import { ActionButtons, actionsOf, keysOf, removingActionsOf, type Rights } from './actions';
 import { Card } from './card';
 import { Content } from './content';
-import type { Target } from './conversation';
 import { focusMessage } from './focus';
 import { Quote } from './quote';
 import { EmojiPicker, Reactions } from './reactions';
 import { type Counts, Ticks } from './receipts';
 import { useStreamState } from './streams';
 import { SystemLine } from './system_line';
+import type { Target } from './target';
 import { Unsent } from './unsent';
 
 /** A message is rendered again only if one of these changes. */

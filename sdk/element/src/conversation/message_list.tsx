@@ -8,7 +8,6 @@ import { rowsOf } from '../parts/boundary';
 import { nameOf } from '../text/names';
 import { isHiddenLine, isSystemLine } from '../text/system_lines';
 import { dayOf, dayText } from '../text/times';
-import type { Target } from './conversation';
 import { useFocusKeeping } from './focus';
 import { BrokenMessage, Message } from './message';
 import { mayPin, pinsOf } from './pins';
@@ -17,6 +16,7 @@ import { may, mayBar, mayChange, maySilenceSender, useTimeLimits, writingBarrier
 import type { useScrolling } from './scrolling';
 import { HiddenLine } from './system_line';
 import { useTaps } from './taps';
+import type { Target } from './target';
 
 /** Messages of one sender that are less far apart share a name and a picture. */
 const runGapMs = 300_000;

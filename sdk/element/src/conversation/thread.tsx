@@ -13,8 +13,8 @@ import { Spinner } from '../parts/spinner';
 import { useChanges } from '../store';
 import { previewLine } from '../text/previews';
 import { ComposerOrBarrier } from './composer';
-import type { Target } from './conversation';
 import type { Source } from './source';
+import type { Target } from './target';
 import { Timeline } from './timeline';
 
 export interface ThreadRoute extends Route {

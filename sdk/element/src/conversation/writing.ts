@@ -8,7 +8,7 @@ import { usePart } from '../lazy';
 import { directed, hasAtSign, mentionIn, wordsForAll } from '../text/mentions';
 import { draftWords, mentionable } from '../text/names';
 import { formatOf } from '../text/previews';
-import type { Target } from './conversation';
+import type { Target } from './target';
 
 interface Written {
   text: string;

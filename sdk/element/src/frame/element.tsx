@@ -14,13 +14,13 @@ import { BackButton } from './back_button';
 import { connectHost, hasEnded } from './connection';
 import type { Details, JindouChatElement } from './host';
 import { smallScreen } from './launcher';
-import { ignoredChoice, mistakeIn, mistakePrinter, urlsIn } from './mistakes';
+import { ignoredChoice, mistakeIn, mistakePrinter, urlsIn, wordsIn } from './mistakes';
 import { startPush } from './notifications';
 import { adaptToDialogs } from './page_dialogs';
 import { PopupMemory } from './popup_memory';
 import { ElementWithProperties } from './properties';
 import type { Place, Route, Session, State } from './session';
-import { labelMistake, labelsOf, trimming, unreadOf, wordsIn } from './settings';
+import { labelMistake, labelsOf, trimming, unreadOf } from './settings';
 import { stateOf } from './state';
 
 /** A constructed sheet needs no exception in a Content-Security-Policy. */

@@ -1,9 +1,11 @@
 // Checks the attributes, and names the mistakes of a set-up in the browser's console.
 import { features } from './host';
-import { wordsIn } from './settings';
 
 /** A text that changes at each attempt must not fill the console. */
 const linesMax = 20;
+
+/** Splits an attribute that is a list. */
+export const wordsIn = (text: string) => text.split(/[\s,]+/).filter((x) => x);
 
 /** The error of a host page's function can quote a token. */
 const withoutTokens = (text: string) => text.replace(/eyJ[\w-]{8,}[\w.-]*/g, '[token]');

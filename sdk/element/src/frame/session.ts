@@ -5,8 +5,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
 import type { Playback } from '../conversation/files/playback';
-import type { Dialogs } from '../parts/dialog';
-import type { Toasts } from '../parts/toast';
+import type { Dialogs, Toasts } from '../parts/overlays';
 import type { Store } from '../store';
 import type { FoundNames } from '../text/found_names';
 import type { Translate } from '../text/language';

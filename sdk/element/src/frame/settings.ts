@@ -4,6 +4,7 @@ import { type ChatId, type ChatMessage, type ChatSummary, checkedLabels } from '
 import type { Translate } from '../text/language';
 import { oneLine } from '../text/plain';
 import type { Attributes, Feature, Hooks } from './host';
+import { wordsIn } from './mistakes';
 import type { Session, State } from './session';
 
 type LabelChoices = Pick<Attributes, 'labels' | 'person' | 'group'>;
@@ -11,8 +12,6 @@ type LabelChoices = Pick<Attributes, 'labels' | 'person' | 'group'>;
 type Choices = Hooks & LabelChoices & Pick<Attributes, 'without' | 'formatting'>;
 
 type Asked = 'chatTitle' | 'chatFilter' | 'messageText';
-
-export const wordsIn = (text: string) => text.split(/[\s,]+/).filter((x) => x);
 
 /** An element for one chat has no list to limit. */
 export const labelsOf = ({ labels, person, group }: LabelChoices): string[] =>

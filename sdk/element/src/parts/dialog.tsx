@@ -9,13 +9,7 @@ import { failureText } from '../text/failures';
 import { Boundary, Broken } from './boundary';
 import { onEscape } from './escape';
 import { IconButton } from './icon';
-
-export interface Dialogs {
-  /** Renders the open dialog. It is a function, so that the dialog follows the chats. */
-  dialog: Store<(() => VNode) | undefined>;
-  /** Asks before an action that cannot be undone. */
-  confirm: (action: string, question: string, run: () => Promise<unknown>) => void;
-}
+import type { Dialogs } from './overlays';
 
 export function createDialogs(): Dialogs {
   const dialog = new Store<(() => VNode) | undefined>(undefined);

@@ -1,20 +1,16 @@
 // Looks texts up in a language.
+import type { Label, Language, Template } from './language_types';
 import en from './languages/en';
 import zh from './languages/zh';
 import { isolated, oneLine } from './plain';
+
+export type { Label, Language, Template };
 
 declare const PARTS_FOLDER: string | undefined;
 
 /** The scripts that the node serves load Chinese like a further language. All others include it. */
 export const includedChinese: Language | undefined =
   typeof PARTS_FOLDER === 'string' ? undefined : zh;
-
-export type Label = keyof typeof en;
-
-/** A text, or its plural forms. The first number among the values chooses the form. */
-export type Template = string | ({ other: string } & Partial<Record<Intl.LDMLPluralRule, string>>);
-
-export type Language = Record<Label, Template>;
 
 /** The keys with which a host page replaces a text only for the count 1. */
 const singulars = {

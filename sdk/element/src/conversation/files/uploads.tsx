@@ -15,7 +15,7 @@ import { useSession } from '../../frame/session';
 import { usePart } from '../../lazy';
 import { Dialog } from '../../parts/dialog';
 import { Icon, IconButton } from '../../parts/icon';
-import type { Toasts } from '../../parts/toast';
+import type { Toasts } from '../../parts/overlays';
 import { Store, useChanges } from '../../store';
 import { dotted } from '../../text/names';
 import { oneLine } from '../../text/plain';

@@ -1,6 +1,6 @@
 // German with "du". de_formal.ts replaces the texts that address the user.
 // A language model has translated these texts.
-import type { Language } from '../language';
+import type { Language } from '../language_types';
 
 export default {
   title: 'jindou-Chat',

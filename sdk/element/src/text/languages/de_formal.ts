@@ -1,5 +1,5 @@
 // German with "Sie". A language model has translated these texts.
-import type { Language } from '../language';
+import type { Language } from '../language_types';
 import de from './de';
 
 export default {

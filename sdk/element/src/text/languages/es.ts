@@ -1,5 +1,5 @@
 // Spanish. A language model has translated these texts.
-import type { Language } from '../language';
+import type { Language } from '../language_types';
 
 export default {
   title: 'Chat de jindou',

@@ -1,5 +1,5 @@
 // Simplified Chinese.
-import type { Language } from '../language';
+import type { Language } from '../language_types';
 
 export default {
   // General
