@@ -10,7 +10,7 @@ cd sdk/element
 
 changed() {
   find src static styles tools tsconfig.json ../{package-lock,tsconfig.base}.json \
-    ../client/{src,jindou-push.js} ../../scripts/build-demo.sh \
+    ../client/{src,tools,jindou-push.js} ../../scripts/build-demo.sh \
     -newer "$to/index.html" -print -quit
 }
 
@@ -32,7 +32,7 @@ scripts app=src/login/main.tsx --define:PARTS_FOLDER='"./"' "${file_code[@]}" --
 
 # The port of the client API serves the folder `client`.
 rm -rf "$to/client"
-private=$(node tools/private-names.mjs)
+private=$(node ../client/tools/private-names.mjs)
 scripts jindou-chat=src/main.ts embed=src/embed/main.ts --define:WITHOUT_DEMO=true \
   --define:PARTS_FOLDER='"./jindou-chat/"' --mangle-props="$private" \
   "${file_code[@]}" --outdir="$to/client"

@@ -1,4 +1,5 @@
 // Writes the minified bundles of the package to the folder build, unless they are up to date.
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -25,8 +26,10 @@ if (isStale()) {
   const { buildSync } = await import('esbuild');
   const options = { entryPoints: [entry], outdir: folder, write: false, bundle: true, minify: true,
     target: 'es2020' };
-  const { outputFiles } = buildSync(
-    { ...options, format: 'esm', splitting: true, chunkNames: '[name]', sourcemap: true });
+  // Browsers load this one, and its source map has the true names.
+  const privateNames = execFileSync(process.execPath, [join(root, 'tools/private-names.mjs')]);
+  const { outputFiles } = buildSync({ ...options, format: 'esm', splitting: true,
+    chunkNames: '[name]', sourcemap: true, mangleProps: new RegExp(String(privateNames)) });
   outputFiles.forEach((x) => write(basename(x.path), x.text));
   // A mini-program cannot load a file later, and its `globalThis` can be undefined.
   const mini = { ...options, entryPoints: [join(root, 'src/mini.ts')], target: 'es2017',

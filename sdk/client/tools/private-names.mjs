@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 /** tests/e2e/support/settle_chats.mjs reads these in a page. */
 const readByTests = ['aborts'];
 
-const code = ['../src/', '../../client/src/']
+const code = ['../src/', '../../element/src/']
   .map((x) => fileURLToPath(new URL(x, import.meta.url)))
   .flatMap((folder) => readdirSync(folder, { recursive: true }).map((x) => folder + x))
   .filter((x) => /\.tsx?$/.test(x))
