@@ -3,6 +3,7 @@
 # The nodes are several times slower than usual, so they need two cores that are nearly idle.
 # usage: scripts/checks/tsan.sh [flags of node --test]
 #        LOAD_SECONDS=40  how long the node is under load. The cluster gets twice that
+#        APPLIERS=4       the appliers of each node, 1 or 4
 #        JINDOU_BIN_DIR   takes jindou-bench and jindou-shell from there, and does not build them
 set -euo pipefail
 cd "$(dirname "$0")/../.."

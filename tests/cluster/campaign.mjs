@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { mixAppliers } from '../e2e/support/appliers.mjs';
 import { binFolder, eventually } from '../e2e/support/node_process.mjs';
 import { checkChannel, checkPresence, checkReplicas } from './checks.mjs';
 import { roughFounding } from './faults.mjs';
@@ -92,6 +93,7 @@ class Campaign {
 export async function campaign({ rounds, seed, patienceMs = 60_000,
   begin = roughFounding, pauseMs = 150, say = () => {}, ...plan }) {
   const rig = await Rig.plan(plan);
+  mixAppliers(rig.all, seed);
   const x = new Campaign(rig, seed, patienceMs);
   x.load.pauseMs = Number(process.env.JINDOU_CLUSTER_PAUSE_MS ?? pauseMs);
   try {

@@ -8,6 +8,7 @@ import { randomInt } from 'node:crypto';
 import { describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { mixAppliers } from '../e2e/support/appliers.mjs';
 import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster, freeAddresses } from '../e2e/support/cluster.mjs';
 import { isStored, putFile, startStore } from '../e2e/support/file_store.mjs';
@@ -266,6 +267,7 @@ describe('files under failures', { concurrency: true }, () => {
     const store = await startStore('bucket');
     t.after(() => store.stop());
     const { nodes } = await Cluster.plan([...options, ...store.options, clientApiOn]);
+    mixAppliers(nodes, seed);
     await run(t, nodes, (x) => nodes.forEach((node) => node.more.push(x)));
   });
 });

@@ -1,19 +1,20 @@
 // Compares three real nodes with a model while they fail. See README.md.
 // JINDOU_MODEL_ROUNDS sets the number of rounds. JINDOU_SEED repeats the choices
 // of an earlier run. The timing inside the nodes will still differ.
-import { randomInt } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { mixAppliers } from '../e2e/support/appliers.mjs';
 import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { binFolder } from '../e2e/support/node_process.mjs';
+import { chooseSeed } from '../e2e/support/seed.mjs';
 import { groups, Run } from './model/run.mjs';
 import { Dice } from './rig.mjs';
 
 const allRounds = Number(process.env.JINDOU_MODEL_ROUNDS ?? 2);
-const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
+const seed = chooseSeed();
 const dice = new Dice(`options ${seed}`);
 // Waiting for the logs to be trimmed takes too long for the short run.
 const withSnapshots = dice.chance(0.7) && allRounds > 2;
@@ -28,7 +29,9 @@ async function compareWithModel(t, isClosed, rounds) {
   const began = Date.now();
   const say = (x) => console.log(`${((Date.now() - began) / 1e3).toFixed(1)} s ${x}`);
   say(`seed ${seed}${withSnapshots ? ', with snapshots' : ''}`);
-  const cluster = await Cluster.start(...options, `--client-api.closed-on=${isClosed}`);
+  const cluster = await Cluster.plan([...options, `--client-api.closed-on=${isClosed}`]);
+  mixAppliers(cluster.nodes, `${seed} ${isClosed}`);
+  await cluster.run();
   const run = new Run(cluster, { seed, withSnapshots, isClosed, say });
   t.after(async () => {
     run.driver.stop();

@@ -5,9 +5,10 @@ import { once } from 'node:events';
 import {
   closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync,
 } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { appliersFor, workersFor } from '../e2e/support/appliers.mjs';
 import { limitsOfThisMachine, runInLanes, usesBrowser } from '../runner/schedule.mjs';
 
 /** The name of a failure outside the tests of a file, such as a failed import. */
@@ -44,9 +45,11 @@ function resultIn(tap, file) {
 async function run(file, attempt) {
   const log = join(logs, `${file.replaceAll('/', '-')}.${attempt}.log`);
   const output = openSync(log, 'w');
+  // The helpers of a release may not know APPLIERS.
+  const env = { ...process.env, JINDOU_SCHEDULER_MAX_THREADS: `${workersFor(appliersFor(basename(file)))}` };
   // `timeout` also ends the nodes that a hanging test has started.
   const child = spawn('timeout', ['1200', process.execPath, '--test', '--test-reporter=tap', file],
-    { cwd: suite, stdio: ['ignore', output, output] });
+    { cwd: suite, env, stdio: ['ignore', output, output] });
   const stop = () => child.kill();
   process.on('exit', stop);
   const [code] = await once(child, 'exit');

@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
+import { appliersFor } from '../e2e/support/appliers.mjs';
 import { binFolder, eventually } from '../e2e/support/node_process.mjs';
 import { makeLeader } from '../e2e/support/shell.mjs';
 import { startWholeProduct } from '../e2e/support/whole_product.mjs';
@@ -16,13 +17,15 @@ import { activities, prepareActivities } from './activities.mjs';
 const path = (x) => fileURLToPath(new URL(x, import.meta.url));
 const program = path('../../build/tsan/bin/jindou-node');
 const loadSeconds = Number(process.env.LOAD_SECONDS ?? 40);
+/** Four appliers have the most threads that can race. */
+const nextAppliers = () => appliersFor('', (process.env.APPLIERS || '4').replace('other', '1'));
 
 // Short intervals, so that each service works many times during the load.
 const options = ['--backup.interval=10s', '--backup.keep=2', '--backup.command=/bin/true',
   '--retention.interval=500ms', '--retention.delete-wait=1s', '--retention.max-count=200',
   '--retention.member-wait=5s', '--storage.dedupe-age=2s',
   '--files.delete-delay=1s', '--storage.fold-age=2s', '--client-api.offline-delay=1s',
-  '--client-api.calls-per-second=0', '--scheduler.max-threads=4', '--gateway.io-threads=2'];
+  '--client-api.calls-per-second=0', '--gateway.io-threads=2'];
 
 /** The metrics that must rise. A run that has not reached a service shows nothing about it. */
 const signsOfWork = ['marks_total', 'notices_total', 'presence_notices_total', 'push_attempts_total',
@@ -109,7 +112,7 @@ async function checkForRaces(t, size, phases) {
     + ` exitcode=0 second_deadlock_stack=1 ${process.env.TSAN_OPTIONS ?? ''}` };
   try {
     const product = await startWholeProduct(t, size,
-      { options, prepare: (node) => Object.assign(node, { program, env }) });
+      { options, prepare: (node) => Object.assign(node, { program, env, nextAppliers }) });
     await prepareActivities(product);
     await phases(product);
     await Promise.all(product.nodes.map((x) => x.stop()));

@@ -57,8 +57,9 @@ export async function runProgram({ program, env }, folder, interruption) {
   if (exit === 0 && passed > 0)
     return { passed, failed: 0, processorSeconds };
   const failures = failuresIn(program, output);
+  const given = process.env.APPLIERS ? `APPLIERS=${process.env.APPLIERS} ` : '';
   return { passed, failed: Math.max(1, failures.length), processorSeconds, hangs: end.signal.aborted,
     output: (failures.length > 0 ? failures.map((x) => x.text) : [output]).map(lastLines).join(''),
     problem: `The program has ended with ${exit}.`,
-    repeats: failures.length > 0 ? failures.map((x) => x.command) : [program] };
+    repeats: (failures.length > 0 ? failures.map((x) => x.command) : [program]).map((x) => given + x) };
 }

@@ -42,7 +42,7 @@ async function runFile(job, folder) {
   const file = new TestFile(join(root, job.file), folder, job.env);
   const result = await file.run({ names, signal, onSeed: (seed) => console.log(`${job.name}: ${seed}`),
     hangMs: 1_000 * (Number(process.env.TEST_HANG_SECONDS) || job.hangSeconds || 600) });
-  const given = ['JINDOU_BIN_DIR', 'JINDOU_SEED'].filter((x) => process.env[x])
+  const given = ['APPLIERS', 'JINDOU_BIN_DIR', 'JINDOU_SEED'].filter((x) => process.env[x])
     .map((x) => `${x}=${quoted(process.env[x])}`);
   const { output } = file;
   return { ...result, output, retries: output.match(/^A late attempt is repeated: /gm)?.length,

@@ -16,7 +16,7 @@ import { deck, Operations } from './operations.mjs';
 import { markersIn, ownText } from './texts.mjs';
 import { compareThreads } from './threads.mjs';
 
-export const groups = 3;
+export const groups = 4;
 
 /** The member who reads the groups in the checks, and is never erased. */
 const reader = 'reader';

@@ -7,12 +7,16 @@ import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 
 import { Jindou } from '../../../sdk/server/build/index.js';
+import { appliersFor, isTest, workersFor } from './appliers.mjs';
 import { binFolder } from './node_process.mjs';
 
 export const repository = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** The program for the libraries' throw-away nodes. */
 export const nodeProgram = join(binFolder, 'jindou-node');
+// The libraries start those nodes themselves, with the environment of the test.
+if (isTest)
+  process.env.JINDOU_SCHEDULER_MAX_THREADS = `${workersFor(appliersFor())}`;
 
 /** Only the interpreter of the system finds the package python3-httpx. */
 export const python = process.env.JINDOU_PYTHON ?? '/usr/bin/python3';

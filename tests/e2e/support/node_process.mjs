@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { appliersFor, appliersOption, isTest } from './appliers.mjs';
 import { Client } from './client5.mjs';
 import { within } from './deadline.mjs';
 import { eventually, patienceMs, retryIfLate } from './eventually.mjs';
@@ -35,6 +36,8 @@ export class NodeProcess {
     this.output = '';
     /** The clients that `discard` closes. */
     this.clients = [];
+    /** Returns the number of appliers for a start. Without it, the node decides. */
+    this.nextAppliers = isTest ? appliersFor : undefined;
   }
 
   /** Starts and waits until the node says that it is ready. */
@@ -61,6 +64,7 @@ export class NodeProcess {
       '--http.addr=127.0.0.1:0',
       `--monitor.addr=${this.monitorIp}:0`,
       '--inspection.addr=127.0.0.1:0',
+      ...this.appliersOptions(),
       ...this.options,
     ], { ...this.user, env: withPauses({ ...process.env, ...this.env }) });
     const keep = (bytes) => {
@@ -87,6 +91,16 @@ export class NodeProcess {
     await eventually(async () =>
       (await httpCall(this.monitor, '/readyz')).status
         === this.readyStatus, 'readyz');
+  }
+
+  /** A test's own number of workers wins. */
+  appliersOptions() {
+    if (!this.nextAppliers || this.env.JINDOU_SCHEDULER_MAX_THREADS
+      || this.options.some((x) => x.startsWith('--scheduler.max-threads')))
+      return [];
+    this.appliers = this.nextAppliers();
+    this.keepLog(`-- start with APPLIERS=${this.appliers}\n`);
+    return [appliersOption(this.appliers)];
   }
 
   /** The runner keeps this file if the test fails or hangs. It has all runs of the node. */

@@ -97,6 +97,18 @@ test('a failed run ends with a command that repeats only the failed test, with i
   assert.equal(/drew \d+/.exec(again.stdout)[0], /drew \d+/.exec(first.stdout)[0]);
 });
 
+test('a file keeps its number of appliers, unless APPLIERS changes it, and so does its repetition', (t) => {
+  const tree = new Tree(t, `const { NodeProcess } = await support('node_process');
+    test('a', () => { throw new Error('gets ' + new NodeProcess().appliersOptions()); });`);
+  const workersIn = ({ stdout }) => /gets --scheduler.max-threads=(\d+)/.exec(stdout)[1];
+  const runs = ['', 'other', '1', '4'].map((x) => tree.run(`APPLIERS=${x} ${runAll}`));
+  assert.deepEqual(runs.map(workersIn), ['2', '8', '2', '8']);
+  assert.equal(workersIn(tree.run(repeatsIn(runs[1].stdout)[0])), '8');
+  tree.write('scripts/bench/a.mjs', `import { NodeProcess } from '../../tests/e2e/support/node_process.mjs';
+    console.log(new NodeProcess().appliersOptions());`);
+  assert.equal(tree.run('APPLIERS=4 node scripts/bench/a.mjs').stdout, '[]\n');
+});
+
 test('a file fails if it cannot be loaded, or if it hides a call that hangs', (t) => {
   for (const [text, message] of [['import "./none.mjs";', /none\.mjs/],
     [`const { within } = await support('deadline');
