@@ -10,6 +10,20 @@ namespace jindou::actors {
 
 namespace {
 
+/// Collects the outcomes of the log entries that have the marks of one call.
+struct open_groups {
+  std::size_t count = 0;
+  mark_batches::callback done;
+  result<void> outcome = {};
+
+  void end_one(result<void> x) {
+    if (outcome)
+      outcome = x;
+    if (--count == 0)
+      done(outcome);
+  }
+};
+
 waiting<void> propose_marks(node_call call, mark_batches::batch x) {
   std::vector<command::any> one;
   one.emplace_back(std::move(x.marks));
@@ -27,25 +41,38 @@ mark_queue::mark_queue(const node_call& call, std::shared_ptr<loop_gate> gate,
   // nop
 }
 
-waiting<result<void>> mark_queue::store(node_call& call, marks_by_group all) {
+result<void> mark_queue::admit(write_deadline until) const {
   if (batches_.is_full())
-    co_return errc::busy;
+    return errc::busy;
   // It would make the other calls of its log entry fail.
-  if (call.writes_until() <= boot_clock_ms())
-    co_return errc::unavailable;
-  call.writes.add();
-  const auto replies = call.expect<void>(all.size());
-  std::size_t i = 0;
+  if (until <= boot_clock_ms())
+    return errc::unavailable;
+  return {};
+}
+
+void mark_queue::add(marks_by_group all, write_deadline until,
+                     mark_batches::callback done) {
+  if (all.empty())
+    return done({});
+  const auto open
+    = std::make_shared<open_groups>(open_groups{all.size(), std::move(done)});
   for (auto& [group, marks] : all)
-    batches_.add(group, std::move(marks), replies.receiver(i++),
-                 call.writes_until());
+    batches_.add(
+      group, std::move(marks), [open](result<void> x) { open->end_one(x); },
+      until);
   if (!pauses_)
     run_round();
-  const auto outcomes = co_await replies.all();
-  for (const auto& done : outcomes)
-    if (!done)
-      co_return done;
-  co_return result<void>{};
+}
+
+waiting<result<void>> mark_queue::store(node_call& call, marks_by_group all) {
+  if (const auto admitted = admit(call.writes_until()); !admitted)
+    co_return admitted;
+  call.writes.add();
+  if (all.empty())
+    co_return result<void>{};
+  const auto replies = call.expect<void>();
+  add(std::move(all), call.writes_until(), replies.receiver());
+  co_return co_await replies.one();
 }
 
 void mark_queue::run_round() {

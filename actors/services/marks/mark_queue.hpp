@@ -19,10 +19,19 @@ public:
   mark_queue(const node_call& call, std::shared_ptr<loop_gate> gate,
              mark_pace pace);
 
-  /// Waits until this node has applied the marks. A Raft group that is down
-  /// fails only the calls that have marks for it.
-  /// Errors: `errc::busy` if too many marks wait, or the error of a proposal.
-  /// The marks of other groups may have been applied then.
+  /// Says whether marks with the write deadline `until` may be added now.
+  /// Errors: `errc::busy` if too many marks wait, or `errc::unavailable`.
+  result<void> admit(write_deadline until) const;
+
+  /// Calls `done` on the loop when this node has applied the marks, or at once
+  /// if there are none. A Raft group that is down fails only the calls that
+  /// have marks for it.
+  /// Errors: that of a proposal. The marks of other groups may have been
+  /// applied then.
+  void add(marks_by_group all, write_deadline until,
+           mark_batches::callback done);
+
+  /// Runs `admit` and `add` for a call, and waits for the outcome.
   waiting<result<void>> store(node_call& call, marks_by_group all);
 
   void change_pace(mark_pace x) {

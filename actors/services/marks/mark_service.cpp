@@ -16,7 +16,7 @@ constexpr std::size_t marks_per_query = 64;
 /// Returns the changes whose notice `unreadClear` would tell the connection
 /// nothing new, because it has read these chats to the end.
 std::vector<chat_change> full_readings(const mark_command& x,
-                                       const std::vector<mark_facts>& facts) {
+                                       std::span<const mark_facts> facts) {
   std::vector<chat_change> res;
   for (std::size_t i = 0; i < facts.size(); ++i)
     if (const auto own = conversation_mark_of(x.uid, x.marks[i], facts[i]);
@@ -87,32 +87,45 @@ waiting<void> mark_service::read_and_store(std::vector<mark_command> all) {
   for (auto& x : all) {
     const auto facts = rest.first(std::min(x.marks.size(), rest.size()));
     rest = rest.subspan(facts.size());
-    context_.start(store(std::move(x), {facts.begin(), facts.end()}));
+    if (decides_marks(x.marks, facts))
+      store(call, std::move(x), facts);
+    else
+      context_.start(read_alone_and_store(std::move(x)));
   }
 }
 
-/// If `facts` are missing or may be outdated, the command makes its own query.
+/// If its facts are missing or may be outdated, a command makes its own query.
 /// So a Raft group that is down fails only the commands that need it.
-waiting<void> mark_service::store(mark_command x,
-                                  std::vector<mark_facts> facts) {
-  auto call = context_.call().next_call(x.deadline);
-  result<void> outcome;
-  if (!decides_marks(x.marks, facts)) {
-    fetch_mark_facts query{{}, options_.members_max, {}};
-    ask_for_facts(x.uid, x.marks, query);
-    if (auto found = co_await call.read(std::move(query)))
-      facts = *std::move(found);
-    else
-      outcome = found.error();
-  }
-  if (outcome) {
-    const auto known = full_readings(x, facts);
-    auto changes
-      = changes_of_marks(call, x.uid, x.marks, facts, *options_.stats);
-    expect(known, x.connection);
-    outcome = co_await queue_->store(call, std::move(changes));
-    expect(known, std::nullopt);
-  }
+waiting<void> mark_service::read_alone_and_store(mark_command x) {
+  auto call = context_.call();
+  fetch_mark_facts query{{}, options_.members_max, {}};
+  ask_for_facts(x.uid, x.marks, query);
+  const auto found = co_await call.read(std::move(query));
+  if (found)
+    store(call, std::move(x), *found);
+  else
+    respond(x, found.error());
+}
+
+/// It is no coroutine, because that would add a timer and three messages to
+/// each command.
+void mark_service::store(const node_call& call, mark_command x,
+                         std::span<const mark_facts> facts) {
+  const auto until = x.deadline;
+  if (const auto admitted = queue_->admit(until); !admitted)
+    return respond(x, admitted);
+  auto known = full_readings(x, facts);
+  auto changes = changes_of_marks(call, x.uid, x.marks, facts, *options_.stats);
+  expect(known, x.connection);
+  queue_->add(std::move(changes), until,
+              [this, one = std::move(x),
+               expected = std::move(known)](result<void> outcome) {
+                expect(expected, std::nullopt);
+                respond(one, outcome);
+              });
+}
+
+void mark_service::respond(const mark_command& x, result<void> outcome) {
   open_marks_ -= weight_of(x);
   commands_.end(x.number);
   context_.set_backlog(open_marks_);

@@ -11,6 +11,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace jindou::actors {
@@ -42,7 +43,10 @@ public:
 private:
   void run_round();
   waiting<void> read_and_store(std::vector<mark_command> all);
-  waiting<void> store(mark_command x, std::vector<mark_facts> facts);
+  waiting<void> read_alone_and_store(mark_command x);
+  void store(const node_call& call, mark_command x,
+             std::span<const mark_facts> facts);
+  void respond(const mark_command& x, result<void> outcome);
   void expect(const std::vector<chat_change>& all,
               std::optional<connection_id> by);
 
