@@ -324,6 +324,7 @@ auto open_moderators(actors::http::http_options x, std::size_t connections) {
 
 } // namespace
 
+/// The client API opens first, because the chat page needs its port.
 result<void, start_error> node::impl::open_listeners() {
   const auto disk = open_disk_files(
     user_files_->for_disk(file_status_, files_.transfers, backup_space_),
@@ -337,7 +338,6 @@ result<void, start_error> node::impl::open_listeners() {
   auto options = http_options_of();
   options.console = console_parts_of();
   options.disk = disk_files_;
-  // The client API comes first, because the chat page needs its port.
   if (!config_->client_api.addr.empty() && !config_->node.receive_move) {
     auto of_clients = options;
     of_clients.connections_max = files_.client_api;
