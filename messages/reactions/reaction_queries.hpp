@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -50,6 +51,46 @@ struct fetch_reaction_feed {
   reply_ptr<reaction_page> answer;
 };
 
+struct reaction_news {
+  /// Readers to whom the feed shows the same rows.
+  struct audience {
+    std::vector<keyed::reaction_row> rows = {};
+    std::vector<std::string> uids = {};
+  };
+
+  /// False if a notice cannot carry the changes. It then has no audiences.
+  bool fits = false;
+  /// The last reaction number of the channel.
+  std::uint32_t latest = 0;
+  /// The number of members, on all pages.
+  std::size_t members = 0;
+  std::vector<audience> audiences = {};
+  /// The next page continues after this member. It is empty at the end.
+  std::string next = {};
+};
+
+/// Asks what the feed shows after a reaction number, to each connected reader
+/// of a group or a chat of two.
+struct fetch_reaction_news {
+  /// The changes do not fit if they are more, or if the group is larger.
+  static constexpr std::size_t rows_max = 20;
+  static constexpr std::size_t members_max = 2'000;
+  /// The applier checks this many readers in about 2 ms.
+  static constexpr std::size_t page_size = 200;
+
+  channel_key channel;
+  std::uint32_t after = 0;
+  /// The applier calls it on its own thread, while it holds no lock.
+  std::function<bool(const std::string& uid)> is_online = {};
+  /// True if members do not see the messages from before their join.
+  bool since_join = false;
+  /// True if readers do not see the reactions of users whom they have blocked.
+  bool with_blocks = false;
+  /// The `next` of the previous page. The first page also has the observers.
+  std::string after_member = {};
+  reply_ptr<reaction_news> answer = {};
+};
+
 /// The users whom one user has blocked, sorted. Null means nobody.
 using blocked_uids = std::shared_ptr<const std::vector<std::string>>;
 
@@ -73,6 +114,11 @@ inline data_owner owner_of(const fetch_reactions& x) {
 }
 
 inline data_owner owner_of(const fetch_reaction_feed& x) {
+  return data_owner::channel(x.channel);
+}
+
+/// The readers' own groups are read as far as this node has applied them.
+inline data_owner owner_of(const fetch_reaction_news& x) {
   return data_owner::channel(x.channel);
 }
 

@@ -1,5 +1,6 @@
 #include "actors/services/notices/notice_message.hpp"
 
+#include "messages/reactions/emoji.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/strict_payload.hpp"
 
@@ -39,14 +40,19 @@ std::string_view command_name_of(chat_change::kind x) {
   return {};
 }
 
+wire::json_object notice_param_of(const channel_key& shown) {
+  wire::json_object res;
+  res.text("channel_id", shown.id).number("channel_type", shown.type);
+  return res;
+}
+
 } // namespace
 
 std::string notice_payload(chat_change::kind what, const channel_key& shown,
                            const std::optional<read_state>& read,
                            std::span<const receipt> receipts) {
   using kind = chat_change::kind;
-  wire::json_object param;
-  param.text("channel_id", shown.id).number("channel_type", shown.type);
+  auto param = notice_param_of(shown);
   // The Android SDK reads no other field of `memberUpdate`.
   if (what == kind::members || what == kind::removal)
     param.text("group_no", shown.id);
@@ -62,6 +68,32 @@ std::string notice_payload(chat_change::kind what, const channel_key& shown,
     .number("type", wire::command_payload_type)
     .text("cmd", command_name_of(what))
     .json("param", param.end())
+    .end();
+}
+
+/// The changes are outside `param`, which the SDKs pass on to the code of apps.
+std::string notice_payload(const channel_key& shown,
+                           const carried_reactions& x) {
+  wire::json_object feed;
+  feed.number("after_seq", x.after).number("seq", x.latest);
+  feed.array("reactions", x.rows, reaction_json);
+  return wire::json_object{}
+    .number("type", wire::command_payload_type)
+    .text("cmd", command_name_of(chat_change::kind::reactions))
+    .json("param", notice_param_of(shown).end())
+    .json("feed", feed.end())
+    .end();
+}
+
+std::string reaction_json(const keyed::reaction_row& x) {
+  return wire::json_object{}
+    .text("message_id", std::to_string(x.message_id))
+    .number("message_seq", x.seq)
+    .text("uid", x.uid)
+    .text("emoji", shown_emoji(x.emoji))
+    .number("seq", x.number)
+    .number("is_deleted", x.removed ? 1 : 0)
+    .number("created_at", x.time / 1'000)
     .end();
 }
 

@@ -21,10 +21,12 @@ void merge_receipt(raised_receipt x, std::vector<raised_receipt>& to) {
 bool notice_schedule::add(chat_change x, clock::time_point now) {
   end_intervals(now);
   auto raised = std::exchange(x.raised, {});
+  const auto reactions_after = std::exchange(x.reactions_after, 0);
   if (known_.size() >= most_ && !known_.contains(x))
     return false;
   const auto [where, is_new] = known_.try_emplace(std::move(x));
-  where->second.needs_notice = true;
+  if (!std::exchange(where->second.needs_notice, true))
+    where->second.reactions_after = reactions_after;
   where->second.last_added = now;
   for (auto& one : raised)
     merge_receipt(std::move(one), where->second.raised);
@@ -46,6 +48,7 @@ std::optional<chat_change> notice_schedule::take(clock::time_point now) {
   quiet_.emplace(now + (is_receipt ? receipt_interval_ : interval), next);
   auto res = next->first;
   res.raised = std::exchange(next->second.raised, {});
+  res.reactions_after = next->second.reactions_after;
   return res;
 }
 

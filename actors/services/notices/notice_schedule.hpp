@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <map>
 #include <optional>
@@ -60,9 +61,12 @@ private:
     clock::time_point last_added;
     /// It has each member once.
     std::vector<raised_receipt> raised = {};
+    /// That of the first change which has no notice yet.
+    std::uint32_t reactions_after = 0;
   };
 
-  /// The keys have no `raised`, so a chat has one entry for all its receipts.
+  /// The keys lack `raised` and `reactions_after`, so a chat has one entry for
+  /// all its receipts, and one for its reactions.
   using change_map = std::map<chat_change, known_change>;
 
   void end_intervals(clock::time_point now);

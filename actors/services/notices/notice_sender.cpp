@@ -8,6 +8,8 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 
+#include <algorithm>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <utility>
@@ -30,15 +32,16 @@ std::shared_ptr<push_content> next_notice(const notice_ports& to,
                         static_cast<std::uint64_t>(to.now_ms()));
 }
 
+/// `all_receivers` also counts those who get the notice with other pushes.
 void push_to_users(const notice_ports& to, std::vector<std::string> uids,
-                   std::string payload) {
+                   std::string payload, std::size_t all_receivers = 0) {
   std::erase_if(uids,
                 [&to](const auto& uid) { return !to.sessions->contains(uid); });
   if (uids.empty())
     return;
   const auto lane = hash_of_user(uids.front());
   auto notice = next_notice(to, std::move(payload));
-  notice->spread = notice_spread(uids.size());
+  notice->spread = notice_spread(std::max(uids.size(), all_receivers));
   push_batch batch{
     std::move(notice),
     std::make_shared<const std::vector<std::string>>(std::move(uids)), nullptr,
@@ -237,12 +240,58 @@ waiting<void> announce_full_reading(node_call& call, const notice_ports& to,
   }
 }
 
+void push_reactions(const notice_ports& to, const fetch_reaction_news& query,
+                    reaction_news& found) {
+  const auto online = std::min(found.members, to.sessions->session_count());
+  for (auto& x : found.audiences) {
+    const carried_reactions carried{query.after, found.latest, x.rows};
+    if (!has_two_ends(query.channel))
+      push_to_users(to, std::move(x.uids),
+                    notice_payload(query.channel, carried), online);
+    else
+      for (const auto& uid : x.uids)
+        push_to_users(
+          to, {uid},
+          notice_payload(profile_channel_of(query.channel, uid), carried));
+  }
+}
+
+/// Sends and removes the changes of the kind `reactions`. If their rows cannot
+/// be read or do not fit, all readers get a notice without rows.
+waiting<void> announce_reactions(node_call& call, const notice_ports& to,
+                                 std::vector<chat_change>& all) {
+  constexpr auto kind = chat_change::kind::reactions;
+  const auto is_online = [sessions = to.sessions](const std::string& uid) {
+    return sessions->contains(uid);
+  };
+  std::vector<fetch_reaction_news> queries;
+  for (auto& x : take_kind(all, kind))
+    queries.push_back({std::move(x.channel), x.reactions_after, is_online,
+                       to.since_join, to.has_blocks});
+  while (!queries.empty()) {
+    call.renew_deadline();
+    auto found = co_await call.read_all(queries);
+    auto asked = std::exchange(queries, {});
+    for (std::size_t i = 0; i < asked.size(); ++i) {
+      if (!found[i] || !found[i]->fits) {
+        push_to_readers(to, {kind, asked[i].channel});
+        continue;
+      }
+      push_reactions(to, asked[i], *found[i]);
+      asked[i].after_member = std::move(found[i]->next);
+      if (!asked[i].after_member.empty())
+        queries.push_back(std::move(asked[i]));
+    }
+  }
+}
+
 } // namespace
 
 waiting<void> send_notices(node_call& call, const notice_ports& to,
                            std::vector<chat_change> all) {
   co_await announce_receipts(call, to, all);
   co_await announce_full_reading(call, to, all);
+  co_await announce_reactions(call, to, all);
   for (auto& x : all) {
     call.renew_deadline();
     if (const auto sent = co_await send_notice(call, to, std::move(x)); !sent)

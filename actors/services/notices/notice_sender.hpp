@@ -34,10 +34,11 @@ struct notice_ports {
   bool has_allow_lists = false;
 };
 
-/// True for the kinds of changes that marks cause. They are frequent, so
-/// `send_notices` reads for many of them at once.
-inline bool is_caused_by_marks(const chat_change& x) {
+/// True for the changes of marks and reactions. `send_notices` reads for many
+/// of them at once.
+inline bool is_frequent(const chat_change& x) {
   return x.what == chat_change::kind::reading
+         || x.what == chat_change::kind::reactions
          || x.what == chat_change::kind::receipts;
 }
 

@@ -109,13 +109,13 @@ void notice_service::start_senders() {
   context_.start(send_due());
 }
 
-/// A change of another kind than marks can take long, so none follows it.
+/// A change that is not frequent can take long, so none follows it.
 std::vector<chat_change> notice_service::take_due() {
   std::vector<chat_change> res;
   const auto now = context_.now();
   while (auto next = schedule_->take(now)) {
     res.push_back(*std::move(next));
-    if (res.size() == notices_at_once || !is_caused_by_marks(res.back()))
+    if (res.size() == notices_at_once || !is_frequent(res.back()))
       break;
   }
   taken_ += res.size();

@@ -5,7 +5,9 @@
 #include "apps/bench/network/web_format.hpp"
 #include "messages/basics/channel_id.hpp"
 
+#include <charconv>
 #include <chrono>
+#include <optional>
 #include <thread>
 
 namespace jindou::bench {
@@ -21,6 +23,16 @@ std::uint32_t members_in(const wire::recv_frame& f) {
     return 2;
   const auto last = f.channel_id.substr(f.channel_id.find('-'));
   return number_in(last) - number_in(f.channel_id) + 1;
+}
+
+/// Returns the number of the first member `name`, which has quotes and a colon.
+std::optional<std::uint32_t> number_member(std::string_view json,
+                                           std::string_view name) {
+  const auto digits = json_member(json, name);
+  std::uint32_t res = 0;
+  const auto parsed
+    = std::from_chars(digits.data(), digits.data() + digits.size(), res);
+  return parsed.ec == std::errc{} ? std::optional{res} : std::nullopt;
 }
 
 } // namespace
@@ -127,7 +139,10 @@ void chat_features::sync_due_users() {
   while (const auto user = syncs_.take(now)) {
     auto& x = devices_[*user];
     post(*user, "/conversation/sync",
-         R"({"msg_count":1,"cursor":")" + x.cursor + "\"}", &x.cursor);
+         R"({"msg_count":1,"cursor":")" + x.cursor + "\"}",
+         [&x](std::string_view body) {
+           x.cursor = json_member(body, R"("cursor":)");
+         });
     // A group has offline members, so its receipts stay incomplete.
     if (!x.open_group.empty() && x.receipts.take(now))
       post(*user, "/channel/receipts", x.open_group + "}");
@@ -148,8 +163,27 @@ void chat_features::on_notice(std::uint32_t user, const wire::recv_frame& f) {
   const auto chat
     = channel_fields(json_member(f.payload, R"("channel_id":)"),
                      json_member(f.payload, R"("channel_type":)"));
-  auto& position = feeds_.try_emplace({user, chat}, "0").first->second;
-  post(user, "/reaction/sync", chat + R"(,"seq":)" + position + "}", &position);
+  const auto after = number_member(f.payload, R"("after_seq":)");
+  const auto last = number_member(f.payload, R"("seq":)");
+  std::optional<reaction_pace::carried> carried;
+  if (after && last)
+    carried = {*after, *last};
+  if (feeds_[{user, chat}].on_notice(carried))
+    read_feed(user, chat);
+}
+
+void chat_features::read_feed(std::uint32_t user, const std::string& chat) {
+  auto& feed = feeds_[{user, chat}];
+  auto then = [this, user, chat, &feed](std::string_view body) {
+    // The rows of a feed have the member `seq` too, and come first.
+    constexpr std::string_view seq = R"("seq":)";
+    const auto position = number_member(body.substr(body.rfind(seq)), seq);
+    if (feed.on_response(position.value_or(0)))
+      read_feed(user, chat);
+  };
+  post(user, "/reaction/sync",
+       chat + R"(,"seq":)" + std::to_string(feed.position()) + "}",
+       std::move(then));
 }
 
 void chat_features::send_marks(std::uint32_t user, std::string body) {
@@ -227,10 +261,10 @@ void chat_features::report_due_marks() {
 /// A connection is opened only when it is needed, because the node closes one
 /// that stays silent.
 void chat_features::post(std::uint32_t user, std::string path, std::string body,
-                         std::string* position) {
+                         response_fun then) {
   waiting_.push_back(
     {call_as(options_.http, chat_uid(user), std::move(path), std::move(body)),
-     now_ns(), position});
+     now_ns(), std::move(then)});
   if (++unanswered_ > lanes_.size() && lanes_.size() < connections_max)
     lanes_.emplace_back(std::make_unique<lane>(*this))->http.connect();
   dispatch();
@@ -252,12 +286,8 @@ void chat_features::dispatch() {
 
 void chat_features::finish(const job& done, std::string_view body) {
   --unanswered_;
-  // The rows of a feed have the member `seq` too, and come first.
-  constexpr std::string_view seq = R"("seq":)";
-  if (done.call.path == "/conversation/sync")
-    *done.position = json_member(body, R"("cursor":)");
-  else if (done.position != nullptr)
-    *done.position = json_member(body.substr(body.rfind(seq)), seq);
+  if (done.then)
+    done.then(body);
   else if (body.find("channel_id") != std::string_view::npos)
     ++rejected_;
   latency_.add(static_cast<std::uint64_t>(now_ns() - done.planned_ns));

@@ -14,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -63,12 +64,13 @@ public:
   crowd* connections = nullptr;
 
 private:
+  using response_fun = std::function<void(std::string_view body)>;
+
   struct job {
     http_call call;
     std::int64_t planned_ns = 0;
-    /// For a sync, or a read of a feed of reactions: where its new position
-    /// goes.
-    std::string* position = nullptr;
+    /// Only reads have it.
+    response_fun then = {};
   };
 
   struct sent_marks {
@@ -89,11 +91,12 @@ private:
   struct lane;
 
   void sync_due_users();
+  void read_feed(std::uint32_t user, const std::string& chat);
   void plan_report(std::uint32_t user);
   void report_due_marks();
   void send_marks(std::uint32_t user, std::string body);
   void post(std::uint32_t user, std::string path, std::string body,
-            std::string* position = nullptr);
+            response_fun then = {});
   void dispatch();
   void finish(const job& done, std::string_view body);
 
@@ -112,7 +115,7 @@ private:
   std::uint32_t last_command_ = 1U << 31;
   bool node_takes_commands_ = true;
   /// For each user and chat, the position in the feed of reactions.
-  std::map<std::pair<std::uint32_t, std::string>, std::string> feeds_;
+  std::map<std::pair<std::uint32_t, std::string>, reaction_pace> feeds_;
   std::vector<std::unique_ptr<lane>> lanes_;
   std::deque<lane*> free_; // in turn, so that the server closes none as idle
   std::deque<job> waiting_;

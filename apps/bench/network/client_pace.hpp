@@ -6,6 +6,8 @@
 #include <map>
 #include <optional>
 #include <random>
+#include <utility>
+#include <vector>
 
 // When `@jindou/client` does its background work. All of it is pure.
 // Units: ns.
@@ -63,6 +65,48 @@ public:
 private:
   std::int64_t pause_ = 0;
   std::int64_t next_ = 0;
+};
+
+/// When one user reads the feed of a chat's reactions. It follows
+/// `logic/reaction_notices.ts` of the client, where notices wait for a call.
+class reaction_pace {
+public:
+  /// The reaction numbers whose changes a notice carries.
+  struct carried {
+    std::uint32_t after = 0;
+    std::uint32_t last = 0;
+  };
+
+  /// These two return true if the user calls now.
+  bool on_notice(std::optional<carried> x) {
+    waiting_.push_back(x);
+    return !calling_ && take_waiting();
+  }
+
+  bool on_response(std::uint32_t position) {
+    position_ = position;
+    calling_ = false;
+    return take_waiting();
+  }
+
+  std::uint32_t position() const {
+    return position_;
+  }
+
+private:
+  bool take_waiting() {
+    for (const auto& x : std::exchange(waiting_, {})) {
+      if (x && x->after <= position_ && position_ <= x->last)
+        position_ = x->last;
+      else
+        calling_ = true;
+    }
+    return calling_;
+  }
+
+  std::uint32_t position_ = 0;
+  bool calling_ = false;
+  std::vector<std::optional<carried>> waiting_;
 };
 
 /// When the users sync their conversations: each after 30 to 90 seconds.

@@ -44,6 +44,8 @@ struct chat_change {
   /// Empty if the change concerns all readers of the channel.
   std::string uid = {};
   std::vector<raised_receipt> raised = {};
+  /// For `reactions`: the channel's reaction number before the change.
+  std::uint32_t reactions_after = 0;
 
   friend auto operator<=>(const chat_change&, const chat_change&) = default;
 };

@@ -356,7 +356,7 @@ struct look_up {
     fetch_each<fetch_push_owner>, fetch_old_push_rows, fetch_holds,
     fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids,
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,
-    fetch_thread, fetch_root_author>
+    fetch_thread, fetch_root_author, fetch_reaction_news>
     what;
 };
 

@@ -9,6 +9,7 @@
 #include "storage/state/applier/marked_chats.hpp"
 #include "storage/state/applier/presence_reads.hpp"
 #include "storage/state/applier/push_views.hpp"
+#include "storage/state/applier/reaction_news.hpp"
 #include "storage/state/applier/reader_ranges.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
@@ -86,6 +87,13 @@ message_lifetimes* applier_reads::begin_step() {
     lifetimes_.clear();
   lifetimes_.begin_step(options_.now());
   return &lifetimes_;
+}
+
+void applier_reads::on_fetch_reaction_news(const fetch_reaction_news& what) {
+  auto view = reaction_news_of(what, replicas_, begin_step());
+  if (lifetimes_.exhausted())
+    return queries_.repeat_later();
+  respond(what, std::move(view));
 }
 
 template <class Fetch>
@@ -287,6 +295,8 @@ void applier_reads::read_any(const look_up_ptr& x) {
       respond(what, presence_facts_of(what, replicas_));
     else if constexpr (listed_in<Fetch, fetch_push_facts, fetch_badge_page>)
       answer_for_pushes(what);
+    else if constexpr (std::is_same_v<Fetch, fetch_reaction_news>)
+      on_fetch_reaction_news(what);
     else if constexpr (std::is_same_v<Fetch, fetch_named_values>)
       respond(what, named_values_of(what));
     else if constexpr (std::is_same_v<Fetch, browse>)

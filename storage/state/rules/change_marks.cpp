@@ -38,9 +38,14 @@ bool change_marks::are_kept() const {
 
 void change_marks::report(chat_change::kind what, const channel_key& channel,
                           std::string uid) const {
+  if (state_.reported_changes != nullptr)
+    report({what, channel, std::move(uid)});
+}
+
+void change_marks::report(chat_change x) const {
   auto* to = state_.reported_changes;
-  if (to != nullptr && are_kept() && !is_command_channel(channel.id))
-    to->push_back({what, channel, std::move(uid)});
+  if (to != nullptr && are_kept() && !is_command_channel(x.channel.id))
+    to->push_back(std::move(x));
 }
 
 // -- channels -----------------------------------------------------------------
@@ -67,8 +72,8 @@ result<void> change_marks::expiry(const channel_key& channel) {
   return mark(channel, &channel_row::extras);
 }
 
-void change_marks::reactions(const channel_key& channel) {
-  report(chat_change::kind::reactions, channel);
+void change_marks::reactions(const channel_key& channel, std::uint32_t number) {
+  report({chat_change::kind::reactions, channel, {}, {}, number - 1});
 }
 
 void change_marks::pins(const channel_key& channel) {

@@ -35,7 +35,8 @@ public:
   result<void> expiry(const channel_key& channel);
 
   /// Only makes the notice, because `reaction_state_row` has the position.
-  void reactions(const channel_key& channel);
+  /// `number` is the reaction number of the change.
+  void reactions(const channel_key& channel, std::uint32_t number);
 
   /// Only makes the notice, because `pin_state_row` has the position.
   void pins(const channel_key& channel);
@@ -101,6 +102,7 @@ private:
   result<void> end_cursors(std::string_view uid, std::uint64_t before);
   void report(chat_change::kind what, const channel_key& channel,
               std::string uid = {}) const;
+  void report(chat_change x) const;
 
   state& state_;
   raft::log_index index_;

@@ -49,6 +49,7 @@ it('shows a reaction in a notice, the catch-up, the feed and history', async (t)
   const notice = await eventually(() =>
     device.recvs.find((x) => x.text.includes('syncMessageReaction')), 'the notice');
   assert.deepEqual(JSON.parse(notice.text).param, chat);
+  assert.deepEqual(brief(JSON.parse(notice.text).feed.reactions), ['1 ann 👍']);
   const [row] = (await ben.ok('/conversation/sync', { cursor, msg_count: 1 })).conversations;
   assert.deepEqual([row.changes, row.reaction_seq, row.unread, brief(row.recents[0].reactions)],
     [['reactions'], 1, 1, ['1 ann 👍']]);

@@ -24,6 +24,21 @@ TEST(client_pace_test, reports_marks_later_after_a_slow_response) {
   EXPECT_EQ(x.due(0), 2 * pace_second);
 }
 
+TEST(client_pace_test, reads_reactions_after_a_gap_or_a_notice_without_rows) {
+  using carried = reaction_pace::carried;
+  reaction_pace x;
+  EXPECT_FALSE(x.on_notice(carried{0, 2}));
+  EXPECT_TRUE(x.on_notice(carried{3, 4}));
+  EXPECT_EQ(x.position(), 2U);
+  EXPECT_FALSE(x.on_notice(carried{4, 5}));
+  EXPECT_FALSE(x.on_response(4));
+  EXPECT_EQ(x.position(), 5U);
+  EXPECT_TRUE(x.on_notice({}));
+  EXPECT_FALSE(x.on_notice({}));
+  EXPECT_TRUE(x.on_response(6));
+  EXPECT_FALSE(x.on_response(7));
+}
+
 TEST(client_pace_test, checks_receipts_less_and_less_often) {
   receipt_pace x;
   std::vector<int> minutes;

@@ -2,7 +2,7 @@
 
 #include "actors/http/api/blocks/blocked_users.hpp"
 #include "actors/node_api/unread.hpp"
-#include "messages/reactions/emoji.hpp"
+#include "actors/services/notices/notice_message.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -46,18 +46,6 @@ std::string mention_json(const keyed::mention_row& x) {
 }
 
 } // namespace
-
-std::string reaction_json(const keyed::reaction_row& x) {
-  return json_object{}
-    .text("message_id", std::to_string(x.message_id))
-    .number("message_seq", x.seq)
-    .text("uid", x.uid)
-    .text("emoji", shown_emoji(x.emoji))
-    .number("seq", x.number)
-    .number("is_deleted", x.removed ? 1 : 0)
-    .number("created_at", x.time / 1'000)
-    .end();
-}
 
 waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
                                     std::span<const stored_message> messages,

@@ -3,16 +3,12 @@
 #include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/brief_form.hpp"
-#include "messages/tables/reaction_tables.hpp"
 
 #include <span>
 #include <string>
 
 /// Shows reactions in messages, and mentions in conversations.
 namespace jindou::actors::http {
-
-/// Writes a reaction as the feed and a message show it.
-std::string reaction_json(const keyed::reaction_row& x);
 
 /// Adds the member `reactions` to `to`, for each message that has any. Beyond
 /// the limit of `form`, it adds their counts instead.

@@ -123,7 +123,7 @@ result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
   rows.put(
     keyed::reaction_feed_row{x.channel, x.number, x.seq, x.removed, x.uid});
   res_.changed = x.number;
-  marks_.reactions(x.channel);
+  marks_.reactions(x.channel, x.number);
   return {};
 }
 

@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -109,6 +110,21 @@ TEST_F(notice_schedule_test, merges_the_receipts_of_a_chat) {
   schedule.add({chat_change::kind::receipts, {2, "a"}, {}, later}, at(1));
   EXPECT_FALSE(schedule.take(at(999)));
   EXPECT_EQ(schedule.take(at(1'000)).value_or(chat_change{}).raised, later);
+}
+
+TEST_F(notice_schedule_test, merges_reactions_from_the_first_unsent_one) {
+  const auto react = [this](std::uint32_t after, int ms) {
+    schedule.add({chat_change::kind::reactions, {2, "a"}, {}, {}, after},
+                 at(ms));
+  };
+  react(4, 0);
+  EXPECT_EQ(schedule.take(at(0)).value_or(chat_change{}).reactions_after, 4U);
+  react(5, 1);
+  react(6, 2);
+  EXPECT_FALSE(schedule.take(at(999)));
+  const auto merged = schedule.take(at(1'000));
+  EXPECT_EQ(merged.value_or(chat_change{}).reactions_after, 5U);
+  EXPECT_FALSE(schedule.take(at(2'000)));
 }
 
 TEST_F(notice_schedule_test, shortens_only_the_interval_of_receipts) {

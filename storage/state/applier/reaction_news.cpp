@@ -1,0 +1,172 @@
+#include "storage/state/applier/reaction_news.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/users/read_rule.hpp"
+#include "storage/state/applier/reader_ranges.hpp"
+#include "storage/state/formats/rows.hpp"
+#include "storage/state/reads/observer_reads.hpp"
+#include "storage/state/reads/reaction_reads.hpp"
+#include "storage/state/reads/table_reads.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+using changed_reactions = std::vector<keyed::reaction_row>;
+
+/// Has one bit for each of the changed reactions.
+using reaction_mask = std::uint32_t;
+static_assert(fetch_reaction_news::rows_max <= 32);
+
+/// What the channel's own replica says. `news` has no audiences yet.
+struct unfiltered_news {
+  reaction_news news = {};
+  changed_reactions rows = {};
+  std::vector<std::string> readers = {};
+};
+
+result<void> add_group_readers(const fetch_reaction_news& what, state& of,
+                               unfiltered_news& to) {
+  constexpr auto list = command::list::subscriber;
+  const auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  const auto& row = (*found)->row;
+  const auto count = row.counts[static_cast<std::size_t>(list)];
+  if (count > fetch_reaction_news::members_max)
+    return {};
+  if (what.after_member.empty()) {
+    auto observers = observers_of(of, row);
+    if (!observers)
+      return observers.error();
+    to.readers = *std::move(observers);
+  }
+  auto members = members_after(of.rows(), row.chan_no, list, what.after_member,
+                               fetch_reaction_news::page_size);
+  if (!members)
+    return members.error();
+  if (members->size() == fetch_reaction_news::page_size)
+    to.news.next = members->back().uid;
+  for (auto& x : *members)
+    to.readers.push_back(std::move(x.uid));
+  to.news.members = count;
+  to.news.fits = true;
+  return {};
+}
+
+result<unfiltered_news> unfiltered_news_of(const fetch_reaction_news& what,
+                                           state& of,
+                                           message_lifetimes* lifetimes) {
+  const fetch_reaction_feed feed{
+    what.channel, what.after, fetch_reaction_news::rows_max, 0, {}};
+  auto page = view_of(feed, of, lifetimes);
+  if (!page)
+    return page.error();
+  // After the row of an erasure, a client must read the message anyway.
+  const auto is_erasure = [](const auto& x) { return x.uid.empty(); };
+  if (page->passed < page->latest || what.after > page->latest
+      || std::ranges::any_of(page->rows, is_erasure))
+    return unfiltered_news{};
+  unfiltered_news res{{.latest = page->latest}, std::move(page->rows)};
+  if (what.channel.type == channel_type::group) {
+    if (auto done = add_group_readers(what, of, res); !done)
+      return done.error();
+  } else if (const auto ends = split_channel_id(what.channel.id);
+             ends && has_two_ends(what.channel)) {
+    res.readers.emplace_back(ends->first);
+    if (ends->second != ends->first)
+      res.readers.emplace_back(ends->second);
+    res.news.fits = true;
+  }
+  return res;
+}
+
+/// Returns the reactions of the users whom `uid` has blocked.
+result<reaction_mask> blocked_reactions(state& of, const std::string& uid,
+                                        const changed_reactions& all) {
+  constexpr auto deny = command::list::deny;
+  reaction_mask res = 0;
+  const auto found = of.channels().find(channel_type::person, uid);
+  if (!found)
+    return found.error();
+  if (*found == nullptr
+      || (*found)->row.counts[static_cast<std::size_t>(deny)] == 0)
+    return res;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const auto blocked
+      = of.rows().has<member_row>((*found)->row.chan_no, deny, all[i].uid);
+    if (!blocked)
+      return blocked.error();
+    res |= *blocked ? 1U << i : 0U;
+  }
+  return res;
+}
+
+/// Errors: `errc::not_subscribed` if the user may not read the channel.
+jindou::result<reaction_mask> hidden_reactions(const fetch_reaction_news& what,
+                                               const std::string& uid,
+                                               const changed_reactions& all,
+                                               served_replicas& replicas) {
+  const fetch_reader_ranges query{uid, {what.channel}, what.since_join, {}};
+  const auto ranges = reader_ranges_of(query, replicas);
+  if (!ranges)
+    return ranges.error();
+  const auto& range = ranges->front();
+  if (range.access != errc::none)
+    return range.access;
+  reaction_mask res = 0;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (all[i].seq <= std::max(range.deleted_at, range.joined_after))
+      res |= 1U << i;
+  if (!what.with_blocks)
+    return res;
+  const auto blocked
+    = replicas.read(data_owner::channel(channel_type::person, uid),
+                    [&](state& of) { return blocked_reactions(of, uid, all); });
+  if (!blocked)
+    return blocked.error();
+  return res | *blocked;
+}
+
+} // namespace
+
+/// The read rule is checked last, so a reader gets nothing from after a
+/// removal.
+jindou::result<reaction_news> reaction_news_of(const fetch_reaction_news& what,
+                                               served_replicas& replicas,
+                                               message_lifetimes* lifetimes) {
+  const auto held = replicas.hold();
+  auto found = replicas.read(owner_of(what), [&](state& of) {
+    return unfiltered_news_of(what, of, lifetimes);
+  });
+  if (!found)
+    return found.error();
+  std::map<reaction_mask, std::vector<std::string>> by_hidden;
+  for (auto& uid : found->readers) {
+    if (!what.is_online(uid))
+      continue;
+    const auto hidden = hidden_reactions(what, uid, found->rows, replicas);
+    if (hidden)
+      by_hidden[*hidden].push_back(std::move(uid));
+    else if (hidden.error() != errc::not_subscribed)
+      return hidden.error();
+  }
+  for (auto& [hidden, uids] : by_hidden) {
+    auto& to = found->news.audiences.emplace_back();
+    to.uids = std::move(uids);
+    for (std::size_t i = 0; i < found->rows.size(); ++i)
+      if ((hidden & (1U << i)) == 0)
+        to.rows.push_back(found->rows[i]);
+  }
+  return std::move(found->news);
+}
+
+} // namespace jindou::storage
