@@ -13,7 +13,8 @@ const numbered = (stem, count) => Array.from({ length: count }, (_, i) => stem +
 let node;
 before(async () => {
   node = await NodeProcess.start(clientApiOn, '--cluster.groups=4', '--moderation.on=true',
-    '--client-api.history=since-join', '--client-api.calls-per-second=0', '--auth.tenant-separator=:');
+    '--client-api.history=since-join', '--client-api.calls-per-second=0',
+    '--client-api.closed-on', '--client-api.tenant-separator=:');
 });
 after(() => node.discard());
 
@@ -88,12 +89,12 @@ it('shows each reader of a group what the feed shows, and nothing to others', as
 });
 
 it('names a one-to-one chat after the peer, and hides its deleted messages', async (t) => {
-  const [cem, dan] = await connect(t, 'cem', 'dan');
+  const [cem, dan] = await connect(t, 'a:cem', 'a:dan');
   const message = await post(peer(dan), cem.uid);
   await dan.ok('/conversations/delete', peer(cem));
   await cem.ok('/reaction/set', { ...message, emoji: '👍' });
   await sendAll();
-  assert.deepEqual([await carried(cem, peer(dan)), await carried(dan, peer(cem))], [['cem 👍'], []]);
+  assert.deepEqual([await carried(cem, peer(dan)), await carried(dan, peer(cem))], [['a:cem 👍'], []]);
 });
 
 it('leaves out what has ended while a notice waited', async (t) => {
