@@ -85,7 +85,7 @@ export class Rig {
   async start(node) {
     if (node.exit && node.exit.signal !== 'SIGKILL' && node.exit.code !== 0)
       throw new Error(`node ${node.id} has ended: ${node.output.slice(-2_000)}`);
-    this.logs += `-- node ${node.id}, APPLIERS=${node.appliers}\n${node.output}`;
+    this.logs += `-- node ${node.id}, APPLIERS=${node.appliers ?? ''}\n${node.output}`;
     node.starting = true;
     await node.run();
     node.starting = false;
@@ -123,7 +123,7 @@ export class Rig {
     for (const x of this.links)
       x.close();
     for (const x of this.all) {
-      this.logs += `-- node ${x.id}, APPLIERS=${x.appliers}\n${x.output}`;
+      this.logs += `-- node ${x.id}, APPLIERS=${x.appliers ?? ''}\n${x.output}`;
       x.machine.discard();
     }
   }

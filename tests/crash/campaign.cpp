@@ -1,5 +1,7 @@
 #include "tests/crash/campaign.hpp"
 
+#include "tests/support/appliers.hpp"
+
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
@@ -59,7 +61,7 @@ void campaign::run() {
   for (std::size_t round = 0; round < setup_.rounds && good(); ++round) {
     if (round > 0 && rng_() % 4 == 0)
       kill_while_starting();
-    node_process node{node_};
+    node_process node{next_start()};
     if (!start(node))
       return;
     make_rooms();
@@ -69,20 +71,26 @@ void campaign::run() {
   }
   if (!good())
     return;
-  node_process node{node_};
+  node_process node{next_start()};
   if (start(node))
     end_in_order(node);
   if (!good())
     return;
-  node_process last{node_};
+  node_process last{next_start()};
   if (start(last))
     read_back(true);
 }
 
 // -- the node -----------------------------------------------------------------
 
+/// The number of appliers may differ between the starts of a node.
+const node_setup& campaign::next_start() {
+  node_.appliers = test::appliers_for(rng_());
+  return node_;
+}
+
 void campaign::kill_while_starting() {
-  node_process node{node_};
+  node_process node{next_start()};
   std::this_thread::sleep_for(milliseconds{rng_() % 80});
   node.kill_9();
   ++kills_;

@@ -44,6 +44,7 @@ public:
 
 private:
   void kill_while_starting();
+  const node_setup& next_start();
   bool start(node_process& node);
   void make_rooms();
   void read_back(bool whole);

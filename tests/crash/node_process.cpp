@@ -1,9 +1,12 @@
 #include "tests/crash/node_process.hpp"
 
+#include "tests/support/appliers.hpp"
+
 #include <arpa/inet.h>
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
 #include <fcntl.h>
 #include <netinet/in.h>
@@ -58,6 +61,7 @@ std::vector<std::string> arguments_of(const node_setup& x) {
     "--auth.token-auth-on=false",
     "--auth.disable-encryption=true",
     "--log.level=warn",
+    "--scheduler.max-threads=" + std::to_string(test::workers_for(x.appliers)),
     // Cuts, folds and checkpoints must be under way when the process dies.
     "--storage.cut-age=40ms",
     "--storage.fold-age=200ms",
@@ -70,6 +74,7 @@ std::vector<std::string> arguments_of(const node_setup& x) {
                     O_WRONLY | O_CREAT | O_APPEND, 0600);
   ::dup2(::open("/dev/null", O_WRONLY), 1); // the banner
   ::dup2(log, 2);
+  ::dprintf(log, "-- start with APPLIERS=%zu\n", setup.appliers);
   ::setenv("JINDOU_MUTANT", setup.mutant.c_str(), 1);
   auto words = arguments_of(setup);
   std::vector<char*> argv;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <sys/types.h>
@@ -21,6 +22,7 @@ struct node_setup {
   std::string folder; // data and log go here
   node_ports ports;
   std::string mutant; // JINDOU_MUTANT of the child; empty = none
+  std::size_t appliers = 1;
 };
 
 /// One run of a real node.

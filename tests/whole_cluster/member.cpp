@@ -122,7 +122,7 @@ member::member(timeline& time, const scheduling& turns,
     : id(options.config.node.id),
       data_dir(options.config.node.data_dir),
       started(time.now()),
-      life(time, turns) {
+      life(time, turns, options.appliers) {
   life.run([&] { parts_ = std::make_unique<parts>(time, life, options); });
   start_transport(time, options);
   poll_requests(options.exit);
@@ -189,7 +189,7 @@ void member::quarantine(group_id group) {
     auto work = std::make_shared<storage::cut_work>();
     work->what = storage::state_change::kind::aside;
     work->group = group;
-    work->from = replicas.applier();
+    work->from = replicas.appliers().of_group(group);
     caf::anon_send(caf::actor_cast<log_writer_actor>(replicas.writer()),
                    cut_work_ptr{std::move(work)});
   });

@@ -23,6 +23,8 @@ struct api_request;
 struct surroundings;
 
 struct member_options {
+  /// The node has at most one applier for each data group.
+  std::size_t appliers = 1;
   option_values config;
   defect broken = defect::none;
   /// If it is not null, the node has the manager API and the services that

@@ -1,18 +1,29 @@
 #include "tests/whole_cluster/process.hpp"
 
+#include "tests/support/appliers.hpp"
+
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
 #include <caf/scheduler/test_coordinator.hpp>
 #include <caf/scoped_execution_unit.hpp>
 
+#include <stdexcept>
 #include <utility>
 
 namespace jindou::whole {
 
 struct process::actors {
+  /// The test coordinator starts no workers. Their number only decides that of
+  /// the appliers, and would otherwise depend on the machine's cores.
+  explicit actors(std::size_t appliers)
+      : system(config.set("scheduler.policy", caf::atom("testing"))
+                 .set("scheduler.max-threads", test::workers_for(appliers))) {
+    if (scheduler.num_workers() != test::workers_for(appliers))
+      throw std::logic_error{"the number of workers is not that of the test"};
+  }
+
   caf::actor_system_config config;
-  caf::actor_system system{
-    config.set("scheduler.policy", caf::atom("testing"))};
+  caf::actor_system system;
   caf::scheduler::test_coordinator& scheduler
     = dynamic_cast<caf::scheduler::test_coordinator&>(system.scheduler());
   caf::scoped_execution_unit context{&system};
@@ -25,8 +36,8 @@ struct process::actors {
   }
 };
 
-process::process(timeline& time, const scheduling& turns)
-    : time_(time), turns_(turns), actors_(std::make_unique<actors>()) {
+process::process(timeline& time, const scheduling& turns, std::size_t appliers)
+    : time_(time), turns_(turns), actors_(std::make_unique<actors>(appliers)) {
   // nop
 }
 

@@ -4,6 +4,7 @@
 
 #include <caf/fwd.hpp>
 
+#include <cstddef>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -27,7 +28,7 @@ struct scheduling {
 /// any more, not even destructors.
 class process {
 public:
-  process(timeline& time, const scheduling& turns);
+  process(timeline& time, const scheduling& turns, std::size_t appliers);
   process(const process&) = delete;
   ~process();
 

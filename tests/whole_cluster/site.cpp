@@ -1,6 +1,7 @@
 #include "tests/whole_cluster/site.hpp"
 
 #include "cluster/link/frame.hpp"
+#include "tests/support/appliers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -135,6 +136,7 @@ void site::start(node_id id) {
   x.config.node.data_dir = fmt::format("{}/{}", folder_, lives_.size());
   x.broken = id == node_count ? broken_ : defect::none;
   x.services = drawn_.services;
+  x.appliers = test::appliers_for(time_.below(UINT64_MAX));
   auto former = std::exchange(data_dirs_[id], x.config.node.data_dir);
   if (!former.empty())
     std::filesystem::copy(former, x.config.node.data_dir);
@@ -148,7 +150,7 @@ void site::start(node_id id) {
     carry(on, id, [on](peer_transport& to) { to.closed(on, "closed"); });
   };
   x.exit = [this, id](bool restart) { on_exit(node(id), restart); };
-  time_.note(fmt::format("node {} starts", id));
+  time_.note(fmt::format("node {} starts with APPLIERS={}", id, x.appliers));
   nodes_[id] = &lives_.emplace_back(time_, drawn_.turns, x);
 }
 

@@ -1,3 +1,4 @@
+#include "tests/support/appliers.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/whole_cluster/deletion/long_run.hpp"
 #include "tests/whole_cluster/world.hpp"
@@ -99,7 +100,7 @@ std::map<std::string, std::uint64_t> run_seeds(std::uint64_t seeds,
     if (number_in("JINDOU_VERBOSE", 0) != 0)
       std::cout << x.output;
     if (!x.good)
-      ADD_FAILURE() << x.tagged("[violated] ")
+      ADD_FAILURE() << x.tagged("[violated] ") << test::appliers_prefix()
                     << "JINDOU_VERBOSE=1 JINDOU_SEEDS=1 JINDOU_FIRST_SEED="
                     << seed;
     std::istringstream counts{x.tagged("[count] ")};

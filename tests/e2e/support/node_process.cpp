@@ -1,11 +1,15 @@
 #include "tests/e2e/support/node_process.hpp"
 
+#include "tests/support/appliers.hpp"
+
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <arpa/inet.h>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
+#include <iostream>
 #include <netinet/in.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -28,6 +32,18 @@ bool readable(int fd) {
   return poll(&p, 1, 60'000) > 0;
 }
 
+/// A test's own number of workers wins.
+void choose_appliers(std::vector<std::string>& options) {
+  const std::string flag = "--scheduler.max-threads=";
+  if (std::ranges::any_of(options,
+                          [&](const auto& x) { return x.starts_with(flag); }))
+    return;
+  const auto* suite = testing::UnitTest::GetInstance()->current_test_suite();
+  const auto appliers = appliers_for(suite->name());
+  std::cout << "start with APPLIERS=" << appliers << '\n';
+  options.push_back(flag + std::to_string(workers_for(appliers)));
+}
+
 } // namespace
 
 node_process::node_process(std::vector<std::string> options)
@@ -37,6 +53,7 @@ node_process::node_process(std::vector<std::string> options)
     {"--node.data-dir=" + folder_, "--gateway.tcp-addr=127.0.0.1:0",
      "--gateway.ws-addr=127.0.0.1:0", "--http.addr=127.0.0.1:0",
      "--monitor.addr=127.0.0.1:0", "--inspection.addr=127.0.0.1:0"});
+  choose_appliers(options);
   spawn(std::move(options));
   read_banner();
 }

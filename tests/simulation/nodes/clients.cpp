@@ -37,7 +37,7 @@ clients::clients(environment& env, std::deque<machine>& machines)
 
 bool clients::idle() const {
   return std::all_of(open_.begin(), open_.end(), [](const auto& x) {
-    return x.second.at->threads().applier_hangs_until == never;
+    return x.second.at->threads().appliers_hang_until() == never;
   });
 }
 
@@ -180,7 +180,7 @@ clients::call clients::finish(std::uint64_t request, errc error) {
   env_.time.mark("line full", error == errc::busy);
   env_.time.mark("command waits for its level", error == errc::needs_upgrade);
   auto since = std::max(
-    {x.since, x.at->frozen_until, x.at->threads().applier_hangs_until});
+    {x.since, x.at->frozen_until, x.at->threads().appliers_hang_until()});
   // The Raft host of a single node has no deadlines. Its callers enforce them.
   require(env_.time.now() <= since + patience || env_.time.plan.nodes == 1,
           "L2: a call is answered by its deadline");

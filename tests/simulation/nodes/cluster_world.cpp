@@ -5,6 +5,7 @@
 #include "tests/simulation/nodes/clients.hpp"
 #include "tests/simulation/nodes/nemesis.hpp"
 #include "tests/simulation/report.hpp"
+#include "tests/support/appliers.hpp"
 
 #include <algorithm>
 #include <deque>
@@ -16,11 +17,16 @@ namespace jindou::sim::nodes {
 
 namespace {
 
+plan with_appliers(plan x, std::uint64_t seed) {
+  x.host.appliers = test::appliers_for(seed);
+  return x;
+}
+
 class cluster_world {
 public:
   /// `test` is the gtest filter that a failure prints in its replay command.
   cluster_world(std::uint64_t seed, plan with, const char* test, bool verbose)
-      : env_{{seed, std::move(with), verbose}},
+      : env_{{seed, with_appliers(std::move(with), seed), verbose}},
         where_([=, this] { return describe(seed, test); }) {
     for (group_id g = 0; g < plan_.groups; ++g) {
       env_.logs.emplace_back(time_, g);
@@ -364,7 +370,8 @@ private:
                + std::to_string(time_.now()) + " ms\n";
     for (const auto& x : machines_)
       res += x.describe();
-    return res + "  replay: JINDOU_REPLAY=" + std::to_string(seed)
+    return res + "  replay: APPLIERS=" + std::to_string(plan_.host.appliers)
+           + " JINDOU_REPLAY=" + std::to_string(seed)
            + " build/tests/test_simulation --gtest_filter='" + test + "'";
   }
 

@@ -106,7 +106,7 @@ void nemesis::strike(machine& x) {
     x.threads().store().failing = true;
     return;
   case trouble::applier_hangs:
-    return prolong(x.threads().applier_hangs_until, until);
+    return hang_applier(x, until);
   case trouble::clock_jumps:
     return jump_clock(x, chance);
   case trouble::lead_moves:
@@ -147,6 +147,13 @@ void nemesis::fill_disk(machine& x, millis until) {
     prolong(x.short_of_space_until, until);
   if (way >= 1)
     prolong(x.threads().store().full_until, until);
+}
+
+void nemesis::hang_applier(machine& x, millis until) {
+  const auto& plan = env_.time.plan;
+  const auto has_several = plan.host.appliers > 1 && plan.groups > 1;
+  const auto group = has_several ? any_group() : group_id{0};
+  x.threads().hang_applier(group, until);
 }
 
 void nemesis::move_lead(machine& asked) {
@@ -198,7 +205,7 @@ void nemesis::break_for_good(machine& x) {
   else if (way == 3)
     x.threads().writer_hangs_until = never;
   else if (way == 4)
-    x.threads().applier_hangs_until = never;
+    hang_applier(x, never);
   else
     x.short_of_space_until = never;
   if (way == 6)

@@ -46,6 +46,7 @@ private:
   void blackout(millis until);
   void tangle(millis until);
   void fill_disk(machine& x, millis until);
+  void hang_applier(machine& x, millis until);
   void move_lead(machine& asked);
 
   environment& env_;

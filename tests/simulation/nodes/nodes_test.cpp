@@ -1,5 +1,6 @@
 #include "tests/simulation/nodes/cluster_world.hpp"
 #include "tests/simulation/setting.hpp"
+#include "tests/support/appliers.hpp"
 
 #include <gtest/gtest.h>
 
@@ -37,6 +38,8 @@ situations wanted_in(tier stores) {
                  "snapshot in several chunks",
                  "snapshot replaces a log",
                  "upgrade finalized"};
+  if (test::given_appliers() != "1")
+    res.insert("one applier hangs, another works");
   if (stores == tier::sqlite)
     res.insert({"journal folded", "power lost in a write",
                 "start with a quarantined replica"});

@@ -1,10 +1,12 @@
 #include "tests/simulation/nodes/store_threads.hpp"
 
+#include "messages/scheduling/parallel_parts.hpp"
 #include "storage/snapshots/snapshot_sender.hpp"
 #include "storage/state/rules/apply.hpp"
 #include "tests/simulation/report.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <string>
 #include <utility>
 #include <variant>
@@ -29,9 +31,13 @@ store_threads::store_threads(environment& env, node_id node, ports with)
       node_(node),
       ports_(std::move(with)),
       writer_(env.time.add([this] { write(); }, ports_.frozen_until)),
-      applier_(env.time.add([this] { apply(); }, ports_.frozen_until)),
       reader_(env.time.add([this] { fetch(); }, ports_.frozen_until)),
-      copier_(env.time.add([this] { copy(); }, ports_.frozen_until)) {
+      copier_(env.time.add([this] { copy(); }, ports_.frozen_until)),
+      // An applier without a group would never run.
+      appliers_(std::min<std::size_t>(env.time.plan.host.appliers,
+                                      env.time.plan.groups)) {
+  for (auto& x : appliers_)
+    x.turn = env.time.add([this, &x] { apply(x); }, ports_.frozen_until);
   format();
 }
 
@@ -105,7 +111,8 @@ void store_threads::close(bool power_lost) {
     write();
   versions_ = nullptr;
   batches_.clear();
-  orders_.clear();
+  for (auto& x : appliers_)
+    x.orders.clear();
   fetches_.clear();
   copies_.clear();
   store_->close(power_lost);
@@ -168,8 +175,11 @@ void store_threads::take(cluster::host_output& from) {
   auto& time = env_.time;
   if (batches_.empty() && !from.write.empty())
     time.within(time.plan.job, writer_);
-  if (!from.apply.empty())
-    time.within(time.plan.lag, applier_);
+  for (const auto& to : appliers_)
+    if (std::ranges::any_of(from.apply, [&](const auto& x) {
+          return &applier_of(x->group) == &to;
+        }))
+      time.within(time.plan.lag, to.turn);
   if (!from.fetch.empty())
     time.at(time.now() + time.chance.between(1, time.plan.job), reader_);
   if (!from.snapshots.empty())
@@ -179,7 +189,7 @@ void store_threads::take(cluster::host_output& from) {
   for (auto& x : from.write)
     batches_.push_back(std::move(x));
   for (auto& x : from.apply)
-    orders_.push_back(std::move(x));
+    applier_of(x->group).orders.push_back(x);
   for (const auto& x : from.fetch)
     fetches_.push_back(x);
   require(batches_.size() <= time.plan.host.flush.in_flight_max,
@@ -226,13 +236,29 @@ void store_threads::write() {
   ports_.to_host([x = std::move(res)](cluster::host& to) { to.flushed(x); });
 }
 
-// -- applier and reader -------------------------------------------------------
+// -- appliers and reader ------------------------------------------------------
 
-void store_threads::apply() {
-  if (env_.time.now() < applier_hangs_until)
-    return env_.time.at(applier_hangs_until, applier_);
-  for (; versions_ != nullptr && !orders_.empty(); orders_.pop_front()) {
-    storage::apply_progress x{orders_.front()};
+store_threads::applier& store_threads::applier_of(group_id group) {
+  return appliers_.at(applier_of_group(group, env_.time.plan.host.appliers));
+}
+
+void store_threads::hang_applier(group_id group, millis until) {
+  auto& x = applier_of(group);
+  x.hangs_until = std::max(x.hangs_until, until);
+}
+
+millis store_threads::appliers_hang_until() const {
+  return std::ranges::max_element(appliers_, {}, &applier::hangs_until)
+    ->hangs_until;
+}
+
+void store_threads::apply(applier& by) {
+  if (env_.time.now() < by.hangs_until)
+    return env_.time.at(by.hangs_until, by.turn);
+  for (; versions_ != nullptr && !by.orders.empty(); by.orders.pop_front()) {
+    env_.time.mark("one applier hangs, another works",
+                   env_.time.now() < appliers_hang_until());
+    storage::apply_progress x{by.orders.front()};
     while (!x.done())
       if (!apply_next(x))
         return;
@@ -314,8 +340,9 @@ void store_threads::fetch() {
 void store_threads::copy() {
   if (env_.time.now() < writer_hangs_until)
     return env_.time.at(writer_hangs_until, copier_);
-  // Earlier requests to the applier are for the replica that may be replaced.
-  apply();
+  // Earlier requests to an applier are for the replica that may be replaced.
+  for (auto& x : appliers_)
+    apply(x);
   fetch();
   const snapshot_port port{
     [this](const auto& x, const auto& to) { to->answer(read_chunk(x)); },
@@ -329,11 +356,13 @@ void store_threads::copy() {
       ports_.to_host(std::move(x));
   };
   for (auto& x : std::exchange(copies_, {})) {
-    // Only an installation needs the applier.
-    if (env_.time.now() < applier_hangs_until
-        && std::holds_alternative<snapshot_install>(x)) {
+    // Only an installation needs an applier, which is that of its group.
+    const auto* last = std::get_if<snapshot_install>(&x);
+    const auto until
+      = last == nullptr ? 0 : applier_of(last->group).hangs_until;
+    if (env_.time.now() < until) {
       copies_.push_back(std::move(x));
-      env_.time.at(applier_hangs_until, copier_);
+      env_.time.at(until, copier_);
     } else if (versions_ != nullptr) {
       cluster::host::call_store(port, std::move(x), post);
     }

@@ -20,7 +20,7 @@ namespace jindou::sim::nodes {
 /// A message in the mailbox of a Raft host, written as a call to the host.
 using host_input = std::function<void(cluster::host&)>;
 
-/// Simulates the log writer, the applier and the log reader of one node. Each
+/// Simulates the log writer, the appliers and the log reader of one node. Each
 /// runs with its own random delays. They report all their work to the checkers.
 class store_threads {
 public:
@@ -83,17 +83,30 @@ public:
     return *store_;
   }
 
-  millis writer_hangs_until = 0, applier_hangs_until = 0;
+  /// Stops the applier of `group` until the time `until`. The others go on.
+  void hang_applier(group_id group, millis until);
+
+  /// Returns the time from which no applier hangs.
+  millis appliers_hang_until() const;
+
+  millis writer_hangs_until = 0;
   /// True if the running program stands for release 0.2.0.
   bool old_program = false;
   /// True if the Raft host has a member list, so that the log can be trimmed.
   bool has_list = false;
 
 private:
+  struct applier {
+    timeline::timer turn = 0;
+    std::deque<apply_order_ptr> orders{};
+    millis hangs_until = 0;
+  };
+
   void format();
   void write();
   bool follows(const log_batch& batch) const;
-  void apply();
+  applier& applier_of(group_id group);
+  void apply(applier& by);
   bool apply_next(storage::apply_progress& x);
   void fetch();
   bool is_trimmed(const cluster::group_fetch& x);
@@ -107,14 +120,14 @@ private:
   environment& env_;
   node_id node_;
   ports ports_;
-  timeline::timer writer_, applier_, reader_, copier_;
+  timeline::timer writer_, reader_, copier_;
+  std::vector<applier> appliers_;
   std::string uuid_;
   std::unique_ptr<node_store> store_;
   // The object that tells the node's actors whether their cached data is still
   // valid. Null while the store is closed or has failed.
   cache_validity* versions_ = nullptr;
   std::deque<log_batch> batches_;
-  std::deque<apply_order_ptr> orders_;
   std::deque<cluster::group_fetch> fetches_;
   // For each Raft group, the serial number of the last completed log write.
   std::vector<std::uint64_t> jobs_;

@@ -158,6 +158,30 @@ TEST_F(lead_placement_test, replaces_a_leader_whose_applier_hangs) {
   EXPECT_EQ(*waiting, errc::none);
 }
 
+TEST(silent_applier_test, is_detected_while_the_other_appliers_work) {
+  host_limits limits;
+  limits.appliers = 4;
+  test::member_world world{4, limits};
+  world.form_cluster();
+  // Node 1 leads the groups 0 and 3, which have different appliers.
+  const auto work_for = [&](int ms) {
+    for (; ms > 0; ms -= 50) {
+      world.propose(3, 1, {"a"});
+      world.propose(3, 3, {"b"});
+      world.run(50);
+    }
+  };
+  work_for(3'000);
+  ASSERT_EQ(world.leaders(), "1231");
+  world[1].hanging_group = 3;
+  const auto stuck = world.history(1, 3);
+  work_for(3'000);
+  EXPECT_EQ(world.history(1, 3), stuck);
+  EXPECT_EQ(world.history(1, 1), std::string(120, 'a'));
+  EXPECT_EQ(world.leaders().find_first_of("1-"), std::string::npos)
+    << world.leaders();
+}
+
 TEST_F(lead_placement_test, replaces_a_leader_whose_clock_is_hours_ahead) {
   world[1].clock_lead = 7'200'000;
   world.run(200);

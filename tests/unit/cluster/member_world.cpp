@@ -3,6 +3,7 @@
 #include "messages/log/commands/command.hpp"
 #include "messages/raft/membership.hpp"
 #include "messages/raft/target_level.hpp"
+#include "messages/scheduling/parallel_parts.hpp"
 
 #include <gtest/gtest.h>
 
@@ -222,8 +223,26 @@ bool member_world::turn(node_id id) {
   auto busy = !out.send.empty() || !out.fetch.empty() || !out.snapshots.empty();
   for (; !x.disk_hangs && !x.writes.empty(); busy = true)
     write(x);
-  for (; !x.applier_hangs && !x.apply_requests.empty(); busy = true)
-    apply(x);
+  return apply_all(x) || busy;
+}
+
+/// Returns true if an applier has had something to do.
+bool member_world::apply_all(model_member& x) {
+  const auto hangs = [&](group_id group) {
+    return x.applier_hangs
+           || (x.hanging_group
+               && applier_of_group(group, limits_.appliers)
+                    == applier_of_group(*x.hanging_group, limits_.appliers));
+  };
+  auto busy = false;
+  for (auto& request : std::exchange(x.apply_requests, {})) {
+    if (hangs(request->group)) {
+      x.apply_requests.push_back(std::move(request));
+    } else {
+      apply(x, *request);
+      busy = true;
+    }
+  }
   return busy;
 }
 
@@ -259,20 +278,18 @@ void member_world::write(model_member& x) {
   x.host->flushed(done);
 }
 
-void member_world::apply(model_member& x) {
-  auto request = std::move(x.apply_requests.front());
-  x.apply_requests.pop_front();
-  auto g = request->group;
-  auto index = request->first - 1;
+void member_world::apply(model_member& x, const apply_order& request) {
+  auto g = request.group;
+  auto index = request.first - 1;
   member_list_ptr list;
   feature_level target = 0;
-  for (const auto& item : request->items) {
+  for (const auto& item : request.items) {
     EXPECT_EQ(item.pos, x.places[g][++index]);
     if (auto stored = apply_record(x, g, item.record))
       list = stored;
     target = target_level_in(item.record.span()).value_or(target);
   }
-  for (const auto& who : request->origins)
+  for (const auto& who : request.origins)
     if (who.behind == 0)
       answer(who.request, errc::none);
   x.host->applied({g, index, index, x.digest, list, target});

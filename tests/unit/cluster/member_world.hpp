@@ -36,6 +36,8 @@ struct model_member {
   std::uint64_t clock_lead = 0;
   std::uint64_t digest = 1;
   bool disk_hangs = false, disk_refuses = false, applier_hangs = false;
+  /// The applier of this group hangs, but the node's other appliers do not.
+  std::optional<group_id> hanging_group;
   bool unreadable = false;
   /// Delays the batches from and to this node until the next tick.
   bool far = false;
@@ -150,7 +152,8 @@ public:
 private:
   void deliver(node_id from, peer::batch what);
   void write(model_member& x);
-  void apply(model_member& x);
+  bool apply_all(model_member& x);
+  void apply(model_member& x, const apply_order& request);
   snapshot_port store_of(node_id id);
   raft::restored install(model_member& x, const snapshot_install& what);
   void answer(std::uint64_t request, errc error);
