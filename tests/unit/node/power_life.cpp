@@ -1,5 +1,7 @@
 #include "tests/unit/node/power_life.hpp"
 
+#include "tests/support/appliers.hpp"
+
 #include <chrono>
 
 namespace jindou::test {
@@ -34,8 +36,10 @@ void power_life::live(bool to_the_end) {
   if (!to_the_end && random_() % 2 == 0) // in the start or right behind it
     disk_.cut_after(1 + random_() % 60);
   {
-    small_node node{
-      folder_.path(), cluster::wall_clock_ms, {disk_.vfs(), true}};
+    small_node node{folder_.path(),
+                    cluster::wall_clock_ms,
+                    {disk_.vfs(), true},
+                    appliers_for(random_())};
     if (!start_fails(node)) {
       read_back(node);
       send_again(node);

@@ -1,9 +1,11 @@
 #include "tests/unit/node/small_node.hpp"
 
 #include "cluster/slot_table.hpp"
+#include "messages/scheduling/parallel_parts.hpp"
 #include "storage/log/log_writer.hpp"
 #include "storage/log/reader_actor.hpp"
 #include "storage/state/applier/applier.hpp"
+#include "storage/state/applier/applier_team.hpp"
 #include "tests/support/edit_options.hpp"
 
 #include <caf/scoped_actor.hpp>
@@ -47,10 +49,12 @@ small_node::config::config() {
 }
 
 small_node::small_node(const std::string& folder,
-                       std::function<std::uint64_t()> now, small_disk disk)
+                       std::function<std::uint64_t()> now, small_disk disk,
+                       std::size_t appliers)
     : now_(std::move(now)),
       disk_(std::move(disk)),
-      system_(std::make_unique<caf::actor_system>(config_)) {
+      system_(std::make_unique<caf::actor_system>(config_)),
+      appliers_(appliers) {
   spawn_all(folder);
 }
 
@@ -104,11 +108,11 @@ void small_node::spawn_all(const std::string& folder) {
     storage::reading,
     storage::reader_options{
       std::make_shared<storage::reader>(std::move(*reader)), metrics_, fatal}));
-  spawn_applier(folder);
+  spawn_appliers(folder);
   spawn_host();
 }
 
-void small_node::spawn_applier(const std::string& folder) {
+void small_node::spawn_appliers(const std::string& folder) {
   storage::applier_options applying;
   applying.state.path = folder + "/store.db";
   applying.state.vfs = disk_.vfs;
@@ -123,7 +127,14 @@ void small_node::spawn_applier(const std::string& folder) {
   test::edit(applying.config)->storage.fold_age
     = std::chrono::milliseconds{100};
   applying.fatal = [this](const storage::error& why) { on_disk_failed(why); };
-  applier_ = system_->spawn<caf::detached>(storage::applier, applying);
+  applying.team = storage::applier_team::make(applying, appliers_.size());
+  for (; applying.number < appliers_.size(); ++applying.number)
+    appliers_[applying.number]
+      = system_->spawn<caf::detached>(storage::applier, applying);
+}
+
+const applier_actor& small_node::applier_of(group_id group) const {
+  return appliers_[applier_of_group(group, appliers_.size())];
 }
 
 void small_node::spawn_host() {
@@ -139,7 +150,9 @@ void small_node::spawn_host() {
   }
   status_ = std::make_shared<cluster::host_status>();
   hosting.writer = writer_;
-  hosting.appliers.assign(data_groups + 1, applier_);
+  for (group_id g = 0; g <= data_groups; ++g)
+    hosting.appliers.push_back(applier_of(g));
+  hosting.limits.appliers = appliers_.size();
   hosting.metrics = metrics_;
   hosting.now = now_;
   hosting.status = status_;
@@ -184,12 +197,12 @@ result<outcomes> small_node::put(group_id group, const command::any& what) {
 // -- reads --------------------------------------------------------------------
 
 template <class T, class Message>
-result<T> small_node::ask(std::shared_ptr<Message> what) {
+result<T> small_node::ask(group_id group, std::shared_ptr<Message> what) {
   std::promise<result<T>> answer;
   auto res = answer.get_future();
   what->answer
     = make_reply<T>([&](result<T> x) { answer.set_value(std::move(x)); });
-  caf::anon_send(applier_, std::move(what));
+  caf::anon_send(applier_of(group), std::move(what));
   return res.get();
 }
 
@@ -200,20 +213,22 @@ result<history> small_node::read(const channel_key& channel,
   what->range.limit = limits::history_rows_max;
   what->range.which = history_range::order::oldest;
   what->range.own_of = own_of;
-  return ask<history>(std::move(what));
+  return ask<history>(group_of(channel), std::move(what));
 }
 
 result<channel_view> small_node::view(const channel_key& channel) {
   auto what = std::make_shared<fetch_channel>();
   what->channel = channel;
-  return ask<channel_view>(std::move(what));
+  return ask<channel_view>(group_of(channel), std::move(what));
 }
 
 result<user_view> small_node::view(const std::string& uid, int device_flag) {
   auto what = std::make_shared<fetch_user>();
   what->uid = uid;
   what->device_flag = device_flag;
-  return ask<user_view>(std::move(what));
+  const auto group = cluster::slot_table::initial(data_groups)
+                       .group_of(slot_of(hash_of_user(uid)));
+  return ask<user_view>(group, std::move(what));
 }
 
 // -- the end ------------------------------------------------------------------
@@ -240,7 +255,8 @@ void small_node::end(bool in_order) {
     self->receive([](const caf::down_msg&) {});
   };
   end_of(host_);
-  end_of(applier_);
+  for (auto& x : appliers_)
+    end_of(x);
   end_of(writer_);
   for (auto& x : readers_)
     end_of(x);

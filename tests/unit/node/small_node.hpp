@@ -11,6 +11,7 @@
 #include <caf/actor_system_config.hpp>
 
 #include <atomic>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <future>
@@ -41,7 +42,7 @@ public:
   explicit small_node(const std::string& folder,
                       std::function<std::uint64_t()> now
                       = cluster::wall_clock_ms,
-                      small_disk disk = {});
+                      small_disk disk = {}, std::size_t appliers = 1);
   small_node(const small_node&) = delete;
 
   /// Ends in order, unless it has been killed or its disk has failed.
@@ -89,13 +90,14 @@ private:
   storage::store_options store_options_of(const std::string& folder) const;
   void on_disk_failed(const storage::error& why);
   void spawn_all(const std::string& folder);
-  void spawn_applier(const std::string& folder);
+  void spawn_appliers(const std::string& folder);
   void spawn_host();
   group_id group_of(const channel_key& channel) const;
   std::future<result<outcomes>> send(group_id group,
                                      const std::vector<command::any>& what);
+  const applier_actor& applier_of(group_id group) const;
   template <class T, class Message>
-  result<T> ask(std::shared_ptr<Message> what);
+  result<T> ask(group_id group, std::shared_ptr<Message> what);
   void end(bool in_order);
 
   std::function<std::uint64_t()> now_;
@@ -113,7 +115,7 @@ private:
   std::weak_ptr<const storage::log_store> store_;
   log_writer_actor writer_;
   std::vector<reader_actor> readers_;
-  applier_actor applier_;
+  std::vector<applier_actor> appliers_;
   raft_host_actor host_;
 };
 
