@@ -15,13 +15,18 @@ namespace jindou::storage {
 /// Apply needs no old block of the log, so a damaged one costs only who asks.
 /// One with rows comes back from a READER.
 void applier_reads::on_log_page(const log_page_request_ptr& what) {
-  if (what->rows.empty()) {
-    locate_page(replicas_, *what);
-    if (!what->rows.empty())
-      return self_->send(queries_.next_reader(), what);
-  }
-  name_page(replicas_, *what);
-  what->answer->answer(std::move(what->page));
+  if (what->rows.empty())
+    return queries_.run_changing([this, what] {
+      locate_page(replicas_, *what);
+      if (what->rows.empty())
+        respond(*what, std::move(what->page));
+      else if (!replicas_.is_blocked())
+        self_->send(queries_.next_reader(), what);
+    });
+  queries_.run_changing([this, what, next = std::size_t{0}]() mutable {
+    name_page(replicas_, *what, next);
+    respond(*what, std::move(what->page));
+  });
 }
 
 void applier_reads::on_fetch_entries(const fetch_entries_ptr& what) {

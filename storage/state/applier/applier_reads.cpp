@@ -109,19 +109,16 @@ void applier_reads::answer_in_steps(const Fetch& what) {
 
 template <class Verdict, class Fetch>
 void applier_reads::check_messages(const Fetch& what) {
-  std::vector<Verdict> res(what.messages.size());
   auto* lifetimes = begin_step();
-  for (std::size_t i = 0; i < res.size(); ++i) {
-    const auto& x = what.messages[i];
+  auto res = replicas_.each(what.messages, [&](const auto& x) -> Verdict {
     const auto readable
       = replicas_.read(data_owner::channel(x.channel), [&](replica_store& in) {
           return view_of(x, in, lifetimes);
         });
-    if (lifetimes_.exhausted())
-      return queries_.repeat_later();
-    if (readable)
-      res[i] = *readable;
-  }
+    return readable ? *readable : Verdict{};
+  });
+  if (lifetimes_.exhausted())
+    return queries_.repeat_later();
   respond(what, std::move(res));
 }
 
@@ -147,11 +144,9 @@ void applier_reads::on_fetch_origins(const fetch_stream_origins& what) {
 }
 
 void applier_reads::on_fetch_access(const fetch_access& what) {
-  std::vector<errc> res;
-  res.reserve(what.channels.size());
   const auto held = replicas_.hold();
-  for (const auto& channel : what.channels)
-    res.push_back(access_to(channel, what));
+  auto res = replicas_.each(what.channels,
+                            [&](const auto& x) { return access_to(x, what); });
   if (replicas_.dead())
     return respond(what, errc::disk_failed);
   respond(what, std::move(res));
@@ -255,7 +250,7 @@ void applier_reads::on_fetch_unopened(const fetch_unopened_ptr& x) {
     [this, x] { answer_fetch(*x, data_owner::user(x->uids.front())); });
 }
 
-/// The first three change their request or the state, so they run only once.
+/// The first three change their request or the state, so no read is repeated.
 void applier_reads::on_look_up(const look_up_ptr& x) {
   if (auto* page = std::get_if<log_page_request>(&x->what))
     on_log_page({x, page});
@@ -313,17 +308,15 @@ void applier_reads::read_any(const look_up_ptr& x) {
 
 /// A damaged group costs its channels, not the answer.
 void applier_reads::on_fetch_ends(const fetch_ends& what) {
-  std::vector<channel_end> res;
-  res.reserve(what.channels.size());
   auto* lifetimes = begin_step();
-  for (auto& key : what.channels) {
+  auto res = replicas_.each(what.channels, [&](const channel_key& key) {
     const auto found = replicas_.read(data_owner::channel(key), [&](state& in) {
       return end_of(key, in, lifetimes);
     });
-    if (lifetimes_.exhausted())
-      return queries_.repeat_later();
-    res.push_back(found ? *found : channel_end{});
-  }
+    return found ? *found : channel_end{};
+  });
+  if (lifetimes_.exhausted())
+    return queries_.repeat_later();
   if (replicas_.dead())
     return respond(what, errc::disk_failed);
   respond(what, std::move(res));

@@ -44,8 +44,8 @@ public:
 private:
   /// The receiver's code runs here, and must not inherit the rule for reads.
   template <class Fetch, class Value>
-  static void respond(const Fetch& what, Value&& x) {
-    if (cached_reads::has_missed())
+  void respond(const Fetch& what, Value&& x) const {
+    if (queries_.must_repeat())
       return;
     const cached_reads::suspension may_wait;
     what.answer->answer(std::forward<Value>(x));
@@ -76,7 +76,7 @@ private:
   const applier_options& options_;
   served_replicas& replicas_;
   applier_checkpoints& checkpoints_;
-  query_runner queries_{self_, options_};
+  query_runner queries_{self_, options_, replicas_};
   message_lifetimes lifetimes_;
   /// The snapshots that were installed when `lifetimes_` was last empty.
   std::uint64_t replacements_ = 0;

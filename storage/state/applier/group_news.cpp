@@ -8,13 +8,14 @@
 #include "storage/state/reads/repair_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 
+#include <numeric>
 #include <utility>
 
 namespace jindou::storage {
 
 namespace {
 
-/// Reads the replicas for one query, and remembers the first error.
+/// Reads the replicas for one chat, and remembers the first error.
 class news_reader {
 public:
   news_reader(const fetch_chat_news& what, served_replicas& all)
@@ -23,8 +24,6 @@ public:
   }
 
   chat_news of_chat(const channel_key& chat) {
-    if (cached_reads::has_missed())
-      failure_ = errc::none; // This chat may lack pages too.
     const auto owner = data_owner::channel(chat);
     auto res = read<chat_news>(owner, [&](state& of, std::uint64_t after) {
       return channel_news_of(of, chat, after);
@@ -78,54 +77,60 @@ private:
   errc failure_ = errc::none;
 };
 
-} // namespace
-
-group_positions news_of(const fetch_positions& what, served_replicas& all) {
-  group_positions res(what.groups);
-  for (group_id i = 0; i < res.size(); ++i)
-    all.try_read(data_owner::group(i + 1), [&](state& of) -> result<void> {
-      if (of.mark().feature_level >= third_feature_level)
-        res[i] = of.mark().applied;
-      return {};
-    });
+/// Returns the ids of the data groups from 1 to `count`.
+std::vector<group_id> first_groups(std::size_t count) {
+  std::vector<group_id> res(count);
+  std::iota(res.begin(), res.end(), 1);
   return res;
 }
 
+} // namespace
+
+group_positions news_of(const fetch_positions& what, served_replicas& all) {
+  return all.each(first_groups(what.groups), [&](group_id group) {
+    const auto res = all.read(
+      data_owner::group(group), [](state& of) -> result<std::uint64_t> {
+        const auto& mark = of.mark();
+        return mark.feature_level >= third_feature_level ? mark.applied : 0;
+      });
+    return res ? *res : 0;
+  });
+}
+
 group_terms news_of(const fetch_terms& what, served_replicas& all) {
-  group_terms res(what.positions.size());
-  for (group_id i = 0; i < res.size(); ++i)
-    all.try_read(data_owner::group(i + 1), [&](state& of) -> result<void> {
-      if (what.positions[i] <= of.mark().applied)
-        res[i] = known_term(of.mark(), what.positions[i]);
-      return {};
-    });
-  return res;
+  using term = group_terms::value_type;
+  return all.each(first_groups(what.positions.size()), [&](group_id group) {
+    const auto at = what.positions[group - 1];
+    const auto res
+      = all.read(data_owner::group(group), [at](state& of) -> result<term> {
+          return at <= of.mark().applied ? known_term(of.mark(), at) : term{};
+        });
+    return res ? *res : term{};
+  });
 }
 
 jindou::result<std::vector<chat_news>> news_of(const fetch_chat_news& what,
                                                served_replicas& all) {
   const auto held = all.hold();
-  news_reader reader{what, all};
-  std::vector<chat_news> res;
-  res.reserve(what.channels.size());
-  for (const auto& chat : what.channels)
-    res.push_back(reader.of_chat(chat));
-  if (reader.failure() != errc::none)
-    return reader.failure();
-  return res;
+  return values_of(
+    all.each(what.channels, [&](const auto& chat) -> jindou::result<chat_news> {
+      news_reader reader{what, all};
+      auto res = reader.of_chat(chat);
+      if (reader.failure() != errc::none)
+        return reader.failure();
+      return res;
+    }));
 }
 
 jindou::result<std::vector<std::string>> news_of(const fetch_labels& what,
                                                  served_replicas& all) {
   const auto held = all.hold();
-  std::vector<std::string> res(what.channels.size());
-  for (std::size_t i = 0; i < res.size(); ++i) {
-    const auto& chat = what.channels[i];
-    if (auto found = all.read(data_owner::channel(chat), [&](state& of) {
-          return labels_of(of.rows(), chat);
-        }))
-      res[i] = *std::move(found);
-  }
+  auto res = all.each(what.channels, [&](const channel_key& chat) {
+    auto found = all.read(data_owner::channel(chat), [&](state& of) {
+      return labels_of(of.rows(), chat);
+    });
+    return found ? *std::move(found) : std::string{};
+  });
   if (all.dead())
     return errc::disk_failed;
   return res;

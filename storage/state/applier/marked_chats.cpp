@@ -40,45 +40,38 @@ jindou::result<bool> hides_read_marks(served_replicas& all,
 jindou::result<std::vector<mark_facts>> marks_of(const fetch_mark_facts& what,
                                                  served_replicas& all) {
   const auto held = all.hold();
-  std::vector<mark_facts> res;
-  res.reserve(what.chats.size());
   jindou::result<bool> hides = false;
   const std::string* previous_uid = nullptr;
-  for (const auto& x : what.chats) {
-    if (previous_uid == nullptr || *previous_uid != x.uid)
-      hides = hides_read_marks(all, x.uid);
-    if (!hides)
-      return hides.error();
-    previous_uid = &x.uid;
-    auto one = read_marked_chat<mark_facts>(
-      all, x.uid, x.channel, [&](state& in, const auto& row) {
-        return mark_facts_of(in, x, what.members_max,
-                             row ? std::optional{row->read_to} : std::nullopt);
-      });
-    if (!one && cached_reads::has_missed())
-      continue; // The other chats may lack pages too.
-    if (!one)
-      return one.error();
-    one->hides_reading = *hides;
-    res.push_back(*std::move(one));
-  }
-  return res;
+  return values_of(
+    all.each(what.chats, [&](const auto& x) -> jindou::result<mark_facts> {
+      if (previous_uid == nullptr || *previous_uid != x.uid || !hides)
+        hides = hides_read_marks(all, x.uid);
+      if (!hides)
+        return hides.error();
+      previous_uid = &x.uid;
+      auto one = read_marked_chat<mark_facts>(
+        all, x.uid, x.channel, [&](state& in, const auto& row) {
+          return mark_facts_of(in, x, what.members_max,
+                               row ? std::optional{row->read_to}
+                                   : std::nullopt);
+        });
+      if (one)
+        one->hides_reading = *hides;
+      return one;
+    }));
 }
 
 std::vector<std::optional<fully_read>> marks_of(const fetch_fully_read& what,
                                                 served_replicas& all) {
   using answer = std::optional<fully_read>;
   const auto held = all.hold();
-  std::vector<answer> res;
-  res.reserve(what.chats.size());
-  for (const auto& x : what.chats) {
+  return all.each(what.chats, [&](const auto& x) {
     const auto one = read_marked_chat<answer>(
       all, x.uid, x.channel, [](state& in, const auto& row) -> result<answer> {
         return row ? fully_read_of(in, *row) : answer{};
       });
-    res.push_back(one ? *one : answer{});
-  }
-  return res;
+    return one ? *one : answer{};
+  });
 }
 
 } // namespace jindou::storage

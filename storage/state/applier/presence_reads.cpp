@@ -100,11 +100,9 @@ presence_facts facts_for(const presence_question& x,
 
 jindou::result<std::vector<presence_facts>>
 presence_facts_of(const fetch_presence& what, served_replicas& replicas) {
-  std::vector<presence_facts> res;
-  res.reserve(what.questions.size());
   const auto held = replicas.hold();
-  for (const auto& x : what.questions)
-    res.push_back(facts_for(x, replicas));
+  auto res = replicas.each(
+    what.questions, [&](const auto& x) { return facts_for(x, replicas); });
   if (replicas.dead())
     return errc::disk_failed;
   return res;

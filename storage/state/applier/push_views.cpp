@@ -243,6 +243,21 @@ std::optional<badge_chat> badge_chat_of(served_replicas& replicas,
   return res ? *res : std::nullopt;
 }
 
+/// Like `badge_chat_of`, with the user's settings.
+jindou::result<std::optional<badge_chat>>
+page_chat_of(served_replicas& replicas, const std::string& uid,
+             const conversation_view& x, listing_rules rules) {
+  auto res = badge_chat_of(replicas, uid, x, rules);
+  if (!res || !res->counts)
+    return res;
+  const auto muted = replicas.read(data_owner::user(uid), [&](state& of) {
+    return has_muted(of, uid, x.channel);
+  });
+  if (!muted)
+    return muted.error();
+  return res = {res->last_id, !*muted, *muted ? channel_key{} : x.channel};
+}
+
 /// If the marks cannot be read, the chat counts without them.
 conversation_view view_with(const push_question& x, const push_facts& facts,
                             served_replicas& replicas) {
@@ -258,17 +273,16 @@ conversation_view view_with(const push_question& x, const push_facts& facts,
 jindou::result<std::vector<push_facts>>
 push_view_of(const fetch_push_facts& what, served_replicas& replicas,
              listing_rules rules) {
-  std::vector<push_facts> res;
-  res.reserve(what.questions.size());
   const auto held = replicas.hold();
-  for (const auto& x : what.questions) {
-    auto& facts = res.emplace_back(push_facts_for(x, replicas));
+  auto res = replicas.each(what.questions, [&](const push_question& x) {
+    auto facts = push_facts_for(x, replicas);
     if (!x.with_count || facts.muted || facts.error != errc::none)
-      continue;
+      return facts;
     const auto chat
       = badge_chat_of(replicas, x.uid, view_with(x, facts, replicas), rules);
     facts.counts = chat && chat->counts;
-  }
+    return facts;
+  });
   if (replicas.dead())
     return errc::disk_failed;
   return res;
@@ -283,26 +297,20 @@ jindou::result<badge_page> push_view_of(const fetch_badge_page& what,
                                   what.after, fetch_badge_page::chats_max,
                                   nullptr};
   const auto all
-    = replicas.read(own, [&](state& of) { return view_of(query, of); });
+    = replicas.read_once(own, [&](state& of) { return view_of(query, of); });
   if (!all)
     return all.error();
   badge_page res;
   if (all->size() == fetch_badge_page::chats_max)
     res.next = all->back().channel;
-  for (const auto& x : *all) {
-    const auto chat = badge_chat_of(replicas, what.uid, x, rules);
-    if (!chat)
-      continue;
-    const auto is_muted
-      = [&](state& of) { return has_muted(of, what.uid, x.channel); };
-    const auto muted = chat->counts ? replicas.read(own, is_muted)
-                                    : jindou::result<bool>{false};
-    if (!muted)
-      return muted.error();
-    const auto counts = chat->counts && !*muted;
-    res.chats.push_back(
-      {chat->last_id, counts, counts ? x.channel : channel_key{}});
-  }
+  auto chats = values_of(replicas.each(*all, [&](const auto& x) {
+    return page_chat_of(replicas, what.uid, x, rules);
+  }));
+  if (!chats)
+    return chats.error();
+  for (auto& x : *chats)
+    if (x)
+      res.chats.push_back(*std::move(x));
   return res;
 }
 

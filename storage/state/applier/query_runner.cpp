@@ -14,6 +14,7 @@ namespace jindou::storage {
 void query_runner::resume() {
   has_tick_ = false;
   spent_ = 0;
+  retry_unblocked();
   // A query that asks for another turn gets it after the next tick.
   for (auto n = queue_.size(); n > 0 && spent_ < slice_steps; --n) {
     auto next = std::move(queue_.front());
@@ -21,6 +22,18 @@ void query_runner::resume() {
     retry(std::move(next));
   }
   plan_slice();
+}
+
+/// These have had their turn, so they go before the queries that wait.
+void query_runner::retry_unblocked() {
+  const auto released = replicas_.take_released();
+  if (released == 0)
+    return;
+  for (auto& x : std::exchange(blocked_, {}))
+    if ((x.progress.awaited() & released) != 0)
+      retry(std::move(x));
+    else
+      blocked_.push_back(std::move(x));
 }
 
 void query_runner::on_loaded(read_pages& x) {
@@ -39,13 +52,16 @@ void query_runner::retry(waiting_query x) {
     return ::pread64(page.descriptor, to, page.size, page.offset);
   };
   const auto& read = x.waits_for_disk ? waiting_read : options_.read_cached;
-  if (waited > wait_max || attempt(x.run, read))
+  if (waited > wait_max || attempt(x.run, x, read))
     return;
   if (!repeats_ || waited <= limits::request_deadline)
     postpone(std::move(x));
 }
 
 void query_runner::postpone(waiting_query x) {
+  if (missing_.empty() && !repeats_)
+    return blocked_.push_back(std::move(x));
+  x.progress = {}; // What it has read may be a consequence of the failure.
   if (missing_.empty())
     return enqueue(std::move(x));
   x.lost_steps += last_steps_;

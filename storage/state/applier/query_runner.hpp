@@ -1,11 +1,12 @@
 #pragma once
 
 #include "storage/read_pages.hpp"
-#include "storage/state/applier/applier_options.hpp"
+#include "storage/state/applier/served_replicas.hpp"
 
 #include <chrono>
 #include <cstddef>
 #include <deque>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -13,10 +14,11 @@ namespace jindou::storage {
 
 /// Decides when the applier runs a query, so that no query delays `apply` for
 /// long (ADR 18). A query that lacks a page runs again after a reader has
-/// loaded it. Many queries in a row let the other messages of the mailbox pass.
+/// loaded it, and one that lacks a lock after its release. Many queries in a
+/// row let the other messages of the mailbox pass.
 ///
 /// Shape: a query can run several times. It changes only caches, and responds
-/// only if `cached_reads::has_missed` is false.
+/// only if `must_repeat` is false.
 class query_runner {
 public:
   /// The work after which other messages pass, in steps of SQL statements. It
@@ -41,8 +43,9 @@ public:
   /// `repeat_later` is dropped at that deadline.
   static constexpr std::chrono::seconds wait_max{60};
 
-  query_runner(applier_actor::pointer self, const applier_options& options)
-      : self_(self), options_(options) {
+  query_runner(applier_actor::pointer self, const applier_options& options,
+               served_replicas& replicas)
+      : self_(self), options_(options), replicas_(replicas) {
     // nop
   }
 
@@ -51,15 +54,26 @@ public:
   void run(Query query) {
     if (!queue_.empty() || spent_ >= slice_steps)
       return enqueue({std::move(query), clock::now()});
-    if (!attempt(query, options_.read_cached))
-      postpone({std::move(query), clock::now()});
+    start(std::move(query), {});
   }
 
   /// Runs a short query now.
   template <class Query>
   void run_urgent(Query query) {
-    if (!attempt(query, options_.read_cached))
-      postpone({std::move(query), clock::now(), true});
+    start(std::move(query), {.run = {}, .since = {}, .urgent = true});
+  }
+
+  /// Runs a query now that changes its request. It waits for the disk, and must
+  /// continue where it was if it has lacked a lock.
+  template <class Query>
+  void run_changing(Query query) {
+    start(std::move(query),
+          {.run = {}, .since = {}, .urgent = true, .changes_request = true});
+  }
+
+  /// True if the running query has lacked a page or a lock.
+  bool must_repeat() const {
+    return cached_reads::has_missed() || replicas_.is_blocked();
   }
 
   /// The running query calls this if it has done enough work for one turn.
@@ -80,18 +94,33 @@ public:
 private:
   using clock = std::chrono::steady_clock;
 
-  /// Returns false if the query must run again.
   template <class Query>
-  bool attempt(Query& query, const cached_read& read) {
-    cached_reads reads{read};
-    repeats_ = false;
-    query();
-    last_steps_ = query_steps + reads.steps();
-    spent_ += last_steps_;
-    missing_ = std::move(reads.missing());
-    return missing_.empty() && !repeats_;
+  void start(Query query, waiting_query x) {
+    if (attempt(query, x, options_.read_cached))
+      return;
+    x.run = std::move(query);
+    x.since = clock::now();
+    postpone(std::move(x));
   }
 
+  /// Returns false if the query must run again.
+  template <class Query>
+  bool attempt(Query& query, waiting_query& x, const cached_read& read) {
+    std::optional<cached_reads> reads;
+    if (!x.changes_request)
+      reads.emplace(read);
+    const auto running = replicas_.attempt(x.progress);
+    repeats_ = false;
+    query();
+    last_steps_ = query_steps + (reads ? reads->steps() : 0);
+    spent_ += last_steps_;
+    missing_.clear();
+    if (reads)
+      missing_ = std::move(reads->missing());
+    return missing_.empty() && !repeats_ && !replicas_.is_blocked();
+  }
+
+  void retry_unblocked();
   void retry(waiting_query x);
   void postpone(waiting_query x);
   void enqueue(waiting_query x);
@@ -99,7 +128,10 @@ private:
 
   applier_actor::pointer self_;
   const applier_options& options_;
+  served_replicas& replicas_;
   std::deque<waiting_query> queue_;
+  /// The queries that wait for a lock.
+  std::vector<waiting_query> blocked_;
   /// The work since other messages have last passed.
   std::size_t spent_ = 0;
   std::size_t last_steps_ = 0;

@@ -144,21 +144,23 @@ jindou::result<reaction_news> reaction_news_of(const fetch_reaction_news& what,
                                                served_replicas& replicas,
                                                message_lifetimes* lifetimes) {
   const auto held = replicas.hold();
-  auto found = replicas.read(owner_of(what), [&](state& of) {
+  auto found = replicas.read_once(owner_of(what), [&](state& of) {
     return unfiltered_news_of(what, of, lifetimes);
   });
   if (!found)
     return found.error();
   std::map<reaction_mask, std::vector<std::string>> by_hidden;
-  for (auto& uid : found->readers) {
-    if (!what.is_online(uid))
-      continue;
-    const auto hidden = hidden_reactions(what, uid, found->rows, replicas);
-    if (hidden)
-      by_hidden[*hidden].push_back(std::move(uid));
-    else if (hidden.error() != errc::not_subscribed)
-      return hidden.error();
-  }
+  auto masks = replicas.each(
+    found->readers, [&](const auto& uid) -> jindou::result<reaction_mask> {
+      if (!what.is_online(uid))
+        return errc::not_subscribed;
+      return hidden_reactions(what, uid, found->rows, replicas);
+    });
+  for (std::size_t i = 0; i < masks.size(); ++i)
+    if (masks[i])
+      by_hidden[*masks[i]].push_back(std::move(found->readers[i]));
+    else if (masks[i].error() != errc::not_subscribed)
+      return masks[i].error();
   for (auto& [hidden, uids] : by_hidden) {
     auto& to = found->news.audiences.emplace_back();
     to.uids = std::move(uids);

@@ -66,19 +66,19 @@ reader_range range_of_reader(const fetch_reader_ranges& by,
 jindou::result<std::vector<reader_range>>
 reader_ranges_of(const fetch_reader_ranges& what, served_replicas& replicas) {
   const auto own = data_owner::user(what.uid);
-  std::vector<reader_range> res;
-  res.reserve(what.channels.size());
   const auto held = replicas.hold();
-  for (const auto& channel : what.channels) {
+  const auto range_in
+    = [&](const channel_key& channel) -> jindou::result<reader_range> {
     const auto chat = replicas.read(own, [&](state& of) {
       return of.rows().find<conversation_row>(what.uid, channel);
     });
     if (!chat)
       return chat.error();
-    const auto deleted_at = *chat ? (*chat)->deleted_at : 0;
-    res.push_back(range_of_reader(what, channel, replicas));
-    res.back().deleted_at = deleted_at;
-  }
+    auto range = range_of_reader(what, channel, replicas);
+    range.deleted_at = *chat ? (*chat)->deleted_at : 0;
+    return range;
+  };
+  auto res = values_of(replicas.each(what.channels, range_in));
   if (replicas.dead())
     return errc::disk_failed;
   return res;

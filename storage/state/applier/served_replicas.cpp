@@ -6,6 +6,7 @@
 #include "storage/state/applier/applier_team.hpp"
 #include "storage/state/reads/message_lifetimes.hpp"
 
+#include <bit>
 #include <utility>
 
 namespace jindou::storage {
@@ -45,29 +46,81 @@ void served_replicas::create(const replica_start& x) {
 
 // -- locks and transactions ---------------------------------------------------
 
+void served_replicas::wait_for_lock(std::size_t group) {
+  if (has_all_locks_)
+    return;
+  JINDOU_ASSERT(locked_ == nullptr);
+  locked_ = &shared_->stripe_of(group);
+  locked_->mutex.lock();
+}
+
+/// The second try finds a lock that was released before its holder could see
+/// this applier's bit.
+bool served_replicas::try_lock(std::size_t group) {
+  if (is_blocked())
+    return false;
+  if (progress_ == nullptr || has_all_locks_ || !progress_->may_give_way()) {
+    wait_for_lock(group);
+    return true;
+  }
+  JINDOU_ASSERT(locked_ == nullptr);
+  auto& x = shared_->stripe_of(group);
+  if (!x.mutex.try_lock()) {
+    x.waiting |= 1U << options_.number;
+    if (!x.mutex.try_lock()) {
+      progress_->block(x.bit);
+      return false;
+    }
+  }
+  locked_ = &x;
+  return true;
+}
+
 /// After a change, the replica can need rows that were committed after the
 /// start of the open transaction: a state checkpoint takes rows out of memory,
 /// and an entry refers to its log row. So the transaction then begins again.
-void served_replicas::lock_stripe(std::size_t group) {
-  auto& stripe = shared_->stripe_of(group);
-  if (!has_all_locks_) {
-    JINDOU_ASSERT(locked_ == nullptr);
-    stripe.mutex.lock();
-    locked_ = &stripe;
-  }
-  if (held_ && stripe.changed_at >= held_number_)
+served_replicas::locked served_replicas::enter(std::size_t group) {
+  if (held_ && shared_->stripe_of(group).changed_at >= held_number_)
     begin_transaction();
-}
-
-served_replicas::locked served_replicas::lock(std::size_t group) {
-  lock_stripe(group);
   auto* store = shared_->all[group].store.get();
-  store->read_through(connection_->tables);
+  if (store != nullptr && connection_)
+    store->read_through(connection_->tables);
   return {{*this, has_all_locks_ ? nullptr : &served_replicas::unlock}, store};
 }
 
+served_replicas::locked served_replicas::lock(std::size_t group) {
+  wait_for_lock(group);
+  return enter(group);
+}
+
 void served_replicas::unlock() {
-  std::exchange(locked_, nullptr)->mutex.unlock();
+  release(*std::exchange(locked_, nullptr));
+}
+
+void served_replicas::release(shared_replicas::stripe& x) {
+  x.mutex.unlock();
+  if (shared_->released.size() == 1)
+    return;
+  for (auto rest = x.waiting.exchange(0); rest != 0; rest &= rest - 1) {
+    const auto applier = static_cast<std::size_t>(std::countr_zero(rest));
+    if (shared_->released[applier].fetch_or(x.bit) == 0)
+      options_.team->wake(applier);
+  }
+}
+
+query_progress::lock_set served_replicas::take_released() {
+  return shared_->released[options_.number].exchange(0);
+}
+
+served_replicas::scope served_replicas::attempt(query_progress& of) {
+  of.begin_attempt();
+  if (shared_->released.size() > 1)
+    progress_ = &of;
+  return {*this, &served_replicas::end_attempt};
+}
+
+void served_replicas::end_attempt() {
+  progress_ = nullptr;
 }
 
 served_replicas::scope served_replicas::lock_all() {
@@ -81,7 +134,7 @@ served_replicas::scope served_replicas::lock_all() {
 void served_replicas::unlock_all() {
   has_all_locks_ = false;
   for (auto& x : shared_->stripes)
-    x.mutex.unlock();
+    release(x);
 }
 
 served_replicas::scope served_replicas::hold() {
@@ -111,12 +164,9 @@ bool served_replicas::owns(std::size_t group) const {
 
 served_replicas::locked served_replicas::change(std::size_t group) {
   JINDOU_ASSERT(owns(group) && !has_all_locks_);
-  lock_stripe(group);
+  wait_for_lock(group);
   locked_->changed_at = shared_->transactions;
-  auto* store = shared_->all[group].store.get();
-  if (store != nullptr && connection_)
-    store->read_through(connection_->tables);
-  return {{*this, &served_replicas::unlock}, store};
+  return enter(group);
 }
 
 void served_replicas::put(const replica_start& x) {
@@ -186,8 +236,9 @@ served_replicas::totals served_replicas::count() {
     res.journal_bytes += in->fold().left().journal_bytes;
   }
   for (auto& x : shared_->stripes) {
-    const std::lock_guard guard{x.mutex};
+    x.mutex.lock();
     res.clean_bytes += x.clean.bytes();
+    release(x);
   }
   return res;
 }

@@ -22,6 +22,9 @@ namespace jindou::storage {
 /// - Accesses do not nest, except under `lock_all`.
 /// - No response and no notification is sent during an access, because their
 ///   receivers take other locks.
+///
+/// A query does not wait for a lock, because its holder can be slow. The read
+/// fails instead, and the query runs again later. See `query_progress`.
 class served_replicas {
 public:
   /// Calls a function of `served_replicas` at the end of a scope.
@@ -98,6 +101,32 @@ public:
     return done ? errc::none : done.error();
   }
 
+  /// Returns the results of `f` for independent items. Each query with many
+  /// reads needs it. See `query_progress::each`.
+  template <class Items, class F>
+  auto each(Items&& items, F f) {
+    return progress_ != nullptr ? progress_->each(items, std::move(f))
+                                : query_progress::read_all(items, f);
+  }
+
+  /// Like `read`, for a result from which the items of `each` come.
+  template <class F>
+  auto read_once(data_owner owner, F f) {
+    const auto now = [&] { return read(owner, std::move(f)); };
+    return progress_ != nullptr ? progress_->once(now) : now();
+  }
+
+  /// While the result lives, reads are an attempt of this query.
+  scope attempt(query_progress& of);
+
+  /// True if the attempt has lacked a lock. Its results then mean nothing.
+  bool is_blocked() const {
+    return progress_ != nullptr && progress_->is_blocked();
+  }
+
+  /// Returns the locks that were released since an attempt has lacked them.
+  query_progress::lock_set take_released();
+
   /// Lets accesses nest, and shows all replicas at one moment. All other
   /// appliers wait meanwhile, so it is only for rare queries.
   scope lock_all();
@@ -166,7 +195,9 @@ private:
       return errc::disk_failed;
     if (!has(group))
       return errc::not_leader;
-    const auto in = lock(group);
+    if (!try_lock(group))
+      return errc::busy;
+    const auto in = enter(group);
     if (!load(*in))
       return errc::corrupt;
     auto found = f(*in);
@@ -183,7 +214,11 @@ private:
   }
 
   locked lock(std::size_t group);
-  void lock_stripe(std::size_t group);
+  bool try_lock(std::size_t group);
+  void wait_for_lock(std::size_t group);
+  locked enter(std::size_t group);
+  void release(shared_replicas::stripe& x);
+  void end_attempt();
   void unlock();
   void unlock_all();
   void begin_transaction();
@@ -197,6 +232,8 @@ private:
   std::unique_ptr<state_connection> connection_;
   shared_replicas::stripe* locked_ = nullptr;
   bool has_all_locks_ = false;
+  /// Null outside of an attempt, and on a node with one applier.
+  query_progress* progress_ = nullptr;
   std::optional<transaction> held_;
   /// The number of `held_` among `shared_replicas::transactions`.
   std::uint64_t held_number_ = 0;

@@ -191,20 +191,22 @@ result<void> name_group(state& of, log_page_request& x, std::size_t& next) {
 
 void locate_page(served_replicas& replicas, log_page_request& x) {
   std::size_t blocks = 0;
-  for (auto& at : x.page.cursors)
-    replicas.try_read(data_owner::group(at.group), [&](replica_store& of) {
-      return pass_group(of, at, x, blocks);
-    });
-  if (x.rows.size() < x.messages_min)
+  replicas.each(x.page.cursors, [&](log_cursor& at) {
+    return replicas.try_read(
+      data_owner::group(at.group),
+      [&](replica_store& of) { return pass_group(of, at, x, blocks); });
+  });
+  if (!replicas.is_blocked() && x.rows.size() < x.messages_min)
     x.keep_rows(0);
 }
 
-void name_page(served_replicas& replicas, log_page_request& x) {
-  for (std::size_t n = 0; n < x.rows.size();) {
-    const auto name = [&](state& of) { return name_group(of, x, n); };
-    if (!replicas.read(data_owner::group(x.rows[n].group), name))
-      return x.keep_rows(n);
-  }
+void name_page(served_replicas& replicas, log_page_request& x,
+               std::size_t& next) {
+  const auto name = [&](state& of) { return name_group(of, x, next); };
+  while (next < x.rows.size() && !replicas.is_blocked())
+    if (!replicas.read(data_owner::group(x.rows[next].group), name)
+        && !replicas.is_blocked())
+      x.keep_rows(next);
 }
 
 } // namespace jindou::storage

@@ -16,7 +16,9 @@ void locate_page(served_replicas& replicas, log_page_request& x);
 
 /// Turns the rows that were read into messages. This needs the applier's state,
 /// because a log record does not contain the sequence number and may identify
-/// its channel only by number.
-void name_page(served_replicas& replicas, log_page_request& x);
+/// its channel only by number. `next` is the first row that is not done, where
+/// a blocked query continues.
+void name_page(served_replicas& replicas, log_page_request& x,
+               std::size_t& next);
 
 } // namespace jindou::storage
