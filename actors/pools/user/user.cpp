@@ -4,6 +4,7 @@
 #include "actors/basics/steady_ms.hpp"
 #include "actors/pools/proposals.hpp"
 #include "actors/pools/user/read_marks.hpp"
+#include "actors/pools/user/responses.hpp"
 #include "actors/pools/user/user_slots.hpp"
 #include "actors/sessions/jwt/token.hpp"
 #include "actors/sessions/presence/kick_rules.hpp"

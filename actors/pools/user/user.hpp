@@ -5,6 +5,7 @@
 #include "actors/pools/user/device_sessions.hpp"
 #include "actors/pools/user/event_queue.hpp"
 #include "actors/pools/user/login.hpp"
+#include "actors/pools/user/sending.hpp"
 #include "actors/pools/user/subscriptions.hpp"
 #include "actors/pools/user/user_options.hpp"
 #include "messages/actors.hpp"

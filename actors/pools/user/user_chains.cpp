@@ -2,6 +2,7 @@
 
 #include "actors/basics/recording/traces.hpp"
 #include "actors/pools/channel/permission.hpp"
+#include "actors/pools/user/responses.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/pools/user/user_jwt.hpp"
 #include "actors/pools/user/user_marks.hpp"

@@ -2,6 +2,7 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/basics/recording/traces.hpp"
+#include "actors/pools/user/responses.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "actors/pools/user/login.hpp"
+#include "actors/pools/handler_chain.hpp"
+#include "actors/pools/user/sending.hpp"
 
 namespace jindou::actors {
 

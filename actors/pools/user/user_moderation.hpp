@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pools/user/login.hpp"
+#include "actors/pools/user/sending.hpp"
 #include "actors/pools/user/user_options.hpp"
 
 namespace jindou::actors {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pools/user/login.hpp"
+#include "actors/pools/user/sending.hpp"
 
 /// Records rejected logins and SENDs in the user history.
 namespace jindou::actors {

@@ -1,5 +1,6 @@
 #include "actors/pools/user/user_watch.hpp"
 
+#include "actors/pools/user/responses.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"

@@ -1,0 +1,77 @@
+#pragma once
+
+#include "actors/pools/user/veto.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/user.hpp"
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+namespace jindou::actors {
+
+class user_state;
+
+/// Consecutive SENDs of one session on their way through the OnSend chain.
+struct sending {
+  std::uint64_t events() const {
+    return frames.size();
+  }
+
+  /// Keeps the batches alive whose bytes the frames are views of.
+  std::shared_ptr<const void> holder() const;
+
+  /// Ends the batches but `rest`, of which events are left.
+  void answer_all_but(const user_delivery_ptr& rest) const;
+
+  /// Takes out a command that its handler responds to.
+  void remove(std::size_t i) {
+    items.erase(items.begin() + static_cast<std::ptrdiff_t>(i));
+    frames.erase(frames.begin() + static_cast<std::ptrdiff_t>(i));
+    if (frames.empty())
+      gone = {true}; // A failure leaves no frame to retry or to quarantine.
+  }
+
+  /// Whether a frame was handed on or answered.
+  bool is_gone(std::size_t i) const {
+    return i < gone.size() && gone[i];
+  }
+
+  user_state* self = nullptr;
+  /// The batch of the first frame, and those of the same session that this
+  /// turn brought behind it.
+  user_delivery_ptr from;
+  std::vector<user_delivery_ptr> more;
+  /// One frame of a run that failed: when it fails too, it is set aside.
+  bool alone = false;
+  /// Waited too long for an operator: it is only answered.
+  bool late = false;
+  /// Has asked for the view of its user: the answer holds for it, whatever has
+  /// become of trust and versions since.
+  bool asked = false;
+  /// Ends the batches when it is through.
+  bool last = true;
+  std::shared_ptr<const session_identity> who;
+  std::vector<const wire::send_frame*> frames;
+  /// Frames that were handed on or answered, by the last handler.
+  std::vector<bool> gone;
+  std::vector<submit_item> items;
+  mutable_block plain;
+  /// Not null once the back end is asked; filled before the user is woken.
+  std::shared_ptr<veto_verdicts> verdicts;
+  /// The items that mention all, and whose sender's role is still to be read.
+  std::vector<std::size_t> needs_role;
+  /// Not null while that is read for the last of them.
+  std::shared_ptr<std::atomic<errc>> role_verdict;
+  /// When the user turned to them, for `traces`.
+  std::int64_t taken_us = 0;
+  std::size_t at = 0;
+};
+
+/// Checks the signature of an encrypted SEND, and appends its plain payload.
+errc decrypt_payload(const wire::send_frame& f, const session_identity& from,
+                     byte_vector& to);
+
+} // namespace jindou::actors
