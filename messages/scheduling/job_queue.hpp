@@ -21,8 +21,15 @@ namespace jindou::scheduling {
 /// remain. So a batch of short jobs does not wake every thread.
 class job_queue {
 public:
-  job_queue(caf::execution_unit* unit, std::size_t messages)
-      : context(unit), turn_messages(messages) {
+  /// A thread takes at most so many jobs at once. They run for some tens of
+  /// microseconds, and the lock then costs next to nothing.
+  static constexpr std::size_t share_max = 16;
+
+  /// `threads` is the number of threads that may take several jobs at once.
+  /// With 0, each takes one.
+  job_queue(caf::execution_unit* unit, std::size_t messages,
+            std::size_t threads = 0)
+      : context(unit), turn_messages(messages), threads_(threads) {
     // nop
   }
 
@@ -32,8 +39,14 @@ public:
     submit({&x, 1});
   }
 
-  /// Waits for the next job. Each thread passes its own semaphore.
-  job take(semaphore& wake_up);
+  /// Waits for the next job, and replaces the content of `to` with it. Of a
+  /// long backlog it takes several, but at most half of the thread's equal
+  /// part, so that no other thread runs out of work meanwhile. A job without an
+  /// actor comes alone. Each thread passes its own semaphore.
+  void take(semaphore& wake_up, std::vector<job>& to);
+
+  /// Returns jobs that were taken but have not run to the front of the queue.
+  void put_back(std::span<const job> jobs);
 
   /// Removes and returns all jobs.
   std::deque<job> take_all();
@@ -50,13 +63,16 @@ public:
 private:
   void wake_one(std::unique_lock<std::mutex> guard);
 
-  std::mutex mutex_;
+  const std::size_t threads_;
+  /// All threads read it for each job, so it has no cache line in common with
+  /// the lock, and is written only when it changes.
+  std::atomic<bool> has_backlog_{false};
+  alignas(64) std::mutex mutex_;
   std::deque<job> jobs_;
   /// A stack, because the thread that ran last has the warmest cache.
   std::vector<semaphore*> sleepers_;
   /// True from a wake-up until the woken thread runs.
   bool waking_ = false;
-  std::atomic<bool> has_backlog_{false};
 };
 
 } // namespace jindou::scheduling

@@ -119,9 +119,27 @@ void local_queue::note_added(std::unique_lock<std::mutex> guard) {
 
 // -- running ------------------------------------------------------------------
 
-void local_queue::run_own(job x) {
-  execute(x, time_point::max());
+void local_queue::run_own(std::span<const job> jobs) {
+  const auto has_more = jobs.size() > 1;
+  if (has_more) {
+    const std::lock_guard guard{mutex_};
+    own_ = jobs.subspan(1);
+    if (options_.watcher != nullptr)
+      options_.watcher->wake();
+  }
+  execute(jobs.front(), time_point::max());
+  while (const auto x = has_more ? take_own() : std::nullopt) {
+    hand_over_if_due();
+    execute(*x, time_point::max());
+  }
   run();
+}
+
+std::optional<job> local_queue::take_own() {
+  const std::lock_guard guard{mutex_};
+  if (own_.empty())
+    return std::nullopt;
+  return std::exchange(own_, own_.subspan(1)).front();
 }
 
 void local_queue::run() {
@@ -133,7 +151,7 @@ void local_queue::run() {
   do {
     while (const auto x = in_budget() ? take_job() : std::nullopt)
       if (!run_borrowed(*x, deadline))
-        x->home->submit(*x);
+        submit_with_rest(*x);
     if (!in_budget())
       hand_over();
   } while (run_follow_ups(!workers_have_backlog()));
@@ -206,6 +224,21 @@ void local_queue::hand_over() {
   run_follow_ups(false);
 }
 
+/// Only ordinary actors follow one that may not run here. They may not either,
+/// so all share one turn of the lock of the workers' queue.
+void local_queue::submit_with_rest(job x) {
+  const std::lock_guard guard{mutex_};
+  jobs_.insert(jobs_.begin(), x);
+  submit_all(jobs_);
+  jobs_.clear();
+}
+
+void local_queue::return_own() {
+  const std::lock_guard guard{mutex_};
+  if (const auto jobs = std::exchange(own_, {}); !jobs.empty())
+    jobs.front().home->put_back(jobs);
+}
+
 void local_queue::hand_over_if_due() {
   if (!used_ || options_.now() - first_added_ < budget)
     return;
@@ -234,7 +267,7 @@ bool local_queue::workers_have_backlog() const {
 local_queue::inspection local_queue::rescue() {
   const auto step = step_.load();
   std::unique_lock guard{mutex_};
-  const auto waiting = !jobs_.empty() || !follow_ups_.empty();
+  const auto waiting = !jobs_.empty() || !follow_ups_.empty() || !own_.empty();
   guard.unlock();
   const auto unserved = options_.stand_in && in_run_ && stand_in_step_ != step;
   if (!waiting && !unserved) {
@@ -244,6 +277,7 @@ local_queue::inspection local_queue::rescue() {
   if (std::exchange(busy_at_step_, step) != step)
     return {true, false};
   paused_until_ = options_.now() + pause_after_stall;
+  return_own();
   hand_over();
   if (unserved)
     start_stand_in(step);

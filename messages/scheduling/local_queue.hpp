@@ -11,6 +11,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <span>
 #include <thread>
 #include <vector>
 
@@ -57,8 +58,13 @@ public:
   /// home queue otherwise.
   static void schedule(job x);
 
-  /// Runs a job from a shared queue, and then calls `run`.
-  void run_own(job x);
+  /// Runs jobs from one shared queue, and then calls `run`. After a slow
+  /// handler, the watchdog returns the remaining ones to that queue.
+  void run_own(std::span<const job> jobs);
+
+  void run_own(job x) {
+    run_own({&x, 1});
+  }
 
   /// Runs the collected jobs and then the follow-ups, within the budget. It
   /// hands over what it may not run. Afterwards the queue is empty.
@@ -87,6 +93,9 @@ private:
   void add(job x);
   void note_added(std::unique_lock<std::mutex> guard);
   std::optional<job> take_job();
+  std::optional<job> take_own();
+  void return_own();
+  void submit_with_rest(job x);
   bool run_follow_ups(bool here);
   bool run_borrowed(job x, time_point deadline);
   void execute(job x, time_point deadline);
@@ -102,6 +111,8 @@ private:
 
   std::mutex mutex_;
   std::vector<job> jobs_;
+  /// The jobs of `run_own` that have not started.
+  std::span<const job> own_;
   std::vector<std::shared_ptr<follow_up>> follow_ups_;
   std::atomic<bool> in_run_{false};
   /// Increases after each run of an actor.

@@ -70,7 +70,7 @@ public:
 
   void start() override {
     places_ = first_applier_place + parallel_parts(num_workers());
-    worker_queue_.emplace(this, max_throughput());
+    worker_queue_.emplace(this, max_throughput(), num_workers());
     for (std::size_t i = 0; i < num_workers(); ++i)
       workers_.push_back(named_thread("jindou-worker", [this] {
         serve(*worker_queue_, options_for(thread_kind::worker));
@@ -132,9 +132,10 @@ private:
   static void serve(job_queue& shared, local_queue_options options) {
     semaphore wake_up;
     local_queue local{std::move(options)};
-    for (auto x = shared.take(wake_up); x.actor != nullptr;
-         x = shared.take(wake_up))
-      local.run_own(x);
+    std::vector<job> jobs;
+    for (shared.take(wake_up, jobs); jobs.front().actor != nullptr;
+         shared.take(wake_up, jobs))
+      local.run_own(jobs);
   }
 
   /// The threads first run the jobs that are already in the queue.

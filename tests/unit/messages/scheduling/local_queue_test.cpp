@@ -10,6 +10,7 @@
 #include <future>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace jindou::scheduling {
 
@@ -257,6 +258,70 @@ TEST_F(local_queue_test, the_watchdog_frees_what_waits_behind_a_slow_handler) {
   }));
   EXPECT_EQ(ran, "c");
   EXPECT_EQ(watcher.rescues(), 1U);
+}
+
+TEST_F(local_queue_test, a_worker_takes_several_jobs_only_of_a_long_backlog) {
+  const auto taken = [&](std::size_t threads, std::size_t waiting) {
+    job_queue queue{nullptr, 50, threads};
+    queue.submit(std::vector<job>(waiting, make('u', job_kind::ordinary)));
+    semaphore wake_up;
+    std::vector<job> jobs;
+    queue.take(wake_up, jobs);
+    EXPECT_EQ(jobs.size() + queue.take_all().size(), waiting);
+    return jobs.size();
+  };
+  EXPECT_EQ(taken(2, 1), 1U);
+  EXPECT_EQ(taken(2, 7), 1U);
+  EXPECT_EQ(taken(2, 12), 3U);
+  EXPECT_EQ(taken(2, 1'000), job_queue::share_max);
+  EXPECT_EQ(taken(32, 100), 1U);
+  EXPECT_EQ(taken(0, 1'000), 1U);
+}
+
+TEST_F(local_queue_test, a_worker_takes_no_exit_of_another_worker) {
+  job_queue queue{nullptr, 50, 1};
+  queue.submit(make('u', job_kind::ordinary));
+  queue.submit(std::vector<job>(20));
+  semaphore wake_up;
+  std::vector<job> jobs;
+  for (const auto exits : {false, true}) {
+    queue.take(wake_up, jobs);
+    ASSERT_EQ(jobs.size(), 1U);
+    EXPECT_EQ(jobs.front().actor == nullptr, exits);
+  }
+}
+
+TEST_F(local_queue_test, runs_its_own_jobs_before_those_that_they_make_ready) {
+  local_queue worker{on(thread_kind::worker)};
+  worker.run_own(std::vector{make('1', job_kind::ordinary, [&] { ready('c'); }),
+                             make('2', job_kind::ordinary)});
+  EXPECT_EQ(ran, "12c");
+}
+
+TEST_F(local_queue_test, the_raft_host_does_not_wait_for_all_own_jobs) {
+  local_queue worker{on(thread_kind::worker)};
+  const auto slow = [&] {
+    ready('h', job_kind::raft_host);
+    pass(local_queue::budget);
+  };
+  const auto check = [&] { EXPECT_EQ(taken_from(services), "h"); };
+  worker.run_own(std::vector{make('1', job_kind::ordinary, slow),
+                             make('2', job_kind::ordinary, check)});
+  EXPECT_EQ(ran, "12");
+}
+
+TEST_F(local_queue_test, the_watchdog_returns_own_jobs_after_a_slow_handler) {
+  local_queue worker{on(thread_kind::worker)};
+  workers.submit(make('4', job_kind::ordinary));
+  const auto slow = [&] {
+    EXPECT_TRUE(watcher.inspect());
+    watcher.inspect();
+  };
+  worker.run_own(std::vector{make('1', job_kind::ordinary, slow),
+                             make('2', job_kind::ordinary),
+                             make('3', job_kind::ordinary)});
+  EXPECT_EQ(ran, "1");
+  EXPECT_EQ(taken_from(workers), "234");
 }
 
 TEST_F(local_queue_test, the_watchdog_leaves_a_thread_that_makes_progress) {
