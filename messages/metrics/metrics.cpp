@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <sched.h>
 
 namespace jindou {
 
@@ -20,10 +21,10 @@ constexpr std::array<counter_info, counters> infos{{
 /// What is longer counts as this: times 512 it is still a number.
 constexpr std::uint64_t longest_ns = 1ULL << 54;
 
-std::size_t shard_of_this_thread() {
-  static std::atomic<std::size_t> next{0};
-  thread_local const std::size_t mine = next.fetch_add(1) % metric_shards;
-  return mine;
+/// A node has several times as many threads as cores, so a shard for each core
+/// takes fewer cache lines than one for each thread. The call reads a variable.
+std::size_t shard_of_this_core() {
+  return static_cast<std::size_t>(::sched_getcpu()) % metric_shards;
 }
 
 } // namespace
@@ -48,7 +49,7 @@ void handler_metric::add(std::uint64_t ns, std::uint64_t events,
   auto add = [](auto& to, std::uint64_t n) {
     to.fetch_add(n, std::memory_order_relaxed);
   };
-  auto& mine = shards_[shard_of_this_thread()];
+  auto& mine = shards_[shard_of_this_core()];
   add(mine.runs[durations::bucket_of(units)], times);
   add(mine.events, events);
   add(mine.sum_ns, whole ? ns * events : ns);
@@ -102,7 +103,7 @@ metrics::metrics()
 metrics::~metrics() = default;
 
 std::atomic<std::uint64_t>* metrics::mine() {
-  return (*shards_)[shard_of_this_thread()].values.data();
+  return (*shards_)[shard_of_this_core()].values.data();
 }
 
 std::uint64_t metrics::value(counter c) const {
