@@ -2,6 +2,7 @@
 
 #include "actors/basics/salted_hash.hpp"
 #include "actors/basics/steady_ms.hpp"
+#include "actors/pools/key_index.hpp"
 #include "actors/pools/resident.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/pools/delivery.hpp"
@@ -10,10 +11,10 @@
 
 #include <array>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -60,39 +61,40 @@ public:
       auto r = find_or_spawn(key);
       if (!r.lease)
         return x->answer(errc::stopping);
-      switch (x->enter(r.lease, steady_ns(), limit_for(x->content))) {
+      auto& where = *r.lease; // The actor behind the handle keeps it alive.
+      const auto limit = limit_for(x->content);
+      switch (x->enter(std::move(r.lease), steady_ns(), limit)) {
       case lease::admission::open:
-        entered(*r.lease);
+        entered(where);
         caf::anon_send(r.handle, x);
         return;
       case lease::admission::full:
         options_.stats->add(options_.full);
         return x->answer(errc::busy);
       case lease::admission::closed: // it retired since the look-up
-        forget(key, r.lease.get());
+        forget(key, &where);
       }
     }
   }
 
   /// Returns the living actor of a key; without a lease if there is none.
   ref find(std::string_view key) {
-    auto& s = at(key);
+    auto [s, hash] = at(key);
     std::lock_guard guard{s.mx};
-    auto i = s.refs.find(key);
-    return i == s.refs.end() ? ref{} : ref{i->second};
+    const auto* x = s.refs.find(hash, key);
+    return x == nullptr ? ref{} : x->actor;
   }
 
   /// Drops the actor behind `who`, unless the key has a newer one.
   void forget(std::string_view key, const lease* who) {
-    ref dropped; // dies after the lock
-    auto& s = at(key);
+    std::unique_ptr<item> dropped; // dies after the lock
+    auto [s, hash] = at(key);
     std::lock_guard guard{s.mx};
-    auto i = s.refs.find(key);
-    if (i == s.refs.end() || i->second.lease.get() != who)
+    auto* x = s.refs.find(hash, key);
+    if (x == nullptr || x->actor.lease.get() != who)
       return;
-    s.unlist(*i);
-    dropped = std::move(i->second);
-    s.refs.erase(i);
+    s.unlist(*x);
+    dropped = s.refs.take(hash, key);
     options_.stats->add(options_.retired);
   }
 
@@ -102,8 +104,7 @@ public:
   void look(F f) const {
     for (auto& s : shards_) {
       std::lock_guard guard{s.mx};
-      for (auto& [key, r] : s.refs)
-        f(key, *r.lease);
+      s.refs.for_each([&](const item& x) { f(x.key, *x.actor.lease); });
     }
   }
 
@@ -112,8 +113,10 @@ public:
   void for_each(F f) const {
     for (auto& s : shards_) {
       std::unique_lock guard{s.mx};
-      std::vector<std::pair<std::string, ref>> copy{s.refs.begin(),
-                                                    s.refs.end()};
+      std::vector<std::pair<std::string, ref>> copy;
+      copy.reserve(s.refs.size());
+      s.refs.for_each(
+        [&](const item& x) { copy.emplace_back(x.key, x.actor); });
       guard.unlock();
       for (auto& [key, r] : copy)
         f(key, r);
@@ -129,18 +132,17 @@ public:
     for (auto& s : shards_) {
       std::vector<std::pair<std::string, ref>> picked;
       auto visit = [&](item& x) {
-        auto touched = std::exchange(x.second.touched, false);
-        if (pick(*x.second.lease)) {
+        auto touched = std::exchange(x.touched, false);
+        if (pick(*x.actor.lease)) {
           s.list(x);
-          picked.emplace_back(x.first, x.second);
+          picked.emplace_back(x.key, x.actor);
         } else if (!touched) {
           s.unlist(x);
         }
       };
       std::unique_lock guard{s.mx};
       if (all)
-        for (auto& x : s.refs)
-          visit(x);
+        s.refs.for_each(visit);
       else // Backward, because `unlist` moves the last element.
         for (auto i = s.recent.size(); i-- > 0;)
           visit(*s.recent[i]);
@@ -177,9 +179,8 @@ public:
     std::vector<ref> res;
     for (auto& s : shards_) {
       std::lock_guard guard{s.mx};
-      for (auto& kv : s.refs)
-        res.push_back(std::move(kv.second));
-      s.refs.clear();
+      s.refs.for_each([&](item& x) { res.push_back(std::move(x.actor)); });
+      s.refs = {};
       s.recent.clear();
     }
     return res;
@@ -195,7 +196,10 @@ private:
 
   static constexpr std::uint32_t not_listed = UINT32_MAX;
 
-  struct entry : ref {
+  /// It takes one cache line.
+  struct item {
+    std::string key;
+    ref actor;
     /// The index in `shard::recent`.
     std::uint32_t place = not_listed;
     /// True if the actor was looked up since the last sweep. The delivery may
@@ -203,73 +207,64 @@ private:
     bool touched = false;
   };
 
-  using map
-    = std::unordered_map<std::string, entry, salted_hash, std::equal_to<>>;
-  using item = typename map::value_type;
-
-  struct shard {
-    explicit shard(const salted_hash& hash) : refs(8, hash) {
-      // nop
-    }
-
+  struct alignas(64) shard {
     void list(item& x) {
-      if (x.second.place != not_listed)
+      if (x.place != not_listed)
         return;
       recent.push_back(&x);
-      x.second.place = static_cast<std::uint32_t>(recent.size() - 1);
+      x.place = static_cast<std::uint32_t>(recent.size() - 1);
     }
 
     void unlist(item& x) {
-      if (x.second.place == not_listed)
+      if (x.place == not_listed)
         return;
-      recent.back()->second.place = x.second.place;
-      recent[x.second.place] = recent.back();
+      recent.back()->place = x.place;
+      recent[x.place] = recent.back();
       recent.pop_back();
-      x.second.place = not_listed;
+      x.place = not_listed;
     }
 
     ref touch(item& x) {
       list(x);
-      x.second.touched = true;
-      return x.second;
+      x.touched = true;
+      return x.actor;
     }
 
     mutable std::mutex mx;
-    map refs;
+    key_index<item> refs;
     std::vector<item*> recent;
   };
 
   static constexpr std::size_t shard_count = 64;
 
   ref find_or_spawn(std::string_view key) {
-    auto& s = at(key);
+    auto [s, hash] = at(key);
     std::lock_guard guard{s.mx};
-    auto i = s.refs.find(key);
-    if (i != s.refs.end())
-      return s.touch(*i);
+    if (auto* x = s.refs.find(hash, key)) {
+      prefetch_for_delivery(x->actor);
+      return s.touch(*x);
+    }
     if (closed_)
       return {};
-    std::string owned{key};
-    auto r = spawn_(owned); // 1 us; lazy: nothing runs under the lock
+    auto fresh = std::make_unique<item>();
+    fresh->key = key;
+    fresh->actor
+      = spawn_(fresh->key); // 1 us; lazy: nothing runs under the lock
     options_.stats->add(options_.spawned);
-    return s.touch(*s.refs.emplace(std::move(owned), entry{r}).first);
+    return s.touch(s.refs.add(hash, std::move(fresh)));
   }
 
-  shard& at(std::string_view key) {
-    return shards_[hash_(key) % shard_count];
-  }
-
-  static std::array<shard, shard_count> make_shards(const salted_hash& hash) {
-    return [&]<std::size_t... I>(std::index_sequence<I...>) {
-      return std::array<shard, shard_count>{((void)I, shard{hash})...};
-    }(std::make_index_sequence<shard_count>{});
+  /// Returns the shard of a key, and the hash of the key within that shard.
+  std::pair<shard&, std::size_t> at(std::string_view key) {
+    const auto hash = hash_(key);
+    return {shards_[hash % shard_count], hash / shard_count};
   }
 
   directory_options options_;
   spawn_fun spawn_;
   std::atomic<bool> closed_{false};
   salted_hash hash_;
-  std::array<shard, shard_count> shards_ = make_shards(hash_);
+  std::array<shard, shard_count> shards_;
 };
 
 } // namespace jindou::actors

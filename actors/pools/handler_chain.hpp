@@ -57,6 +57,7 @@ void report_overdue(const handler_metric& who, metrics& stats,
 template <class Context>
 class handler_chain {
 public:
+  using clock = std::chrono::steady_clock;
   using handler_fun = step (*)(Context&);
 
   /// A run that takes longer than `time_max` is counted and logged.
@@ -71,9 +72,9 @@ public:
     return *this;
   }
 
-  /// Runs from `ctx.at` until a handler stops, waits, or the chain ends.
-  step run(Context& ctx) const {
-    auto t0 = clock::now();
+  /// Runs from `ctx.at` until a handler stops, waits, or the chain ends. A
+  /// caller that has just read the clock passes its time.
+  step run(Context& ctx, clock::time_point t0 = clock::now()) const {
     while (ctx.at < links_.size()) {
       auto res = run_one(links_[ctx.at], ctx, t0);
       if (!res.again)
@@ -85,8 +86,6 @@ public:
   }
 
 private:
-  using clock = std::chrono::steady_clock;
-
   struct named_handler {
     handler_fun fun;
     handler_metric* metric;

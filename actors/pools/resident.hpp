@@ -1,17 +1,22 @@
 #pragma once
 
+#include "actors/basics/prefetch.hpp"
 #include "messages/pools/lease.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/error.hpp>
 #include <caf/execution_unit.hpp>
+#include <caf/invoke_message_result.hpp>
+#include <caf/mailbox_element.hpp>
 #include <caf/resumable.hpp>
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
 #include <atomic>
 #include <chrono>
+#include <cstddef>
 #include <exception>
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -19,6 +24,10 @@ namespace jindou::actors {
 
 /// What an actor does about an event whose handler threw, told the reason.
 using quarantine_fun = std::function<void(std::string_view)>;
+
+/// The first so many bytes of an actor's state should hold all that a usual
+/// event needs. Each run of the actor loads them ahead.
+constexpr std::size_t hot_state_bytes = 256;
 
 /// Base of every user, channel and pusher. Sits between the state and CAF's
 /// base: counts turns and time, closes the lease when the actor ends in
@@ -30,6 +39,10 @@ public:
 
   caf::resumable::resume_result resume(caf::execution_unit* eu,
                                        std::size_t max) override {
+    prefetch(this, sizeof(*this) + hot_state_bytes);
+    if (!this->bhvr_stack_.empty())
+      prefetch(&this->bhvr_stack_.back());
+    prefetch(lease_.get(), sizeof(jindou::lease));
     auto t0 = std::chrono::steady_clock::now().time_since_epoch();
     lease_->begin_turn(t0.count());
     // Who may go on for a while looks at the clock behind each message: one may
@@ -53,6 +66,30 @@ public:
     return res;
   }
 
+  caf::invoke_message_result consume(caf::mailbox_element& x) override {
+    // CAF reads the timeout of the behavior at the end of the run.
+    if (!this->bhvr_stack_.empty())
+      prefetch(&this->bhvr_stack_.back().timeout());
+    if (direct_ == nullptr || !x.mid.is_async() || !direct_(*this, x))
+      return Base::consume(x);
+    return caf::invoke_message_result::consumed;
+  }
+
+  /// Passes each message of the type `T` straight to `Handler(self, x)`, which
+  /// must be what the behavior does with it. CAF's search of the behavior takes
+  /// a tenth of the time of a SEND. `Self` points to the class of this actor.
+  template <class Self, class T, void (*Handler)(Self, const T&)>
+  void handle_directly() {
+    direct_ = [](resident_actor& self, caf::mailbox_element& x) {
+      const auto& content = x.content();
+      if (!content.match_elements<T>())
+        return false;
+      self.current_element_ = &x;
+      Handler(static_cast<Self>(&self), content.get_as<T>(0));
+      return true;
+    };
+  }
+
   bool cleanup(caf::error&& why, caf::execution_unit* host) override {
     lease_->shut(); // killed or thrown out: nobody may enter any more
     return Base::cleanup(std::move(why), host);
@@ -62,6 +99,13 @@ public:
   /// that are on their way.
   const std::shared_ptr<jindou::lease>& lease() const {
     return lease_;
+  }
+
+  /// Keeps `x` alive until the actor has ended and its last delivery is gone.
+  /// The response to a delivery can then use `x` through a plain pointer, and
+  /// the cores do not all write its reference count.
+  void keep_with_lease(std::shared_ptr<const void> x) {
+    static_cast<keeping_lease&>(*lease_).kept = std::move(x);
   }
 
   /// Lets the actor go on for this long before others have their turn. For the
@@ -105,6 +149,10 @@ public:
   }
 
 private:
+  struct keeping_lease : jindou::lease {
+    std::shared_ptr<const void> kept;
+  };
+
   void on_fault(std::string_view reason) {
     if (!quarantine_)
       return;
@@ -117,7 +165,9 @@ private:
     }
   }
 
-  std::shared_ptr<jindou::lease> lease_ = std::make_shared<jindou::lease>();
+  std::shared_ptr<jindou::lease> lease_ = std::make_shared<keeping_lease>();
+  /// Returns false if the message is left to the behavior.
+  bool (*direct_)(resident_actor&, caf::mailbox_element&) = nullptr;
   std::chrono::nanoseconds turn_{0};
   /// Whether this turn had more than ticks.
   std::atomic<bool> active_{true};
@@ -135,6 +185,16 @@ struct resident_ref {
   Handle handle;
   std::shared_ptr<jindou::lease> lease;
 };
+
+/// Loads ahead what a sender writes: the lease, and the start of the actor with
+/// its reference count and its mailbox.
+template <class Handle>
+void prefetch_for_delivery(const resident_ref<Handle>& x) {
+  constexpr std::size_t bytes_to_mailbox = 256;
+  prefetch(x.lease.get(), sizeof(lease));
+  prefetch(caf::actor_cast<caf::actor_control_block*>(x.handle),
+           bytes_to_mailbox);
+}
 
 /// Finds the lease of an actor that was just spawned. `State` is the state of
 /// its factory.

@@ -29,7 +29,13 @@ public:
   /// `began_ns`. If `arrived_ns` is 0, the events did not wait in a queue.
   void ended(std::int64_t arrived_ns, std::int64_t began_ns,
              std::uint64_t n = 1, std::uint64_t failed = 0) const {
-    auto now = steady_ns();
+    ended_at(steady_ns(), arrived_ns, began_ns, n, failed);
+  }
+
+  /// The same for a caller that has just read the clock.
+  void ended_at(std::int64_t now, std::int64_t arrived_ns,
+                std::int64_t began_ns, std::uint64_t n,
+                std::uint64_t failed) const {
     whole_->add(static_cast<std::uint64_t>(
                   now - (arrived_ns == 0 ? began_ns : arrived_ns)),
                 n, failed);

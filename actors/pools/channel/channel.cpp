@@ -13,18 +13,23 @@
 
 namespace jindou::actors {
 
+static void take_channel_delivery(channel_pointer self,
+                                  const channel_delivery_ptr& x) {
+  auto take = [&] { self->state.on_delivery(x); };
+  auto* news = std::get_if<channel_news>(&x->content);
+  if (news == nullptr || news->pushed)
+    self->guarded(1, take);
+  else // what nobody here gets keeps no channel alive
+    self->reminded(take);
+}
+
 channel_actor::behavior_type
 channel(channel_pointer self, channel_services_ptr services, channel_key key) {
   self->state.start(self, std::move(services), std::move(key));
+  self->handle_directly<channel_pointer, channel_delivery_ptr,
+                        take_channel_delivery>();
   return {
-    [self](const channel_delivery_ptr& x) {
-      auto take = [&] { self->state.on_delivery(x); };
-      auto* news = std::get_if<channel_news>(&x->content);
-      if (news == nullptr || news->pushed)
-        self->guarded(1, take);
-      else // what nobody here gets keeps no channel alive
-        self->reminded(take);
-    },
+    [self](const channel_delivery_ptr& x) { take_channel_delivery(self, x); },
     [self](const channel_fetched& x) {
       self->guarded(0, [&] { self->state.on_channel(x); });
     },

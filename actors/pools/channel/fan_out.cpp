@@ -183,21 +183,21 @@ void fan_out::push_part(push_batch part, std::int64_t places) {
   // receivers of other pushes. The applier limits these pushes instead.
   if (is_opt_in_event(*part.content))
     places = 0;
-  under_way_->fetch_add(1);
-  auto ended
-    = [count = under_way_, services = services_](push_batch& x, errc e) {
-        count->fetch_sub(1);
-        if (e == errc::none)
-          return;
-        services->traces->push_full(*x.content);
-        if (e != errc::stopping)
-          give_up(*services, x);
-        // The push was dropped, so count its receivers as offline in the
-        // metrics. Sessions that subscribed with SUB are not counted.
-        if (!x.only)
-          services->stats->add(counter::pushes_parked,
-                               x.receivers->size() * x.content->items.size());
-      };
+  under_way_->count.fetch_add(1);
+  auto ended = [pushes = under_way_](push_batch& x, errc e) {
+    pushes->count.fetch_sub(1);
+    const auto& services = pushes->services;
+    if (e == errc::none)
+      return;
+    services->traces->push_full(*x.content);
+    if (e != errc::stopping)
+      give_up(*services, x);
+    // The push was dropped, so count its receivers as offline in the
+    // metrics. Sessions that subscribed with SUB are not counted.
+    if (!x.only)
+      services->stats->add(counter::pushes_parked,
+                           x.receivers->size() * x.content->items.size());
+  };
   services_->push(
     std::make_shared<push_delivery>(std::move(part), places, std::move(ended)));
 }

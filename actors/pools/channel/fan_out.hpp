@@ -21,7 +21,8 @@ public:
   void start(channel_services_ptr services, std::uint64_t first_lane,
              lease& of) {
     gathering_ = &of.gathering;
-    services_ = std::move(services);
+    services_ = services.get();
+    under_way_->services = std::move(services);
     first_lane_ = first_lane;
   }
 
@@ -65,23 +66,29 @@ public:
   /// True if no push is in flight. Only then may a receiver be assigned to
   /// another pusher without breaking the order of its messages.
   bool quiet() const {
-    return under_way_->load() == 0;
+    return under_way_->count.load() == 0;
   }
 
 private:
+  /// What the pushes in flight share with this channel. They keep the services
+  /// alive through it, so that the cores do not all write one reference count.
+  struct in_flight {
+    std::atomic<std::int64_t> count{0};
+    channel_services_ptr services;
+  };
+
   bool fits(const kind& x) const;
   void begin_gathering(std::shared_ptr<push_content> content);
   void push_gathered(channel_lists& to);
   void push_in_pieces(push_batch all);
   void push_part(push_batch part, std::int64_t places = 1);
 
-  channel_services_ptr services_;
+  const channel_services* services_ = nullptr;
   std::uint64_t first_lane_ = 0;
   std::shared_ptr<push_content> gathered_;
   std::size_t gathered_bytes_ = 0;
   std::atomic<std::uint32_t>* gathering_ = nullptr;
-  std::shared_ptr<std::atomic<std::int64_t>> under_way_
-    = std::make_shared<std::atomic<std::int64_t>>(0);
+  std::shared_ptr<in_flight> under_way_ = std::make_shared<in_flight>();
 };
 
 } // namespace jindou::actors

@@ -26,9 +26,14 @@ public:
     auto connects = is_login(*x);
     if (connects && logins_ >= limits::logins_waiting_max)
       return false;
-    waiting_.push_back({x});
+    if (current() || !waiting_.empty()) {
+      waiting_.push_back({x});
+      calls_ += is_call(*x) ? 1 : 0;
+    } else { // A batch that comes alone needs no memory outside the actor.
+      current_ = {x};
+      next_ = 0;
+    }
     logins_ += connects ? 1 : 0;
-    calls_ += is_call(*x) ? 1 : 0;
     return true;
   }
 

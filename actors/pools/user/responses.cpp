@@ -15,11 +15,23 @@ static bool is_hostile(errc verdict) {
          || verdict == errc::bad_payload;
 }
 
+static wire::sendack_frame sendack_of(const submit_item& item) {
+  wire::sendack_frame ack;
+  ack.flags = item.flags;
+  ack.message_id = static_cast<std::int64_t>(item.message_id);
+  ack.client_seq = item.client_seq;
+  ack.message_seq = static_cast<std::uint32_t>(item.seq);
+  ack.reason = static_cast<std::uint8_t>(wire::reason_of(item.verdict));
+  if (item.veto_reason != 0)
+    ack.reason = item.veto_reason;
+  return ack;
+}
+
 void acknowledge(const user_services& services, const user_delivery& from,
                  const std::vector<submit_item>& items,
                  std::int64_t committed_us) {
   auto began = steady_ns();
-  auto& to = from.content.from;
+  const auto& to = from.content.from;
   auto who = to->identity();
   if (!who)
     return;
@@ -28,15 +40,8 @@ void acknowledge(const user_services& services, const user_delivery& from,
   std::uint64_t refused = 0;
   std::uint64_t failed = 0;
   auto hostile = errc::none;
-  for (auto& item : items) {
-    wire::sendack_frame ack;
-    ack.flags = item.flags;
-    ack.message_id = static_cast<std::int64_t>(item.message_id);
-    ack.client_seq = item.client_seq;
-    ack.message_seq = static_cast<std::uint32_t>(item.seq);
-    ack.reason = static_cast<std::uint8_t>(wire::reason_of(item.verdict));
-    if (item.veto_reason != 0)
-      ack.reason = item.veto_reason;
+  for (const auto& item : items) {
+    const auto ack = sendack_of(item);
     if (item.verdict != errc::none)
       ++refused;
     if (is_fault(item.verdict))
@@ -56,8 +61,9 @@ void acknowledge(const user_services& services, const user_delivery& from,
     to->complain(hostile);
   to->send(shared_bytes{std::move(out)}, to, {items.size()});
   to->answered(items.size());
-  services.send_ack.ended(0, began, items.size());
-  services.sends.ended(from.arrived_ns(), began, items.size(), failed);
+  const auto now = steady_ns();
+  services.send_ack.ended_at(now, 0, began, items.size(), 0);
+  services.sends.ended_at(now, from.arrived_ns(), began, items.size(), failed);
 }
 
 void answer_pings(const session_ptr& to, std::size_t n, metrics& stats) {

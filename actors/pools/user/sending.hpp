@@ -30,13 +30,11 @@ struct sending {
   void remove(std::size_t i) {
     items.erase(items.begin() + static_cast<std::ptrdiff_t>(i));
     frames.erase(frames.begin() + static_cast<std::ptrdiff_t>(i));
-    if (frames.empty())
-      gone = {true}; // A failure leaves no frame to retry or to quarantine.
   }
 
   /// Whether a frame was handed on or answered.
   bool is_gone(std::size_t i) const {
-    return i < gone.size() && gone[i];
+    return i >= frames.size() || frames[i] == nullptr;
   }
 
   user_state* self = nullptr;
@@ -54,9 +52,8 @@ struct sending {
   /// Ends the batches when it is through.
   bool last = true;
   std::shared_ptr<const session_identity> who;
+  /// The last handler sets those to null that it has handed on or answered.
   std::vector<const wire::send_frame*> frames;
-  /// Frames that were handed on or answered, by the last handler.
-  std::vector<bool> gone;
   std::vector<submit_item> items;
   mutable_block plain;
   /// Not null once the back end is asked; filled before the user is woken.

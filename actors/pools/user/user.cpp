@@ -1,11 +1,11 @@
 #include "actors/pools/user/user.hpp"
 
 #include "actors/basics/log.hpp"
+#include "actors/basics/prefetch.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "actors/pools/proposals.hpp"
 #include "actors/pools/user/read_marks.hpp"
 #include "actors/pools/user/responses.hpp"
-#include "actors/pools/user/user_slots.hpp"
 #include "actors/sessions/jwt/token.hpp"
 #include "actors/sessions/presence/kick_rules.hpp"
 #include "actors/sessions/presence/member_sessions.hpp"
@@ -21,14 +21,22 @@
 
 namespace jindou::actors {
 
+static void take_user_delivery(user_pointer self, const user_delivery_ptr& x) {
+  constexpr std::size_t hot_session_bytes = 128;
+  const auto& batch = x->content;
+  prefetch(x.get(), sizeof(*x));
+  prefetch(batch.events.data(), sizeof(user_event));
+  prefetch(batch.from.get(), hot_session_bytes);
+  prefetch(batch.bytes.data());
+  self->guarded(batch.events.size(), [&] { self->state.on_delivery(x); });
+}
+
 user_actor::behavior_type user(user_pointer self, user_services_ptr services,
                                std::string uid) {
   self->state.start(self, std::move(services), std::move(uid));
+  self->handle_directly<user_pointer, user_delivery_ptr, take_user_delivery>();
   return {
-    [self](const user_delivery_ptr& x) {
-      self->guarded(x->content.events.size(),
-                    [&] { self->state.on_delivery(x); });
-    },
+    [self](const user_delivery_ptr& x) { take_user_delivery(self, x); },
     [self](const subscribed& x) {
       self->guarded(0, [&] { self->state.on_subscribed(x); });
     },
@@ -57,6 +65,8 @@ void user_state::start(user_pointer self, user_services_ptr services,
   self_ = self;
   services_ = std::move(services);
   uid_ = std::move(uid);
+  slots_ = user_slots{uid_};
+  self->keep_with_lease(services_);
   self->set_quarantine([this](std::string_view why) { on_failure(why); });
 }
 
@@ -236,26 +246,6 @@ void user_state::handle(const user_delivery_ptr& from,
   }
 }
 
-/// Takes the SENDs that follow each other, across the batches of one session.
-void user_state::collect_sends(pace pace) {
-  auto& session = queue_.current()->content.from;
-  sending_ = std::make_unique<sending>();
-  sending_->self = this;
-  sending_->from = queue_.current();
-  sending_->who = session->identity();
-  sending_->taken_us = steady_us();
-  sending_->late = pace == pace::late;
-  auto& frames = sending_->frames;
-  for (;;) {
-    while (auto* f = queue_.take_if<wire::send_frame>())
-      frames.push_back(f);
-    if (pace != pace::free || frames.size() >= limits::frames_per_batch_max
-        || !queue_.turn_to_more_sends())
-      return;
-    sending_->more.push_back(queue_.current());
-  }
-}
-
 void user_state::run_login() {
   auto res = services_->connect->run(*login_);
   if (res.what == step::kind::pending)
@@ -263,14 +253,6 @@ void user_state::run_login() {
   auto done = std::exchange(login_, nullptr);
   if (res.what == step::kind::stop)
     refuse_login(*services_, *done, res.error);
-}
-
-void user_state::run_sending() {
-  if (services_->on_send->run(*sending_).what == step::kind::pending)
-    return;
-  if (sending_->last)
-    sending_->answer_all_but(queue_.current());
-  sending_ = nullptr;
 }
 
 // -- single events ------------------------------------------------------------
@@ -365,7 +347,7 @@ void user_state::fetch_view(int device_flag) {
   fetching_ = true;
   asked_ms_ = services_->steady_ms();
   auto request = awaited_ = ++last_request_;
-  auto version = user_slots{*services_->slots, uid_}.version();
+  auto version = slots_.version(*services_->slots);
   user_actor me{self_};
   auto answer
     = make_reply<user_view>([me, request, version](result<user_view> x) {

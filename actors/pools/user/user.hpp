@@ -8,6 +8,7 @@
 #include "actors/pools/user/sending.hpp"
 #include "actors/pools/user/subscriptions.hpp"
 #include "actors/pools/user/user_options.hpp"
+#include "actors/pools/user/user_slots.hpp"
 #include "messages/actors.hpp"
 #include "messages/log/queries/data_owner.hpp"
 
@@ -100,33 +101,34 @@ private:
   void end_named(const end_sessions& which);
   void fetch_view(int device_flag);
 
+  // Each SEND reads these. They stay together, within `hot_state_bytes`.
   user_pointer self_ = nullptr;
   user_services_ptr services_;
   std::string uid_;
-  device_sessions sessions_;
-  subscriptions subscriptions_;
-
   event_queue queue_;
   /// At most one of them waits for a view.
   std::unique_ptr<login> login_;
   std::unique_ptr<sending> sending_;
   /// Frames of a run that failed, in front of all others; the last is next.
   std::vector<std::unique_ptr<sending>> retries_;
-
-  token_bucket bucket_;
-  bool have_flags_ = false;
-  std::uint32_t channel_flags_ = 0;
+  /// Null until this user acknowledges a command.
+  std::unique_ptr<read_marks> marks_;
   std::uint64_t flags_version_ = 0;
+  std::uint32_t channel_flags_ = 0;
+  user_slots slots_;
+  bool have_flags_ = false;
   bool fetching_ = false;
   errc fetch_error_ = errc::none;
+  token_bucket bucket_;
+
+  device_sessions sessions_;
+  subscriptions subscriptions_;
   std::uint64_t last_request_ = 0;
   /// The read that counts, and when it was asked for; an older one was for
   /// another login.
   std::uint64_t awaited_ = 0;
   std::int64_t asked_ms_ = 0;
   std::map<std::uint64_t, pending_token> tokens_;
-  /// Null until this user acknowledges a command.
-  std::unique_ptr<read_marks> marks_;
 };
 
 /// Creates the behavior of one USER.

@@ -2,13 +2,10 @@
 
 #include "actors/basics/recording/traces.hpp"
 #include "actors/pools/channel/permission.hpp"
-#include "actors/pools/user/responses.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/pools/user/user_jwt.hpp"
 #include "actors/pools/user/user_marks.hpp"
 #include "actors/pools/user/user_moderation.hpp"
-#include "actors/pools/user/user_rejections.hpp"
-#include "actors/pools/user/user_slots.hpp"
 #include "actors/pools/user/user_watch.hpp"
 #include "actors/sessions/rules/device_policy.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -155,73 +152,6 @@ wire::cipher& cipher_of_this_thread() {
   return one;
 }
 
-/// Finds or makes the batch of the channel of `f`: the last one, unless that is
-/// large. Returns 1 + its index. In a cluster, a stored message after a
-/// noPersist one starts a new batch, because it must wait for the other nodes.
-std::size_t batch_for(std::vector<submit_batch>& batches,
-                      std::vector<std::size_t>& bytes,
-                      const wire::send_frame& f, const std::string& uid,
-                      bool in_cluster) {
-  for (auto i = batches.size(); i-- > 0;) {
-    if (batches[i].channel.type != f.channel_type
-        || batches[i].channel_id != f.channel_id)
-      continue;
-    if (bytes[i] + f.payload.size() > limits::submit_bytes_max
-        || (in_cluster && !f.flags.no_persist
-            && batches[i].items.back().flags.no_persist))
-      break;
-    bytes[i] += f.payload.size();
-    return i + 1;
-  }
-  bytes.push_back(f.payload.size());
-  auto& b = batches.emplace_back();
-  b.channel
-    = {f.channel_type, stored_channel_id(uid, f.channel_id, f.channel_type)};
-  b.from_uid = uid;
-  b.channel_id = f.channel_id;
-  return batches.size();
-}
-
-/// What throws gets a second chance: the message is stored.
-void answer_sends(const user_services& services, const user_delivery& from,
-                  const submit_batch& x) {
-  for (auto failed = false;; failed = true)
-    try {
-      return acknowledge(services, from, x.items, x.committed_us);
-    } catch (const std::exception&) {
-      if (failed)
-        throw;
-    }
-}
-
-void submit_to(const user_services_ptr& services, const sending& x,
-               submit_batch batch) {
-  batch.from = x.from->content.from;
-  auto holder = x.holder();
-  batch.frames = shared_bytes{holder, nullptr, 0};
-  if (x.plain)
-    batch.plain = shared_bytes{x.plain, x.plain->data(), x.plain->size()};
-  services->traces->submitted(batch, x.taken_us);
-  auto places = static_cast<std::int64_t>(batch.items.size());
-  // Whoever answers writes the SENDACKs: a turn of this actor for them alone
-  // would cost more than all the rest. The batches of the socket stay alive
-  // until then: so their places stay taken and this actor cannot retire.
-  auto answer = [held = std::move(holder), from = x.from,
-                 services](channel_batch& batch_of, errc why) {
-    auto& done = std::get<submit_batch>(batch_of);
-    for (auto& item : done.items) {
-      if (why != errc::none)
-        item.verdict = why;
-      if (item.message_id == 0)
-        item.message_id = services->ids->next(services->now_ms());
-    }
-    record_rejected_sends(*services, *from->content.from, done);
-    answer_sends(*services, *from, done);
-  };
-  services->submit(std::make_shared<channel_delivery>(
-    channel_batch{std::move(batch)}, places, std::move(answer)));
-}
-
 } // namespace
 
 errc decrypt_payload(const wire::send_frame& f, const session_identity& from,
@@ -237,10 +167,11 @@ errc decrypt_payload(const wire::send_frame& f, const session_identity& from,
 step user_state::check_send_ban(sending& x) {
   auto& self = *x.self;
   auto failed = self.fetch_error_ != errc::none || x.late;
-  user_slots slots{*self.services_->slots, self.uid_};
-  auto stale
-    = x.asked ? failed
-              : !self.have_flags_ || !slots.has_same_flags(self.flags_version_);
+  const auto& slots = *self.services_->slots;
+  auto stale = x.asked
+                 ? failed
+                 : !self.have_flags_
+                     || !self.slots_.has_same_flags(slots, self.flags_version_);
   if (stale && !failed) {
     x.asked = true;
     self.fetch_view(-1);
@@ -334,41 +265,6 @@ step user_state::check_limits(sending& x) {
       verdict = verdict_on_names(*x.frames[i], is_strict);
   }
   read_payloads(*self.services_, x.items);
-  return step::next();
-}
-
-step user_state::submit(sending& x) {
-  auto& self = *x.self;
-  x.gone.assign(x.items.size(), false);
-  std::vector<submit_item> refused;
-  std::vector<submit_batch> batches;
-  std::vector<std::size_t> bytes;                       // of each batch
-  std::vector<std::size_t> batch_of(x.items.size(), 0); // 0 = refused
-  for (std::size_t i = 0; i < x.items.size(); ++i) {
-    auto& item = x.items[i];
-    if (item.verdict == errc::none) {
-      batch_of[i] = batch_for(batches, bytes, *x.frames[i], self.uid_,
-                              self.services_->member != nullptr);
-      batches[batch_of[i] - 1].items.push_back(item);
-      continue;
-    }
-    item.message_id = self.services_->ids->next(self.services_->now_ms());
-    refused.push_back(item);
-  }
-  // What is handed on or answered is not tried again after a fault: a batch
-  // that is dropped on its way answers by that.
-  auto mark = [&](std::size_t batch) {
-    for (std::size_t i = 0; i < batch_of.size(); ++i)
-      x.gone[i] = x.gone[i] || batch_of[i] == batch;
-  };
-  record_rejected_sends(*self.services_, x);
-  mark(0);
-  if (!refused.empty())
-    acknowledge(*self.services_, *x.from, refused);
-  for (std::size_t i = 0; i < batches.size(); ++i) {
-    mark(i + 1);
-    submit_to(self.services_, x, std::move(batches[i]));
-  }
   return step::next();
 }
 

@@ -14,29 +14,27 @@ namespace jindou::actors {
 /// as the ban.
 class user_slots {
 public:
-  user_slots(const slot_map& map, std::string_view uid)
-      : map_(&map),
-        devices_(slot_of(hash_of_user(uid))),
+  explicit user_slots(std::string_view uid = {})
+      : devices_(slot_of(hash_of_user(uid))),
         record_(slot_of(hash_of_channel(channel_type::person, uid))) {
     // nop
   }
 
-  std::uint64_t version() const {
-    return map_->cache_validity->version_of(devices_)
-           + map_->cache_validity->version_of(record_);
+  std::uint64_t version(const slot_map& map) const {
+    return map.cache_validity->version_of(devices_)
+           + map.cache_validity->version_of(record_);
   }
 
   /// True if the user's flags, such as the ban, are still the same as when they
   /// were cached at `read_version`. The check needs the read lease only of the
   /// Raft group that stores the flags. So an election in the group that stores
   /// the user's devices does not delay a SEND.
-  bool has_same_flags(std::uint64_t read_version) const {
-    return map_->cache_validity->has_read_lease(map_->group_of[record_])
-           && version() == read_version;
+  bool has_same_flags(const slot_map& map, std::uint64_t read_version) const {
+    return map.cache_validity->has_read_lease(map.group_of[record_])
+           && version(map) == read_version;
   }
 
 private:
-  const slot_map* map_;
   slot_id devices_;
   slot_id record_;
 };

@@ -543,3 +543,21 @@ TEST_F(user_test, tells_the_client_even_when_the_user_has_been_killed) {
   settle();
   EXPECT_EQ(s->all<wire::sendack_frame>().size(), 1u);
 }
+
+TEST_F(user_test, a_send_keeps_the_services_without_a_reference_of_its_own) {
+  test::edit(services->config)->auth.disable_encryption = true;
+  answer_submits = false;
+  know("u", "t");
+  auto s = log_in("u", "t");
+  const auto references = services.use_count();
+  deliver("u", s, {plain_send("a", "1", 1)});
+  settle();
+  EXPECT_EQ(services.use_count(), references);
+  for (const auto& x : users->close())
+    self->send_exit(x.handle, caf::exit_reason::kill);
+  settle();
+  EXPECT_EQ(services.use_count(), 2) << "the SENDACK still needs them";
+  submitted_to.clear();
+  EXPECT_EQ(s->all<wire::sendack_frame>().size(), 1U);
+  EXPECT_EQ(services.use_count(), 1);
+}
