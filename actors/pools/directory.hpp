@@ -2,7 +2,7 @@
 
 #include "actors/basics/salted_hash.hpp"
 #include "actors/basics/steady_ms.hpp"
-#include "actors/pools/key_index.hpp"
+#include "actors/pools/key_table.hpp"
 #include "actors/pools/resident.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/pools/delivery.hpp"
@@ -231,7 +231,7 @@ private:
     }
 
     mutable std::mutex mx;
-    key_index<item> refs;
+    key_table<item> refs;
     std::vector<item*> recent;
   };
 

@@ -117,7 +117,7 @@ const names pure_files{
   "actors/sessions/presence/presence_state",
   "actors/sessions/presence/presence_update",
   "actors/sessions/presence/remote_rows",
-  "actors/pools/key_index",
+  "actors/pools/key_table",
   "actors/pools/pusher/recv_writer",
   "actors/basics/rate_limits/rate_limit",
   "actors/sessions/rules/device_policy",

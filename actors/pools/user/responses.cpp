@@ -15,7 +15,7 @@ static bool is_hostile(errc verdict) {
          || verdict == errc::bad_payload;
 }
 
-static wire::sendack_frame sendack_of(const submit_item& item) {
+static wire::sendack_frame sendack_of_item(const submit_item& item) {
   wire::sendack_frame ack;
   ack.flags = item.flags;
   ack.message_id = static_cast<std::int64_t>(item.message_id);
@@ -41,7 +41,7 @@ void acknowledge(const user_services& services, const user_delivery& from,
   std::uint64_t failed = 0;
   auto hostile = errc::none;
   for (const auto& item : items) {
-    const auto ack = sendack_of(item);
+    const auto ack = sendack_of_item(item);
     if (item.verdict != errc::none)
       ++refused;
     if (is_fault(item.verdict))

@@ -1,4 +1,4 @@
-#include "actors/pools/key_index.hpp"
+#include "actors/pools/key_table.hpp"
 #include "tests/support/seed.hpp"
 
 #include <gtest/gtest.h>
@@ -20,9 +20,9 @@ struct indexed_item {
 } // namespace
 
 /// Many keys share a hash, and the hashes lie around the end of the table.
-TEST(key_index_test, finds_what_a_map_finds_while_keys_come_and_go) {
+TEST(key_table_test, finds_what_a_map_finds_while_keys_come_and_go) {
   std::mt19937 random{test::drawn_seed()};
-  key_index<indexed_item> aut;
+  key_table<indexed_item> aut;
   std::map<std::string, const indexed_item*> model;
   for (int i = 0; i < 5'000; ++i) {
     const std::size_t number = random() % 100;

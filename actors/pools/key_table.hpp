@@ -14,7 +14,7 @@ namespace jindou::actors {
 /// finds. A `std::unordered_map` reads at least one other item first. The
 /// caller passes the hash of each key. Pure.
 template <class Item>
-class key_index {
+class key_table {
 public:
   /// Returns null if no item has this key.
   Item* find(std::size_t hash, std::string_view key) const {
