@@ -3,8 +3,10 @@
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <sched.h>
+#include <unistd.h>
 
 namespace jindou {
 
@@ -21,10 +23,18 @@ constexpr std::array<counter_info, counters> infos{{
 /// What is longer counts as this: times 512 it is still a number.
 constexpr std::uint64_t longest_ns = 1ULL << 54;
 
-/// A node has several times as many threads as cores, so a shard for each core
-/// takes fewer cache lines than one for each thread. The call reads a variable.
-std::size_t shard_of_this_core() {
-  return static_cast<std::size_t>(::sched_getcpu()) % metric_shards;
+/// Returns a power of two.
+std::size_t shard_count() {
+  const auto cores = std::max(1L, ::sysconf(_SC_NPROCESSORS_CONF));
+  return std::min(std::bit_ceil(static_cast<std::size_t>(cores)),
+                  metric_shards_max);
+}
+
+/// `sched_getcpu` only reads a variable. A thread can move to another core at
+/// any time, so the numbers are still atomic.
+template <class Shard>
+Shard& shard_of_this_core(std::vector<Shard>& all) {
+  return all[static_cast<std::size_t>(::sched_getcpu()) & (all.size() - 1)];
 }
 
 } // namespace
@@ -35,7 +45,10 @@ std::span<const counter_info> counter_infos() {
 
 handler_metric::handler_metric(event_type event, std::string handler,
                                std::chrono::nanoseconds limit)
-    : event_(event), handler_(std::move(handler)), limit_ns_(limit.count()) {
+    : event_(event),
+      handler_(std::move(handler)),
+      limit_ns_(limit.count()),
+      shards_(shard_count()) {
   // nop
 }
 
@@ -49,7 +62,7 @@ void handler_metric::add(std::uint64_t ns, std::uint64_t events,
   auto add = [](auto& to, std::uint64_t n) {
     to.fetch_add(n, std::memory_order_relaxed);
   };
-  auto& mine = shards_[shard_of_this_core()];
+  auto& mine = shard_of_this_core(shards_);
   add(mine.runs[durations::bucket_of(units)], times);
   add(mine.events, events);
   add(mine.sum_ns, whole ? ns * events : ns);
@@ -95,20 +108,19 @@ struct alignas(64) metrics::shard {
   std::array<std::atomic<std::uint64_t>, counters> values{};
 };
 
-metrics::metrics()
-    : shards_(std::make_unique<std::array<shard, metric_shards>>()) {
+metrics::metrics() : shards_(shard_count()) {
   // nop
 }
 
 metrics::~metrics() = default;
 
 std::atomic<std::uint64_t>* metrics::mine() {
-  return (*shards_)[shard_of_this_core()].values.data();
+  return shard_of_this_core(shards_).values.data();
 }
 
 std::uint64_t metrics::value(counter c) const {
   std::uint64_t sum = 0;
-  for (auto& s : *shards_)
+  for (auto& s : shards_)
     sum
       += s.values[static_cast<std::size_t>(c)].load(std::memory_order_relaxed);
   return sum;

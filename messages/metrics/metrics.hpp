@@ -17,14 +17,16 @@
 #include <vector>
 
 /// Counters of the hot paths: one relaxed add on a cache line of the calling
-/// thread, summed when somebody scrapes. No look-up by label per event.
+/// core, summed when somebody scrapes. No look-up by label per event.
 namespace jindou {
 
 /// Every plain counter: `messages/metrics/counter.hpp`.
 enum class counter : std::uint8_t;
 
-/// Parts of every number, so that the cores do not wait for each other's lines.
-constexpr std::size_t metric_shards = 16;
+/// Every number has a part for each core, so that the cores do not wait for
+/// each other's lines. A part of all numbers takes about 60 KB, so further
+/// cores share them.
+constexpr std::size_t metric_shards_max = 32;
 
 /// Times and outcomes of one handler of a chain, or of whole events. Written by
 /// many threads.
@@ -63,7 +65,7 @@ public:
   }
 
 private:
-  /// What a few threads counted: each core writes lines of its own.
+  /// What one core has counted.
   struct alignas(64) shard {
     std::atomic<std::uint64_t> events{0};
     std::atomic<std::uint64_t> errors{0};
@@ -77,7 +79,7 @@ private:
   event_type event_;
   std::string handler_;
   std::int64_t limit_ns_;
-  std::array<shard, metric_shards> shards_;
+  std::vector<shard> shards_;
 };
 
 /// All metrics of one node.
@@ -116,7 +118,7 @@ public:
   std::vector<gauge_value> gauges() const;
 
 private:
-  /// All counters of a few threads.
+  /// All counters of one core.
   struct shard;
 
   struct named_gauge {
@@ -127,7 +129,7 @@ private:
   std::atomic<std::uint64_t>* mine();
   std::vector<const handler_metric*> timed(bool whole) const;
 
-  std::unique_ptr<std::array<shard, metric_shards>> shards_;
+  std::vector<shard> shards_;
   mutable std::mutex mx_;
   std::deque<handler_metric> handlers_;
   std::vector<named_gauge> gauges_;

@@ -13,7 +13,7 @@ namespace jindou {
 namespace {
 
 /// More threads than parts, so that some share one.
-constexpr std::uint64_t threads = 2 * metric_shards + 1;
+constexpr std::uint64_t threads = 2 * metric_shards_max + 1;
 constexpr std::uint64_t rounds = 1'000;
 
 template <class F>
