@@ -76,8 +76,8 @@ public:
   }
 
   /// Passes each message of the type `T` straight to `Handler(self, x)`, which
-  /// must be what the behavior does with it. CAF's search of the behavior takes
-  /// a tenth of the time of a SEND. `Self` points to the class of this actor.
+  /// must be what the behavior does with it. CAF's search of the behavior reads
+  /// several more cache lines. `Self` points to the class of this actor.
   template <class Self, class T, void (*Handler)(Self, const T&)>
   void handle_directly() {
     direct_ = [](resident_actor& self, caf::mailbox_element& x) {
