@@ -1,6 +1,6 @@
-# options.def and counters.def have a help text beside each declaration. Nearly all sources
-# need the declarations, and only two need the texts. So headers include copies without
-# the texts, and a change of a text compiles one unit.
+# These .def files have a help text beside each declaration. Nearly all sources need the
+# declarations, and few need the texts. So headers include copies without the texts, and a
+# change of a text compiles one unit.
 
 set(generated "${CMAKE_BINARY_DIR}/generated")
 target_include_directories(jindou_flags INTERFACE "${generated}")
@@ -24,3 +24,5 @@ jindou_without_help(
   "JINDOU_OPTION(type,member,by_default,...)=JINDOU_OPTION(type, member, by_default)")
 jindou_without_help(messages/metrics/counters.def messages/metrics/counters_without_help.def
                     "JINDOU_COUNTER(id,name,help)=JINDOU_COUNTER(id)")
+jindou_without_help(messages/basics/causes.def messages/basics/causes_without_help.def
+                    "JINDOU_RULE(id,name,...)=JINDOU_RULE(id, name)" "JINDOU_CAUSE(...)=" "JINDOU_CAUSES(...)=")

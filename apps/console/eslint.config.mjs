@@ -2,6 +2,6 @@
 import { rulesFor } from '../../sdk/eslint.config.mjs';
 
 export default [
-  { ignores: ['src/text/alert_texts.ts'] },
+  { ignores: ['src/text/alert_texts.ts', 'src/text/causes.ts'] },
   ...rulesFor(new URL('.', import.meta.url), { sources: 'src', pages: 'src' }),
 ];

@@ -11,6 +11,7 @@ node scripts/docs/api-reference.mjs
 node scripts/docs/metrics-reference.mjs
 node scripts/docs/limits-reference.mjs
 node scripts/docs/alert-texts.mjs
+node scripts/docs/cause-texts.mjs
 node scripts/docs/shell-reference.mjs
 scripts/build/npm-install.sh sdk
 node scripts/docs/client-types.mjs

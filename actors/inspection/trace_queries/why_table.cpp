@@ -23,46 +23,28 @@ constexpr std::pair<std::string_view, std::string_view> missing_evidence[]{
   {"old_release", "A node runs an older release, whose answer is not certain."},
 };
 
-constexpr std::pair<errc, std::string_view> rejection_sentences[]{
-  {errc::denied, "The sender is on the deny list."},
-  {errc::not_allowed, "The sender is not on the allow list."},
-  {errc::not_subscribed, "The sender is not a subscriber of the channel."},
-  {errc::banned, "The sender is banned."},
-  {errc::rate_limited, "The sender exceeded a rate limit."},
-  {errc::send_banned, "The sender is banned from sending to any channel."},
-  {errc::vetoed, "The back end rejected the message."},
-  {errc::forbidden_payload,
-   "The payload breaks the rule of auth.strict-payloads."},
-  {errc::too_many_contacts,
-   "The sender has reached rates.new-contacts-per-day."},
-  {errc::disbanded, "The channel is disbanded."},
-  {errc::frozen, "The group is frozen. Only the back end may write."},
-  {errc::group_erasing, "The group was being erased."},
-  {errc::disk_full, "The disk of the store was full."},
+struct cause_row {
+  std::string_view name;
+  std::string_view why = {};
+  std::string_view chinese_why = {};
 };
 
-constexpr std::pair<rejection_cause, std::string_view> cause_sentences[]{
-  {rejection_cause::read_only,
-   "The group is read-only. Only its owner and administrators may write."},
-  {rejection_cause::silenced, "The sender is silenced in this group."},
-  {rejection_cause::observer,
-   "The sender only observes this group. The back end can make the sender a "
-   "member."},
-  {rejection_cause::muted, "A moderator has muted the sender."},
-  {rejection_cause::channel_banned, "The channel is banned."},
-  {rejection_cause::channel_rate_limited, "The channel exceeded a rate limit."},
-  {rejection_cause::other_tenant,
-   "The two users have no common tenant, and the sender is not on the "
-   "receiver's allow list."},
+constexpr cause_row cause_rows[]{
+#define JINDOU_CAUSES(heading, form)
+#define JINDOU_CAUSE(name, title, title_zh, advice, advice_zh, ...)            \
+  {name, __VA_ARGS__},
+#define JINDOU_RULE(id, ...) JINDOU_CAUSE(__VA_ARGS__)
+#include "messages/basics/causes.def"
+#undef JINDOU_RULE
+#undef JINDOU_CAUSE
+#undef JINDOU_CAUSES
 };
 
 std::string rejection_sentence(const message_trace& x, const std::string& by) {
-  for (const auto& [rule, sentence] : cause_sentences)
-    if (rule == x.cause)
-      return std::string{sentence};
-  for (const auto& [error, sentence] : rejection_sentences)
-    if (error == x.verdict)
-      return std::string{sentence};
+  const auto name = cause_of_ruling({x.verdict, x.cause});
+  for (const auto& row : cause_rows)
+    if (row.name == name && !row.why.empty())
+      return std::string{row.why};
   if (const auto text = moderation::rejection_text(x.verdict); !text.empty())
     return std::string{text};
   const auto where = by == "log" ? "the Raft log" : "the " + by + " actor";

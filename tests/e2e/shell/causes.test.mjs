@@ -1,10 +1,12 @@
 // Provokes each cause of a rejected message, and compares what support is told with the manual.
 // The tests share one node and run in order.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 
 import { base64 } from '../support/api.mjs';
 import { BackEnd } from '../support/back_end.mjs';
@@ -205,6 +207,11 @@ test('a SEND names the cause other_tenant', async (t) => {
 test('the manual has no other cause of a message', () => {
   assert.deepEqual([...causesIn('Messages').keys()].sort(),
     [...Object.keys({ ...rights, ...sends, ...rates }), 'other_tenant'].sort());
+});
+
+test("the console's texts and the manual's tables follow causes.def", () => {
+  const script = new URL('../../../scripts/docs/cause-texts.mjs', import.meta.url);
+  execFileSync(process.execPath, [fileURLToPath(script), '--check']);
 });
 
 test('a login names what is wrong with its JWT', async () => {

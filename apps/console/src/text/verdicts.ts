@@ -251,18 +251,3 @@ export const missingEvidence: Record<string, Phrase> = {
     '有节点运行旧版本，其结果不可靠。',
   ],
 };
-
-/** The causes and reasons of a rejection whose short names do not say enough. */
-export const rejections: Record<string, Phrase> = {
-  read_only: ['The group was read-only.', '该群当时为只读。'],
-  other_tenant: ['The two users had no common tenant.', '两个用户当时不属于同一租户。'],
-  frozen: ['The group was frozen.', '该群当时已冻结。'],
-  observer_only: ['The sender only observed the group.', '发送方当时仅为该群的观察者。'],
-  silenced: ['The sender was silenced in the group.', '发送方当时在群内被禁言。'],
-  muted_by_moderator: ['A moderator had muted the sender.', '发送方当时已被审核员禁言。'],
-  channel_banned: ['The channel was banned.', '该频道当时已被封禁。'],
-  not_subscribed: ['The sender was not a member of the channel.', '发送方当时不是频道成员。'],
-  denied: ['The sender was on the deny list.', '发送方当时在黑名单中。'],
-  not_allowed: ['The sender was not on the allow list.', '发送方当时不在白名单中。'],
-  send_banned: ['The sender was banned from sending.', '发送方当时已被全局禁言。'],
-};

@@ -12,14 +12,9 @@ import { List } from '../../parts/list';
 import { Card, Loaded } from '../../parts/panel';
 import { Text } from '../../parts/text';
 import { Cause, EventKind } from '../../parts/user_events';
+import { rejections } from '../../text/causes';
 import { lookUp, say, t } from '../../text/language';
-import {
-  missingEvidence,
-  rejections,
-  senderLabel,
-  type Verdict,
-  verdicts,
-} from '../../text/verdicts';
+import { missingEvidence, senderLabel, type Verdict, verdicts } from '../../text/verdicts';
 
 const verdictOf = ({ answer = '' }: Row): Verdict =>
   lookUp(verdicts, answer) ?? { tone: 'plain', title: [answer, answer], meaning: ['', ''] };
@@ -47,11 +42,8 @@ const Reminder = ({ facts }: { facts: Row }) =>
 
 function Result({ table, linked }: { table: Table; linked?: boolean }) {
   const { tone, title, meaning } = verdictOf(table.facts);
-  const { about = 'receiver', user, from, reason = '', unknown_because: gap = '' } = table.facts;
-  const detail =
-    lookUp(missingEvidence, gap) ??
-    lookUp(rejections, table.facts.cause) ??
-    lookUp(rejections, reason);
+  const { about = 'receiver', user, from, cause, unknown_because: gap } = table.facts;
+  const detail = lookUp(missingEvidence, gap) ?? lookUp(rejections, cause);
   return (
     <>
       <div class={`verdict ${tone}`} role="status" data-answer={table.facts.answer}>
