@@ -81,7 +81,7 @@ read_card_state(node_call& call, const keyed::card_row& of,
   const auto digests = digests_of_card(message.body);
   if (!digests)
     co_return std::optional<card_state>{};
-  auto res = card_state::of(*digests, message.version, UINT32_MAX);
+  auto res = card_state::of(*digests, message.version, no_press_judged);
   const auto firsts = co_await read_first_presses(call, of, "", res);
   if (!firsts)
     co_return firsts.error();
@@ -181,8 +181,8 @@ check_press_on(node_call& call, const press_query& x, stored_message message) {
   if (!row)
     co_return row.error();
   checked_press res{row->verdict};
-  res.counts = row->verdict <= press_verdict::late && row->choice == x.choice
-               && own_seq != 0 && own_seq <= row->press;
+  res.counts = is_valid(row->verdict) && row->choice == x.choice && own_seq != 0
+               && own_seq <= row->press;
   res.first = res.counts ? card->first : row->first;
   res.user_first = own.empty() ? 0 : own.front().press;
   const auto shown = digests_of_card(message.body);
@@ -222,7 +222,7 @@ waiting<result<maybe_press>> check_stored_press(node_call& call,
 }
 
 std::string_view result_name(press_verdict x) {
-  return x <= press_verdict::late ? cause_name(x) : "invalid";
+  return is_valid(x) ? cause_name(x) : "invalid";
 }
 
 std::string_view cause_name(press_verdict x) {

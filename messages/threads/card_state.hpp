@@ -59,6 +59,9 @@ struct press_judgement {
   std::uint64_t seen_text = 0;
 };
 
+/// The `judged_after` of a card that has no stored state yet.
+constexpr message_seq no_press_judged = UINT32_MAX;
+
 struct card_state {
   std::uint32_t version = 0;
   std::uint64_t payload = 0;

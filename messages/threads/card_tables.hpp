@@ -33,6 +33,10 @@ enum class press_verdict : std::uint8_t {
   no_card = 8,
 };
 
+constexpr bool is_valid(press_verdict x) {
+  return x <= press_verdict::late;
+}
+
 } // namespace jindou
 
 namespace jindou::keyed {

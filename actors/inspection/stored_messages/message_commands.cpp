@@ -155,7 +155,7 @@ waiting<errc> add_press_facts(shell_call& call, const channel_key& channel,
   to.facts.push_back({"press_text_changed", has_other_text ? "yes" : "no"});
   to.notes.push_back("The press was " + std::string{state} + ". "
                      + std::string{cause_text(press->verdict)});
-  if (press->verdict <= press_verdict::late && !press->counts)
+  if (is_valid(press->verdict) && !press->counts)
     to.notes.emplace_back("It no longer counts, because the back end has "
                           "closed or changed the card since.");
   co_return errc::none;

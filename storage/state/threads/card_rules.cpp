@@ -28,12 +28,6 @@ bool judges_presses(state& in) {
   return in.mark().feature_level >= eighth_feature_level;
 }
 
-/// Returns nothing if this node's copy of the record is corrupt.
-std::optional<command::append_message> intact_message(byte_span rec) {
-  const auto res = command::decode_append(rec);
-  return res && record::read(rec) ? std::optional{*res} : std::nullopt;
-}
-
 result<maybe_card> stored_card(state& in, const channel& of, message_seq seq) {
   const auto row = in.rows().find<keyed::card_row>(of.row.key, seq);
   if (!row)
@@ -193,14 +187,14 @@ result<void> store_verdict(keyed_tables& rows, const keyed::press_row& x,
                            const std::string& uid, card_state& card) {
   rows.put(x);
   const auto* button = card.find(x.choice);
-  const auto is_valid = button != nullptr && x.verdict <= press_verdict::late;
-  if (is_valid)
+  const auto counts = button != nullptr && is_valid(x.verdict);
+  if (counts)
     card.note_valid(x.choice, x.press);
   rows.put(keyed::card_row{x.channel, x.seq, card.encode()});
   if (x.verdict == press_verdict::card_changed
       || x.verdict == press_verdict::version_unknown)
     rows.put(keyed::outdated_press_row{x.channel, x.seq, uid, x.press});
-  if (!is_valid)
+  if (!counts)
     return {};
   rows.drop<keyed::outdated_press_row>(x.channel, x.seq, uid);
   return note_first_press(rows, {x.channel, x.seq, uid, x.choice, x.press},
@@ -208,6 +202,11 @@ result<void> store_verdict(keyed_tables& rows, const keyed::press_row& x,
 }
 
 } // namespace
+
+std::optional<command::append_message> intact_message(byte_span rec) {
+  const auto res = command::decode_append(rec);
+  return res && record::read(rec) ? std::optional{*res} : std::nullopt;
+}
 
 void add_card(state& in, channel& of, const command::append_message& x) {
   const auto seq = of.head.last_seq;

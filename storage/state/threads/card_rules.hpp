@@ -5,10 +5,14 @@
 #include "storage/state/state.hpp"
 
 #include <cstdint>
+#include <optional>
 
 /// Stores the state of each card, and the verdict on each press. Below feature
 /// level 8, a press has no verdict, and counts if the card has its button.
 namespace jindou::storage {
+
+/// Returns nothing if this node's copy of the record is corrupt.
+std::optional<command::append_message> intact_message(byte_span rec);
 
 /// Does nothing unless the channel's last message, `x`, is a card.
 void add_card(state& in, channel& of, const command::append_message& x);

@@ -13,8 +13,8 @@ namespace {
 /// If this node's copy of the parent is corrupt, it accepts the claim. It then
 /// agrees with the other replicas on each true claim.
 bool is_claimed_parent(const command::reply_link& x, byte_span rec) {
-  const auto parent = command::decode_append(rec);
-  return !parent || !record::read(rec) || parent->message_id == x.parent_id;
+  const auto parent = intact_message(rec);
+  return !parent || parent->message_id == x.parent_id;
 }
 
 result<void> join_thread(keyed_tables& rows, const keyed::reply_root_row& x,

@@ -53,7 +53,8 @@ struct card_world : revision_world {
     const auto x = at(1);
     const auto payload = to.json();
     const auto id = std::to_string(x.version);
-    const edit_wish wish{payload, x.version, id, {}, {}, true, has_level, keep};
+    const edit_wish wish{payload, x.version, id,          {},
+                         {},      true,      has_level(), keep};
     EXPECT_EQ(run(*edit_of(a, x, wish)).error, errc::none);
   }
 
@@ -67,10 +68,10 @@ struct card_world : revision_world {
     const auto claim = reply_in(payload);
     x.flags = command::append_flags::has_reply;
     x.reply = claim.link;
-    if (has_level)
+    if (has_level())
       x.put_details(details_of_press(x, claim, since_join));
     const auto seq = run(x).seq;
-    if (!has_level)
+    if (!has_level())
       return {};
     const auto row = *rows().find<keyed::press_row>(a, message_seq{1}, seq);
     return row.value_or(
@@ -111,11 +112,8 @@ struct card_world : revision_world {
     return res;
   }
 
-  void begin_at_level(feature_level x) {
-    const auto level = level_record(x);
-    node.run(
-      node.make.other(record::kind::feature_level, record::body_of(level)));
-    has_level = x >= eighth_feature_level;
+  bool has_level() {
+    return node.replica().mark().feature_level >= eighth_feature_level;
   }
 
   storage::keyed_tables& rows() {
@@ -123,7 +121,6 @@ struct card_world : revision_world {
   }
 
   message_id last_id = 100;
-  bool has_level = false;
   bool since_join = false;
 };
 

@@ -13,9 +13,7 @@ namespace {
 
 struct stream_stop_test : testing::Test, revision_world {
   void begin_at(std::uint32_t level) {
-    const auto rec = level_record(level);
-    node.run(
-      node.make.other(record::kind::feature_level, record::body_of(rec)));
+    begin_at_level(level);
     command::append_message x;
     x.channel_type = a.type;
     x.channel_id = a.id;

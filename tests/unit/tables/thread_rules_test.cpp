@@ -79,12 +79,6 @@ struct thread_world : revision_world {
     return res;
   }
 
-  void begin_at_level(feature_level x) {
-    const auto level = level_record(x);
-    node.run(
-      node.make.other(record::kind::feature_level, record::body_of(level)));
-  }
-
   message_id last_id = 100;
 };
 

@@ -52,7 +52,7 @@ own_presses own_presses_in(const stored_message& card,
   const auto state
     = stored.empty()
         ? card_state::of(digests_of_card(card.body).value_or(card_digests{}),
-                         card.version, UINT32_MAX)
+                         card.version, no_press_judged)
         : card_state::decode(stored.front().state).value_or(card_state{});
   return own_presses_of(state, rows_as<first_press_row>(std::move(found[0])),
                         outdated.empty() ? 0 : outdated.front().press);

@@ -29,6 +29,10 @@ struct erasure_world {
     node.run(node.make.newest_level());
   }
 
+  void begin_at_level(feature_level x) {
+    node.run(node.make.level(x));
+  }
+
   /// Returns the next entry. Its payload begins with "<`to``number`>".
   byte_vector message(const std::string& to, int number,
                       std::uint32_t expire = 0) {
