@@ -19,8 +19,8 @@
 #include "apps/node/start/throw_away_node.hpp"
 #include "apps/node/sudden_end.hpp"
 #include "configs/src/command_line.hpp"
-#include "configs/src/log_format.hpp"
-#include "configs/src/logging.hpp"
+#include "configs/src/logging/log_format.hpp"
+#include "configs/src/logging/logging.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
 

@@ -1,7 +1,7 @@
 #include "apps/shell/secret_search.hpp"
 
-#include "configs/src/address.hpp"
-#include "configs/src/sources.hpp"
+#include "configs/src/input/sources.hpp"
+#include "configs/src/parsers/address.hpp"
 #include "messages/basics/secret_text.hpp"
 
 #include <algorithm>

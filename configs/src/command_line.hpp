@@ -1,7 +1,7 @@
 #pragma once
 
-#include "configs/src/environment.hpp"
-#include "configs/src/throw_away.hpp"
+#include "configs/src/defaults/throw_away.hpp"
+#include "configs/src/input/environment.hpp"
 
 #include <functional>
 #include <span>

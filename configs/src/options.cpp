@@ -1,7 +1,7 @@
 #include "configs/src/options.hpp"
 
-#include "configs/src/address.hpp"
-#include "configs/src/time_of_day.hpp"
+#include "configs/src/parsers/address.hpp"
+#include "configs/src/parsers/time_of_day.hpp"
 #include "messages/basics/bucket_url.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/origins.hpp"

@@ -78,9 +78,9 @@ function readDefaults() {
 
 /** Returns the defaults that `moderation.on` changes. */
 function readModerationDefaults() {
-  const table = /moderation_defaults\[\]\{([^;]+);/.exec(read('configs/src/sources.cpp'));
+  const table = /moderation_defaults\[\]\{([^;]+);/.exec(read('configs/src/input/sources.cpp'));
   if (!table)
-    throw new Error('configs/src/sources.cpp has no table moderation_defaults.');
+    throw new Error('configs/src/input/sources.cpp has no table moderation_defaults.');
   return new Map([...table[1].matchAll(/\{"(.+?)", "(.*?)"\}/g)].map((x) => [x[1], x[2]]));
 }
 

@@ -2,7 +2,7 @@
 
 #include "apps/bench/network/accounts.hpp"
 #include "apps/node/node.hpp"
-#include "configs/src/logging.hpp"
+#include "configs/src/logging/logging.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/raft/cluster.hpp"
 #include "tests/benchmarks/bare_node.hpp"

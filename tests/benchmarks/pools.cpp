@@ -3,7 +3,7 @@
 #include "apps/bench/results/allocations.hpp"
 #include "apps/cli/words.hpp"
 #include "apps/node/node.hpp"
-#include "configs/src/logging.hpp"
+#include "configs/src/logging/logging.hpp"
 #include "tests/benchmarks/bare_node.hpp"
 #include "tests/benchmarks/pool_session.hpp"
 

@@ -5,7 +5,7 @@
 #include "apps/bench/network/chat_mix.hpp"
 #include "apps/bench/network/idle.hpp"
 #include "apps/node/node.hpp"
-#include "configs/src/logging.hpp"
+#include "configs/src/logging/logging.hpp"
 #include "tests/benchmarks/bare_node.hpp"
 #include "tests/benchmarks/chatting_session.hpp"
 

@@ -1,5 +1,5 @@
 #include "actors/basics/net/address_list.hpp"
-#include "configs/src/address.hpp"
+#include "configs/src/parsers/address.hpp"
 #include "messages/basics/bucket_url.hpp"
 #include "tests/fuzz/target.hpp"
 

@@ -1,6 +1,6 @@
-#include "configs/src/manual.hpp"
-#include "configs/src/strict_load.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/input/strict_load.hpp"
+#include "configs/src/table/manual.hpp"
+#include "configs/src/table/value.hpp"
 #include "tests/fuzz/target.hpp"
 
 // The configuration file: a bounded answer for any bytes; what is taken is

@@ -1,5 +1,5 @@
-#include "configs/src/ini_reader.hpp"
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/ini_reader.hpp"
+#include "configs/src/input/strict_load.hpp"
 #include "configs/src/wukongim/conversion.hpp"
 #include "tests/fuzz/target.hpp"
 

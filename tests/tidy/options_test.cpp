@@ -59,7 +59,7 @@ bool is_read(const std::string& member, const std::string& text,
 /// What the rooms, the CAF settings and the logging say, in one text.
 std::string readers() {
   std::string all = text_of("configs/src/node_config.cpp");
-  all += text_of("configs/src/logging.cpp");
+  all += text_of("configs/src/logging/logging.cpp");
   all += text_of("configs/src/resources.cpp");
   for (auto& x : all_texts())
     if (ends_with(x.path, "pp")

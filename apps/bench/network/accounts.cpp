@@ -2,7 +2,7 @@
 
 #include "actors/sessions/jwt/token.hpp"
 #include "apps/bench/network/web_format.hpp"
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/beast/core/flat_buffer.hpp>

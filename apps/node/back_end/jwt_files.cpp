@@ -1,6 +1,6 @@
 #include "apps/node/back_end/jwt_files.hpp"
 
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
 #include "messages/basics/secret_text.hpp"
 #include "messages/basics/text_encoding.hpp"
 

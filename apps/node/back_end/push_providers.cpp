@@ -4,8 +4,8 @@
 #include "actors/services/push_notifications/request_limits.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "configs/src/command_line.hpp"
+#include "configs/src/input/strict_load.hpp"
 #include "configs/src/resources.hpp"
-#include "configs/src/strict_load.hpp"
 
 #include <unistd.h>
 

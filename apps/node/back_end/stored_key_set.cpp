@@ -1,7 +1,7 @@
 #include "apps/node/back_end/stored_key_set.hpp"
 
 #include "apps/node/start/secret_file.hpp"
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/wire/sha256.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "configs/src/time_of_day.hpp"
+#include "configs/src/parsers/time_of_day.hpp"
 
 #include <cstdint>
 #include <string>

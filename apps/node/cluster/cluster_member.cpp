@@ -4,9 +4,9 @@
 #include "apps/node/cluster/peer_tls.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/sudden_end.hpp"
-#include "configs/src/address.hpp"
-#include "configs/src/cluster_wide.hpp"
 #include "configs/src/command_line.hpp"
+#include "configs/src/parsers/address.hpp"
+#include "configs/src/table/cluster_wide.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/start/first_rows.hpp"
 

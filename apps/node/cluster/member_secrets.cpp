@@ -1,7 +1,7 @@
 #include "apps/node/cluster/member_secrets.hpp"
 
 #include "apps/node/back_end/push_wiring.hpp"
-#include "configs/src/address.hpp"
+#include "configs/src/parsers/address.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/secret_text.hpp"
 

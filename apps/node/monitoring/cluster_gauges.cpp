@@ -4,7 +4,7 @@
 #include "actors/inspection/alerts/cluster_figures.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
-#include "configs/src/cluster_wide.hpp"
+#include "configs/src/table/cluster_wide.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -10,8 +10,8 @@
 #include "apps/node/files/file_remover.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
-#include "configs/src/option_table.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/table/option_table.hpp"
+#include "configs/src/table/value.hpp"
 #include "storage/store_health.hpp"
 
 #include <caf/event_based_actor.hpp>

@@ -4,7 +4,7 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/demo_secrets.hpp"
 #include "apps/node/start/public_banner.hpp"
-#include "configs/src/public_url.hpp"
+#include "configs/src/parsers/public_url.hpp"
 
 #include <cstdio>
 #include <cstdlib>

@@ -1,6 +1,6 @@
 #include "apps/node/start/banner.hpp"
 
-#include "configs/src/address.hpp"
+#include "configs/src/parsers/address.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,6 +1,6 @@
 #include "apps/node/start/demo_secrets.hpp"
 
-#include "configs/src/public_defaults.hpp"
+#include "configs/src/defaults/public_defaults.hpp"
 
 #include <filesystem>
 #include <system_error>

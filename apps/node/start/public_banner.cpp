@@ -1,7 +1,7 @@
 #include "apps/node/start/public_banner.hpp"
 
-#include "configs/src/address.hpp"
-#include "configs/src/public_url.hpp"
+#include "configs/src/parsers/address.hpp"
+#include "configs/src/parsers/public_url.hpp"
 #include "messages/files/file_status.hpp"
 
 #include <spdlog/fmt/fmt.h>

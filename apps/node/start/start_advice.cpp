@@ -5,8 +5,8 @@
 #include "actors/services/push_notifications/providers/provider_settings.hpp"
 #include "apps/node/back_end/jwt_files.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
-#include "configs/src/address.hpp"
-#include "configs/src/public_url.hpp"
+#include "configs/src/parsers/address.hpp"
+#include "configs/src/parsers/public_url.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <boost/asio/ip/address.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "apps/node/start/banner.hpp"
-#include "configs/src/throw_away.hpp"
+#include "configs/src/defaults/throw_away.hpp"
 
 #include <optional>
 #include <string>

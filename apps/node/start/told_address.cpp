@@ -1,6 +1,6 @@
 #include "apps/node/start/told_address.hpp"
 
-#include "configs/src/address.hpp"
+#include "configs/src/parsers/address.hpp"
 
 #include <arpa/inet.h>
 #include <array>

@@ -1,6 +1,6 @@
 #include "apps/node/start/words_file.hpp"
 
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,10 +1,10 @@
 // Applies changed options, certificates and secrets to a running node.
 
-#include "configs/src/reload.hpp"
+#include "configs/src/table/reload.hpp"
 
 #include "apps/node/backup/backup_space.hpp"
 #include "apps/node/node_impl.hpp"
-#include "configs/src/logging.hpp"
+#include "configs/src/logging/logging.hpp"
 
 namespace jindou::app {
 

@@ -1,6 +1,6 @@
 #include "configs/src/wukongim/conversion.hpp"
 
-#include "configs/src/value.hpp"
+#include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/translation.hpp"
 #include "messages/basics/visible_text.hpp"
 

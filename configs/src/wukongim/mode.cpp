@@ -1,8 +1,8 @@
 #include "configs/src/wukongim/mode.hpp"
 
-#include "configs/src/address.hpp"
-#include "configs/src/scalar.hpp"
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
+#include "configs/src/parsers/address.hpp"
+#include "configs/src/parsers/scalar.hpp"
 #include "configs/src/wukongim/plugins.hpp"
 #include "configs/src/wukongim/values.hpp"
 #include "messages/basics/text_encoding.hpp"

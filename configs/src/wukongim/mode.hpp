@@ -1,6 +1,6 @@
 #pragma once
 
-#include "configs/src/sources.hpp"
+#include "configs/src/input/sources.hpp"
 #include "configs/src/wukongim/translation.hpp"
 
 #include <string>

@@ -1,7 +1,7 @@
 #include "configs/src/wukongim/settings.hpp"
 
-#include "configs/src/ini_reader.hpp"
-#include "configs/src/scalar.hpp"
+#include "configs/src/input/ini_reader.hpp"
+#include "configs/src/parsers/scalar.hpp"
 #include "messages/basics/text_encoding.hpp"
 
 #include <algorithm>

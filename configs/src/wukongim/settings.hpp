@@ -1,6 +1,6 @@
 #pragma once
 
-#include "configs/src/environment.hpp"
+#include "configs/src/input/environment.hpp"
 
 #include <map>
 #include <string>

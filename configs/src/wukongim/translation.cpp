@@ -1,7 +1,7 @@
 #include "configs/src/wukongim/translation.hpp"
 
-#include "configs/src/scalar.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/parsers/scalar.hpp"
+#include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/table.hpp"
 #include "configs/src/wukongim/values.hpp"
 #include "messages/basics/text_encoding.hpp"

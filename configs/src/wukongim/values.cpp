@@ -1,6 +1,6 @@
 #include "configs/src/wukongim/values.hpp"
 
-#include "configs/src/scalar.hpp"
+#include "configs/src/parsers/scalar.hpp"
 
 #include <algorithm>
 #include <charconv>

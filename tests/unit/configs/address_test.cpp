@@ -1,4 +1,4 @@
-#include "configs/src/address.hpp"
+#include "configs/src/parsers/address.hpp"
 
 #include <gtest/gtest.h>
 

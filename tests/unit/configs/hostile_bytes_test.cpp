@@ -1,6 +1,6 @@
-#include "configs/src/ini_reader.hpp"
-#include "configs/src/manual.hpp"
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/ini_reader.hpp"
+#include "configs/src/input/strict_load.hpp"
+#include "configs/src/table/manual.hpp"
 
 #include <gtest/gtest.h>
 

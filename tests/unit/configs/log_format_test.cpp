@@ -1,4 +1,4 @@
-#include "configs/src/log_format.hpp"
+#include "configs/src/logging/log_format.hpp"
 
 #include <gtest/gtest.h>
 #include <spdlog/details/log_msg.h>

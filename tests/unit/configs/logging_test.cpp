@@ -1,4 +1,4 @@
-#include "configs/src/logging.hpp"
+#include "configs/src/logging/logging.hpp"
 
 #include <gtest/gtest.h>
 #include <spdlog/spdlog.h>

@@ -1,6 +1,6 @@
-#include "configs/src/manual.hpp"
-#include "configs/src/option_table.hpp"
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
+#include "configs/src/table/manual.hpp"
+#include "configs/src/table/option_table.hpp"
 #include "configs/src/version.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "configs/src/option_table.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/table/option_table.hpp"
+#include "configs/src/table/value.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #include "configs/src/command_line.hpp"
-#include "configs/src/manual.hpp"
-#include "configs/src/public_defaults.hpp"
-#include "configs/src/sources.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/defaults/public_defaults.hpp"
+#include "configs/src/input/sources.hpp"
+#include "configs/src/table/manual.hpp"
+#include "configs/src/table/value.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

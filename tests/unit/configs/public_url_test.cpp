@@ -1,4 +1,4 @@
-#include "configs/src/public_url.hpp"
+#include "configs/src/parsers/public_url.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "configs/src/option_table.hpp"
-#include "configs/src/reload.hpp"
+#include "configs/src/table/option_table.hpp"
+#include "configs/src/table/reload.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 // Tests configuration files in the forms in which people type them and editors
 // save them. Each variant must give the same options as the clean file.
 
-#include "configs/src/manual.hpp"
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
+#include "configs/src/table/manual.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 #include "configs/src/command_line.hpp"
-#include "configs/src/reload.hpp"
-#include "configs/src/strict_load.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/input/strict_load.hpp"
+#include "configs/src/table/reload.hpp"
+#include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/table.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,5 +1,5 @@
-#include "configs/src/manual.hpp"
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
+#include "configs/src/table/manual.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 #include "configs/src/command_line.hpp"
-#include "configs/src/throw_away.hpp"
+#include "configs/src/defaults/throw_away.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
 #include "configs/src/wukongim/conversion.hpp"
 
 #include <gtest/gtest.h>

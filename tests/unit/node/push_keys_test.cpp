@@ -1,8 +1,8 @@
 #include "actors/services/push_notifications/providers/provider_settings.hpp"
 #include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
-#include "configs/src/cluster_wide.hpp"
-#include "configs/src/reload.hpp"
+#include "configs/src/table/cluster_wide.hpp"
+#include "configs/src/table/reload.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

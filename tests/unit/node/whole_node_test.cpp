@@ -1,4 +1,4 @@
-#include "configs/src/logging.hpp"
+#include "configs/src/logging/logging.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/unit/node/whole_node.hpp"
 

@@ -1,6 +1,6 @@
-#include "configs/src/configuration.hpp"
+#include "configs/src/table/configuration.hpp"
 
-#include "configs/src/value.hpp"
+#include "configs/src/table/value.hpp"
 #include "messages/basics/visible_text.hpp"
 
 namespace jindou::configs {

@@ -1,4 +1,4 @@
-#include "configs/src/ini_reader.hpp"
+#include "configs/src/input/ini_reader.hpp"
 
 #include "messages/basics/text_encoding.hpp"
 

@@ -1,7 +1,7 @@
-#include "configs/src/manual.hpp"
+#include "configs/src/table/manual.hpp"
 
-#include "configs/src/option_table.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/table/option_table.hpp"
+#include "configs/src/table/value.hpp"
 #include "configs/src/version.hpp"
 
 #include <caf/config.hpp>

@@ -1,4 +1,4 @@
-#include "configs/src/time_of_day.hpp"
+#include "configs/src/parsers/time_of_day.hpp"
 
 #include <ctime>
 #include <string>

@@ -1,6 +1,6 @@
-#include "configs/src/public_url.hpp"
+#include "configs/src/parsers/public_url.hpp"
 
-#include "configs/src/address.hpp"
+#include "configs/src/parsers/address.hpp"
 #include "messages/basics/bucket_url.hpp"
 #include "messages/basics/text_encoding.hpp"
 

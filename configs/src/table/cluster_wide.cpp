@@ -1,7 +1,7 @@
-#include "configs/src/cluster_wide.hpp"
+#include "configs/src/table/cluster_wide.hpp"
 
-#include "configs/src/option_table.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/table/option_table.hpp"
+#include "configs/src/table/value.hpp"
 #include "messages/basics/hash.hpp"
 
 #include <algorithm>

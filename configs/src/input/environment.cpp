@@ -1,7 +1,7 @@
-#include "configs/src/environment.hpp"
+#include "configs/src/input/environment.hpp"
 
-#include "configs/src/scalar.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/parsers/scalar.hpp"
+#include "configs/src/table/value.hpp"
 #include "messages/basics/text_encoding.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
-#include "configs/src/strict_load.hpp"
+#include "configs/src/input/strict_load.hpp"
 
-#include "configs/src/ini_reader.hpp"
-#include "configs/src/option_table.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/input/ini_reader.hpp"
+#include "configs/src/table/option_table.hpp"
+#include "configs/src/table/value.hpp"
 
 #include <algorithm>
 #include <filesystem>

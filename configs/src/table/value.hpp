@@ -1,7 +1,7 @@
 #pragma once
 
-#include "configs/src/ini_reader.hpp"
-#include "configs/src/option_table.hpp"
+#include "configs/src/input/ini_reader.hpp"
+#include "configs/src/table/option_table.hpp"
 
 #include <string>
 #include <string_view>

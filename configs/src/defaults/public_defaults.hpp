@@ -1,6 +1,6 @@
 #pragma once
 
-#include "configs/src/configuration.hpp"
+#include "configs/src/table/configuration.hpp"
 
 #include <functional>
 #include <string>

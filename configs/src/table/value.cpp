@@ -1,6 +1,6 @@
-#include "configs/src/value.hpp"
+#include "configs/src/table/value.hpp"
 
-#include "configs/src/scalar.hpp"
+#include "configs/src/parsers/scalar.hpp"
 #include "messages/basics/text_encoding.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "configs/src/scalar.hpp"
+#include "configs/src/parsers/scalar.hpp"
 
 #include "messages/basics/text_encoding.hpp"
 

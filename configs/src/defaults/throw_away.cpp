@@ -1,7 +1,7 @@
-#include "configs/src/throw_away.hpp"
+#include "configs/src/defaults/throw_away.hpp"
 
-#include "configs/src/address.hpp"
-#include "configs/src/public_url.hpp"
+#include "configs/src/parsers/address.hpp"
+#include "configs/src/parsers/public_url.hpp"
 
 #include <algorithm>
 #include <string_view>

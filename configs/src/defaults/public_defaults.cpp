@@ -1,7 +1,7 @@
-#include "configs/src/public_defaults.hpp"
+#include "configs/src/defaults/public_defaults.hpp"
 
-#include "configs/src/public_url.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/parsers/public_url.hpp"
+#include "configs/src/table/value.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
 

@@ -1,4 +1,4 @@
-#include "configs/src/log_format.hpp"
+#include "configs/src/logging/log_format.hpp"
 
 #include "messages/basics/visible_text.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "configs/src/option_table.hpp"
+#include "configs/src/table/option_table.hpp"
 
 #include <map>
 #include <span>

@@ -1,6 +1,6 @@
-#include "configs/src/logging.hpp"
+#include "configs/src/logging/logging.hpp"
 
-#include "configs/src/log_format.hpp"
+#include "configs/src/logging/log_format.hpp"
 
 #include <spdlog/logger.h>
 #include <spdlog/sinks/rotating_file_sink.h>

@@ -1,7 +1,7 @@
-#include "configs/src/reload.hpp"
+#include "configs/src/table/reload.hpp"
 
-#include "configs/src/option_table.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/table/option_table.hpp"
+#include "configs/src/table/value.hpp"
 
 #include <type_traits>
 

@@ -1,4 +1,4 @@
-#include "configs/src/option_table.hpp"
+#include "configs/src/table/option_table.hpp"
 
 #include <algorithm>
 #include <forward_list>

@@ -1,9 +1,9 @@
-#include "configs/src/sources.hpp"
+#include "configs/src/input/sources.hpp"
 
-#include "configs/src/public_defaults.hpp"
-#include "configs/src/scalar.hpp"
-#include "configs/src/strict_load.hpp"
-#include "configs/src/value.hpp"
+#include "configs/src/defaults/public_defaults.hpp"
+#include "configs/src/input/strict_load.hpp"
+#include "configs/src/parsers/scalar.hpp"
+#include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/mode.hpp"
 
 #include <filesystem>
