@@ -1,6 +1,6 @@
 #include "actors/node_api/erasure.hpp"
 
-#include "actors/node_api/write_access.hpp"
+#include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/users/kept_ban.hpp"
 #include "messages/users/revocation.hpp"
@@ -16,7 +16,7 @@ namespace {
 /// false for a user who is not banned.
 waiting<result<bool>> keep_ban(node_call& call, std::string uid,
                                feature_level level) {
-  const auto ban = co_await check_bans(call, uid);
+  const auto ban = (co_await rule_on_bans(call, uid)).error;
   if (ban == errc::none || ban == errc::send_banned)
     co_return false;
   if (ban != errc::banned || level < fourth_feature_level)

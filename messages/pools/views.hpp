@@ -5,6 +5,7 @@
 #include "messages/limits.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/tables/channel_rows.hpp"
+#include "messages/tables/social_tables.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -107,8 +108,8 @@ struct person_view {
   bool allowed = false;
   /// Whether anybody stands on the allow list.
   bool allows_some = false;
-  /// The channel is a read-only group, in which the sender has no role.
-  bool only_reads = false;
+  /// The sender's role, if the channel is a group.
+  keyed::member_role role = keyed::member_role::member;
 };
 
 /// One stored message; views point into `record`.

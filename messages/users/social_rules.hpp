@@ -36,6 +36,10 @@ struct member_facts {
   bool observer = false;
   /// That of the `erased_group_row`, or 0.
   std::uint64_t generation = 0;
+  /// The user is on the allow list.
+  bool allowed = false;
+  /// The allow list is not empty.
+  bool allows_some = false;
 
   /// False for a group with its own id until it gets a role or a setting.
   bool has_roles() const {

@@ -25,10 +25,10 @@ constexpr user_field page_fields[]{{"channel_id"},
                                    {"message_seqs", 100},
                                    {"from_uid"}};
 
-constexpr user_rule rules[]{{user_access::own_data, {}},
-                            {user_access::named_channel, channel_fields},
-                            {user_access::named_channel, page_fields},
-                            {user_access::optional_channel, page_fields}};
+constexpr user_rule rules[]{{policy::action::own_data, {}},
+                            {policy::action::read, channel_fields},
+                            {policy::action::read, page_fields},
+                            {policy::action::search, page_fields}};
 
 void check_parser_view(const user_rule& rule, checked_body x) {
   auto& fields = x.fields;
@@ -41,7 +41,7 @@ void check_parser_view(const user_rule& rule, checked_body x) {
       require(name.ends_with("uid") && fields.name(name) == "ann");
   }
   require(fields.user("uid") == "ann" && fields.user("login_uid") == "ann");
-  require(x.channel || rule.access != user_access::named_channel);
+  require(x.channel || rule.action != policy::action::read);
   if (!x.channel)
     return;
   require(!is_command_channel(read_stored_channel(fields).id));

@@ -93,7 +93,6 @@ const names libraries{"caf",       "openssl",   "nlohmann",   "spdlog",
 /// Decisions without actor, clock, socket or disk: std and messages only.
 const names pure_files{
   "actors/pools/channel/listener_set",
-  "actors/pools/channel/permission",
   "actors/pools/channel/subscriber_set",
   "actors/basics/net/address_list",
   "actors/gateway/bulk_line",

@@ -105,10 +105,6 @@ api_error moderation_off() {
   return {403, "moderation_off", "this call needs the option moderation.on"};
 }
 
-api_error observer_only() {
-  return {403, "observer_only", "the user only observes the group"};
-}
-
 api_error too_many_calls(std::int64_t wait_ms) {
   return {.status = 429,
           .code = "resource_exhausted",

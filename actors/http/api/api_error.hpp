@@ -81,9 +81,6 @@ api_error channel_frozen();
 /// Returns the error with status 403 for a call that needs `moderation.on`.
 api_error moderation_off();
 
-/// The response to an observer who tries to change a group.
-api_error observer_only();
-
 /// Returns the error with status 429 for the limit on a user's calls.
 api_error too_many_calls(std::int64_t wait_ms);
 

@@ -9,12 +9,14 @@
 #include "actors/http/api/messages/synced_commands.hpp"
 #include "actors/http/server/http_service.hpp"
 #include "actors/node_api/node_call.hpp"
+#include "actors/node_api/policy_reads.hpp"
 #include "messages/reactions/reaction_queries.hpp"
 
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace jindou::actors {
 class mark_queue;
@@ -88,6 +90,19 @@ struct http_call : node_call, http_context {
   bool order_is_routine = false;
   /// The result of `read_blocked`, once the call has needed it.
   std::optional<blocked_uids> blocked = {};
+  /// What the policy must allow before the action of the call runs. For a user,
+  /// it begins as that of the row. For the manager, nothing is checked.
+  policy::action action = policy::action::own_data;
+  /// The user and the chat of `action`, and the facts that were read for it.
+  access_case access = {};
+
+  /// Sets `action` and `access`. For the manager, the call then acts for `uid`.
+  void attempt(policy::action what, const std::string& uid, channel_key chat) {
+    action = what;
+    access = {uid, std::move(chat)};
+    if (caller.is_manager())
+      access.facts.from = policy::origin::back_end_for_user;
+  }
 
   /// True if one-to-one chats are named after the reader's peer. `asked` is the
   /// request field `peer_channel_id`.

@@ -11,16 +11,27 @@ namespace jindou::actors::http {
 
 using api_result = result<http_answer, api_error>;
 
-/// Answers one call. `steps` makes such a function.
+/// Answers one call.
 using http_handler = waiting<api_result> (*)(http_call&);
+
+/// A handler that `steps` has made, so it enforces `http_call::action`.
+struct checked_handler {
+  http_handler run;
+};
 
 /// Answers a call that reads no stored data and cannot fail.
 using plain_handler = http_answer (*)(const http_context&);
 
-/// Holds either kind of handler.
+/// Holds any kind of handler.
 struct any_handler {
   // NOLINTNEXTLINE(google-explicit-constructor): rows name a function
   constexpr any_handler(http_handler x) : with_caller(x) {
+    // nop
+  }
+
+  // NOLINTNEXTLINE(google-explicit-constructor): rows name a function
+  constexpr any_handler(checked_handler x)
+      : with_caller(x.run), is_checked(true) {
     // nop
   }
 
@@ -31,6 +42,7 @@ struct any_handler {
 
   http_handler with_caller = nullptr;
   plain_handler plain = nullptr;
+  bool is_checked = false;
 };
 
 /// Who may make a call on the ports of the manager API.
@@ -81,7 +93,7 @@ struct route {
     return {"POST", at, by};
   }
 
-  static constexpr route write(std::string_view at, http_handler by) {
+  static constexpr route write(std::string_view at, checked_handler by) {
     return {"POST", at, by, true};
   }
 
@@ -93,17 +105,19 @@ struct route {
     return res;
   }
 
-  /// Adds the call to the client API, with only these fields.
-  constexpr route for_users(user_access checked,
+  /// Adds the call to the client API, for the users whom the policy allows
+  /// `what`, and with only these fields.
+  constexpr route for_users(policy::action what,
                             std::span<const user_field> fields = {}) const {
-    return with(&route::users, user_rule{checked, fields});
+    JINDOU_ASSERT(what <= policy::action::read || handler.is_checked);
+    return with(&route::users, user_rule{what, fields});
   }
 
   constexpr route at_user_path(std::string_view x) const {
     return with(&route::user_path, x);
   }
 
-  constexpr route with_user_handler(http_handler x) const {
+  constexpr route with_user_handler(checked_handler x) const {
     return with(&route::user_handler, x);
   }
 
@@ -127,6 +141,14 @@ struct route {
 
   constexpr route also_during_move() const {
     return with(&route::runs_during_move, true);
+  }
+
+  /// Runs the handler for a user who may read `chat`, if the call names one.
+  waiting<api_result>
+  run_for_user(http_call& call, const std::optional<channel_key>& chat) const {
+    call.attempt(users.value().action, call.caller.user().uid,
+                 chat.value_or(channel_key{}));
+    return user_handler.with_caller(call);
   }
 };
 

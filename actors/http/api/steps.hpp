@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/api/policy_check.hpp"
 #include "actors/http/api/route.hpp"
 #include "messages/log/commands/command.hpp"
 
@@ -39,6 +40,9 @@ waiting<api_result> run_steps(http_call& call,
                               Answer answer) {
   if (!request)
     co_return request.error();
+  if (call.action > policy::action::read)
+    if (auto allowed = co_await need_right(call, call.action); !allowed)
+      co_return allowed.error();
   auto outcome = co_await action(call, std::move(*request));
   if (!outcome)
     co_return error_of(outcome.error(), call.options.node);
@@ -55,6 +59,21 @@ waiting<api_result> run_steps(http_call& call,
     co_return http_answer{200, std::move(*outcome)};
 }
 
+/// The result of the step `Prepare`.
+template <class Request>
+using prepared = waiting<result<Request, api_error>>;
+
+/// The same with the step `Prepare`.
+template <class Request, class Prepare, class Action>
+waiting<api_result> run_prepared(http_call& call,
+                                 result<Request, api_error> request,
+                                 Prepare prepare, Action action) {
+  if (!request)
+    co_return request.error();
+  auto ready = co_await prepare(call, std::move(*request));
+  co_return co_await run_steps(call, std::move(ready), action, nullptr);
+}
+
 /// The HTTP thread parses a body of this size in at most about 25 ms.
 constexpr std::size_t small_body_bytes_max = 512 << 10;
 
@@ -66,29 +85,48 @@ using parsed_call = std::function<waiting<api_result>(http_call&)>;
 waiting<api_result> parse_aside(http_call& call,
                                 parsed_call (*parse)(std::string_view));
 
-/// The handler of a call. It has the same response at every node of a cluster,
-/// and its changes are visible on all nodes before its status 200.
+/// Parses the request, and runs the other steps.
+template <auto Parse, auto Prepare, auto Action, auto Answer>
+waiting<api_result> parse_and_run(http_call& call) {
+  static constexpr auto run = [](http_call& x, auto request) {
+    if constexpr (std::is_null_pointer_v<decltype(Prepare)>)
+      return run_steps(x, std::move(request), Action, Answer);
+    else
+      return run_prepared(x, std::move(request), Prepare, Action);
+  };
+  if constexpr (std::is_invocable_v<decltype(Parse), json_fields&>) {
+    if (!call.fields && call.request.body.size() <= small_body_bytes_max)
+      call.fields.emplace(call.request.body);
+    if (auto fields = std::exchange(call.fields, {}))
+      return run(call, parse_fields(Parse, *fields));
+    return parse_aside(call, [](std::string_view body) -> parsed_call {
+      return [request = parse_body(Parse, body)](http_call& x) mutable {
+        return run(x, std::move(request));
+      };
+    });
+  } else {
+    return run(call, Parse(call.request.query));
+  }
+}
+
+/// The handler of a call. The policy decides between `Parse` and `Action`. The
+/// call has the same response at every node of a cluster, and its changes are
+/// visible on all nodes before its status 200.
 /// Shape: `Request Parse(json_fields& body)`, or
 /// `result<Request, api_error> Parse(std::string_view query)`.
 /// `waiting<result<Outcome>> Action(http_call&, Request)`, whose error can also
 /// be an `api_error`. `std::string Answer(Outcome)` returns the JSON of the
 /// response. Without it, the outcome is that JSON or the whole `http_answer`.
 template <auto Parse, auto Action, auto Answer = nullptr>
-waiting<api_result> steps(http_call& call) {
-  if constexpr (std::is_invocable_v<decltype(Parse), json_fields&>) {
-    if (!call.fields && call.request.body.size() <= small_body_bytes_max)
-      call.fields.emplace(call.request.body);
-    if (auto fields = std::exchange(call.fields, {}))
-      return run_steps(call, parse_fields(Parse, *fields), Action, Answer);
-    return parse_aside(call, [](std::string_view body) -> parsed_call {
-      return [request = parse_body(Parse, body)](http_call& x) mutable {
-        return run_steps(x, std::move(request), Action, Answer);
-      };
-    });
-  } else {
-    return run_steps(call, Parse(call.request.query), Action, Answer);
-  }
-}
+constexpr checked_handler steps{parse_and_run<Parse, nullptr, Action, Answer>};
+
+/// Like `steps`, with a step before the policy. It finds the errors that come
+/// first, such as a missing message, and stores nothing. It can also change
+/// `http_call::action`, if that depends on the request.
+/// Shape: `prepared<Next> Prepare(http_call&, Request)`. `Action` takes `Next`.
+template <auto Parse, auto Prepare, auto Action>
+constexpr checked_handler prepared_steps{
+  parse_and_run<Parse, Prepare, Action, nullptr>};
 
 /// Rejects `action`, such as "deleting a message", in a cluster whose upgrade
 /// is not finalized to the level of `command`. The Raft host rejects such a

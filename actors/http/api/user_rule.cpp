@@ -46,10 +46,10 @@ void check_user_fields(json_fields& x, const user_rule& rule,
 
 /// Returns the channel as the request names it, if it must be checked.
 std::optional<channel_key> channel_to_check(json_fields& x,
-                                            user_access access) {
-  if (access == user_access::own_data)
+                                            policy::action what) {
+  if (what == policy::action::own_data || what == policy::action::create_group)
     return std::nullopt;
-  if (access == user_access::optional_channel) {
+  if (what == policy::action::search) {
     auto named = read_channel(x);
     if (named.id.empty() || named.type == 0)
       return std::nullopt;
@@ -70,7 +70,7 @@ result<checked_body, api_error> check_user_body(const user_rule& rule,
     return invalid_request("the body must be a JSON object");
   json_fields fields{body, json_fields::on_conflict::reject, client_values_max};
   check_user_fields(fields, rule, uid);
-  auto channel = channel_to_check(fields, rule.access);
+  auto channel = channel_to_check(fields, rule.action);
   if (!fields.good())
     return fields.error();
   if (channel) {
@@ -80,7 +80,8 @@ result<checked_body, api_error> check_user_body(const user_rule& rule,
       return not_accessible();
     channel = stored_channel(*std::move(channel), uid, channel_use::read);
   }
-  if (rule.access == user_access::any_channel)
+  if (rule.action == policy::action::own_chat_data
+      || rule.action == policy::action::join)
     channel.reset();
   fields.act_for(std::string{uid});
   return checked_body{std::move(fields), std::move(channel)};

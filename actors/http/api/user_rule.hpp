@@ -3,6 +3,7 @@
 #include "actors/http/api/api_error.hpp"
 #include "actors/http/api/json/json_body.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/policy/policy.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -30,22 +31,10 @@ constexpr user_field named_messages_fields[]{{"channel_id"},
                                              {"message_ids", 100},
                                              {"message_seqs", 100}};
 
-/// What the node checks before the handler runs for a user.
-enum class user_access : std::uint8_t {
-  /// No channel is checked. The handler uses only the user's own data, or it
-  /// applies the read rule to each channel itself.
-  own_data,
-  /// The user must be allowed to read `channel_id` and `channel_type`.
-  named_channel,
-  /// The same, unless the request leaves one of the two fields empty.
-  optional_channel,
-  /// Only the form of the id is checked. The handler changes only the user's
-  /// own data, and applies the read rule itself if it needs it.
-  any_channel,
-};
-
 struct user_rule {
-  user_access access;
+  /// It also says whether the request names a chat, with `channel_id` and
+  /// `channel_type`, and whether the user must be allowed to read it.
+  policy::action action;
   std::span<const user_field> fields;
 };
 

@@ -3,8 +3,8 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/node_api/social_reads.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
 #include "actors/services/push_notifications/root_authors.hpp"
 
@@ -36,8 +36,10 @@ waiting<std::string_view> cause_in_message(shell_call& call, asked_message x) {
 }
 
 waiting<std::string_view> cause_in_store(shell_call& call, asked_message x) {
-  const auto group = co_await read_member_facts(call, x.channel, x.uid);
-  if (group && group->observer)
+  access_case own{x.uid, x.channel};
+  const auto alerts = co_await ask_policy(call, own, policy::action::get_alerts,
+                                          *call.of.config);
+  if (alerts && alerts->why.cause == rejection_cause::observer)
     co_return "observer";
   fetch_push_facts query;
   query.questions.push_back({x.uid, x.channel});
@@ -55,7 +57,7 @@ waiting<std::string_view> cause_in_store(shell_call& call, asked_message x) {
   auto arrival = device_push::arrival_of(x.channel, found->messages.front());
   co_await device_push::add_root_authors(call, std::span(&arrival, 1));
   const auto is_left_out
-    = group && group->member_count > call.of.config->push.members_max
+    = own.facts.member.member_count > call.of.config->push.members_max
       && std::ranges::count(arrival.mentions, x.uid) == 0;
   co_return is_left_out ? "large_group" : "";
 }

@@ -1,9 +1,7 @@
 #include "actors/node_api/files/upload_holds.hpp"
 
 #include "actors/node_api/files/hold_reads.hpp"
-#include "actors/node_api/read_access.hpp"
-#include "actors/node_api/social_reads.hpp"
-#include "actors/node_api/write_access.hpp"
+#include "actors/node_api/policy_reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/files/file_keys.hpp"
 
@@ -21,18 +19,23 @@ bool is_hold_of_upload(const keyed::hold_id& x) {
               != std::string::npos;
 }
 
+waiting<result<bool>> is_granted(node_call& call, access_case& x,
+                                 policy::action what,
+                                 const option_values& options) {
+  const auto res = co_await ask_policy(call, x, what, options);
+  if (!res)
+    co_return res.error();
+  co_return res->why == errc::none;
+}
+
 /// Applies the rules of /file/upload again.
-waiting<result<bool>> may_still_upload(node_call& call, uploader by,
+waiting<result<bool>> may_still_upload(node_call& call, access_case x,
                                        const option_values& options) {
-  const auto reads = co_await need_read_access(call, by.uid, by.channel);
-  if (!reads && reads.error() != errc::not_subscribed)
-    co_return reads.error();
-  if (!reads)
-    co_return false;
-  const auto writes = co_await may_upload(call, by.uid, by.channel, options);
-  if (!writes)
-    co_return writes.error();
-  co_return writes->error == errc::none;
+  const auto reads
+    = co_await is_granted(call, x, policy::action::read, options);
+  if (!reads || !*reads)
+    co_return reads;
+  co_return co_await is_granted(call, x, policy::action::upload, options);
 }
 
 /// True if the user's bytes may still appear at the holder of `x`.
@@ -49,14 +52,13 @@ waiting<result<bool>> may_reach_holder(node_call& call, const file_hold& x,
     co_return false;
   if (x.chat.id.empty())
     co_return true;
-  uploader there{by.uid,
-                 {x.chat.type, std::string{without_command_suffix(x.chat.id)}}};
+  access_case there{
+    by.uid, {x.chat.type, std::string{without_command_suffix(x.chat.id)}}};
   if (x.added_by == user_hash_of(by.uid))
     co_return co_await may_still_upload(call, std::move(there), options);
-  const auto facts = co_await read_member_facts(call, there.channel, {});
-  if (!facts)
-    co_return facts.error();
-  co_return !facts->is_frozen();
+  there.uid.clear(); // Only the state of that chat counts.
+  co_return co_await is_granted(call, there, policy::action::finish_upload,
+                                options);
 }
 
 waiting<result<bool>> do_holds_admit(node_call& call, const std::string& key,
@@ -89,7 +91,8 @@ waiting<result<bool>> may_store_file(node_call call, std::string key,
       co_return ok;
   if (by.uid.empty())
     co_return true;
-  co_return co_await may_still_upload(call, std::move(by), *config);
+  access_case own{std::move(by.uid), std::move(by.channel)};
+  co_return co_await may_still_upload(call, std::move(own), *config);
 }
 
 } // namespace jindou::actors

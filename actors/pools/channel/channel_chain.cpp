@@ -3,9 +3,9 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/pools/channel/channel.hpp"
-#include "actors/pools/channel/permission.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/policy/policy.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "messages/users/read_rule.hpp"
 
@@ -27,38 +27,28 @@ bool has_lost_conversations(const channel_follower& of) {
   return (of.lists.flags() & command::channel_flags::lost_conversations) != 0;
 }
 
-/// True if the sender must get the reason of a channel that does not exist.
-bool is_outsider(const option_values& options, const channel_follower& of,
-                 const permission::sender& who) {
-  return permission::is_hidden_from_outsiders(options, who, of.key())
-         && !of.lists.subscribers().contains(who.uid)
-         && !of.lists.is_observer(who.uid);
-}
-
-/// Returns the result of the channel's lists, with its cause. Of these, only
-/// the observers also apply to a system account.
-ruling of_lists(const channel_follower& of, const permission::sender& who) {
-  if (!who.system_device && of.lists.is_observer(who.uid))
-    return permission::for_observer;
-  if (!permission::asks_channel(who, of.key().type, of.key().id))
-    return {};
-  return permission::by_channel(of.lists.ask_as_sender(who.uid),
-                                of.lists.has_roles());
-}
-
-/// No user may write in a frozen group. In a read-only one, only the members
-/// with a role may.
-step check_group_settings(distribution& x, channel_follower& of,
-                          const permission::sender& who, std::uint32_t flags) {
-  if (permission::is_frozen_for(who, flags))
-    return step::stop(errc::frozen);
-  if ((flags & command::channel_flags::read_only) == 0
-      || !permission::asks_channel(who, of.key().type, of.key().id))
-    return step::next();
-  const auto res = of.need_role(x.from_uid, x.from->arrived_ns());
-  return res.what == step::kind::stop && res.error == errc::not_allowed
-           ? reject_batch(x, permission::in_read_only_group)
-           : res;
+/// Returns what the channel actor knows about a sender without a read.
+policy::chat_facts cached_facts_of(distribution& x, const channel_follower& of,
+                                   const channel_services& services) {
+  namespace fact = policy::fact;
+  // The user actor has checked the bans. Only a group has roles.
+  policy::chat_facts res{
+    fact::bans | fact::member
+    | (of.key().type == channel_type::group ? 0 : fact::role)};
+  if (x.batch().system_device) {
+    res.from = policy::origin::back_end;
+    res.known |= fact::accounts;
+    // As in WuKongIM v2, its commands ignore the flags of the base channel.
+    res.member.flags = of.owns_lists() ? of.lists.flags() : 0;
+    return res;
+  }
+  res.member = of.lists.facts_of(x.from_uid);
+  res.is_system = services.is_system(x.from_uid);
+  const auto peer = policy::peer_of(of.key(), x.from_uid);
+  res.peer_is_system = !peer.empty() && services.is_system(peer);
+  if (of.reader.knows_accounts(x.from->arrived_ns()))
+    res.known |= fact::accounts;
+  return res;
 }
 
 } // namespace
@@ -127,45 +117,31 @@ step channel_state::check_view(distribution& x) {
   return x.self->follower_.need_lists(x.from->arrived_ns());
 }
 
+/// The chain runs this step again after each read.
 step channel_state::check_permission(distribution& x) {
-  auto& self = *x.self;
-  auto& key = self.follower_.key();
-  // For HTTP v2 looks at the record of the command channel itself, which nobody
-  // sets: commands of back ends go on where messages do not.
-  auto by_http = x.batch().system_device;
-  auto flags = by_http && !self.follower_.owns_lists()
-                 ? 0
-                 : self.follower_.lists.flags();
-  auto came = x.from->arrived_ns();
-  auto sure = by_http || self.follower_.reader.knows_accounts(came);
-  permission::sender who{x.from_uid, by_http,
-                         self.services_->is_system(x.from_uid)};
-  if (is_outsider(*self.services_->config, self.follower_, who))
-    return sure ? reject_batch(x, {errc::not_subscribed})
-                : self.follower_.reader.ask_accounts(came);
-  if (auto e = permission::of_channel(key.type, flags); e != errc::none)
-    return reject_batch(x, permission::by_channel(e, false));
-  auto person = permission::person_to_ask(who, key.type, key.id);
-  auto to_system = !person.empty() && self.services_->is_system(person);
-  ruling verdict;
-  if (!person.empty() && !to_system) {
-    auto* lists = self.follower_.reader.person(person, x.from_uid, came);
-    if (lists == nullptr)
-      return self.follower_.reader.ask_person(person, x.from_uid, came);
-    const auto& options = *self.services_->config;
-    verdict = permission::of_contact(
-      options, {x.from_uid, person}, *lists,
-      {key.type, options.auth.whitelist_off_of_person,
-       self.follower_.lists.subscribers().contains(x.from_uid)});
+  auto& of = x.self->follower_;
+  const auto& services = *x.self->services_;
+  const auto came = x.from->arrived_ns();
+  for (auto facts = cached_facts_of(x, of, services);;) {
+    const auto res = policy::decide(policy::action::send, of.key(), x.from_uid,
+                                    facts, *services.config);
+    if (res.needs == 0)
+      return res.why == errc::none ? step::next() : reject_batch(x, res.why);
+    if (res.needs == policy::fact::accounts)
+      return of.reader.ask_accounts(came);
+    const auto of_peer = res.needs == policy::fact::peer;
+    const auto type = of_peer ? channel_type::person : of.key().type;
+    const auto owner = of_peer ? policy::peer_of(of.key(), x.from_uid)
+                               : std::string_view{of.lists.key.id};
+    const auto* view = of.reader.person(owner, x.from_uid, came, type);
+    if (view == nullptr)
+      return of.reader.ask_person(owner, x.from_uid, came, type);
+    if (of_peer)
+      facts.peer = *view;
+    else
+      facts.member.role = view->role;
+    facts.known |= res.needs;
   }
-  if (verdict == errc::none)
-    verdict = of_lists(self.follower_, who);
-  // Who passes without them does not wait for the group of the accounts.
-  if (!sure && (who.system_account || to_system || verdict != errc::none))
-    return self.follower_.reader.ask_accounts(came);
-  if (verdict != errc::none)
-    return reject_batch(x, verdict);
-  return check_group_settings(x, self.follower_, who, flags);
 }
 
 /// The first message of two people and of a customer does, and every command,
@@ -219,7 +195,7 @@ step channel_state::open_conversations(distribution& x) {
         ? std::vector{x.receivers}
         : self.follower_.lists.receivers(self.follower_.pushes.quiet());
   x.asked_for_conversations = opener->open(
-    receivers, self.follower_.lists.subscribers(), self.follower_.last_seq());
+    receivers, self.follower_.lists.readers(), self.follower_.last_seq());
   return opener->busy() ? step::retry() : step::next();
 }
 

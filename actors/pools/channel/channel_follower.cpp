@@ -75,19 +75,6 @@ void channel_follower::assign(const channel_view& x) {
     chan_no_ = x.chan_no;
 }
 
-step channel_follower::need_role(std::string_view sender,
-                                 std::int64_t arrived_ns) {
-  const auto& group = lists.key;
-  const auto* known = reader.person(group.id, sender, arrived_ns, group.type);
-  if (known == nullptr)
-    return reader.ask_person(group.id, sender, arrived_ns, group.type);
-  if (!known->only_reads)
-    return step::next();
-  // The sender can have become a system account, to which no list applies.
-  return reader.knows_accounts(arrived_ns) ? step::stop(errc::not_allowed)
-                                           : reader.ask_accounts(arrived_ns);
-}
-
 void channel_follower::count(std::span<const command::applied> results) {
   if (!results.empty() && chan_no_ == 0)
     chan_no_ = results.front().chan_no;

@@ -81,10 +81,6 @@ public:
                            : reader.ask_last_seq(key_, arrived_ns);
   }
 
-  /// Checks that `sender` has a role in a read-only group. It returns `stop` if
-  /// not, and `retry` while it reads.
-  step need_role(std::string_view sender, std::int64_t arrived_ns);
-
   const channel_key& key() const {
     return key_;
   }

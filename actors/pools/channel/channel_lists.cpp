@@ -1,12 +1,15 @@
 #include "actors/pools/channel/channel_lists.hpp"
 
-#include "actors/pools/channel/permission.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/commands/command.hpp"
+#include "messages/options.hpp"
+#include "messages/policy/policy.hpp"
 #include "messages/users/erased_chat.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace jindou::actors {
@@ -48,7 +51,7 @@ void channel_lists::assign(const channel_view& x, bool may_move) {
   observers_ = x.observers;
   auto readers = x.subscribers;
   readers.insert(readers.end(), observers_.begin(), observers_.end());
-  replace_list(subscribers_, std::move(readers), may_move);
+  replace_list(readers_, std::move(readers), may_move);
   denied_.assign(x.denied);
   allowed_.assign(x.allowed);
   review_listeners();
@@ -57,7 +60,7 @@ void channel_lists::assign(const channel_view& x, bool may_move) {
 subscriber_set& channel_lists::list_of(command::list which) {
   using command::list;
   if (which == list::subscriber)
-    return subscribers_;
+    return readers_;
   return which == list::deny ? denied_ : allowed_;
 }
 
@@ -71,12 +74,12 @@ void channel_lists::clear(command::list which, bool may_move) {
 void channel_lists::edit_observers(const command::any& x) {
   using namespace command;
   if (const auto* more = std::get_if<observers_add>(&x)) {
-    subscribers_.add(more->uids);
+    readers_.add(more->uids);
     observers_.insert(observers_.end(), more->uids.begin(), more->uids.end());
     std::ranges::sort(observers_);
     observers_.erase(std::ranges::unique(observers_).begin(), observers_.end());
   } else if (const auto* fewer = std::get_if<observers_remove>(&x)) {
-    subscribers_.remove(take_listed(observers_, fewer->uids));
+    readers_.remove(take_listed(observers_, fewer->uids));
   } else if (const auto* add = std::get_if<members_add>(&x);
              add != nullptr && add->list == list::subscriber) {
     take_listed(observers_, add->uids);
@@ -156,22 +159,25 @@ void channel_lists::note_record() {
   has_roles_ = true;
 }
 
-errc channel_lists::ask_as_sender(std::string_view uid) const {
-  if (is_observer(uid))
-    return permission::for_observer.error;
-  permission::group_facts facts;
-  facts.denied = denied_.contains(uid);
-  facts.subscribed = subscribers_.contains(uid);
-  facts.allow_list_empty = allowed_.empty();
-  facts.allowed = allowed_.contains(uid);
-  return permission::of_group(facts);
+member_facts channel_lists::facts_of(std::string_view uid) const {
+  const auto observer = std::ranges::binary_search(observers_, uid);
+  return {.flags = flags_,
+          .subscribed = !observer && readers_.contains(uid),
+          .denied = denied_.contains(uid),
+          .rules
+          = has_roles_ ? std::optional{keyed::chosen_rules{}} : std::nullopt,
+          .observer = observer,
+          .allowed = allowed_.contains(uid),
+          .allows_some = !allowed_.empty()};
 }
 
 errc channel_lists::ask_as_listener(std::string_view uid,
                                     std::uint32_t flags) const {
-  permission::listener who{is_receiver(uid), denied_.contains(uid),
-                           allowed_.empty() || allowed_.contains(uid)};
-  return permission::of_listener(key.type, flags, who);
+  static const option_values defaults; // No option concerns a SUB.
+  policy::chat_facts facts{policy::fact::member, facts_of(uid)};
+  facts.member.flags = flags;
+  return policy::decide(policy::action::listen, key, uid, facts, defaults)
+    .why.error;
 }
 
 errc channel_lists::subscribe(subscription& x) {
@@ -211,7 +217,9 @@ void channel_lists::review_listeners() {
 }
 
 bool channel_lists::is_receiver(std::string_view uid) const {
-  return may_read(key, uid, {.subscribed = subscribers_.contains(uid)});
+  const auto x = facts_of(uid);
+  return may_read(key, uid,
+                  {.subscribed = x.subscribed, .observer = x.observer});
 }
 
 std::vector<std::string> channel_lists::muted_readers() const {
@@ -233,10 +241,10 @@ std::vector<subscriber_set::part> channel_lists::receivers(bool may_move) {
     return {one_part({std::string{ends->first}, std::string{ends->second}})};
   }
   if (may_move)
-    subscribers_.rebalance();
-  auto parts = subscribers_.parts();
+    readers_.rebalance();
+  auto parts = readers_.parts();
   if (auto extra = visitor_in(key.type, key.id);
-      !extra.empty() && !subscribers_.contains(extra))
+      !extra.empty() && !readers_.contains(extra))
     parts.push_back(one_part({std::string{extra}}));
   return parts;
 }
@@ -244,7 +252,7 @@ std::vector<subscriber_set::part> channel_lists::receivers(bool may_move) {
 std::vector<subscriber_set::part> channel_lists::participants() {
   if (observers_.empty())
     return receivers(false);
-  auto members = subscribers_;
+  auto members = readers_;
   members.remove(observers_);
   return members.parts();
 }
@@ -252,14 +260,13 @@ std::vector<subscriber_set::part> channel_lists::participants() {
 std::span<const listener_set::part> channel_lists::listeners(bool may_move) {
   if (!listeners_)
     return {};
-  return listeners_->parts(subscribers_, may_move);
+  return listeners_->parts(readers_, may_move);
 }
 
 std::string channel_lists::describe() const {
-  auto res
-    = fmt::format("members {}\ndenied {}\nallowed {}\nlisteners {}\n",
-                  subscribers_.size() - observers_.size(), denied_.size(),
-                  allowed_.size(), listeners_ ? listeners_->size() : 0);
+  auto res = fmt::format("members {}\ndenied {}\nallowed {}\nlisteners {}\n",
+                         readers_.size() - observers_.size(), denied_.size(),
+                         allowed_.size(), listeners_ ? listeners_->size() : 0);
   if (!observers_.empty())
     res += fmt::format("observers {}\n", observers_.size());
   if (!rows.values.empty())

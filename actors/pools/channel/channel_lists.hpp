@@ -5,8 +5,8 @@
 #include "messages/pools/channel.hpp"
 #include "messages/pools/views.hpp"
 #include "messages/users/read_rule.hpp"
+#include "messages/users/social_rules.hpp"
 
-#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <span>
@@ -25,9 +25,8 @@ constexpr std::uint32_t lists_mark_of(std::uint64_t version) {
 }
 
 /// Caches a channel's settings (its record), its member lists, and the sessions
-/// that have subscribed with SUB (listeners). It decides which users may send
-/// and which users receive. A command channel uses the record and lists of its
-/// base channel. Pure.
+/// that have subscribed with SUB (listeners). It knows which users receive. A
+/// command channel uses the record and lists of its base channel. Pure.
 ///
 /// The receivers are split into lanes, and one pusher actor serves each lane in
 /// order. The parameter `may_move` allows receivers to change their lane. It is
@@ -65,29 +64,20 @@ public:
     return flags_;
   }
 
-  bool has_roles() const {
-    return has_roles_;
-  }
-
   /// Returns the version of the lists at the last `assign`. A command channel
   /// gets every change that way.
   std::uint64_t assigned_version() const {
     return assigned_version_;
   }
 
-  /// They include the observers. So a user who moves between the members and
-  /// the observers keeps the lane.
-  const subscriber_set& subscribers() const {
-    return subscribers_;
+  /// Returns the subscribers and the observers. They are one set, so that a
+  /// user who moves between them keeps the lane.
+  const subscriber_set& readers() const {
+    return readers_;
   }
 
-  bool is_observer(std::string_view uid) const {
-    return std::ranges::binary_search(observers_, uid);
-  }
-
-  /// Returns `errc::none` if the lists allow `uid` to send, or else the reason
-  /// for the rejection.
-  errc ask_as_sender(std::string_view uid) const;
+  /// Returns what the record and the lists say about a user, for the policy.
+  member_facts facts_of(std::string_view uid) const;
 
   /// Returns the users on the deny list who may read the channel.
   std::vector<std::string> muted_readers() const;
@@ -127,7 +117,7 @@ private:
   std::uint32_t flags_ = 0;
   bool has_roles_ = false;
   std::uint64_t assigned_version_ = 0;
-  subscriber_set subscribers_;
+  subscriber_set readers_;
   subscriber_set denied_;
   subscriber_set allowed_;
   /// Sorted.

@@ -121,7 +121,7 @@ void fan_out::push_gathered(channel_lists& to) {
   gathered_bytes_ = 0;
   auto receivers = to.receivers(quiet());
   if (content->foreign && services_->sessions && !has_two_ends(to.key))
-    keep_those_here(receivers, to.subscribers(), *services_->sessions);
+    keep_those_here(receivers, to.readers(), *services_->sessions);
   if (content->is_notice && services_->sessions)
     content->spread
       = notice_spread(online_at_most(receivers, *services_->sessions));

@@ -1,9 +1,9 @@
 // The step of the Distribute chain that applies `rates.new-contacts-per-day`.
 
 #include "actors/pools/channel/channel.hpp"
-#include "actors/pools/channel/permission.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/policy/policy.hpp"
 #include "messages/users/exempt_users.hpp"
 
 #include <vector>
@@ -29,9 +29,9 @@ step channel_state::count_contact(distribution& x) {
   if (most == 0 || !x.batch().from || !x.has_stored_items()
       || !services.takes_contacts() || is_exempt(*services.config, x.from_uid))
     return step::next();
-  const std::string peer{permission::person_to_ask(
-    {x.from_uid, false, services.is_system(x.from_uid)}, key.type, key.id)};
-  if (peer.empty() || peer == x.from_uid || services.is_system(peer))
+  const std::string peer{policy::peer_of(key, x.from_uid)};
+  if (peer.empty() || peer == x.from_uid || services.is_system(peer)
+      || services.is_system(x.from_uid))
     return step::next();
   if (auto known = self.follower_.need_last_seq(x.from->arrived_ns());
       known.what != step::kind::next)

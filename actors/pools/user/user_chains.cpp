@@ -1,7 +1,6 @@
 // Builds the chains of a user, and has the handlers of the OnSend chain.
 
 #include "actors/basics/recording/traces.hpp"
-#include "actors/pools/channel/permission.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/pools/user/user_jwt.hpp"
 #include "actors/pools/user/user_marks.hpp"
@@ -13,6 +12,7 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/moderation/payload_reading.hpp"
 #include "messages/moderation/send_rules.hpp"
+#include "messages/policy/policy.hpp"
 #include "messages/users/exempt_users.hpp"
 #include "messages/wire/json_text.hpp"
 
@@ -179,7 +179,7 @@ step user_state::check_send_ban(sending& x) {
   }
   // After a ban, the end of the session is on its way.
   const auto found = stale || x.late ? ruling{errc::unavailable}
-                                     : permission::of_user(self.channel_flags_);
+                                     : policy::of_bans(self.channel_flags_);
   if (!x.verdicts) { // After the veto, the items exist and are checked again.
     x.items.clear(); // may run once more after a fault
     x.items.reserve(x.frames.size());

@@ -83,7 +83,7 @@ void push_to_readers(const notice_ports& to, const chat_change& x) {
 waiting<result<std::vector<std::string>>>
 peers_to_notify(node_call& call, const notice_ports& to, const std::string& uid,
                 const std::vector<conversation_view>& chats) {
-  std::vector<fetch_sender_facts> queries;
+  std::vector<fetch_member_facts> queries;
   for (const auto& one : chats)
     if (auto peer = peer_channel_id(one.channel, uid);
         !peer.empty() && peer != uid && to.sessions->contains(peer))
@@ -93,7 +93,7 @@ peers_to_notify(node_call& call, const notice_ports& to, const std::string& uid,
     co_return found.error();
   std::vector<std::string> res;
   for (std::size_t i = 0; i < queries.size(); ++i)
-    if (!(*found)[i].lists.denied)
+    if (!(*found)[i].denied)
       res.push_back(std::move(queries[i].uid));
   co_return res;
 }

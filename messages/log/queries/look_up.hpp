@@ -270,11 +270,11 @@ concept listed_in = (std::same_as<T, Types> || ...);
 
 /// For `fetch_stream_origins`, the applier also reads the other groups as far
 /// as this node has applied them.
-template <listed_in<fetch_channel, fetch_members, fetch_streams,
-                    fetch_stream_origins, fetch_stream_owner, fetch_id_spans,
-                    fetch_candidates, fetch_read_to, fetch_retention,
-                    fetch_member_facts, fetch_sender_facts, fetch_successors>
-            Query>
+template <
+  listed_in<fetch_channel, fetch_members, fetch_streams, fetch_stream_origins,
+            fetch_stream_owner, fetch_id_spans, fetch_candidates, fetch_read_to,
+            fetch_retention, fetch_member_facts, fetch_successors>
+    Query>
 data_owner owner_of(const Query& x) {
   return data_owner::channel(x.channel);
 }
@@ -351,8 +351,7 @@ struct look_up {
     log_page_request, fetch_entries, fetch_reader_ranges, fetch_retries,
     fetch_presence, fetch_rows, fetch_repairs, fetch_report_list, fetch_report,
     fetch_successors, fetch_push_facts, fetch_badge_page,
-    fetch_each<fetch_rows>, fetch_each<fetch_member_facts>,
-    fetch_each<fetch_sender_facts>, fetch_push_owner,
+    fetch_each<fetch_rows>, fetch_each<fetch_member_facts>, fetch_push_owner,
     fetch_each<fetch_push_owner>, fetch_old_push_rows, fetch_holds,
     fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids,
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,

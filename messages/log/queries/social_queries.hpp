@@ -15,7 +15,8 @@
 /// one range of a feature table.
 namespace jindou {
 
-/// Asks about a channel and the place of `uid` in it. `uid` may be empty.
+/// Asks about a channel and the place of `uid` in it. `uid` may be empty. The
+/// deny list of the channel (uid, person) has those whom that user has blocked.
 struct fetch_member_facts {
   channel_key channel;
   std::string uid;
@@ -39,25 +40,6 @@ struct fetch_successors {
 
   channel_key channel;
   reply_ptr<std::vector<successor_candidate>> answer;
-};
-
-/// What the record and the lists of a channel say of one sender.
-struct sender_facts {
-  /// `command::channel_flags`.
-  std::uint32_t flags = 0;
-  bool subscribed = false;
-  person_view lists = {};
-  /// The sender is on the deny list of a group with roles.
-  bool silenced = false;
-  bool observer = false;
-};
-
-/// Asks what decides whether `uid` may write in a channel. The deny list of the
-/// channel (uid, person) has those whom that user has blocked.
-struct fetch_sender_facts {
-  channel_key channel;
-  std::string uid;
-  reply_ptr<sender_facts> answer;
 };
 
 /// Asks for the settings of a user.

@@ -6,22 +6,11 @@
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 
+#include <optional>
+
 namespace jindou::storage {
 
 namespace {
-
-result<reader_range> range_of_observer(const fetch_reader_ranges& by,
-                                       const channel_row& in, state& of) {
-  const auto found = find_observer(of, in, by.uid);
-  if (!found)
-    return found.error();
-  const auto& x = *found;
-  if (!x)
-    return reader_range{errc::not_subscribed};
-  return by.with_joins
-           ? reader_range{errc::none, 0, x->after_seq, x->joined_at_ms}
-           : reader_range{};
-}
 
 /// `channel` is one whose readers must be subscribers or observers.
 result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
@@ -37,10 +26,18 @@ result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
     (*found)->row.chan_no, command::list::subscriber, by.uid);
   if (!member)
     return member.error();
-  if (!may_read(channel, by.uid, {.subscribed = member->has_value()}))
-    return range_of_observer(by, (*found)->row, of);
+  const auto observer = *member ? std::optional<keyed::observer_row>{}
+                                : find_observer(of, (*found)->row, by.uid);
+  if (!observer)
+    return observer.error();
+  if (!may_read(
+        channel, by.uid,
+        {.subscribed = member->has_value(), .observer = observer->has_value()}))
+    return reader_range{errc::not_subscribed};
   if (!by.with_joins || of.mark().feature_level < third_feature_level)
     return reader_range{};
+  if (const auto& x = *observer)
+    return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms};
   const auto join = of.rows().find<keyed::join_row>((*found)->row.key, by.uid);
   if (!join)
     return join.error();

@@ -158,9 +158,10 @@ receipts_by_sender(const fetch_receipt_senders& what, state& in, channel& of) {
 
 result<bool> is_reader(state& in, const channel_key& key, const channel* found,
                        const std::string& uid) {
-  const auto res = takes_part(in, key, found, uid);
-  return !res || *res || found == nullptr ? res
-                                          : is_observer(in, found->row, uid);
+  if (found == nullptr || !needs_reader_facts(key, uid))
+    return may_read(key, uid);
+  const auto place = place_of_reader(in, found->row, uid);
+  return place ? result<bool>{may_read(key, uid, *place)} : place.error();
 }
 
 result<bool> takes_part(state& in, const channel_key& key, const channel* found,

@@ -22,10 +22,20 @@ namespace jindou::storage {
 
 namespace {
 
-/// Adds the facts that a group has from feature level 6 on.
-result<member_facts> with_group_rules(state& in, const channel_key& group,
+/// Adds the facts that only a group has.
+result<member_facts> with_group_facts(state& in, const channel_key& group,
                                       std::string_view uid, member_facts x) {
-  if (group.type != channel_type::group || is_command_channel(group.id)
+  if (group.type != channel_type::group)
+    return x;
+  const auto marked = in.rows().has<keyed::user_group_row>(group);
+  if (!marked)
+    return marked.error();
+  const auto role = in.rows().find<keyed::role_row>(group, uid);
+  if (!role)
+    return role.error();
+  x.user_group = *marked;
+  x.role = role->value_or(keyed::role_row{}).role;
+  if (is_command_channel(group.id)
       || in.mark().feature_level < sixth_feature_level)
     return x;
   const auto row = in.rows().find<keyed::group_rules_row>(group);
@@ -41,6 +51,14 @@ result<member_facts> with_group_rules(state& in, const channel_key& group,
     return by_user.error();
   x.denied_by_back_end = !*by_user;
   return x;
+}
+
+/// An empty list needs no lookup.
+result<bool> is_on_list(state& in, const channel_row& of, command::list which,
+                        std::string_view uid) {
+  if (of.counts[static_cast<std::size_t>(which)] == 0)
+    return false;
+  return in.rows().has<member_row>(of.chan_no, which, uid);
 }
 
 } // namespace
@@ -63,35 +81,27 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
   if (*found == nullptr)
     return member_facts{};
   const auto& row = (*found)->row;
-  auto marked = in.rows().has<keyed::user_group_row>(channel);
-  if (!marked)
-    return marked.error();
   const auto place = place_of_reader(in, row, uid);
   if (!place)
     return place.error();
-  auto role = in.rows().find<keyed::role_row>(channel, uid);
-  if (!role)
-    return role.error();
-  const auto denied_count = row.counts[static_cast<std::size_t>(list::deny)];
-  auto denied = denied_count == 0
-                  ? result<bool>{false}
-                  : in.rows().has<member_row>(row.chan_no, list::deny, uid);
-  if (!denied)
-    return denied.error();
+  const auto denied = is_on_list(in, row, list::deny, uid);
+  const auto allowed = is_on_list(in, row, list::allow, uid);
+  if (!denied || !allowed)
+    return denied ? allowed.error() : denied.error();
   const auto erased = last_erasure_of(in, row);
   if (!erased)
     return erased.error();
-  return with_group_rules(
+  return with_group_facts(
     in, channel, uid,
     {.flags = row.flags,
      .member_count = row.counts[static_cast<std::size_t>(list::subscriber)],
-     .user_group = *marked,
      .subscribed = place->subscribed,
-     .role = role->value_or(keyed::role_row{}).role,
      .denied = *denied,
-     .denied_count = denied_count,
+     .denied_count = row.counts[static_cast<std::size_t>(list::deny)],
      .observer = place->observer,
-     .generation = erased->generation});
+     .generation = erased->generation,
+     .allowed = *allowed,
+     .allows_some = row.counts[static_cast<std::size_t>(list::allow)] != 0});
 }
 
 result<std::string> labels_of(keyed_tables& in, const channel_key& group) {

@@ -179,57 +179,11 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
   return res;
 }
 
-namespace {
-
-result<person_view> lists_about(std::string_view uid, const channel_row& in,
-                                state& of) {
-  using command::list;
-  auto denied = of.rows().has<member_row>(in.chan_no, list::deny, uid);
-  if (!denied)
-    return denied.error();
-  auto allowed = of.rows().has<member_row>(in.chan_no, list::allow, uid);
-  if (!allowed)
-    return allowed.error();
-  auto writes = (in.flags & command::channel_flags::read_only) == 0
-                  ? result<bool>{true}
-                  : of.rows().has<keyed::role_row>(in.key, uid);
-  if (!writes)
-    return writes.error();
-  return person_view{*denied, *allowed,
-                     in.counts[static_cast<std::size_t>(list::allow)] > 0,
-                     !*writes};
-}
-
-} // namespace
-
 result<person_view> view_of(const fetch_person& what, state& of) {
-  auto found = of.channels().find(what.type, what.owner);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
-    return person_view{};
-  return lists_about(what.sender, (*found)->row, of);
-}
-
-result<sender_facts> view_of(const fetch_sender_facts& what, state& of) {
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
-    return sender_facts{};
-  const auto& row = (*found)->row;
-  auto lists = lists_about(what.uid, row, of);
-  if (!lists)
-    return lists.error();
-  const auto place = place_of_reader(of, row, what.uid);
-  if (!place)
-    return place.error();
-  const auto silenced
-    = lists->denied ? has_roles(of, what.channel) : result<bool>{false};
-  if (!silenced)
-    return silenced.error();
-  return sender_facts{row.flags, place->subscribed, *lists, *silenced,
-                      place->observer};
+  const auto x = member_facts_of(of, {what.type, what.owner}, what.sender);
+  if (!x)
+    return x.error();
+  return person_view{x->denied, x->allowed, x->allows_some, x->role};
 }
 
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,

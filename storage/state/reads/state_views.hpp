@@ -17,7 +17,6 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine);
 result<keyed::channel_rows> cached_rows_of(const channel_key& key, state& of);
 result<channel_view> view_of(const fetch_channel& what, state& of);
 result<person_view> view_of(const fetch_person& what, state& of);
-result<sender_facts> view_of(const fetch_sender_facts& what, state& of);
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
                                                state& of);
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of);

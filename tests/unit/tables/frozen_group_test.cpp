@@ -1,6 +1,7 @@
 #include "messages/options.hpp"
-#include "messages/users/chat_rights.hpp"
+#include "messages/policy/rights.hpp"
 #include "storage/state/reads/social_reads.hpp"
+#include "tests/support/known_facts.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>
@@ -129,8 +130,9 @@ TEST_F(frozen_group_test, stays_frozen_when_other_flags_change) {
 
 TEST_F(frozen_group_test, names_the_reason_for_every_right) {
   freeze();
-  for (const auto& x : rights_in_chat({group, facts(), {errc::frozen}}, {}))
-    EXPECT_EQ(x.verdict, "frozen") << x.name;
+  const auto known = test::known_facts(facts(), true);
+  for (const auto& [name, what] : policy::named_rights)
+    EXPECT_EQ(verdict_of(what, group, "ann", known, {}), "frozen") << name;
 }
 
 TEST_F(frozen_group_test, needs_level_7_and_an_existing_group) {

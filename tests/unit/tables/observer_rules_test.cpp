@@ -1,12 +1,13 @@
 #include "messages/options.hpp"
+#include "messages/policy/rights.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/chat_rights.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/retry_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
+#include "tests/support/known_facts.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>
@@ -95,8 +96,10 @@ TEST_F(observer_rules_test, an_observer_reads_and_is_no_member) {
   EXPECT_EQ(view().observers, uid_list{"oli"});
   EXPECT_EQ(facts("ben").member_count, 2U);
   const option_values options;
-  for (const auto& x : rights_in_chat({group, facts("oli")}, options))
-    EXPECT_EQ(x.verdict, "observer") << x.name;
+  const auto known = test::known_facts(facts("oli"), true);
+  for (const auto& [name, what] : policy::named_rights)
+    EXPECT_EQ(verdict_of(what, group, "oli", known, options), "observer")
+      << name;
 }
 
 TEST_F(observer_rules_test, members_get_no_notice_and_no_news_of_an_observer) {

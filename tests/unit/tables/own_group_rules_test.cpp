@@ -1,7 +1,8 @@
 #include "messages/options.hpp"
+#include "messages/policy/rights.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/chat_rights.hpp"
 #include "storage/state/reads/social_reads.hpp"
+#include "tests/support/known_facts.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <algorithm>
@@ -66,8 +67,10 @@ struct own_group_test : testing::Test, erasure_world {
   }
 
   std::string_view verdict(const std::string& uid, std::string_view right) {
-    const auto all = rights_in_chat({group, facts(uid)}, options);
-    return std::ranges::find(all, right, &chat_right::name)->verdict;
+    const auto* const named = std::ranges::find(policy::named_rights, right,
+                                                &policy::named_right::name);
+    return verdict_of(named->what, group, uid,
+                      test::known_facts(facts(uid), true), options);
   }
 
   channel_key group{channel_type::group, "class-7"};

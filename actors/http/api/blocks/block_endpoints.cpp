@@ -31,13 +31,11 @@ result<void, api_error> need_blocks(const http_call& call) {
 /// A deny list does not apply to a system account.
 waiting<result<void, api_error>> need_blockable(http_call& call,
                                                 const std::string& uid) {
-  fetch_sender_facts query{system_accounts::kept_in(), uid, {}};
-  std::vector<fetch_sender_facts> one;
-  one.push_back(std::move(query));
-  const auto found = co_await call.read_each(std::move(one));
+  const auto found
+    = co_await read_member_facts(call, system_accounts::kept_in(), uid);
   if (!found)
     co_return social_failure(call, found.error());
-  if (uid == well_known::system_uid || found->front().lists.allowed)
+  if (uid == well_known::system_uid || found->allowed)
     co_return invalid_request("a system account cannot be blocked");
   co_return result<void, api_error>{};
 }
@@ -201,20 +199,20 @@ std::span<const route> block_routes() {
   static constexpr route rows[]{
     route::write("/user/block", steps<parse_block, put_block>)
       .coded()
-      .for_users(user_access::own_data, block_fields),
+      .for_users(policy::action::own_data, block_fields),
     route::read("/user/blocks", steps<parse_own_page, list_blocks>)
       .coded()
-      .for_users(user_access::own_data, own_page_fields),
+      .for_users(policy::action::own_data, own_page_fields),
     route::write("/user/block_group", steps<parse_group_block, put_group_block>)
       .coded()
-      .for_users(user_access::any_channel, group_block_fields),
+      .for_users(policy::action::own_chat_data, group_block_fields),
     route::read("/user/blocked_groups",
                 steps<parse_own_page, list_blocked_groups>)
       .coded()
-      .for_users(user_access::own_data, own_page_fields),
+      .for_users(policy::action::own_data, own_page_fields),
     route::write("/user/privacy", steps<parse_privacy, put_privacy>)
       .coded()
-      .for_users(user_access::own_data, privacy_fields),
+      .for_users(policy::action::own_data, privacy_fields),
   };
   return rows;
 }

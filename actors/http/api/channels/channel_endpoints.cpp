@@ -82,16 +82,17 @@ constexpr route channel_rows[]{
                steps<parse_channel_flags, put_channel, ok_json>),
   route::write("/channel/delete",
                steps<parse_channel_delete, carry_out_if_found, ok_json>)
-    .for_users(user_access::named_channel, channel_fields)
+    .for_users(policy::action::disband, channel_fields)
     .with_user_handler(steps<parse_group_disband, disband_group>),
   route::write("/channel/subscriber_add",
                steps<parse_subscriber_add, carry_out_with_roles, ok_json>)
-    .for_users(user_access::named_channel, member_change_fields)
+    .for_users(policy::action::add_members, member_change_fields)
     .with_user_handler(steps<parse_group_add, add_to_group>),
   route::write("/channel/subscriber_remove",
                steps<parse_subscriber_remove, carry_out_with_lines, ok_json>)
-    .for_users(user_access::named_channel, member_change_fields)
-    .with_user_handler(steps<parse_group_remove, remove_from_group>),
+    .for_users(policy::action::remove_members, member_change_fields)
+    .with_user_handler(
+      prepared_steps<parse_group_remove, classify_removal, remove_from_group>),
   route::write("/channel/subscriber_remove_all",
                steps<parse_subscriber_remove_all, carry_out, ok_json>),
   route::read("/channel/subscribers",

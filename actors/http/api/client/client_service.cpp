@@ -52,7 +52,7 @@ call_budget::kind kind_of(const route& row) {
 }
 
 /// Checks the request against the row, and runs the handler.
-waiting<api_result> run_for_user(const route& row, http_call& call) {
+waiting<api_result> check_and_run(const route& row, http_call& call) {
   if (lacks_epoch(call))
     co_await learn_epoch(call);
   auto checked
@@ -65,7 +65,7 @@ waiting<api_result> run_for_user(const route& row, http_call& call) {
   if (row.user_handler.plain != nullptr)
     co_return row.user_handler.plain(call);
   call.fields = std::move(checked->fields);
-  co_return co_await row.user_handler.with_caller(call);
+  co_return co_await row.run_for_user(call, checked->channel);
 }
 
 /// What the threads of the client API share, so that each limit counts all
@@ -276,7 +276,7 @@ private:
     call.queries_at_once = call_budget::queries_at_once;
     http_answer res;
     try {
-      auto done = co_await run_for_user(*x.row, call);
+      auto done = co_await check_and_run(*x.row, call);
       res = done ? *std::move(done) : reject(x, done.error());
     } catch (const std::exception& e) {
       log().error("[client-api-threw] the handler of {} threw an exception: {}",

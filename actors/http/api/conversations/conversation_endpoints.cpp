@@ -329,29 +329,29 @@ std::span<const route> conversation_routes() {
     route::read("/conversation/sync",
                 steps<parse_conversation_sync, answer_sync>)
       .with_epoch()
-      .for_users(user_access::own_data, conversation_sync_fields),
+      .for_users(policy::action::own_data, conversation_sync_fields),
     route::read("/conversation/page", steps<parse_chat_page, answer_chat_page>)
       .coded()
       .with_epoch()
-      .for_users(user_access::own_data, chat_page_fields),
+      .for_users(policy::action::own_data, chat_page_fields),
     route::read("/conversation/unread",
                 steps<parse_unread_total, answer_unread_total>)
       .coded()
-      .for_users(user_access::own_data, unread_total_fields),
+      .for_users(policy::action::own_data, unread_total_fields),
     route::read("/conversation/syncByChannels",
                 steps<parse_conversations_asked, sync_by_channels>),
     route::read("/conversation/channels",
                 steps<parse_uid, all_conversations, channels_json>),
     route::write("/conversations/clearUnread",
                  steps<parse_conversation_request, clear_unread, ok_json>)
-      .for_users(user_access::named_channel, channel_fields),
+      .for_users(policy::action::read, channel_fields),
     route::write("/conversations/setUnread",
                  steps<parse_conversation_request, leave_unread, ok_json>)
-      .for_users(user_access::named_channel, set_unread_fields),
+      .for_users(policy::action::read, set_unread_fields),
     route::write(
       "/conversations/delete",
       steps<parse_conversation_request, delete_conversation, ok_json>)
-      .for_users(user_access::named_channel, channel_fields),
+      .for_users(policy::action::read, channel_fields),
   };
   return rows;
 }

@@ -135,7 +135,7 @@ waiting<http_answer> run_parsed_alias(const demo_alias& alias, const route& row,
     if (auto admitted = co_await admit_to_channel(call, alias, *channel);
         !admitted)
       co_return response_for_manager(admitted.error(), error_form::coded);
-  auto done = co_await row.user_handler.with_caller(call);
+  auto done = co_await row.run_for_user(call, channel);
   if (done)
     co_return *std::move(done);
   co_return response_for_manager(

@@ -3,12 +3,10 @@
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/pins/back_end_pins.hpp"
+#include "actors/http/api/policy_check.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/http/api/write_rights.hpp"
+#include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/presses.hpp"
-#include "actors/node_api/social_reads.hpp"
-#include "actors/node_api/write_access.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/threads/reply_claim.hpp"
@@ -144,19 +142,6 @@ objection_to_press(http_call& call, const edit_request& request,
 
 } // namespace
 
-waiting<std::optional<api_error>>
-objection_to_change_in(http_call& call, const channel_key& channel) {
-  if (channel.type != channel_type::group)
-    co_return std::nullopt;
-  const auto group
-    = co_await read_member_facts(call, channel, call.caller.user().uid);
-  if (!group)
-    co_return message_error_of(group.error());
-  if (group->observer)
-    co_return observer_only();
-  co_return group->is_frozen() ? std::optional{channel_frozen()} : std::nullopt;
-}
-
 waiting<result<void, api_error>> check_user_edit(http_call& call,
                                                  edit_request& request,
                                                  const stored_message& x) {
@@ -176,9 +161,8 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
     co_return *std::move(why);
   if (auto why = co_await objection_to_press(call, request, x))
     co_return *std::move(why);
-  const auto& uid = call.caller.user().uid;
   // The edits of a banned user must not reach the veto.
-  auto e = co_await rule_on_bans(call, uid);
+  auto e = co_await rule_on_bans(call, call.caller.user().uid);
   if (e == errc::none)
     e = {co_await check_send_rates(call)};
   if (e == errc::none && call.options.veto)
@@ -188,13 +172,11 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
     e = co_await check_channel_rate(call, request.channel);
   if (e != errc::none)
     co_return rejected_like_send(e);
-  co_return co_await need_right_to_write(call, uid, request.channel);
+  co_return result<void, api_error>{};
 }
 
 waiting<result<void, api_error>> restrict_to_user(http_call& call,
                                                   delete_request& request) {
-  if (auto why = co_await objection_to_change_in(call, request.wanted.channel))
-    co_return *std::move(why);
   const auto found = co_await find_visible(call, request.wanted);
   if (!found)
     co_return found.error() == errc::too_large
@@ -215,7 +197,7 @@ waiting<result<void, api_error>> restrict_to_user(http_call& call,
     co_return co_await need_no_back_end_pin(call, request.wanted.channel,
                                             request.wanted.seqs);
   // The owner and the administrators of a group recall any message.
-  auto moderates = co_await need_group_rights(call, request.wanted.channel);
+  auto moderates = co_await need_right(call, policy::action::recall_any);
   if (moderates)
     request.from_uid.clear();
   else if (moderates.error().status != 403)

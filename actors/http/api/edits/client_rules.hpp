@@ -7,8 +7,8 @@
 namespace jindou::actors::http {
 
 /// Applies the rules of a SEND to a user's edit of `x`: the bans, the rate
-/// limits, strict payloads, the veto and the lists. The message must also be
-/// the user's own, and within `client-api.edit-age`.
+/// limits, strict payloads and the veto. The message must also be the user's
+/// own, and within `client-api.edit-age`.
 waiting<result<void, api_error>> check_user_edit(http_call& call,
                                                  edit_request& request,
                                                  const stored_message& x);
@@ -17,10 +17,5 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
 /// rejects it if the user may not recall one of them.
 waiting<result<void, api_error>> restrict_to_user(http_call& call,
                                                   delete_request& request);
-
-/// Returns an error if the group is frozen, or if the calling user only
-/// observes it.
-waiting<std::optional<api_error>>
-objection_to_change_in(http_call& call, const channel_key& channel);
 
 } // namespace jindou::actors::http

@@ -7,13 +7,10 @@
 
 #include <string>
 
-/// The actions that edit and delete messages and that read the update feed.
+/// The actions that delete messages and that read the update feed.
 /// Each returns the JSON of its response. A change is then visible on all
 /// nodes.
 namespace jindou::actors::http {
-
-/// The action of /message/update.
-json_response edit_message(http_call& call, edit_request request);
 
 /// The action of /channel/messageupdates.
 json_response read_feed(http_call& call, feed_request request);

@@ -73,10 +73,14 @@ proposal_list proposal_of_edit(const command::message_edit& x) {
   return res;
 }
 
-/// Leaves the check of the version to the command. Only the command can know
-/// whether the request is a retry.
-waiting<result<command::message_edit, api_error>>
-prepare_edit(http_call& call, edit_request& request) {
+struct found_edit {
+  edit_request request;
+  stored_message original;
+};
+
+prepared<found_edit> find_edited(http_call& call, edit_request request) {
+  if (auto admitted = co_await admit_edit(call, request); !admitted)
+    co_return admitted.error();
   // Below /demo/, the message of another sender counts as not found.
   if (call.dialect == api_dialect::demo)
     request.from_uid = call.caller.user().uid;
@@ -92,18 +96,26 @@ prepare_edit(http_call& call, edit_request& request) {
     if (auto allowed = co_await check_user_edit(call, request, found->front());
         !allowed)
       co_return allowed.error();
+  co_return found_edit{std::move(request), std::move(found->front())};
+}
+
+/// Leaves the check of the version to the command. Only the command can know
+/// whether the request is a retry.
+result<command::message_edit, api_error> command_of_edit(const http_call& call,
+                                                         const found_edit& x) {
+  const auto& request = x.request;
   const auto mentions = mentions_of_edit(call, request.payload);
   const auto keys = file_keys_of_edit(call, request.payload);
   if (!keys)
-    co_return keys.error();
+    return keys.error();
   auto edit = edit_of(
-    request.channel, found->front(),
+    request.channel, x.original,
     {request.payload, request.expected_version, request.request_id, mentions,
      *keys, call.caller.is_manager(),
      call.options.node.has_level(eighth_feature_level), request.keep_presses});
   if (!edit || proposal_of_edit(*edit).error() != errc::none)
-    co_return invalid_request("field payload is too long");
-  co_return *std::move(edit);
+    return invalid_request("field payload is too long");
+  return *std::move(edit);
 }
 
 /// From feature level 8 on, the digest is that of the sorted payload, so that a
@@ -135,12 +147,9 @@ std::string edited_json(const command::applied& x) {
                    .end());
 }
 
-} // namespace
-
-json_response edit_message(http_call& call, edit_request request) {
-  if (auto admitted = co_await admit_edit(call, request); !admitted)
-    co_return admitted.error();
-  auto edit = co_await prepare_edit(call, request);
+json_response edit_message(http_call& call, found_edit x) {
+  const auto& request = x.request;
+  auto edit = command_of_edit(call, x);
   if (!edit)
     co_return edit.error();
   // Each node checks its own replica before it retries a RECV.
@@ -157,6 +166,8 @@ json_response edit_message(http_call& call, edit_request request) {
   co_return edited_json(done->front());
 }
 
+} // namespace
+
 std::span<const route> edit_routes() {
   static constexpr user_field edit_fields[]{
     {"channel_id"},       {"channel_type"},           {"message_id"},
@@ -170,22 +181,23 @@ std::span<const route> edit_routes() {
   static constexpr user_field extras_fields[]{
     {"channel_id"}, {"channel_type"}, {"extra_version"}, {"limit", 100}};
   static constexpr route rows[]{
-    route::write("/message/update", steps<parse_edit, edit_message>)
+    route::write("/message/update",
+                 prepared_steps<parse_edit, find_edited, edit_message>)
       .coded()
       .with_epoch()
       .with_reader()
-      .for_users(user_access::named_channel, edit_fields),
+      .for_users(policy::action::edit, edit_fields),
     route::read("/channel/messageupdates", steps<parse_feed, read_feed>)
       .coded()
       .with_epoch()
-      .for_users(user_access::named_channel, feed_fields),
+      .for_users(policy::action::read, feed_fields),
     route::read("/message/extra/sync", steps<parse_extras, read_extras>)
       .coded()
       .with_epoch()
-      .for_users(user_access::named_channel, extras_fields),
+      .for_users(policy::action::read, extras_fields),
     route::write("/message/delete", steps<parse_delete, delete_messages>)
       .with_reader()
-      .for_users(user_access::named_channel, named_messages_fields),
+      .for_users(policy::action::recall, named_messages_fields),
   };
   return rows;
 }

@@ -5,13 +5,12 @@
 #include "actors/http/api/files/upload_events.hpp"
 #include "actors/http/api/files/upload_quota.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/policy_check.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
-#include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/files/hold_writes.hpp"
 #include "actors/node_api/read_access.hpp"
-#include "actors/node_api/write_access.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -49,17 +48,6 @@ file_check need_file_access(http_call& call, const file_options& files,
   co_return result<void, api_error>{};
 }
 
-file_check need_right_to_upload(http_call& call, const upload_request& x) {
-  if (!acts_for_user(x.uid))
-    co_return result<void, api_error>{};
-  const auto found
-    = co_await may_upload(call, x.uid, x.channel, *call.options.config);
-  if (const auto why = found ? *found : ruling{found.error()};
-      why != errc::none)
-    co_return rejected_like_send(why);
-  co_return result<void, api_error>{};
-}
-
 /// A forward has the size 0 and no type.
 file_check check_upload(http_call& call, const file_options& files,
                         const upload_request& x) {
@@ -71,8 +59,12 @@ file_check check_upload(http_call& call, const file_options& files,
                         "a file can have at most "
                           + std::to_string(files.bytes_max) + " bytes"};
   }
-  if (auto ok = co_await need_right_to_upload(call, x); !ok)
-    co_return ok;
+  // A rejected upload must not count toward the quota.
+  if (acts_for_user(x.uid)) {
+    call.attempt(policy::action::upload, x.uid, x.channel);
+    if (auto ok = co_await need_right(call, call.action); !ok)
+      co_return ok;
+  }
   // This comes after the rights, because its failure raises an alert.
   if (!x.content_type.empty())
     if (auto ok = need_disk_space(call, x.size); !ok)
@@ -115,11 +107,15 @@ waiting<result<std::string>> add_file(http_call& call,
   co_return std::string{at.id.key};
 }
 
-json_response sign_upload(http_call& call, upload_request x) {
+prepared<upload_request> prepare_upload(http_call& call, upload_request x) {
   if (auto ok = co_await check_earlier_key(call, x); !ok)
     co_return social_failure(call, ok.error());
   if (auto ok = co_await admit_upload(call, call.options.config->files, x); !ok)
     co_return ok.error();
+  co_return x;
+}
+
+json_response sign_upload(http_call& call, upload_request x) {
   const auto key = co_await add_file(call, x);
   if (!key)
     co_return social_failure(call, key.error());
@@ -241,7 +237,8 @@ file_check forward_older_file(http_call& call, const file_forward_request& x) {
 }
 
 /// The store gets no copy, so the call counts as an upload of 0 bytes.
-json_response forward_file(http_call& call, file_forward_request x) {
+prepared<file_forward_request> prepare_forward(http_call& call,
+                                               file_forward_request x) {
   const auto& files = call.options.config->files;
   const auto unheld_size = co_await need_source_file(call, files, x);
   if (!unheld_size)
@@ -249,10 +246,15 @@ json_response forward_file(http_call& call, file_forward_request x) {
   const upload_request as_upload{x.uid, x.to};
   if (auto ok = co_await admit_upload(call, files, as_upload); !ok)
     co_return ok.error();
+  x.unheld_size = *unheld_size;
+  co_return x;
+}
+
+json_response forward_file(http_call& call, file_forward_request x) {
   auto* forward
     = is_managed_key(x.key) ? forward_managed_file : forward_older_file;
-  auto done = *unheld_size ? forward_unheld_file(call, x, **unheld_size)
-                           : forward(call, x);
+  auto done = x.unheld_size ? forward_unheld_file(call, x, *x.unheld_size)
+                            : forward(call, x);
   if (auto ok = co_await std::move(done); !ok)
     co_return ok.error();
   co_return json_object{}.text("key", x.key).end();
@@ -316,16 +318,19 @@ std::span<const route> file_routes() {
     {"from_channel_type"}, {"key"},          {"tracked"}};
   static constexpr route rows[]{
     route::read("/file/limits", describe_file_limits)
-      .for_users(user_access::own_data),
-    route::write("/file/upload", steps<parse_upload, sign_upload>)
+      .for_users(policy::action::own_data),
+    route::write("/file/upload",
+                 prepared_steps<parse_upload, prepare_upload, sign_upload>)
       .coded()
-      .for_users(user_access::named_channel, upload_fields),
-    route::write("/file/forward", steps<parse_file_forward, forward_file>)
+      .for_users(policy::action::upload, upload_fields),
+    route::write(
+      "/file/forward",
+      prepared_steps<parse_file_forward, prepare_forward, forward_file>)
       .coded()
-      .for_users(user_access::named_channel, forward_fields),
+      .for_users(policy::action::upload, forward_fields),
     route::read("/file/link", steps<parse_link, sign_links>)
       .coded()
-      .for_users(user_access::named_channel, link_fields),
+      .for_users(policy::action::read, link_fields),
     route::write("/file/delete", steps<parse_file_delete, delete_file>).coded(),
   };
   return rows;

@@ -53,6 +53,8 @@ struct file_forward_request {
   channel_key from;
   std::string key;
   bool is_tracked = false;
+  /// The handler sets it to the size of a file that has no hold.
+  std::optional<std::uint64_t> unheld_size = {};
 };
 
 file_forward_request parse_file_forward(json_fields& x);

@@ -127,11 +127,11 @@ std::span<const route> mark_routes() {
   static constexpr route rows[]{
     route::write("/message/readed", steps<parse_marks, put_marks>)
       .coded()
-      .for_users(user_access::own_data, mark_fields),
+      .for_users(policy::action::own_data, mark_fields),
     route::read("/channel/receipts", steps<parse_receipts, list_receipts>)
       .coded()
       .with_reader()
-      .for_users(user_access::named_channel, channel_fields),
+      .for_users(policy::action::read, channel_fields),
   };
   return rows;
 }

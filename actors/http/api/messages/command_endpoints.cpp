@@ -226,10 +226,10 @@ std::span<const route> command_routes() {
     route::write("/message/sync",
                  steps<parse_command_sync, read_missed, missed_json>)
       .also_during_move()
-      .for_users(user_access::own_data, command_sync_fields),
+      .for_users(policy::action::own_data, command_sync_fields),
     route::write("/message/syncack",
                  steps<parse_command_ack, acknowledge_synced, ok_json>)
-      .for_users(user_access::own_data, command_ack_fields),
+      .for_users(policy::action::own_data, command_ack_fields),
   };
   return rows;
 }

@@ -108,7 +108,7 @@ std::span<const route> state_routes() {
     route::get("/backup", backup_state).open_to(access::operation),
     route::get("/route", route_one)
       .open_to(access::open)
-      .for_users(user_access::own_data),
+      .for_users(policy::action::own_data),
     route::read("/route/batch", steps<parse_names, route_batch>),
     route::get("/docs/openapi.json", openapi),
     route::get("/docs/client-openapi.json", client_openapi),

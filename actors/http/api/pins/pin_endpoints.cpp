@@ -6,10 +6,8 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
-#include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/social_reads.hpp"
-#include "actors/node_api/write_access.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -28,38 +26,12 @@ namespace {
 
 using keyed::pin_row;
 
-/// The peer's lists do not count. Otherwise a user could pin an insult, and
-/// then block its victim.
-waiting<result<void, api_error>>
-need_right_to_unpin(http_call& call, const command::pin_put& x) {
-  std::vector<channel_key> one{x.channel};
-  const auto found = co_await may_write_unless_blocked(
-    call, x.uid, std::move(one), *call.options.config);
-  const auto why = found ? found->front() : ruling{found.error()};
-  if (why != errc::none && why != errc::not_allowed)
-    co_return rejected_like_send(why);
-  // The command checks this again, but only from feature level 7 on.
-  std::vector<std::uint64_t> seqs(1, x.seq);
-  co_return co_await need_no_back_end_pin(call, x.channel, std::move(seqs));
-}
-
-/// In a one-to-one chat, a pin needs the right to send. So a blocked user
-/// cannot add a pin that the peer sees.
-waiting<result<void, api_error>> need_right_to_pin(http_call& call,
-                                                   const command::pin_put& x) {
-  if (call.caller.is_manager() || x.channel.type != channel_type::person)
-    return need_group_rights(call, x.channel);
-  return x.pinned ? need_right_to_write(call, x.uid, x.channel)
-                  : need_right_to_unpin(call, x);
-}
-
-/// Checks the caller's rights, and fills in the rest of the command.
-waiting<result<void, api_error>> admit_pin(http_call& call,
-                                           command::pin_put& x) {
+/// Fills in the rest of the command.
+prepared<command::pin_put> find_pinned(http_call& call, command::pin_put x) {
   if (is_foreign_chat(x.channel))
     co_return not_accessible();
   if (auto ready = need_level_of(call, command::op::pin_put, "a pin"); !ready)
-    co_return ready;
+    co_return ready.error();
   const message_query wanted{.channel = x.channel, .ids = {x.message_id}};
   const auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
@@ -70,7 +42,9 @@ waiting<result<void, api_error>> admit_pin(http_call& call,
   x.seq = found->front().seq;
   x.uid = acting_user(call);
   x.hidden_to = *hidden;
-  co_return co_await need_right_to_pin(call, x);
+  if (call.caller.is_user() && !x.pinned)
+    call.action = policy::action::unpin;
+  co_return x;
 }
 
 api_error pin_failure(http_call& call, errc e) {
@@ -85,8 +59,15 @@ api_error pin_failure(http_call& call, errc e) {
 }
 
 json_response set_pin(http_call& call, command::pin_put x) {
-  if (const auto admitted = co_await admit_pin(call, x); !admitted)
-    co_return admitted.error();
+  // The command checks this again, but only from feature level 7 on.
+  if (call.action == policy::action::unpin
+      && x.channel.type == channel_type::person) {
+    std::vector<std::uint64_t> seqs(1, x.seq);
+    if (auto ok
+        = co_await need_no_back_end_pin(call, x.channel, std::move(seqs));
+        !ok)
+      co_return ok.error();
+  }
   const auto owner = data_owner::channel(x.channel);
   std::vector<command::any> one;
   one.emplace_back(std::move(x));
@@ -209,14 +190,15 @@ std::span<const route> pin_routes() {
   static constexpr user_field pin_list_fields[]{
     {"channel_id"}, {"channel_type"}, {"preview_bytes"}, {"reactions_max"}};
   static constexpr route rows[]{
-    route::write("/message/pin", steps<parse_pin, set_pin>)
+    route::write("/message/pin",
+                 prepared_steps<parse_pin, find_pinned, set_pin>)
       .coded()
       .with_reader()
-      .for_users(user_access::named_channel, pin_fields),
+      .for_users(policy::action::pin, pin_fields),
     route::read("/message/pins", steps<parse_pins, list_pins>)
       .coded()
       .with_epoch()
-      .for_users(user_access::named_channel, pin_list_fields),
+      .for_users(policy::action::read, pin_list_fields),
   };
   return rows;
 }

@@ -126,14 +126,15 @@ std::span<const route> push_routes() {
     {"sandbox"},  {"data_only"}, {"device_flag"}, {"fallback"}, {"updates"},
     {"format"},   {"topic"},     {"page"}};
   static constexpr route rows[]{
-    route::read("/push/info", describe_push).for_users(user_access::own_data),
+    route::read("/push/info", describe_push)
+      .for_users(policy::action::own_data),
     route::write("/push/register", steps<parse_push_register, register_device>)
       .coded()
-      .for_users(user_access::own_data, register_fields),
+      .for_users(policy::action::own_data, register_fields),
     route::write("/push/unregister",
                  steps<parse_push_unregister, unregister_device, ok_json>)
       .coded()
-      .for_users(user_access::own_data, device_fields),
+      .for_users(policy::action::own_data, device_fields),
   };
   return rows;
 }

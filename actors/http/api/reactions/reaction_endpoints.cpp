@@ -5,8 +5,6 @@
 #include "actors/http/api/reactions/reaction_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/services/notices/notice_message.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -23,20 +21,8 @@ namespace jindou::actors::http {
 
 namespace {
 
-waiting<result<void, api_error>>
-need_right_to_react(http_call& call, const command::reaction_put& x) {
-  const auto by_user = call.caller.is_user();
-  if (by_user ? x.uid != call.caller.user().uid : x.emoji.empty())
-    co_return co_await need_group_rights(call, x.channel);
-  if (by_user && call.options.config->moderation.emoji_only && !x.emoji.empty()
-      && !is_one_emoji(x.emoji))
-    co_return invalid_request("field emoji must be one emoji");
-  co_return co_await need_right_to_write(call, x.uid, x.channel);
-}
-
-/// Checks the user's rights, and returns the sequence number of the message.
-waiting<result<message_seq, api_error>>
-admit_reaction(http_call& call, const command::reaction_put& x) {
+prepared<command::reaction_put> find_reacted(http_call& call,
+                                             command::reaction_put x) {
   if (is_foreign_chat(x.channel))
     co_return not_accessible();
   if (auto ready = need_level_of(call, command::op::reaction_put, "a reaction");
@@ -54,9 +40,17 @@ admit_reaction(http_call& call, const command::reaction_put& x) {
   const auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
     co_return message_error_of(found ? errc::not_found : found.error());
-  if (auto right = co_await need_right_to_react(call, x); !right)
-    co_return right.error();
-  co_return message_seq{found->front().seq};
+  x.seq = found->front().seq;
+  if (call.caller.is_manager()) {
+    if (!x.emoji.empty())
+      call.attempt(policy::action::react, x.uid, x.channel);
+  } else if (x.uid != call.caller.user().uid) {
+    call.action = policy::action::recall_any;
+  } else if (call.options.config->moderation.emoji_only && !x.emoji.empty()
+             && !is_one_emoji(x.emoji)) {
+    co_return invalid_request("field emoji must be one emoji");
+  }
+  co_return x;
 }
 
 api_error reaction_failure(http_call& call, errc e) {
@@ -69,12 +63,8 @@ api_error reaction_failure(http_call& call, errc e) {
 }
 
 json_response set_reaction(http_call& call, command::reaction_put x) {
-  const auto seq = co_await admit_reaction(call, x);
-  if (!seq)
-    co_return seq.error();
   if (auto why = objection_to_words(call, x.emoji))
     co_return *std::move(why);
-  x.seq = *seq;
   x.by_user = call.caller.is_user()
               && call.options.node.has_level(seventh_feature_level);
   const auto owner = data_owner::channel(x.channel);
@@ -142,13 +132,14 @@ std::span<const route> reaction_routes() {
   static constexpr user_field reaction_feed_fields[]{
     {"channel_id"}, {"channel_type"}, {"seq"}, {"limit", 100}};
   static constexpr route rows[]{
-    route::write("/reaction/set", steps<parse_reaction, set_reaction>)
+    route::write("/reaction/set",
+                 prepared_steps<parse_reaction, find_reacted, set_reaction>)
       .coded()
-      .for_users(user_access::named_channel, reaction_fields),
+      .for_users(policy::action::react, reaction_fields),
     route::read("/reaction/sync", steps<parse_reaction_sync, sync_reactions>)
       .coded()
       .with_epoch()
-      .for_users(user_access::named_channel, reaction_feed_fields),
+      .for_users(policy::action::read, reaction_feed_fields),
   };
   return rows;
 }

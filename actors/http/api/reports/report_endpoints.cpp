@@ -188,7 +188,7 @@ std::span<const route> report_routes() {
   static constexpr route rows[]{
     route::write("/report/create", steps<parse_new_report, create_report>)
       .coded()
-      .for_users(user_access::any_channel, create_fields),
+      .for_users(policy::action::own_chat_data, create_fields),
     route::read("/report/list", steps<parse_report_list, show_report_page>)
       .coded(),
     route::read("/report/get", steps<parse_report_id, show_report>).coded(),

@@ -120,7 +120,7 @@ std::span<const route> chat_search_routes() {
   static constexpr route rows[]{
     route::read("/conversation/search", steps<parse_chat_search, search_chats>)
       .coded()
-      .for_users(user_access::own_data, chat_search_fields),
+      .for_users(policy::action::own_data, chat_search_fields),
   };
   return rows;
 }

@@ -244,7 +244,7 @@ json_response search_messages(http_call& call, user_search request) {
 
 waiting<api_result> answer_user_search(http_call& call) {
   if (call.options.config->search.on)
-    co_return co_await steps<parse_user_search, search_messages>(call);
+    co_return co_await steps<parse_user_search, search_messages>.run(call);
   call.errors = error_form::plugin_missing;
   co_return invalid_request(std::string{search_is_off});
 }
@@ -268,7 +268,7 @@ std::span<const route> text_search_routes() {
   };
   static constexpr route rows[]{
     route::read("/plugins/wk.plugin.search/usersearch", answer_user_search)
-      .for_users(user_access::optional_channel, text_search_fields)
+      .for_users(policy::action::search, text_search_fields)
       .at_user_path("/message/search"),
   };
   return rows;

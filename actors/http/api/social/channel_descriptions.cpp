@@ -4,15 +4,14 @@
 #include "actors/http/api/social/hidden_profiles.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/label_reads.hpp"
+#include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/social_reads.hpp"
-#include "actors/node_api/write_access.hpp"
-#include "messages/users/chat_rights.hpp"
+#include "messages/policy/rights.hpp"
 #include "messages/users/group_rule_names.hpp"
 #include "messages/users/labels.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 // The action of /channel/get.
@@ -27,10 +26,11 @@ struct channel_description {
   keyed::profile_row profile = {};
   keyed::settings_row settings = {};
   std::vector<keyed::role_row> roles = {};
-  /// It has a value if the request names a user.
-  std::optional<ruling> writing = {};
   member_facts facts = {};
   std::string labels = {};
+  /// JSON. It is empty unless the request names a user.
+  std::string rights = {};
+  bool gets_no_alerts = false;
 };
 
 using channel_descriptions = std::vector<channel_description>;
@@ -59,22 +59,41 @@ waiting<result<void>> add_roles_to(http_call& call, channel_descriptions& all) {
   co_return result<void>{};
 }
 
-waiting<result<void>> add_own_facts_to(http_call& call, const std::string& uid,
-                                       channel_descriptions& all) {
+waiting<result<void>> add_settings_to(http_call& call, const std::string& uid,
+                                      channel_descriptions& all) {
   if (uid.empty())
     co_return result<void>{};
   auto settings = co_await read_settings(call, uid, stored_channels_of(all));
   if (!settings)
     co_return settings.error();
-  const auto writing = co_await may_write_unless_blocked(
-    call, uid, stored_channels_of(all), *call.options.config);
-  if (!writing)
-    co_return writing.error();
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    all[i].settings = (*settings)[all[i].of.stored];
-    all[i].writing = (*writing)[i];
-  }
+  for (auto& x : all)
+    x.settings = (*settings)[x.of.stored];
   co_return result<void>{};
+}
+
+waiting<errc> add_rights_to(http_call& call, const std::string& uid,
+                            channel_descriptions& all) {
+  const auto& options = *call.options.config;
+  std::vector<access_case> cases;
+  for (const auto& x : all) {
+    cases.push_back({uid, x.of.stored, {.is_preview = true}});
+    cases.back().add(x.facts);
+  }
+  std::vector<policy::action> actions(policy::named_rights.size());
+  std::ranges::transform(policy::named_rights, actions.begin(),
+                         &policy::named_right::what);
+  const auto e = co_await read_needed_facts(call, cases, actions, options);
+  for (std::size_t i = 0; i < all.size() && e == errc::none; ++i) {
+    const auto& x = cases[i];
+    json_object rights;
+    for (const auto& [name, what] : policy::named_rights)
+      rights.text(name, verdict_of(what, x.chat, uid, x.facts, options));
+    all[i].rights = rights.end();
+    all[i].gets_no_alerts
+      = x.decide(policy::action::get_alerts, options).why.cause
+        == rejection_cause::observer;
+  }
+  co_return e;
 }
 
 bool is_labelled(const member_facts& x) {
@@ -104,7 +123,7 @@ read_descriptions(http_call& call, const channels_request& request) {
   auto profiles = co_await read_visible_profiles(call, std::move(named));
   if (!profiles)
     co_return profiles.error();
-  if (auto done = co_await add_own_facts_to(call, request.uid, res); !done)
+  if (auto done = co_await add_settings_to(call, request.uid, res); !done)
     co_return done.error();
   if (auto done = co_await add_roles_to(call, res); !done)
     co_return done.error();
@@ -157,13 +176,6 @@ void add_rules_and_roles(const http_call& call, const channel_description& x,
   to.text("owner_uid", owner).array("admin_uids", administrators, json_text);
 }
 
-std::string rights_json(const http_call& call, const right_facts& facts) {
-  json_object res;
-  for (const auto& x : rights_in_chat(facts, *call.options.config))
-    res.text(x.name, x.verdict);
-  return res.end();
-}
-
 std::string description_json(const http_call& call, const logo_links& links,
                              const channel_description& x) {
   namespace flags = command::channel_flags;
@@ -185,7 +197,7 @@ std::string description_json(const http_call& call, const logo_links& links,
                         && !call.options.config->client_api.closed_on))
     .number("role", static_cast<unsigned>(x.facts.role))
     .number("silenced", bit(!chat && x.facts.denied))
-    .number("mute", bit(x.settings.mute || x.facts.observer))
+    .number("mute", bit(x.settings.mute || x.gets_no_alerts))
     .number("stick", bit(x.settings.stick))
     .text("draft", x.settings.draft);
   if (x.facts.is_frozen())
@@ -195,8 +207,8 @@ std::string description_json(const http_call& call, const logo_links& links,
   add_labels(res, x.labels);
   if (x.facts.observer)
     res.number("observer", 1);
-  if (x.writing)
-    res.json("rights", rights_json(call, {x.of.stored, x.facts, *x.writing}));
+  if (!x.rights.empty())
+    res.json("rights", x.rights);
   return res.end();
 }
 
@@ -204,9 +216,13 @@ std::string description_json(const http_call& call, const logo_links& links,
 
 json_response describe_channels(http_call& call, channels_request request) {
   call.catch_up_ahead();
-  const auto all = co_await read_descriptions(call, request);
+  auto all = co_await read_descriptions(call, request);
   if (!all)
     co_return social_failure(call, all.error());
+  if (!request.uid.empty())
+    if (auto e = co_await add_rights_to(call, request.uid, *all);
+        e != errc::none)
+      co_return social_failure(call, e);
   std::vector<keyed::profile_row> profiles;
   for (const auto& x : *all)
     profiles.push_back(x.profile);

@@ -4,21 +4,18 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
-#include "actors/node_api/write_access.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/chat_rights.hpp"
 #include "messages/users/exempt_users.hpp"
 #include "messages/users/tenants.hpp"
 
 #include <algorithm>
 #include <utility>
 
-// Creates user groups, and changes members and roles. The replicas check
-// the rights. The checks here keep rejected requests out of the log, and add
-// the bans of users, which are in other Raft groups.
+// Creates user groups, and changes members and roles.
 
 namespace jindou::actors::http {
 
@@ -34,24 +31,27 @@ group_check need_reachable(http_call& call, std::vector<std::string> uids) {
     co_return result<void, api_error>{};
   call.catch_up_ahead();
   const auto& from = call.caller.user().uid;
-  std::vector<channel_key> chats;
+  const auto& options = *call.options.config;
+  static constexpr policy::action sending[]{policy::action::send};
+  std::vector<access_case> chats;
   chats.reserve(uids.size());
   for (const auto& uid : uids)
-    chats.push_back({channel_type::person, person_channel_id(from, uid)});
-  const auto found
-    = co_await may_write(call, from, std::move(chats), *call.options.config);
-  if (!found)
-    co_return social_failure(call, found.error());
+    chats.push_back(
+      {from, {channel_type::person, person_channel_id(from, uid)}});
+  const auto e = co_await read_needed_facts(call, chats, sending, options);
+  if (e != errc::none)
+    co_return social_failure(call, e);
   for (std::size_t i = 0; i < uids.size(); ++i) {
-    if ((*found)[i] == errc::send_banned)
+    const auto res = chats[i].decide(policy::action::send, options).why;
+    if (res == errc::send_banned)
       co_return with_cause(
         not_allowed("a user who may not send cannot add members"),
-        cause_of_ruling((*found)[i]));
-    if ((*found)[i] == errc::none)
+        cause_of_ruling(res));
+    if (res == errc::none)
       continue;
     auto why = not_allowed("the user may not send messages to " + uids[i]);
     why.summary = "the user may not send messages to a new member";
-    why.cause = cause_of_ruling((*found)[i]);
+    why.cause = cause_of_ruling(res);
     co_return why;
   }
   co_return result<void, api_error>{};
@@ -63,16 +63,6 @@ group_check admit_creation(http_call& call, const command::group_create& x) {
   if (auto ok = co_await need_reachable(call, x.uids); !ok)
     co_return ok;
   co_return co_await admit_invitation(call, x.channel, x.uids);
-}
-
-/// The replicas check the role, because a former owner may retry a handover.
-errc may_ask_for_role(const member_facts& x) {
-  const auto res = may_set_roles(x);
-  const auto can_be_retry
-    = res == errc::not_allowed || res == errc::banned || res == errc::disbanded;
-  if (!can_be_retry)
-    return res;
-  return x.denied ? errc::denied : errc::none;
 }
 
 /// The first attempt can have failed after it created the group. So a retry
@@ -95,11 +85,6 @@ waiting<result<void>> finish_creation(http_call& call,
 }
 
 } // namespace
-
-api_error groups_are_off() {
-  return not_allowed("users cannot manage groups, because "
-                     "client-api.groups-on is off");
-}
 
 api_error group_failure(http_call& call, const channel_key& group, errc e,
                         std::string_view limit) {
@@ -124,30 +109,7 @@ waiting<result<void>> change_group(http_call& call, channel_key group,
   co_return co_await call.wait_until_visible();
 }
 
-group_check need_group_rights(http_call& call, channel_key group,
-                              errc (*rule)(const member_facts&)) {
-  if (call.caller.is_manager())
-    co_return result<void, api_error>{};
-  const auto facts = co_await read_member_facts(call, std::move(group),
-                                                call.caller.user().uid);
-  if (facts && facts->observer)
-    co_return observer_only();
-  if (const auto e = facts ? rule(*facts) : facts.error(); e != errc::none)
-    co_return social_failure(call, e);
-  if (is_turned_off(*facts, call.options.config->client_api.groups_on))
-    co_return groups_are_off();
-  const auto ban = co_await rule_on_bans(call, call.caller.user().uid);
-  if (ban == errc::banned || ban == errc::send_banned)
-    co_return with_cause(social_failure(call, errc::send_banned),
-                         cause_of_ruling(ban));
-  if (ban != errc::none)
-    co_return social_failure(call, ban.error);
-  co_return result<void, api_error>{};
-}
-
 json_response create_group(http_call& call, command::group_create x) {
-  if (call.caller.is_user() && !call.options.config->client_api.groups_on)
-    co_return groups_are_off();
   if (auto why = objection_to_words(call, x.profile.name.value_or("")))
     co_return *std::move(why);
   x.by = acting_user(call);
@@ -179,10 +141,6 @@ json_response create_group(http_call& call, command::group_create x) {
 
 json_response put_role(http_call& call, command::role_put x) {
   x.by = acting_user(call);
-  if (auto allowed
-      = co_await need_group_rights(call, x.channel, may_ask_for_role);
-      !allowed)
-    co_return allowed.error();
   const auto owner = data_owner::channel(x.channel);
   call.note_change(owner);
   const std::vector<command::any> one{x};
@@ -198,10 +156,6 @@ json_response put_role(http_call& call, command::role_put x) {
 
 json_response add_to_group(http_call& call, command::group_add x) {
   x.by = acting_user(call);
-  if (auto allowed
-      = co_await need_group_rights(call, x.channel, may_change_members);
-      !allowed)
-    co_return allowed.error();
   if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
     co_return allowed.error();
   if (auto ok = co_await admit_invitation(call, x.channel, x.uids); !ok)
@@ -210,20 +164,19 @@ json_response add_to_group(http_call& call, command::group_add x) {
     = co_await change_group(call, x.channel, event_type::subscriber_add, x);
   if (done)
     co_return ok_json();
-  if (done.error() != errc::too_large)
-    co_return social_failure(call, done.error());
-  const auto group = co_await read_member_facts(call, x.channel, {});
-  co_return group ? social_failure(call, done.error(), full_group_text(*group))
-                  : social_failure(call, group.error());
+  co_return social_failure(call, done.error(),
+                           full_group_text(call.access.facts.member));
+}
+
+prepared<command::group_remove> classify_removal(http_call& call,
+                                                 command::group_remove x) {
+  x.by = acting_user(call);
+  if (x.uids == std::vector{x.by})
+    call.action = policy::action::leave;
+  co_return x;
 }
 
 json_response remove_from_group(http_call& call, command::group_remove x) {
-  x.by = acting_user(call);
-  if (x.uids != std::vector{x.by})
-    if (auto allowed
-        = co_await need_group_rights(call, x.channel, may_change_members);
-        !allowed)
-      co_return allowed.error();
   const auto done
     = co_await change_group(call, x.channel, event_type::subscriber_remove, x);
   if (done)
@@ -232,11 +185,6 @@ json_response remove_from_group(http_call& call, command::group_remove x) {
   if (done.error() == errc::group_erasing && call.caller.is_user()
       && has_tenants(*call.options.config))
     co_return social_failure(call, errc::not_subscribed);
-  // An observer cannot leave.
-  if (done.error() == errc::not_subscribed)
-    if (const auto own = co_await read_member_facts(call, x.channel, x.by);
-        own && own->observer)
-      co_return observer_only();
   co_return social_failure(call, done.error());
 }
 

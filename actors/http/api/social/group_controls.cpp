@@ -1,14 +1,11 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
-#include "actors/node_api/social_reads.hpp"
-#include "messages/users/chat_rights.hpp"
 
 #include <utility>
 #include <vector>
 
-// The calls that decide who may enter a group and who may write in it. The
-// replicas check the rights, except for the bans of the caller.
+// The calls that decide who may enter a group and who may write in it.
 
 namespace jindou::actors::http {
 
@@ -27,8 +24,6 @@ json_response control_group(http_call& call, channel_key group,
 
 json_response silence_member(http_call& call, command::group_silence x) {
   x.by = acting_user(call);
-  if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
-    co_return allowed.error();
   co_return co_await control_group(call, x.channel, event_type::channel_update,
                                    x, "a group can silence at most 1000 users");
 }
@@ -54,14 +49,17 @@ json_response label_group(http_call& call, channel_key group,
                                     std::move(put));
 }
 
+prepared<group_settings_request> classify_settings(http_call& call,
+                                                   group_settings_request x) {
+  if (call.caller.is_user() && x.flags.open.has_value())
+    call.action = policy::action::set_open;
+  co_return x;
+}
+
 json_response put_group_settings(http_call& call,
                                  group_settings_request request) {
   auto& x = request.flags;
   x.by = acting_user(call);
-  if (auto allowed = co_await need_group_rights(
-        call, x.channel, x.open ? may_change_members : may_manage);
-      !allowed)
-    co_return allowed.error();
   if (x.open.value_or(false) && call.options.config->client_api.closed_on)
     co_return not_allowed("no group can be open, because client-api.closed-on "
                           "is on");
@@ -84,27 +82,16 @@ json_response put_group_settings(http_call& call,
                                    x);
 }
 
-/// A closed group gets the same response as an unknown one.
+prepared<command::group_join> attempt_join(http_call& call,
+                                           command::group_join x) {
+  call.attempt(policy::action::join, x.uid, x.channel);
+  co_return x;
+}
+
 json_response join_group(http_call& call, command::group_join x) {
-  const auto& options = call.options.config->client_api;
-  auto facts = co_await read_member_facts(call, x.channel, x.uid);
-  if (!facts)
-    co_return social_failure(call, facts.error());
-  if (facts->observer)
-    co_return observer_only();
-  // The group may have been opened before the service was closed.
-  if (options.closed_on)
-    facts->flags &= ~std::uint32_t{command::channel_flags::open};
-  const auto e = may_join(*facts);
-  if (call.caller.is_user()
-      && is_turned_off(e == errc::not_subscribed ? member_facts{} : *facts,
-                       options.groups_on))
-    co_return groups_are_off();
-  if (e != errc::none)
-    co_return social_failure(call, e);
-  if (facts->subscribed)
+  if (call.access.facts.member.subscribed)
     co_return ok_json();
-  const auto limit = full_group_text(*facts);
+  const auto limit = full_group_text(call.access.facts.member);
   co_return co_await control_group(call, x.channel, event_type::subscriber_add,
                                    x, limit);
 }
@@ -113,9 +100,6 @@ json_response join_group(http_call& call, command::group_join x) {
 
 json_response disband_group(http_call& call, command::group_disband x) {
   x.by = acting_user(call);
-  if (auto allowed = co_await need_group_rights(call, x.channel, may_disband);
-      !allowed)
-    co_return allowed.error();
   co_return co_await control_group(call, x.channel, event_type::channel_delete,
                                    x);
 }
@@ -128,14 +112,16 @@ std::span<const route> group_control_routes() {
   static constexpr route rows[]{
     route::write("/channel/silence", steps<parse_group_silence, silence_member>)
       .coded()
-      .for_users(user_access::named_channel, silence_fields),
+      .for_users(policy::action::silence, silence_fields),
     route::write("/channel/settings",
-                 steps<parse_group_settings, put_group_settings>)
+                 prepared_steps<parse_group_settings, classify_settings,
+                                put_group_settings>)
       .coded()
-      .for_users(user_access::named_channel, group_settings_fields),
-    route::write("/channel/join", steps<parse_group_join, join_group>)
+      .for_users(policy::action::set_read_only, group_settings_fields),
+    route::write("/channel/join",
+                 prepared_steps<parse_group_join, attempt_join, join_group>)
       .coded()
-      .for_users(user_access::any_channel, channel_fields),
+      .for_users(policy::action::join, channel_fields),
   };
   return rows;
 }

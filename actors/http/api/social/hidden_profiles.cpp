@@ -16,7 +16,7 @@ waiting<result<std::vector<std::size_t>>>
 find_hidden_users(http_call& call, const std::vector<wanted_profile>& all) {
   const auto& own = call.caller.user().uid;
   std::vector<std::size_t> others;
-  std::vector<fetch_sender_facts> queries;
+  std::vector<fetch_member_facts> queries;
   std::vector<presence_question> questions;
   for (std::size_t i = 0; i < all.size(); ++i) {
     const auto& [of, via] = all[i];
@@ -37,7 +37,7 @@ find_hidden_users(http_call& call, const std::vector<wanted_profile>& all) {
   for (std::size_t i = 0; i < others.size(); ++i) {
     if (chats[i].error != errc::none)
       co_return chats[i].error;
-    if (!(*users)[i].lists.allowed && !has_met(all[others[i]].via, chats[i]))
+    if (!(*users)[i].allowed && !has_met(all[others[i]].via, chats[i]))
       res.push_back(others[i]);
   }
   co_return res;

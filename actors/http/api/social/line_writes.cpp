@@ -29,7 +29,10 @@ bool may_have_lines(const http_call& call, const channel_key& of) {
 waiting<result<bool>> gets_line(http_call& call, channel_key group,
                                 bool names_members) {
   const auto& options = call.options.config->client_api;
-  const auto facts = co_await read_member_facts(call, std::move(group), {});
+  result<member_facts> facts = call.access.facts.member;
+  if (call.access.chat != group
+      || (call.access.facts.known & policy::fact::member) == 0)
+    facts = co_await read_member_facts(call, std::move(group), {});
   if (!facts)
     co_return facts.error();
   co_return facts->has_system_lines(options.group_lines_on)

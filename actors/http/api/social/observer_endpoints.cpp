@@ -69,22 +69,18 @@ json_response remove_observers(http_call& call, command::observers_remove x) {
   co_return ok_json();
 }
 
-/// A plain member gets the same error whether there are observers or not.
-json_response list_observers(http_call& call, channel_key group) {
-  const auto all = co_await read_observers(call, group);
+/// The policy follows the read, so the list has nothing from after a removal.
+prepared<std::vector<observer_row>> find_observers(http_call& call,
+                                                   channel_key group) {
+  auto all = co_await read_observers(call, group);
   if (!all)
     co_return social_failure(call, all.error());
-  // The check follows the read, so it returns nothing from after a removal.
-  if (call.caller.is_user()) {
-    const auto own
-      = co_await read_member_facts(call, group, call.caller.user().uid);
-    if (!own)
-      co_return social_failure(call, own.error());
-    if (!own->observer && own->role == keyed::member_role::member)
-      co_return not_allowed("the user's role does not allow this call");
-  }
+  co_return *std::move(all);
+}
+
+json_response list_observers(http_call&, std::vector<observer_row> all) {
   const auto json_of = [](const observer_row& x) { return json_text(x.uid); };
-  co_return json_object{}.array("observers", *all, json_of).end();
+  co_return json_object{}.array("observers", all, json_of).end();
 }
 
 } // namespace
@@ -99,10 +95,11 @@ std::span<const route> observer_routes() {
       "/channel/observer_remove",
       steps<parse_observer_change<command::observers_remove>, remove_observers>)
       .coded(),
-    route::read("/channel/observers",
-                steps<parse_observed_group, list_observers>)
+    route::read(
+      "/channel/observers",
+      prepared_steps<parse_observed_group, find_observers, list_observers>)
       .coded()
-      .for_users(user_access::named_channel, channel_fields),
+      .for_users(policy::action::list_observers, channel_fields),
   };
   return rows;
 }

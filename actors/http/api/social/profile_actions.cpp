@@ -4,9 +4,9 @@
 #include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/profile_rules.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
-#include "actors/node_api/write_access.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -67,20 +67,21 @@ need_allowed_change(http_call& call, channel_key of,
   co_return *std::move(why);
 }
 
-json_response put_profile(http_call& call, command::profile_put x) {
+prepared<command::profile_put> admit_profile(http_call& call,
+                                             command::profile_put x) {
   x.by = acting_user(call);
-  if (x.channel.type != channel_type::person) {
-    if (auto allowed
-        = co_await need_group_rights(call, x.channel, may_change_profile);
-        !allowed)
-      co_return allowed.error();
-  } else if (call.caller.is_user() && x.channel.id != x.by) {
+  if (call.caller.is_manager() || x.channel.type != channel_type::person)
+    co_return x;
+  if (x.channel.id != x.by)
     co_return not_allowed("a user can change only their own profile");
-  } else if (call.caller.is_user() && x.change.name
-             && !call.options.config->client_api.rename_on) {
+  if (x.change.name && !call.options.config->client_api.rename_on)
     co_return not_allowed("a user cannot set the name, because "
                           "client-api.rename-on is off");
-  }
+  call.action = policy::action::own_data;
+  co_return x;
+}
+
+json_response put_profile(http_call& call, command::profile_put x) {
   if (auto why = objection_to_words(call, x.change.name.value_or("")))
     co_return *std::move(why);
   if (auto ok = co_await need_allowed_change(call, x.channel, x.change); !ok)

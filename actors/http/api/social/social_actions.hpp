@@ -10,11 +10,12 @@
 #include <vector>
 
 /// The actions for profiles, user groups and conversation settings. Each
-/// returns the JSON of its response. A client has the rights of its user, and
-/// the manager has all rights.
+/// returns the JSON of its response. The policy has allowed it.
 namespace jindou::actors::http {
 
 /// The actions of /channel/profile, /channel/get and /channel/members.
+prepared<command::profile_put> admit_profile(http_call& call,
+                                             command::profile_put x);
 json_response put_profile(http_call& call, command::profile_put x);
 json_response describe_channels(http_call& call, channels_request request);
 json_response list_members(http_call& call, members_request request);
@@ -25,6 +26,8 @@ json_response put_role(http_call& call, command::role_put x);
 
 /// The actions of /channel/subscriber_add and subscriber_remove for a client.
 json_response add_to_group(http_call& call, command::group_add x);
+prepared<command::group_remove> classify_removal(http_call& call,
+                                                 command::group_remove x);
 json_response remove_from_group(http_call& call, command::group_remove x);
 
 /// The action of /channel/delete for a client.
@@ -39,20 +42,10 @@ json_response put_own_settings(http_call& call, settings_request x);
 /// The action of /conversation/drafts.
 json_response list_drafts(http_call& call, own_page_request request);
 
-/// Checks that the client may manage a group, which also allows it to recall
-/// the messages of others. It must pass `rule`, and must have no send ban. The
-/// manager always may.
-waiting<result<void, api_error>>
-need_group_rights(http_call& call, channel_key group,
-                  errc (*rule)(const member_facts&) = may_manage);
-
 /// Applies `moderation.strict-on` to a client's change of a profile.
 waiting<result<void, api_error>>
 need_allowed_change(http_call& call, channel_key of,
                     const command::profile_change& x);
-
-/// The error for a client if `client-api.groups-on` is off.
-api_error groups_are_off();
 
 /// Returns the error of a change of a group, as `social_failure` does. It tells
 /// the manager if the change only needs a finalized upgrade.

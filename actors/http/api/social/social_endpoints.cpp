@@ -42,28 +42,29 @@ std::span<const route> social_routes() {
     {"stick"},         {"draft"},        {"archived"},
     {"marked_unread"}, {"message_seq"},  {"draft_reply_seq"}};
   static constexpr route rows[]{
-    route::write("/channel/profile", steps<parse_profile, put_profile>)
+    route::write("/channel/profile",
+                 prepared_steps<parse_profile, admit_profile, put_profile>)
       .coded()
-      .for_users(user_access::named_channel, profile_fields),
+      .for_users(policy::action::change_profile, profile_fields),
     route::read("/channel/get", steps<parse_channels, describe_channels>)
       .coded()
-      .for_users(user_access::own_data, channel_list_fields),
+      .for_users(policy::action::own_data, channel_list_fields),
     route::read("/channel/members", steps<parse_members, list_members>)
       .coded()
-      .for_users(user_access::named_channel, member_page_fields),
+      .for_users(policy::action::read, member_page_fields),
     route::write("/channel/create", steps<parse_group_create, create_group>)
       .coded()
-      .for_users(user_access::own_data, new_group_fields),
+      .for_users(policy::action::create_group, new_group_fields),
     route::write("/channel/role", steps<parse_role, put_role>)
       .coded()
-      .for_users(user_access::named_channel, role_fields),
+      .for_users(policy::action::set_roles, role_fields),
     route::write("/conversation/settings", steps<parse_settings, put_settings>)
       .coded()
-      .for_users(user_access::any_channel, settings_fields)
+      .for_users(policy::action::own_chat_data, settings_fields)
       .with_user_handler(steps<parse_settings, put_own_settings>),
     route::read("/conversation/drafts", steps<parse_own_page, list_drafts>)
       .coded()
-      .for_users(user_access::own_data, own_page_fields),
+      .for_users(policy::action::own_data, own_page_fields),
   };
   return rows;
 }

@@ -1,5 +1,4 @@
 #include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/edits/client_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -35,18 +34,15 @@ bool is_stoppable_by(std::string_view payload, const std::string& uid) {
 
 /// A user's own message can share the streams of another one. So only a list
 /// that the back end has written counts.
-waiting<std::optional<api_error>>
-objection_to_stop(http_call& call, const channel_key& channel,
-                  const command::append_message& x) {
+std::optional<api_error> objection_to_stop(const http_call& call,
+                                           const command::append_message& x) {
   if ((x.setting & wire::setting::stream) == 0)
-    co_return not_allowed("the message is not streamed");
-  if (call.caller.is_manager())
-    co_return std::nullopt;
-  if (!x.is_from_back_end()
-      || !is_stoppable_by(x.payload, call.caller.user().uid))
-    co_return not_allowed(
-      "the back end has not named the user in stoppable_by");
-  co_return co_await objection_to_change_in(call, channel);
+    return not_allowed("the message is not streamed");
+  if (call.caller.is_user()
+      && (!x.is_from_back_end()
+          || !is_stoppable_by(x.payload, call.caller.user().uid)))
+    return not_allowed("the back end has not named the user in stoppable_by");
+  return std::nullopt;
 }
 
 command::event_put stop_event_of(const channel_key& channel,
@@ -92,7 +88,12 @@ waiting<result<stream_status>> stop_shown_stream(http_call& call,
   co_return done->front().stream;
 }
 
-json_response stop_stream(http_call& call, message_query wanted) {
+struct found_stream {
+  channel_key channel;
+  stored_message message;
+};
+
+prepared<found_stream> find_stopped(http_call& call, message_query wanted) {
   if (is_foreign_chat(wanted.channel))
     co_return not_accessible();
   if (!call.options.node.has_level(seventh_feature_level))
@@ -100,10 +101,13 @@ json_response stop_stream(http_call& call, message_query wanted) {
   const auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
     co_return message_error_of(found ? errc::not_found : found.error());
-  const auto& message = found->front();
-  if (auto why = co_await objection_to_stop(call, wanted.channel, message.body))
+  if (auto why = objection_to_stop(call, found->front().body))
     co_return *std::move(why);
-  const auto status = co_await stop_shown_stream(call, wanted.channel, message);
+  co_return found_stream{wanted.channel, found->front()};
+}
+
+json_response stop_stream(http_call& call, found_stream x) {
+  const auto status = co_await stop_shown_stream(call, x.channel, x.message);
   if (!status)
     co_return message_error_of(status.error());
   co_return json_object{}.text("stream_status", name_of(*status)).end();
@@ -115,10 +119,11 @@ std::span<const route> stop_routes() {
   static constexpr user_field fields[]{
     {"channel_id"}, {"channel_type"}, {"message_id"}};
   static constexpr route rows[]{
-    route::write("/message/stop", steps<parse_stream_stop, stop_stream>)
+    route::write("/message/stop",
+                 prepared_steps<parse_stream_stop, find_stopped, stop_stream>)
       .coded()
       .with_reader()
-      .for_users(user_access::named_channel, fields),
+      .for_users(policy::action::stop_stream, fields),
   };
   return rows;
 }

@@ -154,7 +154,7 @@ std::span<const route> thread_routes() {
     route::read("/message/thread", steps<parse_thread, list_thread>)
       .coded()
       .with_epoch()
-      .for_users(user_access::named_channel, fields),
+      .for_users(policy::action::read, fields),
   };
   return rows;
 }

@@ -271,9 +271,9 @@ private:
   }
 
   /// A user who may read a channel is its subscriber, and is on no list.
-  void on_fetch(fetch_each<fetch_sender_facts>& x) {
+  void on_fetch(fetch_each<fetch_member_facts>& x) {
     std::lock_guard guard{mx};
-    std::vector<sender_facts> res(x.queries.size());
+    std::vector<member_facts> res(x.queries.size());
     for (std::size_t i = 0; i < res.size(); ++i)
       res[i].subscribed
         = access_to(std::vector{x.queries[i].channel})[0] == errc::none;

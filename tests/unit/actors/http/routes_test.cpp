@@ -85,7 +85,8 @@ TEST_F(routes_test, describes_the_calls_and_fields_that_users_have) {
       EXPECT_TRUE(fields.contains(field.name)) << path << ' ' << field.name;
     // A row that lets a user name a channel must say how it is checked.
     EXPECT_EQ(fields.contains("channel_id") && path != "/message/readed",
-              x.users->access != user_access::own_data)
+              x.users->action != policy::action::own_data
+                && x.users->action != policy::action::create_group)
       << path;
     paths.erase(path);
   }

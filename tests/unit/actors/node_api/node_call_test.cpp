@@ -55,17 +55,17 @@ protected:
     if (applier_hangs)
       unanswered.push_back(query);
     else if (auto* each
-             = std::get_if<fetch_each<fetch_sender_facts>>(&query->what))
+             = std::get_if<fetch_each<fetch_member_facts>>(&query->what))
       each->answer->answer(facts_of(*each));
     else
       std::get<fetch_note>(query->what).answer->answer(std::string{"value"});
   }
 
   /// The flags of each channel are the number that its id holds.
-  std::vector<sender_facts>
-  facts_of(const fetch_each<fetch_sender_facts>& all) const {
-    EXPECT_LE(all.queries.size(), fetch_each<fetch_sender_facts>::queries_max);
-    std::vector<sender_facts> res;
+  std::vector<member_facts>
+  facts_of(const fetch_each<fetch_member_facts>& all) const {
+    EXPECT_LE(all.queries.size(), fetch_each<fetch_member_facts>::queries_max);
+    std::vector<member_facts> res;
     for (const auto& x : all.queries) {
       EXPECT_EQ(slots().group_of_owner(owner_of(x)), all.group);
       res.push_back({static_cast<std::uint32_t>(std::stoul(x.channel.id))});
@@ -155,7 +155,7 @@ TEST_F(node_call_test, reads_many_queries_after_one_barrier) {
 
 TEST_F(node_call_test, reads_a_row_each_with_one_query_for_each_group) {
   for (const auto count : {1'000U, 20'000U}) {
-    std::vector<fetch_sender_facts> all;
+    std::vector<fetch_member_facts> all;
     for (std::uint32_t i = 0; i < count; ++i)
       all.push_back({{channel_type::person, std::to_string(i)}, "ann", {}});
     auto call = loop.call(std::chrono::hours{1});

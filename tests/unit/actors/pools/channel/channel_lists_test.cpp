@@ -28,8 +28,8 @@ protected:
 TEST_F(channel_lists_test, applies_only_successful_commands) {
   put_on(command::list::subscriber, {"ann"});
   put_on(command::list::subscriber, {"bob"}, errc::too_large);
-  EXPECT_EQ(aut.ask_as_sender("ann"), errc::none);
-  EXPECT_NE(aut.ask_as_sender("bob"), errc::none);
+  EXPECT_TRUE(aut.facts_of("ann").subscribed);
+  EXPECT_FALSE(aut.facts_of("bob").subscribed);
 }
 
 TEST_F(channel_lists_test, removes_a_denied_listener) {
@@ -56,16 +56,17 @@ TEST_F(channel_lists_test, observers_receive_and_take_no_part) {
   };
   EXPECT_EQ(after(command::observers_add{aut.key, {"pia", "bob"}}),
             lists({"ann", "bob", "oli", "pia"}, {"ann"}));
-  EXPECT_EQ(aut.ask_as_sender("bob"), errc::not_allowed);
+  EXPECT_TRUE(aut.facts_of("bob").observer);
+  EXPECT_FALSE(aut.facts_of("bob").subscribed);
   EXPECT_EQ(after(command::members_add{aut.key, {}, true, {"bob"}}),
             lists({"bob", "oli", "pia"}, {"bob"}));
-  EXPECT_EQ(aut.ask_as_sender("bob"), errc::none);
+  EXPECT_TRUE(aut.facts_of("bob").subscribed);
   EXPECT_EQ(after(command::observers_remove{aut.key, {"bob", "oli"}}),
             lists({"bob", "pia"}, {"bob"}));
   EXPECT_EQ(after(command::members_clear{aut.key}), lists({"pia"}, {}));
   EXPECT_EQ(after(command::members_remove{aut.key, {}, {"pia"}}),
             lists({}, {}));
-  EXPECT_FALSE(aut.is_observer("pia"));
+  EXPECT_FALSE(aut.facts_of("pia").observer);
 }
 
 TEST_F(channel_lists_test, keeps_lanes_while_a_push_is_in_flight) {

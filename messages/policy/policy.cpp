@@ -1,0 +1,345 @@
+#include "messages/policy/policy.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/moderation/send_rules.hpp"
+#include "messages/options.hpp"
+#include "messages/users/read_rule.hpp"
+#include "messages/users/tenants.hpp"
+
+// The first rule that objects gives the error, so the order of the rules is a
+// part of the released behaviour.
+
+namespace jindou::policy {
+
+namespace {
+
+namespace flag = command::channel_flags;
+using keyed::member_role;
+
+constexpr decision granted{};
+constexpr decision only_observes{
+  {errc::not_allowed, rejection_cause::observer}};
+constexpr decision groups_off{.why = {errc::not_allowed},
+                              .groups_are_off = true};
+
+/// It has an error, so that a caller who ignores `needs` allows nothing.
+decision need(unsigned facts) {
+  return {{errc::unavailable}, facts};
+}
+
+/// Adds the cause to an error of a rule about the chat.
+decision by_chat(errc e) {
+  return {{e, e == errc::banned ? rejection_cause::channel_banned
+                                : rejection_cause::none}};
+}
+
+/// The arguments of one decision, and the rules.
+struct rules {
+  action what;
+  const channel_key& chat;
+  std::string_view uid;
+  const chat_facts& facts;
+  const option_values& options;
+  const member_facts& member = facts.member;
+
+  decision result() const {
+    if (what < action::search)
+      return granted;
+    if (what == action::create_group)
+      return is_turned_off({}) ? groups_off : granted;
+    if (is_writing(what, chat))
+      return of_writing();
+    if ((what == action::recall || what == action::stop_stream)
+        && chat.type != channel_type::group)
+      return granted;
+    if (lacks(fact::member))
+      return need(fact::member);
+    return is_managing(what, chat) ? of_managing() : of_other_action();
+  }
+
+  // -- writing ----------------------------------------------------------------
+
+  decision of_writing() const {
+    if (const auto res = of_user(); res.why != errc::none)
+      return res;
+    // Otherwise a user could pin an insult, and then block its victim.
+    const auto skips_peer = is_trusted() || what == action::unpin;
+    const auto peer = skips_peer ? "" : peer_of(chat, uid);
+    // An allow list must not keep its owner from uploading a profile picture.
+    if (what == action::upload && chat.type == channel_type::person
+        && peer == uid)
+      return granted;
+    if (lacks(fact::member))
+      return need(fact::member | (peer.empty() ? 0 : fact::peer));
+    // No error may reveal that the channel of another tenant exists.
+    if (has_tenants(options) && asks_lists() && peer.empty()
+        && !member.subscribed && !member.observer)
+      return unless_system({errc::not_subscribed});
+    if (const auto e = of_closed_chat(); e != errc::none)
+      return by_chat(e);
+    const auto asks_peer = !peer.empty() && !facts.peer_is_system;
+    if (asks_peer && lacks(fact::peer))
+      return need(fact::peer);
+    auto lists = asks_peer ? of_peer(peer) : ruling{};
+    if (lists == errc::none)
+      lists = of_lists();
+    if (lists != errc::none)
+      return unless_system(lists);
+    if (lacks(fact::accounts) && (facts.is_system || facts.peer_is_system))
+      return need(fact::accounts);
+    return facts.from == origin::back_end ? granted : of_settings();
+  }
+
+  /// The settings of a chat, for a user whom its lists allow to write.
+  decision of_settings() const {
+    // This stops a system account too, because a replica knows only whether a
+    // message is from the back end.
+    if (member.is_frozen())
+      return {{errc::frozen}};
+    if (has(flag::read_only))
+      if (const auto res = only_roles(rejection_cause::read_only);
+          res.why != errc::none)
+        return res;
+    if (what == action::mention_all)
+      return {{moderation::may_mention_all(options.moderation, member)}};
+    return granted;
+  }
+
+  /// Allows only the owner, the administrators and the system accounts.
+  decision only_roles(rejection_cause cause) const {
+    if (!asks_lists())
+      return granted;
+    if (lacks(fact::role))
+      return need(fact::role);
+    return member.role == member_role::member
+             ? unless_system({errc::not_allowed, cause})
+             : granted;
+  }
+
+  /// As in WuKongIM v2, the channels of services ignore these two flags.
+  errc of_closed_chat() const {
+    using namespace channel_type;
+    if (const auto x = chat.type;
+        x == info || x == customer_service || x == visitors || x == agent)
+      return errc::none;
+    if (has(flag::ban))
+      return errc::banned;
+    return member.is_disbanded() ? errc::disbanded : errc::none;
+  }
+
+  ruling of_peer(std::string_view peer) const {
+    const auto& lists = facts.peer;
+    if (lists.denied && !facts.is_preview)
+      return {errc::denied};
+    // The back ends for WuKongIM v2 put agents and staff on no lists.
+    const auto is_staff = chat.type != channel_type::person
+                          && (member.subscribed || !lists.allows_some);
+    if (options.auth.whitelist_off_of_person || lists.allowed || is_staff
+        || share_tenant(options, uid, peer))
+      return {};
+    if (tenant_of(options, uid).empty() && tenant_of(options, peer).empty())
+      return {errc::not_allowed};
+    return {errc::not_allowed, rejection_cause::other_tenant};
+  }
+
+  ruling of_lists() const {
+    if (member.observer && facts.from != origin::back_end)
+      return only_observes.why;
+    if (!asks_lists())
+      return {};
+    if (member.denied)
+      return {errc::denied, member.has_roles() ? rejection_cause::silenced
+                                               : rejection_cause::none};
+    if (!member.subscribed)
+      return {errc::not_subscribed};
+    return {passes_allow_list() ? errc::none : errc::not_allowed};
+  }
+
+  /// True if the subscribers and the lists of the chat apply to the user.
+  bool asks_lists() const {
+    using namespace channel_type;
+    const auto x = chat.type;
+    if (x == person || x == info || x == customer_service || is_trusted())
+      return false;
+    // The id names the two ends of an agent chat, or the visitor.
+    return (x != agent && x != visitors) || !may_read(chat, uid);
+  }
+
+  /// A user who passes does not wait for the Raft group of the system accounts.
+  decision unless_system(ruling why) const {
+    return lacks(fact::accounts) ? need(fact::accounts) : decision{why};
+  }
+
+  // -- managing a group -------------------------------------------------------
+
+  /// The replicas check the rule of the group again. They cannot check the
+  /// option, or the bans, which are in another Raft group.
+  decision of_managing() const {
+    if (member.observer)
+      return only_observes;
+    if (const auto e = of_group_rule();
+        e != errc::none || what == action::leave)
+      return by_chat(e);
+    if (facts.is_preview && member.is_disbanded())
+      return {{errc::disbanded}};
+    return is_turned_off(member) ? groups_off : of_user();
+  }
+
+  errc of_group_rule() const {
+    switch (what) {
+    case action::set_open:
+    case action::add_members:
+    case action::remove_members:
+      return may_change_members(member);
+    case action::change_profile:
+      return may_change_profile(member);
+    case action::set_roles:
+      return of_role_change();
+    case action::leave:
+      return may_leave(member);
+    case action::disband:
+      return may_disband(member);
+    default:
+      return may_manage(member);
+    }
+  }
+
+  /// A former owner may retry a handover, which only a replica can recognize.
+  errc of_role_change() const {
+    const auto e = may_set_roles(member);
+    if (facts.is_preview
+        || (e != errc::not_allowed && e != errc::banned
+            && e != errc::disbanded))
+      return e;
+    return member.denied ? errc::denied : errc::none;
+  }
+
+  /// The option does not concern a group whose back end has given it roles.
+  bool is_turned_off(const member_facts& group) const {
+    return facts.from == origin::user && !options.client_api.groups_on
+           && (group.user_group || !group.has_roles());
+  }
+
+  // -- the other actions ------------------------------------------------------
+
+  decision of_other_action() const {
+    switch (what) {
+    case action::search:
+    case action::read:
+      return of_reading();
+    case action::listen:
+      return of_listening();
+    case action::get_alerts:
+      return member.observer ? only_observes : of_reading();
+    case action::join:
+      return member.observer ? only_observes : of_joining();
+    case action::list_observers:
+      return member.observer || member.role != member_role::member
+               ? granted
+               : decision{{errc::not_allowed}};
+    default: // It changes what the chat has, and needs no right to write.
+      if (member.observer)
+        return only_observes;
+      return {{member.is_frozen() ? errc::frozen : errc::none}};
+    }
+  }
+
+  decision of_reading() const {
+    const reader_facts place{.subscribed = member.subscribed,
+                             .observer = member.observer};
+    return {{may_read(chat, uid, place) ? errc::none : errc::not_subscribed}};
+  }
+
+  /// A data channel is open to everybody whom its lists do not exclude.
+  decision of_listening() const {
+    if (chat.type != channel_type::data)
+      return of_reading();
+    if (const auto e = of_closed_chat(); e != errc::none)
+      return by_chat(e);
+    if (member.denied)
+      return {{errc::denied}};
+    return {{passes_allow_list() || member.subscribed ? errc::none
+                                                      : errc::not_allowed}};
+  }
+
+  /// A closed group gets the same decision as an unknown one.
+  decision of_joining() const {
+    auto group = member;
+    // The group may have been opened before the service was closed.
+    if (options.client_api.closed_on)
+      group.flags &= ~flag::open;
+    const auto e = may_join(group);
+    return is_turned_off(e == errc::not_subscribed ? member_facts{} : group)
+             ? groups_off
+             : by_chat(e);
+  }
+
+  // -- the facts --------------------------------------------------------------
+
+  decision of_user() const {
+    return lacks(fact::bans) ? need(fact::bans)
+                             : decision{of_bans(facts.user_flags)};
+  }
+
+  bool lacks(unsigned one) const {
+    return (facts.known & one) == 0;
+  }
+
+  bool has(std::uint32_t channel_flag) const {
+    return (member.flags & channel_flag) != 0;
+  }
+
+  bool is_trusted() const {
+    return facts.from == origin::back_end || facts.is_system;
+  }
+
+  bool passes_allow_list() const {
+    return member.allowed || !member.allows_some;
+  }
+};
+
+bool is_pinning(action x) {
+  return x == action::pin || x == action::unpin;
+}
+
+} // namespace
+
+decision decide(action what, const channel_key& chat, std::string_view uid,
+                const chat_facts& facts, const option_values& options) {
+  return rules{what, chat, uid, facts, options}.result();
+}
+
+ruling of_bans(std::uint32_t user_flags) {
+  if ((user_flags & flag::ban) != 0)
+    return {errc::banned};
+  if ((user_flags & flag::send_ban) == 0)
+    return {};
+  return {errc::send_banned, (user_flags & flag::muted_by_moderator) != 0
+                               ? rejection_cause::muted
+                               : rejection_cause::none};
+}
+
+/// The peer of a one-to-one chat sees a pin, so a blocked user cannot add one.
+bool is_writing(action what, const channel_key& chat) {
+  return (what >= action::send && what <= action::upload)
+         || (is_pinning(what) && chat.type == channel_type::person);
+}
+
+bool is_managing(action what, const channel_key& chat) {
+  return what >= action::recall_any
+         || (is_pinning(what) && chat.type != channel_type::person);
+}
+
+std::string_view peer_of(const channel_key& chat, std::string_view uid) {
+  const auto id = without_command_suffix(chat.id);
+  if (!has_two_ends(chat)) {
+    const auto visitor = visitor_in(chat.type, id);
+    return visitor == uid ? std::string_view{} : visitor;
+  }
+  const auto ends = split_channel_id(id);
+  if (!ends)
+    return {};
+  return ends->first == uid ? ends->second : ends->first;
+}
+
+} // namespace jindou::policy
