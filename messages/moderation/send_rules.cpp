@@ -74,7 +74,7 @@ payload_verdict judge_payload(const send_options& rules, const word_list* words,
 }
 
 errc may_mention_all(const send_options& rules, const member_facts& sender) {
-  if (!sender.has_roles()
+  if (!sender.has_roles() || rules.mention_all_members_max == 0
       || sender.member_count <= rules.mention_all_members_max)
     return errc::none;
   if (!sender.subscribed)

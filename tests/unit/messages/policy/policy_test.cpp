@@ -273,6 +273,12 @@ TEST_F(policy_test, leaves_a_retry_to_the_replicas_but_does_not_show_it) {
   EXPECT_EQ(shown(action::leave), "allowed");
 }
 
+TEST_F(policy_test, demanded_a_role_for_a_mention_of_all_without_a_limit) {
+  EXPECT_EQ(shown(action::mention_all), "allowed");
+  options.moderation.mention_all_members_max = 2;
+  EXPECT_EQ(shown(action::mention_all), "needs_role");
+}
+
 TEST_F(policy_test, turns_off_only_the_groups_of_users) {
   const auto is_off = [this](action what) {
     return decide(what, chat, uid, facts, options).groups_are_off;
