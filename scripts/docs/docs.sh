@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 command -v node >/dev/null || scripts/install.sh test
-scripts/build.sh release jindou-node jindou-shell
+scripts/build.sh release jindou-node jindou-shell test_messages
 build/bin/jindou-node --manual >configs/node.conf
 node scripts/docs/api-reference.mjs
 node scripts/docs/metrics-reference.mjs
@@ -13,5 +13,6 @@ node scripts/docs/limits-reference.mjs
 node scripts/docs/alert-texts.mjs
 node scripts/docs/cause-texts.mjs
 node scripts/docs/shell-reference.mjs
+JINDOU_WRITE_DOCS=1 build/tests/test_messages --gtest_filter='rights_page_test.*' --gtest_brief=1
 scripts/build/npm-install.sh sdk
 node scripts/docs/client-types.mjs
