@@ -78,7 +78,7 @@ errc may_mention_all(const send_options& rules, const member_facts& sender) {
       || sender.member_count <= rules.mention_all_members_max)
     return errc::none;
   if (!sender.subscribed)
-    return errc::not_subscribed;
+    return sender.observer ? errc::not_allowed : errc::not_subscribed;
   return sender.role == keyed::member_role::member ? errc::forbidden_mention
                                                    : errc::none;
 }

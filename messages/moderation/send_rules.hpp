@@ -49,7 +49,8 @@ payload_verdict judge_payload(const send_options& rules, const word_list* words,
 
 /// Checks whether the user may mention all members of the channel. It does not
 /// leave a stranger to the channel, because the stranger could join in between.
-/// Errors: `forbidden_mention`, or `not_subscribed` for a stranger.
+/// Errors: `forbidden_mention`, `not_subscribed` for a stranger, and
+///         `not_allowed` for an observer.
 errc may_mention_all(const send_options& rules, const member_facts& sender);
 
 /// Explains a rejection by these rules. Returns "" for other errors.

@@ -21,6 +21,8 @@ namespace {
 void reject_by_rule(const user_services& services, submit_item& item,
                     errc why) {
   item.verdict = why;
+  if (why == errc::not_allowed) // Only `may_mention_all` has this error.
+    item.cause = rejection_cause::observer;
   if (why == errc::forbidden_word)
     services.stats->add(counter::words_rejected);
   else if (!moderation::rejection_text(why).empty())

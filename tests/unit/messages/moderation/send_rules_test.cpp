@@ -125,6 +125,8 @@ TEST_F(send_rules_test, lets_only_administrators_mention_a_large_user_group) {
   EXPECT_EQ(may_mention_all(rules, x), errc::none);
   EXPECT_EQ(may_mention_all(rules, {.member_count = 21, .user_group = true}),
             errc::not_subscribed);
+  x = {.member_count = 21, .user_group = true, .observer = true};
+  EXPECT_EQ(may_mention_all(rules, x), errc::not_allowed);
   EXPECT_EQ(may_mention_all(rules, {.member_count = 21, .subscribed = true}),
             errc::none);
 }
