@@ -59,7 +59,7 @@ const members = (rows, valueOf) => rows.map((x) => `  ${x.name}: ${JSON.stringif
 
 /** @param {Cause[]} all */
 const consoleTexts = (all) => `// Generated from ${source} by "make docs".
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
 ${members(all, (x) => [x.title, x.advice.map(plain)])}};

@@ -1,5 +1,5 @@
 // Generated from messages/basics/causes.def by "make docs".
-import type { Phrase } from './language';
+import type { Phrase } from './phrase';
 
 export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   wrong_token: [["Wrong token","令牌错误"],["The token differs from the one that the back end has stored for this device flag. The app must fetch the current token.","令牌与后端为该设备标识保存的令牌不一致。应用需要重新获取令牌。"]],
