@@ -87,7 +87,10 @@ struct rules {
       return unless_system(lists);
     if (lacks(fact::accounts) && (facts.is_system || facts.peer_is_system))
       return need(fact::accounts);
-    return facts.from == origin::back_end ? granted : of_settings();
+    const auto res = facts.from == origin::back_end ? granted : of_settings();
+    if (res.why != errc::none || what != action::mention_all)
+      return res;
+    return {{moderation::may_mention_all(options.moderation, member)}};
   }
 
   /// The settings of a chat, for a user whom its lists allow to write.
@@ -97,11 +100,7 @@ struct rules {
     if (member.is_frozen())
       return {{errc::frozen}};
     if (has(flag::read_only))
-      if (const auto res = only_roles(rejection_cause::read_only);
-          res.why != errc::none)
-        return res;
-    if (what == action::mention_all)
-      return {{moderation::may_mention_all(options.moderation, member)}};
+      return only_roles(rejection_cause::read_only);
     return granted;
   }
 

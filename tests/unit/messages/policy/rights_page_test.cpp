@@ -27,7 +27,7 @@ constexpr page_row page_rows[]{
   {"Read, search, archive and mute", action::read},
   {"Get unread counts and pushes", action::get_alerts},
   {"Send, reply and press", action::send},
-  {"Mention everybody in a large group", action::mention_all},
+  {"Mention everybody", action::mention_all},
   {"Edit an own message", action::edit},
   {"React", action::react},
   {"Upload and forward a file", action::upload},
@@ -62,6 +62,8 @@ constexpr page_state page_states[]{
 };
 
 chat_facts group_member_with(member_role role, std::uint32_t flags = 0) {
+  if ((flags & command::channel_flags::disband) != 0) // The store drops roles.
+    role = member_role::member;
   return test::known_facts({.flags = flags,
                             .member_count = 3,
                             .user_group = true,
