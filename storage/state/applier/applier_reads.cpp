@@ -169,19 +169,26 @@ errc applier_reads::access_to(const channel_key& channel,
 
 jindou::result<std::vector<named_value>>
 applier_reads::named_values_of(const fetch_named_values& what) {
-  std::vector<named_value> res;
-  const auto first = std::max<group_id>(what.group, 1);
-  const auto end = what.group != 0 ? what.group + 1 : replicas_.groups();
-  for (auto group = first; group < end; ++group) {
-    if (what.group == 0 && (!replicas_.has(group) || replicas_.broken(group)))
-      continue;
-    auto all = replicas_.read(data_owner::group(group), [&](state& in) {
+  std::vector<group_id> groups;
+  for (group_id i = 1; what.group == 0 && i < replicas_.groups(); ++i)
+    groups.push_back(i);
+  if (what.group != 0)
+    groups.push_back(what.group);
+  const auto held = replicas_.hold();
+  auto found = replicas_.each(groups, [&](group_id group) {
+    return replicas_.read(data_owner::group(group), [&](state& in) {
       return control_values_with(in.rows(), what.prefix);
     });
-    if (!all)
-      return all.error();
-    for (auto& [name, value] : *all)
-      res.push_back({group, name, std::move(value)});
+  });
+  std::vector<named_value> res;
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    const auto group = groups[i];
+    if (found[i])
+      for (auto& [name, value] : *found[i])
+        res.push_back({group, name, std::move(value)});
+    else if (what.group != 0
+             || (replicas_.has(group) && !replicas_.broken(group)))
+      return found[i].error();
   }
   return res;
 }

@@ -63,7 +63,8 @@ void applier_requests::on_request(const apply_order_ptr& order) {
 void applier_requests::apply_queued(std::size_t i) {
   auto& requests = queues_[i].requests;
   while (!requests.empty()) {
-    if (notifier_.crowded() && !replicas_.broken(i)) {
+    if (!replicas_.broken(i)
+        && (notifier_.crowded() || !replicas_.is_free(i))) {
       paused_at_ = paused_at_.value_or(i);
       return;
     }

@@ -33,12 +33,11 @@ public:
   void on_request(const apply_order_ptr& order);
 
   /// Applies the queued requests of the replica `i`. It stops early if the
-  /// replica must wait for a state checkpoint or too many change notifications
-  /// are pending.
+  /// replica must wait for a state checkpoint, if another applier reads it, or
+  /// if too many change notifications are pending.
   void apply_queued(std::size_t i);
 
-  /// Continues applying after a pause that was caused by too many pending
-  /// change notifications.
+  /// Continues applying after a pause for one of the last two reasons.
   void resume();
 
   /// Fails all queued requests of the replica `i`. The proposers get
@@ -78,8 +77,7 @@ private:
   std::vector<queue> queues_;
   std::vector<slot_id> changed_slots_;
   change_notifier notifier_;
-  /// The first replica that paused because too many change notifications were
-  /// pending.
+  /// The first replica that has paused until `resume`.
   std::optional<std::size_t> paused_at_;
 };
 

@@ -136,9 +136,15 @@ jindou::result<std::vector<std::string>> news_of(const fetch_labels& what,
   return res;
 }
 
-/// A repair compares the rows of several groups.
+/// A repair compares the rows of several groups. But most groups have nothing
+/// to check, and then need no other lock.
 jindou::result<repair_page> news_of(const fetch_repairs& what,
                                     served_replicas& all) {
+  auto alone = all.read(data_owner::group(what.group), [&](state& of) {
+    return find_repairs(what, of, [](data_owner) { return nullptr; });
+  });
+  if (!alone || alone->rows == 0)
+    return alone;
   const auto locks = all.lock_all();
   const auto held = all.hold();
   const auto replica_of = [&all](data_owner x) {

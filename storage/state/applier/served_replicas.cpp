@@ -56,6 +56,24 @@ void served_replicas::wait_for_lock(std::size_t group) {
 
 /// The second try finds a lock that was released before its holder could see
 /// this applier's bit.
+bool served_replicas::lock_or_ask(shared_replicas::stripe& x) {
+  JINDOU_ASSERT(locked_ == nullptr);
+  if (!x.mutex.try_lock()) {
+    x.waiting |= 1U << options_.number;
+    if (!x.mutex.try_lock())
+      return false;
+  }
+  locked_ = &x;
+  return true;
+}
+
+bool served_replicas::is_free(std::size_t group) {
+  if (!lock_or_ask(shared_->stripe_of(group)))
+    return false;
+  unlock();
+  return true;
+}
+
 bool served_replicas::try_lock(std::size_t group) {
   if (is_blocked())
     return false;
@@ -63,17 +81,11 @@ bool served_replicas::try_lock(std::size_t group) {
     wait_for_lock(group);
     return true;
   }
-  JINDOU_ASSERT(locked_ == nullptr);
   auto& x = shared_->stripe_of(group);
-  if (!x.mutex.try_lock()) {
-    x.waiting |= 1U << options_.number;
-    if (!x.mutex.try_lock()) {
-      progress_->block(x.bit);
-      return false;
-    }
-  }
-  locked_ = &x;
-  return true;
+  if (lock_or_ask(x))
+    return true;
+  progress_->block(x.bit);
+  return false;
 }
 
 /// After a change, the replica can need rows that were committed after the

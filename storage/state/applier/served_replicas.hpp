@@ -138,6 +138,10 @@ public:
 
   bool owns(std::size_t group) const;
 
+  /// Returns false if another applier has the replica's lock. This one then
+  /// gets a tick at the release.
+  bool is_free(std::size_t group);
+
   /// Shape: `has(group)` and `owns(group)`.
   locked change(std::size_t group);
 
@@ -215,6 +219,7 @@ private:
 
   locked lock(std::size_t group);
   bool try_lock(std::size_t group);
+  bool lock_or_ask(shared_replicas::stripe& x);
   void wait_for_lock(std::size_t group);
   locked enter(std::size_t group);
   void release(shared_replicas::stripe& x);
