@@ -32,6 +32,8 @@ struct notice_ports {
   bool hides_members = false;
   /// True if the allow list of a user decides who may write to that user.
   bool has_allow_lists = false;
+  /// More appliers can read for more notices at a time.
+  std::size_t appliers = 1;
 };
 
 /// True for the changes of marks and reactions. `send_notices` reads for many

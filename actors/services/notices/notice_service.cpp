@@ -12,7 +12,7 @@ namespace jindou::actors {
 namespace {
 
 /// With several senders, a notice that needs many reads delays no other one.
-constexpr std::size_t notice_senders_max = 4;
+constexpr std::size_t notice_senders_per_applier = 4;
 
 /// The applier reads for this many notices of marks in less than a millisecond.
 constexpr std::size_t notices_at_once = 32;
@@ -103,7 +103,7 @@ void notice_service::add(std::vector<chat_change> all) {
 }
 
 void notice_service::start_senders() {
-  if (senders_ == notice_senders_max)
+  if (senders_ == notice_senders_per_applier * ports_.appliers)
     return;
   ++senders_;
   context_.start(send_due());

@@ -82,7 +82,8 @@ void node::impl::start_notices() {
       is_since_join(*config_),
       config_->moderation.on,
       !config_->client_api.member_lists_on,
-      !config_->auth.whitelist_off_of_person};
+      !config_->auth.whitelist_off_of_person,
+      replicas_->appliers().all().size()};
     const auto notices = add_notice_service(*services_, ports);
     notices_.marks = add_mark_service(
       *services_, notices, {stats_, config_->receipts.members_max, nullptr});
