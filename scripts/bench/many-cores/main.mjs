@@ -46,7 +46,7 @@ async function measure(folder, rate) {
   return { failure: failureOf(run, slowdown),
     line: `${rate} messages/s: P50 ${run.ackMs.toFixed(0)} ms of a SENDACK and ${run.callMs.toFixed(0)} ms of a call, `
       + `${run.retries} retries, ${(figure('chat.server') * slowdown / 100).toFixed(1)} of ${CORES} cores. `
-      + `Busiest: ${busiest.join(', ')}` };
+      + `Push is ${figure('push.late').toFixed(0)} s late. Busiest: ${busiest.join(', ')}` };
 }
 
 const builds = folders.map((x) => ({ name: x.split('=')[0], folder: x.slice(x.indexOf('=') + 1),

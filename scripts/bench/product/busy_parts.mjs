@@ -2,10 +2,11 @@
 // Measures how busy the parts of a node are that can use only one core.
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** @typedef {{ ms: number, busy: Map<string, number> }} Sample */
+/** @typedef {{ ms: number, pushLate: number, busy: Map<string, number> }} Sample */
 
 /** @type {(metrics: string) => Sample} */
 const sampleOf = (metrics) => ({ ms: performance.now(),
+  pushLate: Number(/^jindou_push_late_seconds\{.*"node".* (\S+)$/m.exec(metrics)?.[1] ?? NaN),
   busy: new Map([...metrics.matchAll(/^jindou_busy_seconds_total\{.*part="([^"]+)".* (\S+)$/gm)]
     .map((x) => [x[1], Number(x[2])])) });
 
@@ -30,6 +31,7 @@ export async function busyFigures(node, load, seconds) {
   while (await Promise.race([load.then(() => false), sleep(seconds * 1000 / 5, true, { ref: false })]));
   const last = samples[samples.length - 1];
   const first = samples[Math.max(0, samples.length - 5)];
-  return first === last ? [] : [...last.busy].map(([part, busy]) => ({ name: `busy.${part}`, unit: '%',
-    median: 100 * 1000 * slowdownOf(part) * (busy - (first.busy.get(part) ?? 0)) / (last.ms - first.ms) }));
+  const busy = first === last ? [] : [...last.busy].map(([part, time]) => ({ name: `busy.${part}`, unit: '%',
+    median: 100 * 1000 * slowdownOf(part) * (time - (first.busy.get(part) ?? 0)) / (last.ms - first.ms) }));
+  return [...busy, { name: 'push.late', unit: 's', median: last.pushLate }];
 }
