@@ -1,5 +1,6 @@
 #include "actors/http/api/content_rules.hpp"
 
+#include "actors/http/api/policy_check.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
@@ -63,7 +64,13 @@ waiting<std::optional<api_error>> objection_to_content(http_call& call,
                                                 call.caller.user().uid);
   if (!facts)
     co_return message_error_of(facts.error());
-  if (moderation::may_mention_all(rules, *facts) != errc::none)
+  const auto why = moderation::may_mention_all(rules, *facts);
+  // An observer gets the error of each edit. It asks now, so that a promotion
+  // between two reads cannot skip the rule.
+  if (why == errc::not_allowed)
+    if (auto ok = co_await need_right(call, policy::action::edit); !ok)
+      co_return ok.error();
+  if (why != errc::none)
     co_return broken_content_rule(call, errc::forbidden_mention);
   co_return std::nullopt;
 }

@@ -130,6 +130,20 @@ it('lets an observer watch the presence of a member, and not the reverse', async
   assert.deepEqual([sees(devices[0], oli), sees(devices[1], cus)], [false, true]);
 });
 
+it("rejects an observer's edit that mentions all as an observer's", async (t) => {
+  const strict = await NodeProcess.start(clientApiOn, '--moderation.on', '--moderation.mention-all-members-max=1');
+  t.after(() => strict.discard());
+  const g = { channel_id: 'large', channel_type: 2 };
+  await strict.addUsers('adm', 'cus', 'oli');
+  await strict.must('/channel/subscriber_add', { ...g, subscribers: ['adm', 'cus', 'oli'] });
+  await strict.must('/channel/role', { ...g, member_uid: 'adm', role: 2 });
+  const own = await say(strict, 'oli', g, 'as a member');
+  await strict.must('/channel/observer_add', { ...g, observers: ['oli'] });
+  const edit = { ...own, expected_version: '0', expected_content_epoch: '0', request_id: 'r',
+    payload: btoa(JSON.stringify({ type: 1, content: 'All', mention: { all: 1 } })) };
+  assert.equal(await new ClientApi(strict, 'oli').outcome('/message/update', edit), '403 observer_only');
+});
+
 it('lets an observer change nothing, and says why', async () => {
   const { g, oli } = await ticket('readonly', { members_leave: 1 });
   await admit(g, oli.uid);
