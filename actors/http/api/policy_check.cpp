@@ -1,6 +1,7 @@
 #include "actors/http/api/policy_check.hpp"
 
 #include "actors/http/api/social/social_requests.hpp"
+#include "actors/http/api/steps.hpp"
 #include "actors/sessions/session_events.hpp"
 
 #include <string>
@@ -33,7 +34,9 @@ waiting<result<void, api_error>> need_right(http_call& call,
   const auto res
     = co_await ask_policy(call, call.access, what, *call.options.config);
   if (!res)
-    co_return message_error_of(res.error());
+    co_return has_node_detail(res.error())
+      ? error_of(res.error(), call.options.node)
+      : message_error_of(res.error());
   if (res->why != errc::none)
     co_return error_of_decision(*res, what, call.access.chat);
   co_return result<void, api_error>{};
