@@ -9,6 +9,7 @@
 #include "messages/tables/observer_row.hpp"
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/observer_reads.hpp"
+#include "storage/state/reads/state_views.hpp"
 #include "storage/state/reads/table_reads.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
 
@@ -30,11 +31,7 @@ result<member_facts> with_group_facts(state& in, const channel_key& group,
   const auto marked = in.rows().has<keyed::user_group_row>(group);
   if (!marked)
     return marked.error();
-  const auto role = in.rows().find<keyed::role_row>(group, uid);
-  if (!role)
-    return role.error();
   x.user_group = *marked;
-  x.role = role->value_or(keyed::role_row{}).role;
   if (is_command_channel(group.id)
       || in.mark().feature_level < sixth_feature_level)
     return x;
@@ -61,6 +58,25 @@ result<bool> is_on_list(state& in, const channel_row& of, command::list which,
   return in.rows().has<member_row>(of.chan_no, which, uid);
 }
 
+/// The part of `member_facts` that a SEND reads.
+result<person_view> lists_and_role(state& in, const channel_row& of,
+                                   std::string_view uid) {
+  using command::list;
+  const auto denied = is_on_list(in, of, list::deny, uid);
+  const auto allowed = is_on_list(in, of, list::allow, uid);
+  if (!denied || !allowed)
+    return denied ? allowed.error() : denied.error();
+  person_view res{*denied, *allowed,
+                  of.counts[static_cast<std::size_t>(list::allow)] != 0};
+  if (of.key.type != channel_type::group)
+    return res;
+  const auto role = in.rows().find<keyed::role_row>(of.key, uid);
+  if (!role)
+    return role.error();
+  res.role = role->value_or(keyed::role_row{}).role;
+  return res;
+}
+
 } // namespace
 
 result<bool> has_roles(state& in, const channel_key& channel) {
@@ -84,10 +100,9 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
   const auto place = place_of_reader(in, row, uid);
   if (!place)
     return place.error();
-  const auto denied = is_on_list(in, row, list::deny, uid);
-  const auto allowed = is_on_list(in, row, list::allow, uid);
-  if (!denied || !allowed)
-    return denied ? allowed.error() : denied.error();
+  const auto lists = lists_and_role(in, row, uid);
+  if (!lists)
+    return lists.error();
   const auto erased = last_erasure_of(in, row);
   if (!erased)
     return erased.error();
@@ -96,12 +111,20 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
     {.flags = row.flags,
      .member_count = row.counts[static_cast<std::size_t>(list::subscriber)],
      .subscribed = place->subscribed,
-     .denied = *denied,
+     .role = lists->role,
+     .denied = lists->denied,
      .denied_count = row.counts[static_cast<std::size_t>(list::deny)],
      .observer = place->observer,
      .generation = erased->generation,
-     .allowed = *allowed,
-     .allows_some = row.counts[static_cast<std::size_t>(list::allow)] != 0});
+     .allowed = lists->allowed,
+     .allows_some = lists->allows_some});
+}
+
+result<person_view> view_of(const fetch_person& what, state& of) {
+  const auto found = of.channels().find(what.type, what.owner);
+  if (!found || *found == nullptr)
+    return found ? result<person_view>{person_view{}} : found.error();
+  return lists_and_role(of, (*found)->row, what.sender);
 }
 
 result<std::string> labels_of(keyed_tables& in, const channel_key& group) {

@@ -179,13 +179,6 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
   return res;
 }
 
-result<person_view> view_of(const fetch_person& what, state& of) {
-  const auto x = member_facts_of(of, {what.type, what.owner}, what.sender);
-  if (!x)
-    return x.error();
-  return person_view{x->denied, x->allowed, x->allows_some, x->role};
-}
-
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
                                                state& of) {
   auto rows = conversations_after(of.rows(), what.uid, what.kind, what.after,
