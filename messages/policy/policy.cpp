@@ -250,6 +250,7 @@ struct rules {
   }
 
   /// A data channel is open to everybody whom its lists do not exclude.
+  /// Use no option here: `channel_lists` decides a SUB with the defaults.
   decision of_listening() const {
     if (chat.type != channel_type::data)
       return of_reading();

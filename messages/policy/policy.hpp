@@ -25,13 +25,16 @@ enum class action : std::uint8_t {
   /// Like `read`, but the chat is optional.
   search,
   /// It includes changes that only the user sees. The actions up to this one
-  /// need no rule other than `may_read`.
+  /// need no rule other than `may_read`. Calls apply only that function, so
+  /// edit it to restrict `read` or `search`.
   read,
   /// A SUB frame.
   listen,
-  /// To get unread counts, push notifications and sounds.
+  /// To get unread counts, push notifications and sounds. It is only shown:
+  /// edit `channel_lists::participants`, and `observes` in `state_views.cpp`.
   get_alerts,
   send,
+  /// It is only shown: a SEND and an edit call `may_mention_all` directly.
   mention_all,
   edit,
   react,

@@ -91,7 +91,7 @@ struct http_call : node_call, http_context {
   /// The result of `read_blocked`, once the call has needed it.
   std::optional<blocked_uids> blocked = {};
   /// What the policy must allow before the action of the call runs. For a user,
-  /// it begins as that of the row. For the manager, nothing is checked.
+  /// it begins as that of the row. For the manager, only `attempt` sets it.
   policy::action action = policy::action::own_data;
   /// The user and the chat of `action`, and the facts that were read for it.
   access_case access = {};
