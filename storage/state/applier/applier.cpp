@@ -72,7 +72,12 @@ applier_actor::behavior_type applier_state::start(applier_options options) {
 void applier_state::on_tick() {
   orders_.resume();
   cuts_.on_tick();
-  reads_.queries().resume();
+  // A tick without a sender is a wake-up. It must not start a second chain of
+  // slices, for which entries would have to wait.
+  if (self_->current_sender())
+    reads_.queries().resume();
+  else
+    reads_.queries().retry_unblocked();
 }
 
 void applier_state::on_durable(const cut_work& work) {

@@ -16,15 +16,15 @@ namespace jindou::storage {
 /// One with rows comes back from a READER.
 void applier_reads::on_log_page(const log_page_request_ptr& what) {
   if (what->rows.empty())
-    return queries_.run_changing([this, what] {
-      locate_page(replicas_, *what);
+    return queries_.run_changing([this, what, at = paging_place{}]() mutable {
+      locate_page(replicas_, *what, at);
       if (what->rows.empty())
         respond(*what, std::move(what->page));
       else if (!replicas_.is_blocked())
         self_->send(queries_.next_reader(), what);
     });
-  queries_.run_changing([this, what, next = std::size_t{0}]() mutable {
-    name_page(replicas_, *what, next);
+  queries_.run_changing([this, what, at = paging_place{}]() mutable {
+    name_page(replicas_, *what, at);
     respond(*what, std::move(what->page));
   });
 }

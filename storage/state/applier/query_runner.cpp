@@ -14,7 +14,6 @@ namespace jindou::storage {
 void query_runner::resume() {
   has_tick_ = false;
   spent_ = 0;
-  retry_unblocked();
   // A query that asks for another turn gets it after the next tick.
   for (auto n = queue_.size(); n > 0 && spent_ < slice_steps; --n) {
     auto next = std::move(queue_.front());
@@ -24,7 +23,6 @@ void query_runner::resume() {
   plan_slice();
 }
 
-/// These have had their turn, so they go before the queries that wait.
 void query_runner::retry_unblocked() {
   const auto released = replicas_.take_released();
   if (released == 0)

@@ -84,6 +84,9 @@ public:
   /// Runs the next slice of the queries that wait.
   void resume();
 
+  /// Runs the queries again whose locks were released.
+  void retry_unblocked();
+
   /// Runs the query again for which a reader has loaded pages.
   void on_loaded(read_pages& x);
 
@@ -120,7 +123,6 @@ private:
     return missing_.empty() && !repeats_ && !replicas_.is_blocked();
   }
 
-  void retry_unblocked();
   void retry(waiting_query x);
   void postpone(waiting_query x);
   void enqueue(waiting_query x);

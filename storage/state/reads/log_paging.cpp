@@ -189,24 +189,27 @@ result<void> name_group(state& of, log_page_request& x, std::size_t& next) {
 
 } // namespace
 
-void locate_page(served_replicas& replicas, log_page_request& x) {
-  std::size_t blocks = 0;
-  replicas.each(x.page.cursors, [&](log_cursor& at) {
-    return replicas.try_read(
-      data_owner::group(at.group),
-      [&](replica_store& of) { return pass_group(of, at, x, blocks); });
-  });
-  if (!replicas.is_blocked() && x.rows.size() < x.messages_min)
+void locate_page(served_replicas& replicas, log_page_request& x,
+                 paging_place& at) {
+  for (; at.next < x.page.cursors.size(); ++at.next) {
+    auto& cursor = x.page.cursors[at.next];
+    replicas.try_read(data_owner::group(cursor.group), [&](replica_store& of) {
+      return pass_group(of, cursor, x, at.blocks);
+    });
+    if (replicas.is_blocked())
+      return;
+  }
+  if (x.rows.size() < x.messages_min)
     x.keep_rows(0);
 }
 
 void name_page(served_replicas& replicas, log_page_request& x,
-               std::size_t& next) {
-  const auto name = [&](state& of) { return name_group(of, x, next); };
-  while (next < x.rows.size() && !replicas.is_blocked())
-    if (!replicas.read(data_owner::group(x.rows[next].group), name)
+               paging_place& at) {
+  const auto name = [&](state& of) { return name_group(of, x, at.next); };
+  while (at.next < x.rows.size() && !replicas.is_blocked())
+    if (!replicas.read(data_owner::group(x.rows[at.next].group), name)
         && !replicas.is_blocked())
-      x.keep_rows(next);
+      x.keep_rows(at.next);
 }
 
 } // namespace jindou::storage

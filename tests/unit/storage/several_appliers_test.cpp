@@ -56,6 +56,48 @@ protected:
     return fetch<user_view>(fetch_user{uid, -1, {}});
   }
 
+  /// Holds the lock of a group, as another applier would.
+  class other_reader {
+  public:
+    other_reader(storage::applier_options x, group_id id)
+        : options_(for_group(std::move(x), id)) {
+      replicas_.open();
+    }
+
+    storage::served_replicas::locked lock(group_id id) {
+      return replicas_.change(id);
+    }
+
+  private:
+    static storage::applier_options for_group(storage::applier_options x,
+                                              group_id id) {
+      x.number = id % x.team->size();
+      return x;
+    }
+
+    storage::applier_options options_;
+    storage::served_replicas replicas_{options_, [](const auto&) {}};
+  };
+
+  channel_key channel_in(group_id id) const {
+    for (int i = 0;; ++i)
+      if (channel_key res{channel_type::group, "g" + std::to_string(i)};
+          data_owner::channel(res).group_in(*chosen.groups) == id)
+        return res;
+  }
+
+  /// Asks applier 0, and returns the list that gets the responses.
+  template <class Query>
+  auto ask(Query query) {
+    using value = answer_of<Query>;
+    auto res = std::make_shared<std::vector<value>>();
+    query.answer = make_reply<value>(
+      [res](const result<value>& x) { res->push_back(x ? *x : value{}); });
+    caf::anon_send(appliers.at(0), std::make_shared<look_up>(std::move(query)));
+    settle();
+    return res;
+  }
+
   void pass_slowly(caf::timespan time) {
     for (; time > 0ms; time -= 20ms)
       pass(20ms);
@@ -115,6 +157,62 @@ TEST_F(several_appliers_test, a_query_sees_rows_that_left_memory_meanwhile) {
                           [&](storage::row_values&) { return ++users > 0; });
   }));
   EXPECT_EQ(users, 1U);
+}
+
+TEST_F(several_appliers_test, a_query_gives_way_and_keeps_what_it_has_read) {
+  start_all(2);
+  const auto one = channel_in(1);
+  const auto two = channel_in(2);
+  run_in(1, {message(one.id, "1")});
+  run_in(2, {message(two.id, "1")});
+  std::shared_ptr<std::vector<std::vector<channel_end>>> ends;
+  {
+    other_reader other{chosen, 1};
+    const auto lock = other.lock(1);
+    ends = ask(fetch_ends{{one, two}, {}});
+    run_in(2, {message(two.id, "2")});
+    EXPECT_EQ(answers.size(), 3U);
+    EXPECT_TRUE(ends->empty());
+  }
+  settle();
+  ASSERT_EQ(ends->size(), 1U);
+  EXPECT_EQ(ends->front().at(0).last_seq, 1U);
+  EXPECT_EQ(ends->front().at(1).last_seq, 1U);
+}
+
+TEST_F(several_appliers_test, entries_give_way_only_in_the_group_that_is_read) {
+  start_all(2);
+  {
+    other_reader other{chosen, 2};
+    const auto lock = other.lock(2);
+    run_in(2, {message("g", "1")});
+    run_in(4, {message("g", "1")});
+    ASSERT_EQ(progress.size(), 1U);
+    EXPECT_EQ(progress[0].group, 4U);
+  }
+  settle();
+  ASSERT_EQ(progress.size(), 2U);
+  EXPECT_EQ(progress[1].group, 2U);
+}
+
+TEST_F(several_appliers_test, a_log_page_keeps_the_order_of_its_groups) {
+  start_all(2);
+  run_in(1, {message("g", "1")});
+  run_in(2, {message("g", "1")});
+  const auto page = std::make_shared<log_page_request>();
+  page->page.cursors = {{.group = 1}, {.group = 2}};
+  page->messages_max = 1;
+  page->answer = make_reply<log_page>([](const result<log_page>&) {});
+  {
+    other_reader other{chosen, 1};
+    const auto lock = other.lock(1);
+    caf::anon_send(appliers.at(0), page);
+    settle();
+    EXPECT_TRUE(page->rows.empty());
+  }
+  settle();
+  ASSERT_EQ(page->rows.size(), 1U);
+  EXPECT_EQ(page->rows[0].group, 1U);
 }
 
 TEST_F(several_appliers_test, four_write_as_often_as_one) {
