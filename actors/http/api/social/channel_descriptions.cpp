@@ -35,14 +35,6 @@ struct channel_description {
 
 using channel_descriptions = std::vector<channel_description>;
 
-std::vector<channel_key> stored_channels_of(const channel_descriptions& all) {
-  std::vector<channel_key> res;
-  res.reserve(all.size());
-  for (const auto& x : all)
-    res.push_back(x.of.stored);
-  return res;
-}
-
 waiting<result<void>> add_roles_to(http_call& call, channel_descriptions& all) {
   std::vector<fetch_rows> queries;
   for (const auto& x : all)
@@ -56,18 +48,6 @@ waiting<result<void>> add_roles_to(http_call& call, channel_descriptions& all) {
   for (auto& x : all)
     if (x.of.stored.type == channel_type::group)
       x.roles = keyed::rows_as<keyed::role_row>(std::move(*next++));
-  co_return result<void>{};
-}
-
-waiting<result<void>> add_settings_to(http_call& call, const std::string& uid,
-                                      channel_descriptions& all) {
-  if (uid.empty())
-    co_return result<void>{};
-  auto settings = co_await read_settings(call, uid, stored_channels_of(all));
-  if (!settings)
-    co_return settings.error();
-  for (auto& x : all)
-    x.settings = (*settings)[x.of.stored];
   co_return result<void>{};
 }
 
@@ -100,52 +80,42 @@ bool is_labelled(const member_facts& x) {
   return (x.flags & command::channel_flags::labelled) != 0;
 }
 
-waiting<result<void>> add_labels_to(http_call& call,
-                                    channel_descriptions& all) {
-  auto found = co_await read_labels(call, stored_channels_of(all));
-  if (!found)
-    co_return found.error();
-  for (std::size_t i = 0; i < all.size(); ++i)
-    all[i].labels = std::move((*found)[i]);
-  co_return result<void>{};
-}
-
 waiting<result<channel_descriptions>>
 read_descriptions(http_call& call, const channels_request& request) {
   channel_descriptions res;
+  std::vector<channel_key> stored;
   std::vector<wanted_profile> named;
   std::vector<fetch_member_facts> queries;
   for (const auto& x : request.channels) {
     res.push_back({x});
+    stored.push_back(x.stored);
     named.push_back({x.named, x.via});
     queries.push_back({x.stored, request.uid, {}});
   }
   auto profiles = co_await read_visible_profiles(call, std::move(named));
   if (!profiles)
     co_return profiles.error();
-  if (auto done = co_await add_settings_to(call, request.uid, res); !done)
-    co_return done.error();
+  auto settings = co_await read_settings(call, request.uid, stored);
+  if (!settings)
+    co_return settings.error();
   if (auto done = co_await add_roles_to(call, res); !done)
     co_return done.error();
   auto facts = co_await call.read_each(queries);
   if (facts && std::ranges::any_of(*facts, is_labelled)) {
-    if (auto done = co_await add_labels_to(call, res); !done)
-      co_return done.error();
+    auto labels = co_await read_labels(call, std::move(stored));
+    if (!labels)
+      co_return labels.error();
+    for (std::size_t i = 0; i < res.size(); ++i)
+      res[i].labels = std::move((*labels)[i]);
     facts = co_await call.read_each(std::move(queries));
   }
   if (!facts)
     co_return facts.error();
   for (std::size_t i = 0; i < res.size(); ++i) {
     res[i].profile = std::move((*profiles)[i]);
+    res[i].settings = (*settings)[res[i].of.stored];
     res[i].facts = (*facts)[i];
   }
-  // The check follows the reads, so it returns nothing from after a removal.
-  if (!call.caller.is_manager() || checks_login_uid(call, request.uid))
-    std::erase_if(res, [&request](const channel_description& x) {
-      return !may_read(
-        x.of.stored, request.uid,
-        {.subscribed = x.facts.subscribed, .observer = x.facts.observer});
-    });
   co_return res;
 }
 
@@ -219,6 +189,13 @@ json_response describe_channels(http_call& call, channels_request request) {
   auto all = co_await read_descriptions(call, request);
   if (!all)
     co_return social_failure(call, all.error());
+  // The check follows the reads, so it returns nothing from after a removal.
+  if (!call.caller.is_manager() || checks_login_uid(call, request.uid))
+    std::erase_if(*all, [&request](const channel_description& x) {
+      return !may_read(
+        x.of.stored, request.uid,
+        {.subscribed = x.facts.subscribed, .observer = x.facts.observer});
+    });
   if (!request.uid.empty())
     if (auto e = co_await add_rights_to(call, request.uid, *all);
         e != errc::none)
