@@ -27,7 +27,6 @@ namespace jindou::actors::http {
 
 namespace {
 
-using file_options = option_sections::files;
 using file_check = waiting<result<void, api_error>>;
 
 /// The back end names no user, or the system account, for its own files.
@@ -35,10 +34,9 @@ bool acts_for_user(std::string_view uid) {
   return !uid.empty() && uid != well_known::system_uid;
 }
 
-file_check need_file_access(http_call& call, const file_options& files,
-                            const std::string& uid,
+file_check need_file_access(http_call& call, const std::string& uid,
                             const channel_key& channel) {
-  if (file_store_of(files) == file_store::none)
+  if (file_store_of(call.options.config->files) == file_store::none)
     co_return api_error{403, "files_off", "the server has no store for files"};
   if (is_foreign_chat(channel))
     co_return not_accessible();
@@ -49,9 +47,9 @@ file_check need_file_access(http_call& call, const file_options& files,
 }
 
 /// A forward has the size 0 and no type.
-file_check check_upload(http_call& call, const file_options& files,
-                        const upload_request& x) {
-  if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
+file_check check_upload(http_call& call, const upload_request& x) {
+  const auto& files = call.options.config->files;
+  if (auto ok = co_await need_file_access(call, x.uid, x.channel); !ok)
     co_return ok;
   if (x.size > files.bytes_max) {
     call.options.counters->add(counter::file_limits_reached);
@@ -74,9 +72,8 @@ file_check check_upload(http_call& call, const file_options& files,
   co_return co_await charge_upload(call, x);
 }
 
-file_check admit_upload(http_call& call, const file_options& files,
-                        const upload_request& x) {
-  auto res = co_await check_upload(call, files, x);
+file_check admit_upload(http_call& call, const upload_request& x) {
+  auto res = co_await check_upload(call, x);
   if (!res)
     note_rejected_upload(call, x, res.error());
   co_return res;
@@ -110,7 +107,7 @@ waiting<result<std::string>> add_file(http_call& call,
 prepared<upload_request> prepare_upload(http_call& call, upload_request x) {
   if (auto ok = co_await check_earlier_key(call, x); !ok)
     co_return social_failure(call, ok.error());
-  if (auto ok = co_await admit_upload(call, call.options.config->files, x); !ok)
+  if (auto ok = co_await admit_upload(call, x); !ok)
     co_return ok.error();
   co_return x;
 }
@@ -141,8 +138,7 @@ json_response sign_upload(http_call& call, upload_request x) {
 /// Any sender can write a wrong key into a message. That must not hide the
 /// other files of the chat, so such a key does not fail the call.
 json_response sign_links(http_call& call, link_request x) {
-  const auto& files = call.options.config->files;
-  if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
+  if (auto ok = co_await need_file_access(call, x.uid, x.channel); !ok)
     co_return ok.error();
   std::vector<std::string> keys;
   keys.reserve(x.files.size());
@@ -183,9 +179,8 @@ api_error no_source_file() {
 
 /// Returns the size of a file without any hold, or nothing if `x.from` has it.
 waiting<result<std::optional<std::uint64_t>, api_error>>
-need_source_file(http_call& call, const file_options& files,
-                 const file_forward_request& x) {
-  if (auto ok = co_await need_file_access(call, files, x.uid, x.from); !ok)
+need_source_file(http_call& call, const file_forward_request& x) {
+  if (auto ok = co_await need_file_access(call, x.uid, x.from); !ok)
     co_return ok.error();
   std::vector<std::string> keys{x.key};
   const auto known = co_await files_of_channel(call, x.from, std::move(keys));
@@ -239,12 +234,11 @@ file_check forward_older_file(http_call& call, const file_forward_request& x) {
 /// The store gets no copy, so the call counts as an upload of 0 bytes.
 prepared<file_forward_request> prepare_forward(http_call& call,
                                                file_forward_request x) {
-  const auto& files = call.options.config->files;
-  const auto unheld_size = co_await need_source_file(call, files, x);
+  const auto unheld_size = co_await need_source_file(call, x);
   if (!unheld_size)
     co_return unheld_size.error();
   const upload_request as_upload{x.uid, x.to};
-  if (auto ok = co_await admit_upload(call, files, as_upload); !ok)
+  if (auto ok = co_await admit_upload(call, as_upload); !ok)
     co_return ok.error();
   x.unheld_size = *unheld_size;
   co_return x;
