@@ -4,7 +4,6 @@
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/pins/back_end_pins.hpp"
 #include "actors/http/api/policy_check.hpp"
-#include "actors/http/api/routes.hpp"
 #include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/presses.hpp"
 #include "messages/basics/channel_id.hpp"

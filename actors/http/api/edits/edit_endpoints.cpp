@@ -84,9 +84,7 @@ prepared<found_edit> find_edited(http_call& call, edit_request request) {
   // Below /demo/, the message of another sender counts as not found.
   if (call.dialect == api_dialect::demo)
     request.from_uid = call.caller.user().uid;
-  message_query wanted;
-  wanted.channel = request.channel;
-  wanted.ids.push_back(request.id);
+  const message_query wanted{.channel = request.channel, .ids = {request.id}};
   auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
     co_return message_error_of(found ? errc::not_found : found.error());

@@ -60,8 +60,7 @@ api_error pin_failure(http_call& call, errc e) {
 
 json_response set_pin(http_call& call, command::pin_put x) {
   // The command checks this again, but only from feature level 7 on.
-  if (call.action == policy::action::unpin
-      && x.channel.type == channel_type::person) {
+  if (call.action == policy::action::unpin) {
     std::vector<std::uint64_t> seqs(1, x.seq);
     if (auto ok
         = co_await need_no_back_end_pin(call, x.channel, std::move(seqs));

@@ -34,9 +34,7 @@ prepared<command::reaction_put> find_reacted(http_call& call,
     if (auto access = co_await need_read_access(call, x.uid, x.channel);
         !access)
       co_return message_error_of(access.error());
-  message_query wanted;
-  wanted.channel = x.channel;
-  wanted.ids.push_back(x.message_id);
+  const message_query wanted{.channel = x.channel, .ids = {x.message_id}};
   const auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
     co_return message_error_of(found ? errc::not_found : found.error());
@@ -105,14 +103,11 @@ json_response sync_reactions(http_call& call, reaction_sync_request request) {
   auto page = co_await call.read(std::move(query));
   if (!page)
     co_return message_error_of(page.error());
-  if (auto done = co_await omit_blocked_reactions(call, page->rows); !done)
+  auto done = co_await omit_blocked_reactions(call, page->rows);
+  if (done && !request.login_uid.empty())
+    done = co_await need_read_access(call, request.login_uid, request.channel);
+  if (!done)
     co_return message_error_of(done.error());
-  if (!request.login_uid.empty()) {
-    const auto access
-      = co_await need_read_access(call, request.login_uid, request.channel);
-    if (!access)
-      co_return message_error_of(access.error());
-  }
   co_return json_object{}
     .json("reactions", reaction_feed_json(request, page->rows))
     .number("seq", page->passed)

@@ -1,7 +1,6 @@
 #include "actors/http/api/blocks/invitations.hpp"
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/policy_reads.hpp"

@@ -1,9 +1,7 @@
-#include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 
 #include <utility>
-#include <vector>
 
 // The calls that decide who may enter a group and who may write in it.
 
