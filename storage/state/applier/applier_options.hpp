@@ -27,10 +27,6 @@ using group_map = std::array<group_id, limits::slots>;
 class applier_team;
 
 struct applier_options {
-  /// If it is null, the applier is the only one of its node.
-  std::shared_ptr<applier_team> team;
-  /// The applier's place in the team, from 0.
-  std::size_t number = 0;
   shared_options config;
   /// The options of the state store. The applier replaces their limits for
   /// duplicate detection with those from `config`.
@@ -51,6 +47,10 @@ struct applier_options {
   std::function<void(const error&)> fatal;
   /// Receives the applied index of each group.
   std::shared_ptr<store_health> health = std::make_shared<store_health>();
+  /// If it is null, the applier is the only one of its node.
+  std::shared_ptr<applier_team> team = nullptr;
+  /// The applier's place in the team, from 0.
+  std::size_t number = 0;
   /// Reads the pages of queries.
   cached_read read_cached = read_without_waiting;
   /// Returns the time by which messages expire. Units: ms since 1970.
