@@ -18,20 +18,23 @@ bool is_system_account(std::string_view uid, const member_facts& in_list) {
   return in_list.allowed || uid == well_known::system_uid;
 }
 
+void add_fact_queries(std::vector<fetch_member_facts>& to, const access_case& x,
+                      unsigned needs) {
+  const std::string peer{policy::peer_of(x.chat, x.uid)};
+  if ((needs & fact::member) != 0)
+    to.push_back({x.chat, x.uid, {}});
+  if ((needs & fact::peer) != 0)
+    to.push_back({{channel_type::person, peer}, x.uid, {}});
+  if ((needs & fact::accounts) != 0)
+    to.push_back({system_accounts::kept_in(), peer, {}});
+}
+
 /// Reads the `needs` of each case, with one query for each Raft group.
 waiting<errc> read_chat_facts(node_call& call, std::span<access_case> all,
                               std::vector<unsigned> needs, bool with_accounts) {
   std::vector<fetch_member_facts> queries;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const auto& x = all[i];
-    const std::string peer{policy::peer_of(x.chat, x.uid)};
-    if ((needs[i] & fact::member) != 0)
-      queries.push_back({x.chat, x.uid, {}});
-    if ((needs[i] & fact::peer) != 0)
-      queries.push_back({{channel_type::person, peer}, x.uid, {}});
-    if ((needs[i] & fact::accounts) != 0)
-      queries.push_back({system_accounts::kept_in(), peer, {}});
-  }
+  for (std::size_t i = 0; i < all.size(); ++i)
+    add_fact_queries(queries, all[i], needs[i]);
   if (with_accounts)
     queries.push_back({system_accounts::kept_in(), all.front().uid, {}});
   const auto found = co_await call.read_each(std::move(queries));

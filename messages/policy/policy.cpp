@@ -71,6 +71,13 @@ struct rules {
       return granted;
     if (lacks(fact::member))
       return need(fact::member | (peer.empty() ? 0 : fact::peer));
+    const auto res = of_writing_in_chat(peer);
+    if (res.why != errc::none || what != action::mention_all)
+      return res;
+    return {{moderation::may_mention_all(options.moderation, member)}};
+  }
+
+  decision of_writing_in_chat(std::string_view peer) const {
     // No error may reveal that the channel of another tenant exists.
     if (has_tenants(options) && asks_lists() && peer.empty()
         && !member.subscribed && !member.observer)
@@ -87,10 +94,7 @@ struct rules {
       return unless_system(lists);
     if (lacks(fact::accounts) && (facts.is_system || facts.peer_is_system))
       return need(fact::accounts);
-    const auto res = facts.from == origin::back_end ? granted : of_settings();
-    if (res.why != errc::none || what != action::mention_all)
-      return res;
-    return {{moderation::may_mention_all(options.moderation, member)}};
+    return facts.from == origin::back_end ? granted : of_settings();
   }
 
   /// The settings of a chat, for a user whom its lists allow to write.

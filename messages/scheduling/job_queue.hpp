@@ -19,6 +19,7 @@ namespace jindou::scheduling {
 /// The first-in, first-out queue that a group of threads shares. Thread-safe.
 /// It wakes one thread at a time, and that thread wakes the next one if jobs
 /// remain. So a batch of short jobs does not wake every thread.
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): see `has_backlog_`
 class job_queue {
 public:
   /// A thread takes at most so many jobs at once. They run for some tens of

@@ -9,13 +9,15 @@
 
 namespace jindou::actors {
 
+namespace {
+
 /// Whether a SEND was refused for what no honest client sends.
-static bool is_hostile(errc verdict) {
+bool is_hostile(errc verdict) {
   return verdict == errc::too_large || verdict == errc::malformed
          || verdict == errc::bad_payload;
 }
 
-static wire::sendack_frame sendack_of_item(const submit_item& item) {
+wire::sendack_frame sendack_of_item(const submit_item& item) {
   wire::sendack_frame ack;
   ack.flags = item.flags;
   ack.message_id = static_cast<std::int64_t>(item.message_id);
@@ -26,6 +28,8 @@ static wire::sendack_frame sendack_of_item(const submit_item& item) {
     ack.reason = item.veto_reason;
   return ack;
 }
+
+} // namespace
 
 void acknowledge(const user_services& services, const user_delivery& from,
                  const std::vector<submit_item>& items,

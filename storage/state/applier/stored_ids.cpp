@@ -121,15 +121,10 @@ jindou::result<browsed> list_stored_ids(const browse& what,
   stored_ids page{what.key, what.after.key.id, limit};
   auto failure = errc::none;
   for (group_id i = 0; i < replicas.groups(); ++i) {
-    if (!replicas.has(i))
-      continue;
-    if (!replicas.usable(i))
-      failure = errc::unavailable;
-    else if (const auto done
-             = replicas.read(data_owner::group(i),
-                             [&](replica_store& of) { return page.add(of); });
-             !done)
-      failure = done.error();
+    const auto e = replicas.try_read(
+      data_owner::group(i), [&](replica_store& of) { return page.add(of); });
+    if (e != errc::none && replicas.has(i))
+      failure = e == errc::corrupt ? errc::unavailable : e;
   }
   browsed res;
   const auto all = page.candidates();

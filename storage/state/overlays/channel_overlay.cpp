@@ -331,7 +331,7 @@ result<void> channel_overlay::load() {
 /// than the highest stored channel number. This must hold, because the counter
 /// is saved together with the channels, and channels are never deleted. With a
 /// counter that is too low, a new channel would overwrite an existing one.
-result<void> channel_overlay::check_channels() {
+result<void> channel_overlay::check_channels() const {
   auto last = shared_.tables->last_channel(mark_.rep);
   if (!last)
     return last.error();

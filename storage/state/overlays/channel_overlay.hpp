@@ -98,7 +98,7 @@ public:
 private:
   result<cached_channel*> await_compaction(chan_t chan_no);
   result<void> replay_senders(const journal& from);
-  result<void> check_channels();
+  result<void> check_channels() const;
   result<void> replay(const journal& from);
   void seal_journal(state_change& to);
   void seal_senders(cached_channel& of, journal& into, state_change& to) const;

@@ -30,7 +30,8 @@ prepared<command::reaction_put> find_reacted(http_call& call,
     co_return ready.error();
   // For a user, the rule of the row has checked this. The back end can remove
   // the reaction of a user who has lost all rights.
-  if (call.caller.is_manager() && !x.emoji.empty())
+  const auto back_end_adds = call.caller.is_manager() && !x.emoji.empty();
+  if (back_end_adds)
     if (auto access = co_await need_read_access(call, x.uid, x.channel);
         !access)
       co_return message_error_of(access.error());
@@ -39,15 +40,15 @@ prepared<command::reaction_put> find_reacted(http_call& call,
   if (!found || found->empty())
     co_return message_error_of(found ? errc::not_found : found.error());
   x.seq = found->front().seq;
-  if (call.caller.is_manager()) {
-    if (!x.emoji.empty())
-      call.attempt(policy::action::react, x.uid, x.channel);
-  } else if (x.uid != call.caller.user().uid) {
+  if (back_end_adds)
+    call.attempt(policy::action::react, x.uid, x.channel);
+  if (call.caller.is_manager())
+    co_return x;
+  if (x.uid != call.caller.user().uid)
     call.action = policy::action::recall_any;
-  } else if (call.options.config->moderation.emoji_only && !x.emoji.empty()
-             && !is_one_emoji(x.emoji)) {
+  else if (call.options.config->moderation.emoji_only && !x.emoji.empty()
+           && !is_one_emoji(x.emoji))
     co_return invalid_request("field emoji must be one emoji");
-  }
   co_return x;
 }
 

@@ -26,21 +26,22 @@ json_response propose_change(http_call& call, data_owner owner, command::any x,
   co_return ok_json();
 }
 
+constexpr user_field profile_fields[]{{"channel_id"}, {"channel_type"},
+                                      {"name"},       {"logo"},
+                                      {"extra"},      {"hide_presence"}};
+constexpr user_field channel_list_fields[]{{"channels", 100}};
+constexpr user_field member_page_fields[]{
+  {"channel_id"}, {"channel_type"}, {"after"}, {"limit", 100}};
+constexpr user_field new_group_fields[]{
+  {"request_id"}, {"subscribers", 500}, {"name"}, {"logo"}, {"extra"}};
+constexpr user_field role_fields[]{
+  {"channel_id"}, {"channel_type"}, {"member_uid"}, {"role"}};
+constexpr user_field settings_fields[]{
+  {"channel_id"},    {"channel_type"}, {"mute"},
+  {"stick"},         {"draft"},        {"archived"},
+  {"marked_unread"}, {"message_seq"},  {"draft_reply_seq"}};
+
 std::span<const route> social_routes() {
-  static constexpr user_field profile_fields[]{
-    {"channel_id"}, {"channel_type"}, {"name"},
-    {"logo"},       {"extra"},        {"hide_presence"}};
-  static constexpr user_field channel_list_fields[]{{"channels", 100}};
-  static constexpr user_field member_page_fields[]{
-    {"channel_id"}, {"channel_type"}, {"after"}, {"limit", 100}};
-  static constexpr user_field new_group_fields[]{
-    {"request_id"}, {"subscribers", 500}, {"name"}, {"logo"}, {"extra"}};
-  static constexpr user_field role_fields[]{
-    {"channel_id"}, {"channel_type"}, {"member_uid"}, {"role"}};
-  static constexpr user_field settings_fields[]{
-    {"channel_id"},    {"channel_type"}, {"mute"},
-    {"stick"},         {"draft"},        {"archived"},
-    {"marked_unread"}, {"message_seq"},  {"draft_reply_seq"}};
   static constexpr route rows[]{
     route::write("/channel/profile",
                  prepared_steps<parse_profile, admit_profile, put_profile>)
