@@ -114,18 +114,28 @@ result<bool> stored_ids::has_data(replica_store& in, const channel_key& x) {
          || (*found)->head.last_seq > last->to_seq;
 }
 
+namespace {
+
+/// Continues after a failure, because the other groups may lack pages too.
+errc add_ids_of_groups(stored_ids& to, served_replicas& replicas) {
+  auto res = errc::none;
+  for (group_id i = 0; i < replicas.groups(); ++i) {
+    const auto e = replicas.try_read(
+      data_owner::group(i), [&](replica_store& of) { return to.add(of); });
+    if (e != errc::none && replicas.has(i))
+      res = e == errc::corrupt ? errc::unavailable : e;
+  }
+  return res;
+}
+
+} // namespace
+
 jindou::result<browsed> list_stored_ids(const browse& what,
                                         served_replicas& replicas) {
   const auto limit = std::clamp<std::size_t>(what.limit, 1, browsed_rows_max);
   const auto held = replicas.hold();
   stored_ids page{what.key, what.after.key.id, limit};
-  auto failure = errc::none;
-  for (group_id i = 0; i < replicas.groups(); ++i) {
-    const auto e = replicas.try_read(
-      data_owner::group(i), [&](replica_store& of) { return page.add(of); });
-    if (e != errc::none && replicas.has(i))
-      failure = e == errc::corrupt ? errc::unavailable : e;
-  }
+  const auto failure = add_ids_of_groups(page, replicas);
   browsed res;
   const auto all = page.candidates();
   for (const auto& key : all) {
