@@ -88,7 +88,7 @@ TEST_F(scheduler_test, counts_a_wait_of_the_log_writer_only_as_busy_time) {
   const auto later = busy_time::clock::now() + 1h;
   EXPECT_GE(times->log_writer.total(later), 1h);
   EXPECT_EQ(times->log_writer_processor.total(later), 0s);
-  EXPECT_EQ(times->applier.total(later), 0s);
+  EXPECT_EQ(times->appliers[0].total(later), 0s);
   signal.set_value();
 }
 
