@@ -108,7 +108,7 @@ void answer_sends(const user_services& services, const user_delivery& from,
     }
 }
 
-/// Whoever answers the batch writes the SENDACKs, because a run of the user
+/// The batch's response function writes the SENDACKs, because a run of the user
 /// actor for them alone would cost more than all the rest. The batch keeps the
 /// deliveries of the socket alive. So their places stay taken, the actor cannot
 /// retire, and its lease keeps the services. The function therefore needs only

@@ -126,8 +126,8 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
 }
 
 /// Returns no value if it has applied nothing, or after an error.
-/// Other appliers see the replica only between two entries. So whoever learns
-/// of an entry from the observer, or from the version of a slot, also reads it.
+/// The lock also covers the observer and the versions of the slots. So a query
+/// that follows one of these signals always sees the entry.
 std::optional<command::applied>
 applier_requests::apply_next(std::size_t i, apply_progress& x) {
   const auto& item = x.order()->items[x.next()];
