@@ -5,6 +5,8 @@
 #   large-groups  P99 of one-to-one RECVs, with and without the groups of 1,000
 #   user-history  processor time with the user history on and off, and its memory
 #        RUNS=5 DURATION=10s USERS=1000 RATE="300 1000"
+#
+# It fails if every round misses the target. That of chat-cost refers to release 0.3.0.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

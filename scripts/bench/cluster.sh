@@ -6,6 +6,10 @@
 # usage: [RUNS=5] [DURATION=5s] scripts/bench/cluster.sh [sizing]
 #        OLD=directory [RUNS=9] scripts/bench/cluster.sh
 #        [MESSAGES=10000000] scripts/bench/cluster.sh replace
+#
+# Three nodes should reach 40 % of the throughput, with at most three times the processor time per
+# message. `sizing` measures memory and disk space. A replacement should take at most three times as
+# long as a backup, and 256 MB more memory per node.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

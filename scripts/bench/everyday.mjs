@@ -4,6 +4,25 @@
 //        OLD=folder   also measures the jindou-node there, in turn
 //        LOADS=a,b    selects from `loads` below
 //        RUNS=5, DURATION=5s, and TMPDIR for the stores
+//
+// A server that is mostly idle gets one message at a time, so it gains nothing from batches. The
+// loads have 100 one-to-one pairs:
+// - paced: an open loop of 1,000 messages/s, one in each millisecond. window1, window16: closed
+//   loops.
+// - three: like paced, with the senders on node 1 and the receivers on node 3.
+// - idle, member: a node or a cluster of three without clients, for two seconds. The figure is per
+//   node.
+// - fanout: the fan-out benchmark at window 16, per RECV.
+// - flood: like paced, beside 100 other pairs at window 16.
+// - memory: the idle user benchmark over TCP.
+//
+// By default, the last three run only with `OLD`. The two builds alternate, and the table shows the
+// median and the range of their ratios. A figure is "no worse than the spread" if the medians
+// differ by no more than the wider of the two ranges, or if the new build is better.
+//
+// Processor time and context switches are those of all nodes, without the logins and the warm-up.
+// System calls are counted in a separate run, with `perf` or else with `strace`. With `strace` or
+// on a busy machine, the node forms batches, which lowers the counts.
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

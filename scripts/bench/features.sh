@@ -7,6 +7,16 @@
 #        OLD=folder also measures another build, such as release 0.4.0
 #        STORE=0 does not measure the growth of the store, which takes a minute
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
+#
+# docs/design/benchmarks.md describes the features under "The whole product". Here the clients use
+# stored tokens, and make no call because of a notice. A node that lacks the command `markRead` gets
+# one HTTP call instead. Each round starts a node without the client API, and one with all three
+# features. The targets are:
+# - The features add at most 60 % to the processor time. The medians of the rounds are compared. If
+#   the node and the load generator together fill all cores, the ratio is too low. Then also measure
+#   with fewer users.
+# - The store grows by at most 30 % more. `jindou_store_bytes{kind="used"}` is read before and after
+#   the load, each time when the node has erased no row for 12 s.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

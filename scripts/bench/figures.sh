@@ -12,6 +12,15 @@
 #        chat-cost: OLD=folder with the jindou-node of release 0.3.0
 #        crowd: USERS=70000 NODES=5 RATE=100 WITH=tls,jwt,sync NODE_LOSS=1
 #        large-store: MILLIONS="5 50" ROUNDS=3; DATA=folder keeps the stores
+#
+# In the report of chat, `too_high` is the lowest rate that failed. Each rate starts when the
+# webhooks have caught up, or after a minute, and `chat.webhook_lag` shows how far they were behind.
+# `chat.written` is `write_bytes` in /proc/PID/io, and `chat.read` and `chat.read_calls` are `rchar`
+# and `syscr` there. `chat.disk_written` is missing if the working directory is on no block device.
+#
+# pools-product runs the messages of the chat load on a whole node without sockets, with ten users
+# for each message per second (RATE=2000). Each user reports its marks every 2 s. The applier's busy
+# time includes its waits for a core, so `ceiling` is too low on a full machine.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

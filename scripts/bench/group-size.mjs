@@ -1,4 +1,4 @@
-// The measurements of scripts/bench/group-size.sh. docs/design/benchmarks.md describes the method.
+// The measurements of scripts/bench/group-size.sh.
 import assert from 'node:assert/strict';
 
 import { BackEnd } from '../../tests/e2e/support/back_end.mjs';

@@ -4,6 +4,14 @@
 # usage: scripts/bench/group-size.sh [NODE OPTION ...]
 #        MEMBERS=100000 ONLINE=10000 ROUNDS=5 EVENTS=msg.notify,msg.push (of the webhook)
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
+#
+# Two user groups have `MEMBERS` members and a tenth of that. The same users are online in both,
+# with JSON-RPC over TCP. The node has `moderation.on`, and a webhook for `EVENTS`. Each job runs in
+# both groups in turn.
+#
+# The benchmark prints the time until the response, and the processor time until the node is idle
+# again. The latter includes the notices to all who are online, and their acknowledgements. These
+# hide a smaller cost that grows with the members, so also run it with `ONLINE=100`.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

@@ -5,6 +5,10 @@
 # usage: scripts/bench/instructions.sh [--save]
 #        --save writes what was counted to docs/instructions.tsv
 #        SECONDS_LONG=20 messages are sent for so long, 100 per second
+#
+# It uses callgrind, one message at a time. Two runs differ by at most 1.5 %, so a difference of 3 %
+# comes from the code. The exception is the step that writes, commits and syncs, which varies by up
+# to 6 %.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

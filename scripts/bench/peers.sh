@@ -5,6 +5,8 @@
 # usage: scripts/bench/peers.sh [--json]
 #        RUNS=5 DURATION=5s change the length; PEERS="mosquitto nats" the peers
 # Installs mosquitto and nats-server when they are missing.
+#
+# With nats-server, a PONG after each message replaces the SENDACK.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

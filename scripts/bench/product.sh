@@ -11,6 +11,10 @@
 #        SLOW_READS=0 (microseconds for the first read of a page of the old store, or "2000 0")
 # The old store is made once for these variables, by OLD if that is set:
 #        REGISTERED=1000000 CHATS=40 ACTIVE=(the most USERS) CACHE=build/bench
+#
+# A column such as `this / old:old-store:0us` has the ratio of two variants that differ only in that
+# part. SLOW_READS only delays reads inside the node. The load reads many pages during its set-up
+# and warm-up, so use a short WARMUP with it. Delete a kept store if OLD cannot open it.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

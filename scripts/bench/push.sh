@@ -4,6 +4,10 @@
 # It prints the SENDACK latency, the memory and the processor time of one push.
 # usage: scripts/bench/push.sh
 #        RUNS=5 DURATION=20s USERS=2000 RATE=300 PROVIDER=webpush (or apns, fcm)
+#
+# The provider is a stand-in on loopback, with TLS. The users who are away stay connected, so each
+# run has the same RECVs. The processor time of a push is the additional time of the node, divided
+# by the pushes. It includes the checks of users who get none.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

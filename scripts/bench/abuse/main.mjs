@@ -1,4 +1,4 @@
-// The measurements of scripts/bench/abuse.sh. docs/design/benchmarks.md describes the method.
+// The measurements of scripts/bench/abuse.sh.
 import assert from 'node:assert/strict';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';

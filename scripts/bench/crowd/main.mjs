@@ -1,5 +1,16 @@
 // The crowd benchmark: all users of a cluster log in paced, then all at once, and then those of
-// a lost node. docs/design/benchmarks.md describes the method and the variables.
+// a lost node. scripts/bench/figures.sh lists the variables.
+//
+// After a warm-up, all users log in paced, 200 at a time per node. They leave, and return 3 s later
+// all at once. Then one node is killed, and its users log in at the others. A client waits 5 s for
+// its CONNACK, and tries again 3 s after a failure, for at most `PATIENCE` seconds.
+//
+// 100 other users stay connected and send `RATE` messages per second. The benchmark fails if an
+// established connection is closed, or if a message is rejected or lost. The nodes get one half of
+// the processors and the clients the other, so that a busy node does not slow its clients down.
+//
+// By default, clients use TCP and stored tokens. `WITH` adds TLS 1.3 with RSA 2048 and X25519,
+// JWTs, or a sync of an empty conversation list after each login.
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

@@ -5,6 +5,16 @@
 //        PARTS="start ack history sync search recall erase erase-many"
 // A cold run follows a restart, with the store's files evicted from the page
 // cache. The warm run repeats the job directly after it.
+//
+// It imports short messages into a single node, with one channel per 100 messages, as search.sh
+// does. 70 % of the messages are Chinese, and the sizes of the channels follow Zipf's law. The two
+// large stores need 19 GB, and filling them can take an hour.
+//
+// The target is that each job takes at most twice as long in the larger store. Before all runs, the
+// journals are compacted and one user is erased, because the first erasure takes longer.
+//
+// The scan of an erasure grows with the number of channels. It runs in the background, and has no
+// target.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

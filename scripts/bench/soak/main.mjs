@@ -1,4 +1,4 @@
-// The soak: ever-new users visit a node with small caches. docs/design/benchmarks.md describes the
+// The soak: ever-new users visit a node with small caches. scripts/bench/soak.sh describes the
 // load and the rule.
 import { setTimeout as sleep } from 'node:timers/promises';
 
