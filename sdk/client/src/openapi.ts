@@ -240,6 +240,22 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/conversation/counts": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["countChats"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/conversation/drafts": {
         readonly parameters: {
             readonly query?: never;
@@ -976,6 +992,7 @@ export interface components {
             }[];
             readonly payload: components["schemas"]["Payload"];
             readonly payload_size?: number;
+            readonly quiet?: number;
             readonly reaction_counts?: readonly components["schemas"]["ReactionCount"][];
             readonly reaction_total?: number;
             readonly reactions?: readonly components["schemas"]["Reaction"][];
@@ -1586,6 +1603,40 @@ export interface operations {
                 };
                 content: {
                     readonly "application/json": components["schemas"]["Status"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly countChats: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly sets: readonly (readonly components["schemas"]["Label"][])[];
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly counts: readonly {
+                            readonly chats: number;
+                            readonly unread: number;
+                        }[];
+                        readonly incomplete?: number;
+                    };
                 };
             };
             readonly 503: components["responses"]["ClientError"];
