@@ -152,6 +152,8 @@ export interface ChatMessage {
   readonly shortened?: boolean;
   /** Is true if it has not marked the chat as read for its sender. */
   readonly keepsUnread?: boolean;
+  /** Is true for a press in a large group that is not unread for this user. Play no sound. */
+  readonly quiet?: boolean;
   readonly file?: Attachment;
   /** An own message has this in place of `file`, until the file is uploaded. */
   readonly upload?: Upload;

@@ -270,3 +270,20 @@ it('shows no card or line that a user can have sent, and still counts as the nod
   assert.deepEqual([cardOf(fay, fay.heard.at(-2)), fay.isLine(fay.heard.at(-1)), fay.unread()],
     [undefined, false, 4]);
 });
+
+it('counts a press in a large group only for the sender of the card', async (t) => {
+  const team = { channel_id: 'vote', channel_type: 2 }, id = { id: 'vote', type: 2 };
+  await node.must('/channel/subscriber_add', { ...team, subscribers: [...'abcdefghijk'].map((x) => `voter-${x}`) });
+  const chats = await Promise.all([...'abc'].map((x) => online(t, node.url, `voter-${x}`)));
+  const [, voter, other] = chats;
+  await post({ ...team, from_uid: 'voter-a' }, card);
+  await settleChats(node, chats);
+  await voter.open(id);
+  press(voter, first(voter, id), 'yes');
+  await becomes(() => other.heard.at(-1)?.choice, 'yes');
+  await settleChats(node, chats);
+  assert.deepEqual([chats.map((x) => x.unread()), other.heard.at(-1).quiet], [[1, 1, 1], true]);
+  const late = await online(t, node.url, 'voter-d');
+  await late.open(id);
+  assert.deepEqual([late.unread(), late.timeline(id).messages.map((x) => x.quiet)], [1, [undefined, true]]);
+});

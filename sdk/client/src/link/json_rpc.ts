@@ -15,7 +15,7 @@ export type Frame =
 
 /** The fields of all frames. The node leaves out those that are false or empty. */
 interface Fields {
-  header?: { noPersist?: boolean; redDot?: boolean; syncOnce?: boolean; keepUnread?: boolean };
+  header?: Partial<Record<'noPersist' | 'redDot' | 'syncOnce' | 'keepUnread' | 'quiet', boolean>>;
   setting?: Record<string, boolean>;
   reasonCode: number;
   timeDiff?: number;
@@ -79,6 +79,7 @@ const envelopeOf = (x: Fields): Envelope => ({
   syncOnce: !!x.header?.syncOnce,
   noPersist: !!x.header?.noPersist,
   ...(x.header?.keepUnread && { keepsUnread: true }),
+  ...(x.header?.quiet && { quiet: true }),
 });
 
 /** Returns nothing for a PONG, and for a frame that this version does not know. */

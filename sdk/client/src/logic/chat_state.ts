@@ -355,7 +355,7 @@ export class ChatState {
   private count(message: ChatMessage): void {
     const features = this.observer.features();
     // The node counts every other message as unread, also without `red_dot`.
-    const isQuiet = isLine(message, features) && !message.flags.redDot;
+    const isQuiet = message.quiet ?? (isLine(message, features) && !message.flags.redDot);
     if (isQuiet) this.inbox.skip(message.seq);
     else this.typing.stop(message.from);
     this.preview(message);

@@ -26,6 +26,7 @@ export interface Envelope {
   syncOnce: boolean;
   noPersist?: boolean;
   keepsUnread?: boolean;
+  quiet?: boolean;
 }
 
 export function messageOf(envelope: Envelope, bytes: Uint8Array, uid: string): ChatMessage {
@@ -74,6 +75,7 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
       redDot: row.header?.red_dot === 1,
       syncOnce: row.header?.sync_once === 1,
       ...(row.header?.keep_unread === 1 && { keepsUnread: true }),
+      ...(row.quiet === 1 && { quiet: true }),
     },
     fromBase64(row.payload),
     uid,

@@ -50,7 +50,8 @@ export class ThreadReading {
     const end = state.sequencer.released ?? 0;
     const find = (seq: number) => chat.message(state.chat, seq);
     const needsNoReading = (x?: ChatMessage | null) =>
-      x === null || (!!x && (x.recalled || x.mine || (chat.isLine(x) && !x.flags.redDot)));
+      x === null ||
+      (!!x && (x.recalled || x.mine || !!x.quiet || (chat.isLine(x) && !x.flags.redDot)));
     let next = readTo + 1;
     while (next <= end && (seen.has(next) || needsNoReading(find(next)))) next += 1;
     if (next <= end && find(next) === undefined)

@@ -22,7 +22,8 @@ function usePlace(id: ChatId, source: Source) {
   const { shown, isLoading } = opening;
   const page = usePaging();
   const [, render] = useReducer((x: number) => x + 1, 0);
-  const firstUnread = unread > 0 ? messages.find((x) => x.seq > readTo && !x.mine) : undefined;
+  const firstUnread =
+    unread > 0 ? messages.find((x) => x.seq > readTo && !x.mine && !x.quiet) : undefined;
   const view = useMemo(() => {
     const target = shown?.at ? messages.find((x) => x.seq >= (shown.at ?? 0)) : firstUnread;
     const isFirst = !hasOlder || (messages[0]?.seq ?? 0) <= readTo + 1;

@@ -21,7 +21,7 @@ export function useNews(onNews: (message: ChatMessage, isOpen: boolean) => void)
   take.current = (x) => {
     const summary = chat.summary(x.chat);
     const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
-    if (chat.isLine(x) ? isHiddenLine(session, x) : x.mine || x.blocked) return;
+    if (chat.isLine(x) ? isHiddenLine(session, x) : x.mine || x.blocked || x.quiet) return;
     if (summary.observer ? !isOpen : summary.mute && !x.mentionsMe) return;
     if (isOpen || (!single && isListed(summary))) onNews(x, isOpen);
     else if (hasOwnFilter && chat.isProfileLoading(x.chat))
