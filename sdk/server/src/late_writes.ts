@@ -15,10 +15,10 @@ export const lateMsOf = (bytes: number) => writeMs + writeMsPerPart * Math.floor
 const harmless = `
   /channel/erase_status /channel/get /channel/list /channel/members /channel/messagesync
   /channel/messageupdates /channel/observers /channel/receipts /channel/subscribers
-  /conversation/channels /conversation/drafts /conversation/page /conversation/search
-  /conversation/sync /conversation/syncByChannels /conversation/unread /features /file/limits
-  /file/link /import/state /message /message/choice /message/eventsync /message/extra/sync
-  /message/pins /message/send /message/sendbatch /message/thread /messages
+  /conversation/channels /conversation/counts /conversation/drafts /conversation/page
+  /conversation/search /conversation/sync /conversation/syncByChannels /conversation/unread
+  /features /file/limits /file/link /import/state /message /message/choice /message/eventsync
+  /message/extra/sync /message/pins /message/send /message/sendbatch /message/thread /messages
   /plugins/wk.plugin.search/usersearch /push/info /reaction/sync /report/get /report/list
   /retention/get /route/batch /user/blocked_groups /user/blocks /user/erase_status /user/export
   /user/list /user/onlinestatus /user/presence`.split(/\s+/);
