@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
+import { ChatState } from '../build/logic/chat_state.js';
 import { SingleMessages } from '../build/logic/single_messages.js';
 import { message, row } from './chats.mjs';
 import { FakeNode, person } from './fake_node.mjs';
@@ -28,6 +29,16 @@ it('loads single messages together and once, and skips invalid numbers', async (
   await node.pass();
   assert.equal(chat.message(ann, 1), before);
   assert.deepEqual(asked(), [[1, 2, 99]]);
+});
+
+it('keeps the message before a status line, so that a row needs no call for it', () => {
+  const state = new ChatState(ann, { uid: () => 'me', features: () => ({}), onMessage() {}, onUpdate() {} });
+  state.start(0);
+  for (const seq of [1, 2]) state.receive(message(seq));
+  state.receive({ ...message(3), payload: { type: 1100, action: 'status' } });
+  assert.deepEqual([1, 2].map((x) => state.singles.find(x)?.seq), [undefined, 2]);
+  state.revise({ ...message(2), recalled: true, version: 1 });
+  assert.equal(state.singles.find(2).recalled, true);
 });
 
 it('follows the edit, the recall and the late arrival of a single message', async (t) => {

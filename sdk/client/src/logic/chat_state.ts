@@ -7,6 +7,7 @@ import { OwnMarks, Receipts } from './marks.js';
 import { Mentions } from './mentions.js';
 import {
   differs,
+  hasStatus,
   isCard,
   isLine,
   later,
@@ -106,7 +107,8 @@ export class ChatState {
   timeline(): Timeline {
     const { window, hasNewer } = this;
     const stored = window.messages().filter((x) => !x.flags.command);
-    const messages = [...stored, ...(hasNewer ? [] : this.pendingBeside(stored))];
+    const unsent = [...this.pending.values()].filter((x) => !stored.some((y) => y.key === x.key));
+    const messages = [...stored, ...(hasNewer ? [] : unsent)];
     return {
       messages: messages.map((x) => window.withCurrentQuote(x)),
       loaded: window.loaded,
@@ -376,6 +378,8 @@ export class ChatState {
       message.seq <= this.hiddenTo
     )
       return;
+    // A row can show the words before a status line. Without a copy, each member would load them.
+    if (this.newest && !this.newest.shortened && hasStatus(message)) this.singles.keep(this.newest);
     this.newest = later(this.newest?.seq === message.seq ? this.newest : undefined, message);
     this.time = Math.max(this.time, message.time);
   }
@@ -391,9 +395,5 @@ export class ChatState {
   private withOwnKey(message: ChatMessage): ChatMessage {
     const own = message.mine ? this.pending.get(message.clientMsgNo) : undefined;
     return own ? { ...message, key: own.key } : message;
-  }
-
-  private pendingBeside(stored: readonly ChatMessage[]): ChatMessage[] {
-    return [...this.pending.values()].filter((x) => !stored.some((y) => y.key === x.key));
   }
 }
