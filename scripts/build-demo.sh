@@ -45,7 +45,7 @@ cp static/embed.html "$to/client/"
 scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --outdir="$to/client/jindou-chat"
 bundle typed=src/text/typed.ts emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts \
   pictures=src/parts/pictures.ts link_previews=src/text/link_previews.ts \
-  cards=../client/src/cards.ts threads{,2}=../client/src/threads.ts \
+  presses=src/conversation/presses.ts cards=../client/src/cards.ts threads{,2}=../client/src/threads.ts \
   --format=esm --outdir="$to/client/jindou-chat"
 bundle uploads=../client/src/sync/send_file.ts --inject:tools/same-errors.mjs \
   --format=esm --outdir="$to/client/jindou-chat"

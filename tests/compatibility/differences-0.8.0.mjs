@@ -4,7 +4,12 @@ const pinsPage = (file, test, ...copy) => ({ file, test, copy,
 
 const cardField = '      "properties": {\n       "card": {';
 
+const pressShownTwice = "The test expects the user's own press as a bubble too, although its card shows it.";
+
 export const everywhere = [{
+  // Later tests of the file need the chat that this test hands over.
+  reason: pressShownTwice,
+  replace: [["ann.endsWith('Talk to a person', note)", 'ann.endsWith(note)', 'tests/e2e/clients/support.test.mjs']] }, {
   // As entries of the list, 23 tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
   replace: [['const newestFormat = 13;', 'const newestFormat = 14;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
@@ -18,6 +23,17 @@ export default [
     'sdk/client/src/openapi.ts', 'docs/reference/client-calls.md', 'actors/http/api/openapi.json'),
   pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
     'docs/reference/shell-commands.md'),
+  { file: 'clients/element_cards.test.mjs', reason: pressShownTwice,
+    test: 'a card takes one press of each user, on all devices, until the back end closes it',
+    replace: [["[[refund.content, 'Keep'], 0]", '[[refund.content], 0]'], ["endsWith('Keep', ", 'endsWith(refund.content, '],
+      ["view.page.locator('.system-line')", "view.page.locator('article.system-line')"]] },
+  { file: 'clients/element_cards.test.mjs', reason: pressShownTwice,
+    test: 'a rejected press enables the buttons again, and a double click sends one message',
+    replace: [["refund.content, 'Refund'], 1]", 'refund.content], 1]']] },
+  { file: 'clients/element_news.test.mjs',
+    test: 'a chatFilter that needs the profiles gets them before the element says that nothing is there',
+    reason: 'The test expects "No chats yet" for a user who has chats, of which none matches the filter.',
+    replace: [["'No chats yet'", "'No matching chats'"]] },
   { file: 'shell/busy.test.mjs', test: 'each I/O thread, the store and each service have a busy share',
     reason: 'The test pins the list of parts of its release, which lacks the HTTP threads and further appliers.',
     replace: [['rows.map((x) => x.part)', 'rows.map((x) => x.part).filter((x) => !/-api-|-http-|^applier-/.test(x))']] },

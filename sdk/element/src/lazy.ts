@@ -20,6 +20,7 @@ interface Parts {
   pictures: typeof import('./parts/pictures');
   recorder: typeof import('./conversation/files/recorder');
   cards: typeof import('@jindou/client/cards');
+  presses: typeof import('./conversation/presses');
   threads2: typeof import('@jindou/client/threads');
   uploads: typeof import('../../client/src/sync/send_file');
 }
@@ -92,6 +93,7 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
       pictures: () => import('./parts/pictures'),
       recorder: () => import('./conversation/files/recorder'),
       cards: () => import('@jindou/client/cards'),
+      presses: () => import('./conversation/presses'),
       threads2: () => import('@jindou/client/threads'),
       uploads: () => import('../../client/src/sync/send_file'),
     };

@@ -11,7 +11,7 @@ it('has no Preact in a part, and no part in the first load', async () => {
     { ...options, entryPoints, define: { PARTS_FOLDER: '"./"', FILE_CODE_APART: 'true' } })).metafile.inputs);
   const parts = ['src/text/markdown.ts', 'src/text/typed.ts', 'src/text/emojis.ts', 'src/parts/pictures.ts',
     'src/text/link_previews.ts', 'src/conversation/files/recorder.ts', '../client/src/cards.ts',
-    '../client/src/threads.ts', '../client/src/sync/send_file.ts'];
+    'src/conversation/presses.ts', '../client/src/threads.ts', '../client/src/sync/send_file.ts'];
   assert.deepEqual((await filesOf(parts)).filter((x) => x.includes('preact')), []);
   assert.deepEqual((await filesOf(['src/main.ts'])).filter((x) => parts.includes(x)), []);
 });

@@ -34,6 +34,13 @@ test('an invented author and text never appear', () => {
     { seq: 3, text: 'Message of a blocked user', author: undefined });
 });
 
+test('only the stored message gives a quote its picture', () => {
+  const photo = { ...real, file: { picture: true } };
+  assert.equal(quote(photo).picture, photo);
+  for (const x of [real, { ...photo, blocked: true }, null])
+    assert.equal(quote(x, { payload: { type: 2, url: 'https://evil.example/a.png' } }).picture, undefined);
+});
+
 test('the id and the sequence number must name the same earlier message', () => {
   for (const id of [real.id, Number(real.id), ''])
     assert.deepEqual(quote(real, { message_id: id }), shown('real words'));

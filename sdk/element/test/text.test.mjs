@@ -116,6 +116,17 @@ test('every start of a streamed answer can be shown', () => {
   assert.match(tree(text), /pre⟦make⟧$/);
 });
 
+test('a cut text shows no mark without its partner, and keeps signs that are no marks', () => {
+  const text = 'A **bold *and* more** `a*b` ~~old~~ _new_ [link](https://example.com) ***all***，这是**重要**的';
+  for (let i = 0; i <= text.length; i++)
+    assert.doesNotMatch(withoutMarkdown(text.slice(0, i), true).replace(/a\*|\[link\]$/g, ''), /[*_~`[\]]/, text.slice(0, i));
+  for (const same of ['2*3 and x**2', 'rm *.txt', 'a * b', 'snake_case', 'a[0', '长*宽', 'https://example.com/_a_b', '~5 km'])
+    assert.equal(withoutMarkdown(same, true), same);
+  assert.deepEqual(['**a\n\n- **b', '```\na **b\n``', 'See [it](https://exa', '\\*a'].map((x) => parseMarkdown(x, true).map(written).join('')),
+    ['p⟦**a⟧ul⟦li⟦b⟧⟧', 'pre⟦a **b⟧', 'p⟦See it⟧', 'p⟦*a⟧']);
+  assert.equal(withoutMarkdown('A **whole text'), 'A **whole text');
+});
+
 test('one message makes a bounded number of elements', () => {
   assert.equal(linkFinder()('http://a.b '.repeat(5000)).filter((x) => x.href).length, 100);
   assert.equal(parseMarkdown('http://a.b\n\n'.repeat(500)).filter((x) => x.children[0].href).length,

@@ -46,7 +46,7 @@ test('a card takes one press of each user, on all devices, until the back end cl
   await tab.openChat('order');
   await buttonsAre(tab, 'off', 'chosen');
   assert.deepEqual([await tab.texts(), await tab.page.locator('[aria-label=Edit], [aria-label=Recall]').count()],
-    [[refund.content, 'Keep'], 0]);
+    [[refund.content], 0]);
   assert.equal((await node.must('/message/choice', { ...chat, message_id, choice: 'no', uid: 'ann' })).first_seq, 2);
   await checkView(tab, 'card-pressed');
 
@@ -57,15 +57,17 @@ test('a card takes one press of each user, on all devices, until the back end cl
   await tab.message(refund.content).press('f');
   await tab.page.locator('dialog .targets button').first().click();
   await becomes(() => tab.page.evaluate('a.chat.chats()[0].last.payload'), { type: 1, content: refund.content });
-  await view.tab.endsWith('Keep', refund.content);
+  await view.tab.endsWith(refund.content, refund.content);
   await node.must('/channel/settings', { ...chat, frozen: 1 });
   await buttonsAre(tab, 'off', 'off');
   await node.must('/message/update', { ...chat, message_id, expected_version: '0', expected_content_epoch: '0',
     request_id: 'close', payload: btoa(JSON.stringify({ type: 1200, content: 'Kept', buttons: [] })) });
   await buttonsAre(tab);
+  await view.tab.shows('.card-result', 'Keep');
+  await tab.shows('.press', 'Keep');
   assert.doesNotMatch(await tab.message('Kept').textContent(), /edited/);
   await shop.post('', chat, { type: 1100, action: 'status', content: 'Order <b>42</b> is closed' });
-  await becomes(() => view.page.locator('.system-line').allTextContents(), ['Order <b>42</b> is closed']);
+  await becomes(() => view.page.locator('article.system-line').allTextContents(), ['Order <b>42</b> is closed']);
   assert.deepEqual([...tab.problems, ...view.tab.problems], []);
 });
 
@@ -83,7 +85,7 @@ test('a rejected press enables the buttons again, and a double click sends one m
   await buttonsAre(tab, 'chosen', 'off');
   await settleChats(node, [tab]);
   assert.deepEqual([await tab.texts(), await tab.page.locator('.card-title').count()],
-    [['Without buttons', refund.content, 'Refund'], 1]);
+    [['Without buttons', refund.content], 1]);
 });
 
 test('a press accepts only the card on the screen, and a changed card asks again', async (t) => {
@@ -112,6 +114,7 @@ test('a press accepts only the card on the screen, and a changed card asks again
   await buttonsAre(tab, 'on', 'on');
   await tab.page.mouse.up();
   await asksAgain();
+  await tab.shows('.press.mine', 'Refund');
   await checkView(tab, 'card-changed');
 
   // A click comes sooner after a change than a person can react.

@@ -104,6 +104,20 @@ test('a route change during an upload loses neither the picture nor its caption'
     [['the scratch', 'do you see it?'], 0, []]);
 });
 
+test('a quote shows its picture until that is recalled', async (t) => {
+  const tab = await tabOf(t, 'quentin');
+  await sendPicture(tab, 'the lamp');
+  await tab.page.waitForSelector('[data-state=sent] .photo');
+  await tab.act('the lamp', 'Reply');
+  await tab.say('this one');
+  await becomes(() => tab.page.locator('.quote img').evaluate((x) => x.naturalWidth), 1);
+  await tab.page.evaluate(`{
+    const { chat } = document.querySelector('jindou-chat');
+    chat.recall(chat.message({ id: 'ben', type: 1 }, 1));
+  }`);
+  await tab.shows('.quote:not(:has(img))', 'Message recalled');
+});
+
 test('pictures from offline wait through a reload, and keep their order', async (t) => {
   const tab = await tabOf(t, 'cem');
   await tab.page.context().setOffline(true);

@@ -153,5 +153,5 @@ test('a chatFilter that needs the profiles gets them before the element says tha
   await ticket('t2');
   await tab.shows('.unseen[aria-live]', 'Ticket t2: parcel');
   await page.evaluate('a.chatFilter = () => false');
-  await tab.shows('.empty', 'No chats yet');
+  await tab.shows('.empty', 'No matching chats');
 });

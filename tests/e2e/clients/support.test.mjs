@@ -167,7 +167,8 @@ it('streams an answer into the pop-up, and hands over to an inbox that names eac
   const rows = () => team.page.locator('.chats .name').allTextContents();
   await becomes(async () => (await rows()).length, 1); // The chat of the first test.
   await ann.click('Talk to a person');
-  await ann.endsWith('Talk to a person', note);
+  await ann.endsWith(note);
+  await ann.shows('.card-result', 'Talk to a person');
   const offersPerson = () => ann.page.locator('.card-buttons button').isVisible();
   await becomes(offersPerson, false);
   const chat = await ann.page.locator('jindou-chat').getAttribute('group');

@@ -39,7 +39,14 @@ function LinkButton({ url, label }: { url: string; label: string }) {
   ) : null;
 }
 
-export function Card({ message, children }: { message: ChatMessage; children: ComponentChildren }) {
+interface Props {
+  message: ChatMessage;
+  /** What the user has answered, if the card is closed. */
+  answer?: string;
+  children: ComponentChildren;
+}
+
+export function Card({ message, answer, children }: Props) {
   const { chat, t } = useSession();
   useChanges(chat);
   const { code } = usePart('cards');
@@ -66,6 +73,18 @@ export function Card({ message, children }: { message: ChatMessage; children: Co
       {changed && (
         <p class="card-notice" part="card-notice" role="alert">
           {t('cardChanged')}
+        </p>
+      )}
+      {buttons?.length === 0 && message.version > 0 && (
+        <p class="card-result" part="card-result">
+          <Icon name="lock" />
+          {t('cardClosed')}
+          {answer && (
+            <b>
+              {t('you') + t('colon')}
+              <bdi>{oneLine(answer)}</bdi>
+            </b>
+          )}
         </p>
       )}
       {!!buttons?.length && (

@@ -11,7 +11,7 @@ import { partAt, partsOf } from '../text/long_texts';
 import { hasAtSign, isSpelling, mentionFinder, mentionsMax } from '../text/mentions';
 import { mentionWords } from '../text/names';
 import { hasStacks, readable, rightToLeft } from '../text/plain';
-import { formatOf, previewOf } from '../text/previews';
+import { formatOf, isCut, previewOf } from '../text/previews';
 import { firstWebLink, type Tree, treeOf } from '../text/trees';
 import type { typedParts } from '../text/typed';
 import { Attachment, WaitingFile } from './files/attachment';
@@ -109,12 +109,12 @@ function Text({ message: x }: { message: ChatMessage }) {
   const typed = usePart('typed', format === 'typed').code?.typedParts;
   const markdown = useMemo(() => {
     const source = unfolded ? x.text : partAt(x.text);
-    const trees = code?.parseMarkdown(source);
+    const trees = code?.parseMarkdown(source, isCut(x, source));
     return trees?.length
       ? { length: source.length, view: markdownText(x, trees), trees }
       : undefined;
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Other changes of the message leave the text as it is.
-  }, [x.text, x.mention, code, unfolded]);
+  }, [x.text, x.stream, x.mention, code, unfolded]);
   const needsLinks = useMemo(() => mayHaveLink.test(x.text), [x.text]);
   const finder = usePart('links', needsLinks && !markdown).code?.linkFinder ?? noLinks;
   const { length, view, trees } = useMemo(

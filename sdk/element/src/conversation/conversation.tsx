@@ -5,7 +5,7 @@ import { useSession } from '../frame/session';
 import { ChatMenu } from '../list/chat_menu';
 import { LiveAvatar } from '../parts/avatar';
 import { Boundary, Broken } from '../parts/boundary';
-import { IconButton } from '../parts/icon';
+import { Icon, IconButton } from '../parts/icon';
 import { dotted, handleOf, typingText } from '../text/names';
 import { membersText } from '../text/previews';
 import { presenceText } from '../text/times';
@@ -57,7 +57,7 @@ function usePolling(id: ChatId) {
 }
 
 function Heading({ id }: { id: ChatId }) {
-  const { chat, titleOf } = useSession();
+  const { chat, t, titleOf } = useSession();
   const summary = chat.summary(id);
   const name = titleOf(summary);
   return (
@@ -73,6 +73,12 @@ function Heading({ id }: { id: ChatId }) {
         </h2>
         <Subtitle id={id} />
       </div>
+      {summary.frozen && (
+        <span class="frozen-mark" part="frozen-mark" title={t('frozen')}>
+          <Icon name="lock" />
+          {t('frozenChat')}
+        </span>
+      )}
     </>
   );
 }

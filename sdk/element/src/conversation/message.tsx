@@ -13,11 +13,12 @@ import { ActionButtons, actionsOf, keysOf, removingActionsOf, type Rights } from
 import { Card } from './card';
 import { Content } from './content';
 import { focusMessage } from './focus';
+import type { Press } from './presses';
 import { Quote } from './quote';
 import { EmojiPicker, Reactions } from './reactions';
 import { type Counts, Ticks } from './receipts';
 import { useStreamState } from './streams';
-import { SystemLine } from './system_line';
+import { HiddenLine, SystemLine } from './system_line';
 import type { Target } from './target';
 import { Unsent } from './unsent';
 
@@ -38,6 +39,12 @@ interface Props extends Counts, Rights {
   mayStop: boolean;
   isLine: boolean;
   isCard: boolean;
+  press?: Press['look'];
+  followsCard?: boolean;
+  /** The user's own answer to a closed card. */
+  answer?: string;
+  /** Presses do not count. */
+  replyCount?: number;
   /** Is set in the panel of a thread. */
   rootSeq?: number;
   t: Translate;
@@ -91,12 +98,15 @@ function render(session: Session, props: Props, { custom, stream, picking, pick 
   const { message: x, name, logo, logoUrl, first, t, onThread } = props;
   const slot = custom?.box?.slot;
   if (props.isLine && !slot) return <SystemLine message={x} tabStop={props.tabStop} />;
+  const press = slot ? undefined : props.press;
+  if (press === 'onCard') return <HiddenLine message={x} />;
   const actions = actionsOf(session, props, props.onTarget, () => pick(true));
-  const showsSender = first && !x.mine && x.chat.type !== 1;
+  const showsSender = first && !press && !x.mine && x.chat.type !== 1;
   const classes = Object.entries({
     message: true,
     mine: x.mine,
-    first,
+    first: first && !press,
+    press,
     marked: props.marked,
     recalled: x.recalled,
     bare: custom?.bare,
@@ -123,21 +133,26 @@ function render(session: Session, props: Props, { custom, stream, picking, pick 
       {showsSender && x.from && (
         <Avatar id={x.from} profile={{ name, logo, logoUrl }} size="small" />
       )}
-      <div class="bubble" part={custom?.bare ? undefined : x.mine ? 'message own' : 'message'}>
+      <div
+        class="bubble"
+        part={press ? 'press' : custom?.bare ? undefined : x.mine ? 'message own' : 'message'}>
         {showsSender && props.role !== 'member' && (
           <span class="role-badge" part="role">
             {t(props.role)}
           </span>
         )}
-        {showsSender && <Sender {...props} />}
-        {x.reply && x.reply.seq !== props.rootSeq && (
+        {press && <Icon name={press === 'chosen' ? 'check' : 'reply'} />}
+        {(showsSender || press) && <Sender {...props} name={x.mine ? t('you') : name} />}
+        {x.reply && x.reply.seq !== props.rootSeq && !(press && props.followsCard) && (
           <Boundary of={x}>
             <Quote of={x} />
           </Boundary>
         )}
         {props.isCard && !slot ? (
           <Boundary of={x} fallback={body}>
-            <Card message={x}>{body}</Card>
+            <Card message={x} answer={props.answer}>
+              {body}
+            </Card>
           </Boundary>
         ) : (
           body
@@ -150,14 +165,14 @@ function render(session: Session, props: Props, { custom, stream, picking, pick 
           <Reactions message={x} mayRemove={props.mayRemoveReactions} />
         </Boundary>
       )}
-      {onThread && !!x.replyCount && (
+      {onThread && !!props.replyCount && (
         <button
           class="link reply-count"
           part="reply-count"
           title={t('openThread')}
           onClick={() => onThread(x)}>
           <Icon name="chat" />
-          {t('replyCount', x.replyCount)}
+          {t('replyCount', props.replyCount)}
         </button>
       )}
       {props.mayStop && (

@@ -11,6 +11,7 @@ import { dayOf, dayText } from '../text/times';
 import { useFocusKeeping } from './focus';
 import { BrokenMessage, Message } from './message';
 import { mayPin, pinsOf } from './pins';
+import { usePresses } from './press_lines';
 import { countsOf } from './receipts';
 import { may, mayBar, mayChange, maySilenceSender, useTimeLimits, writingBarrier } from './rights';
 import type { useScrolling } from './scrolling';
@@ -56,7 +57,10 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
   const focusHandlers = useFocusKeeping(box);
   const tapHandlers = useTaps();
   const rendered = messages.slice(start, end);
-  const visible = rendered.filter((x) => !isHiddenLine(session, x));
+  const [presses, showMorePresses] = usePresses(messages, rendered, props.markedSeq);
+  const pressOf = (x?: ChatMessage) => x && presses?.of.get(x.key);
+  const isHidden = (x: ChatMessage) => isHiddenLine(session, x) || pressOf(x)?.look === 'folded';
+  const visible = rendered.filter((x) => !isHidden(x) && pressOf(x)?.look !== 'onCard');
   const tabStop =
     (!place.atEnd && visible.find((x) => x.key === place.lastOnScreen)) || visible.at(-1);
 
@@ -79,16 +83,25 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
     mayBar: mayBar(chat, x),
     maySilence: maySilenceSender(chat, x),
   });
-  const rowOf = (x: ChatMessage, i: number) => (
+  const rowOf = (x: ChatMessage, i: number, press = pressOf(x), before = messages[i - 1]) => (
     <>
-      {dayOf(x.time) !== dayOf(messages[i - 1]?.time ?? 0) && (
+      {dayOf(x.time) !== dayOf(before?.time ?? 0) && (
         <p class="day" part="day">
           {dayText(t, x.time)}
         </p>
       )}
-      {x === thread?.first && <p class="unread-line count">{t('replyCount', thread.count)}</p>}
+      {x === thread?.first && (
+        <p class="unread-line count">
+          {t('replyCount', (before && presses?.counts.get(before.key)) || thread.count)}
+        </p>
+      )}
       {x.seq === unreadSeq && <p class="unread-line">{t('newMessages')}</p>}
-      {isHiddenLine(session, x) ? (
+      {press?.more && (
+        <button class="link show-rest more-presses" onClick={showMorePresses}>
+          {t('showMore')} ({t.number(press.more)})
+        </button>
+      )}
+      {isHidden(x) ? (
         <HiddenLine message={x} />
       ) : (
         <Message
@@ -98,12 +111,21 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
           rootSeq={thread?.rootSeq}
           isLine={isSystemLine(chat, x)}
           isCard={has('cards') && chat.isCard(x)}
+          press={press?.look}
+          followsCard={press?.follows}
+          answer={presses?.answers.get(x.key)}
+          replyCount={presses?.counts.get(x.key) ?? x.replyCount}
           t={t}
           name={nameOf(session, x.from)}
           role={x.from && has('admin-badges') ? chat.roleOf(id, x.from) : 'member'}
           logo={chat.profile(x.from).logo}
           logoUrl={chat.profile(x.from).logoUrl}
-          first={!continues(chat, messages[i - 1], x) || x.seq === unreadSeq || x === thread?.first}
+          first={
+            !continues(chat, before, x) ||
+            !!pressOf(before) ||
+            x.seq === unreadSeq ||
+            x === thread?.first
+          }
           reactions={chat.reactions(x)}
           url={can.profiles ? chat.previewUrl(x) : ''}
           {...countsOf(can.profiles ? chat.receipt(x) : undefined)}

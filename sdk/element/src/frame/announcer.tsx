@@ -6,7 +6,7 @@ import { usePart } from '../lazy';
 import { Boundary } from '../parts/boundary';
 import { nameOf } from '../text/names';
 import { oneLine } from '../text/plain';
-import { previewOf, streamLabels } from '../text/previews';
+import { isCut, previewOf, streamLabels } from '../text/previews';
 import { isSystemLine, lineText, uidsInLine } from '../text/system_lines';
 import { useNews } from './news';
 import { useSession } from './session';
@@ -36,7 +36,7 @@ function Announcement({ message: x }: { message: ChatMessage }) {
     const { t } = session;
     const note = x.stream && streamLabels[x.stream];
     const words = x.stream
-      ? oneLine(code?.withoutMarkdown(x.text) ?? x.text, answerLengthMax)
+      ? oneLine(code?.withoutMarkdown(x.text, isCut(x)) ?? x.text, answerLengthMax)
       : (hostText ?? previewOf(t, x));
     return `${nameOf(session, x.from)}: ${words}${note ? ` (${t(note)})` : ''}`;
     // eslint-disable-next-line react-hooks/exhaustive-deps -- The screen reader must say a message only once.

@@ -16,11 +16,13 @@ import { isHiddenLine, isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
 import { ChatMenu, openRowMenu } from './chat_menu';
 import { LongList } from './long_list';
+import { previewedIn } from './previewed';
 
 function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean }) {
   const session = useSession();
   const { chat, t, hostTextOf } = session;
-  const { last, draft } = summary;
+  const { draft } = summary;
+  const last = previewedIn(session, summary);
   const typing = typingText(session, summary.chat);
   if (typing) return <span class="preview active">{typing}</span>;
   // A draft that cannot be sent would hide the last message for ever.
@@ -66,7 +68,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
   const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
   return (
     <button
-      class="row"
+      class={chatStatus && !status?.box && !status?.text ? 'row without-status' : 'row'}
       part="row"
       aria-current={isOpen}
       tabIndex={tabStop ? 0 : -1}
@@ -92,12 +94,6 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
         <Boundary of={summary} fallback={<span class="preview broken">{t('broken')}</span>}>
           <Preview summary={summary} isOpen={isOpen} />
         </Boundary>
-        {status?.box && <slot class="row-status" name={status.box.slot} />}
-        {status?.text && (
-          <bdi class="row-status" part="row-status">
-            {oneLine(status.text)}
-          </bdi>
-        )}
         {mentions.length > 0 && <MentionBadge t={t} />}
         <Badge count={unread} quiet={mute} t={t} />
         {summary.markedUnread && unread === 0 && (
@@ -109,6 +105,12 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
           />
         )}
       </span>
+      {status?.box && <slot class="row-status" name={status.box.slot} />}
+      {status?.text && (
+        <bdi class="row-status" part="row-status">
+          {oneLine(status.text)}
+        </bdi>
+      )}
     </button>
   );
 }

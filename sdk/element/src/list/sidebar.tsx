@@ -38,9 +38,13 @@ function AllChats() {
     return <Spinner />;
   if (filter === 'unread' || filter === 'archived')
     return <p class="empty">{t(filter === 'unread' ? 'noUnreadChats' : 'noArchivedChats')}</p>;
+  const isFiltered = labels.length > 0 || chat.chats().length > 0;
+  // A host page that has replaced only `noChats` keeps its text.
+  const isOwn = t.isReplaced('noChats') && !t.isReplaced('noMatchingChats');
+  const none = isFiltered && !isOwn ? 'noMatchingChats' : 'noChats';
   return (
     <div class="empty">
-      <p>{t(chat.chats({ labels }).some(isListed) ? 'allArchived' : 'noChats')}</p>
+      <p>{t(chat.chats({ labels }).some(isListed) ? 'allArchived' : none)}</p>
       {offersNewChat(session) && (
         <button class="button primary" onClick={() => dialog.set(() => <NewChat />)}>
           {t('newChat')}

@@ -2,6 +2,7 @@
 import markdownIt, { type Token } from 'markdown-it';
 
 import { address } from './addresses';
+import { isCutMark, withWholeEnd } from './cut_marks';
 import { linkFinder, linkTo } from './links';
 import { runsIn } from './long_texts';
 import { readable } from './plain';
@@ -67,6 +68,10 @@ function addressesIn(text: string): Uint8Array {
   return found;
 }
 
+/** The tokens of the last block of a cut text, and the marks in it that must not stay unpaired. */
+const cutBlocks = new WeakSet<Token[]>();
+const cutMarks = new WeakSet<Token>();
+
 parser.inline.State = class extends parser.inline.State {
   private addresses?: Uint8Array;
 
@@ -87,7 +92,27 @@ parser.inline.State = class extends parser.inline.State {
     }
     return run;
   }
+
+  /** The rules push each mark as a text. Those that find a partner get another type later. */
+  override push(type: string, tag: string, nesting: Token['nesting']) {
+    const token = super.push(type, tag, nesting);
+    if (type === 'text' && cutBlocks.has(this.tokens) && !this.addresses?.[this.pos])
+      if (isCutMark(this.src, this.pos)) cutMarks.add(token);
+    return token;
+  }
 };
+
+parser.core.ruler.before('inline', 'cut_end', ({ env, tokens }) => {
+  const last = env.isCut ? tokens.filter((x) => x.nesting === 0 && x.content).at(-1) : undefined;
+  if (last?.type === 'fence') last.content = last.content.replace(/\n`{1,2}$/, '');
+  if (!last?.children) return;
+  last.content = withWholeEnd(last.content);
+  cutBlocks.add(last.children);
+});
+
+parser.inline.ruler2.before('fragments_join', 'cut_marks', ({ tokens }) => {
+  for (const x of tokens) if (x.type === 'text' && cutMarks.has(x)) x.content = '';
+});
 
 const attribute = (token: Token, name: string) => String(token.attrGet(name) ?? '');
 
@@ -172,12 +197,12 @@ class Builder {
   }
 }
 
-/** Also takes the start of a text that is still streamed. Returns nothing beyond the limits. */
-export function parseMarkdown(text: string): Tree[] | undefined {
+/** `isCut` says that the end of the text is missing. Returns nothing beyond the limits. */
+export function parseMarkdown(text: string, isCut = false): Tree[] | undefined {
   if (text.length > lengthMax) return undefined;
   try {
     const builder = new Builder(elementsMaxFor(text));
-    parser.parse(readable(text), {}).forEach((x) => builder.addBlock(x));
+    parser.parse(readable(text), { isCut }).forEach((x) => builder.addBlock(x));
     return builder.trees;
   } catch {
     return undefined;
@@ -192,8 +217,8 @@ function wordsOf(x: Tree): string {
 }
 
 /** Returns a text as one line without its Markdown. The numbers of a list stay. */
-export const withoutMarkdown = (text: string): string =>
-  (parseMarkdown(text)?.map(wordsOf).join('') ?? text).replace(/\s+/g, ' ').trim();
+export const withoutMarkdown = (text: string, isCut = false): string =>
+  (parseMarkdown(text, isCut)?.map(wordsOf).join('') ?? text).replace(/\s+/g, ' ').trim();
 
 /** The tokens of the constructs that typed texts lack. */
 const untyped = /^(heading_open|link_open|image|table_open|blockquote_open|s_open|hr)$/;

@@ -45,13 +45,18 @@ export function wordsToSave(t: Translate, name: string): string[] {
   return isOwn ? [`${t('save')} `] : t('saveFile', '{0}').split('{0}');
 }
 
+/** Is true if `shown`, the start of the text of `x`, lacks the end that its writer has meant. */
+export const isCut = (x: ChatMessage, shown = x.text): boolean =>
+  shown !== x.text || (x.stream ?? 'closed') !== 'closed';
+
 /** Returns the start of a text without its marks. */
 function wordsOf(x: ChatMessage): string {
   const [source, format] = [previewText(x), formatOf(x)];
   if (format === 'typed')
     return part('typed')?.withoutMarks(startOf(source, typedLengthMax)) ?? source;
   const markdown = format === 'markdown' && part('markdown');
-  return markdown ? markdown.withoutMarkdown(startOf(source, 200)) : source;
+  const start = startOf(source, 200);
+  return markdown ? markdown.withoutMarkdown(start, isCut(x, start)) : source;
 }
 
 export function previewOf(t: Translate, x: ChatMessage): string {

@@ -8,6 +8,8 @@ export interface ShownQuote {
   text: string;
   /** The sequence number. Only a message that the reader can open has it. */
   seq?: number;
+  /** The quoted message, if it has a picture that the reader may see. */
+  picture?: ChatMessage;
   /** A message of a blocked or erased user has no author. */
   author?: { uid: string; name: string };
 }
@@ -32,6 +34,7 @@ export function quoteOf(naming: Naming, reply: ChatMessage): ShownQuote {
   return {
     seq,
     text: previewLine(naming, real),
+    ...(real.file?.picture && !real.blocked && { picture: real }),
     author: hasAuthor ? { uid, name: nameOf(naming, uid) } : undefined,
   };
 }

@@ -23,9 +23,12 @@ export function isSystemLine(chat: Chat, x: ChatMessage): boolean {
   return isOfSystem ? !chat.isCard(x) : chat.isLine(x);
 }
 
+export const isStatusLine = (chat: Chat, x: ChatMessage): boolean =>
+  chat.isLine(x) && x.payload?.action === 'status';
+
 /** Is true for a status line of the back end, if the host page has turned these off. */
 export const isHiddenLine = ({ chat, has }: Naming, x: ChatMessage): boolean =>
-  !has('lines') && chat.isLine(x) && x.payload?.action === 'status';
+  !has('lines') && isStatusLine(chat, x);
 
 /** Puts `values` in place of `{0}`, `{1}` and so on. */
 const filled = (template: string, values: Piece[][]): Piece[] =>

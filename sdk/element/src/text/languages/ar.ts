@@ -60,6 +60,7 @@ export default {
   chats: 'الدردشات',
   unnamedChat: 'دردشة',
   noChats: 'لا توجد دردشات بعد',
+  noMatchingChats: 'لا توجد دردشات مطابقة',
   chooseListedChat: 'اختر دردشة',
   chooseChat: 'اختر دردشة أو ابدأ دردشة جديدة',
   unreadCount: {
@@ -160,6 +161,7 @@ export default {
   streamError: 'الإجابة غير مكتملة',
   streamCancelled: 'تم إيقاف الإجابة',
   cardChanged: 'تغيّرت هذه البطاقة. يرجى الاختيار مرة أخرى.',
+  cardClosed: 'مغلقة',
   stopAnswer: 'إيقاف',
   showRest: 'عرض الباقي',
   showMore: 'عرض المزيد',
@@ -388,6 +390,7 @@ export default {
   youAreSilenced: 'تم منعك من الكتابة في هذه المجموعة.',
   observing: 'أنت تراقب هذه الدردشة، ويمكنك قراءتها فقط.',
   frozen: 'هذه الدردشة مغلقة، ولم يعد من الممكن تغييرها.',
+  frozenChat: 'مغلقة',
   removeReaction: 'إزالة تفاعل',
   bar: 'الحظر من المجموعة',
   barQuestion:

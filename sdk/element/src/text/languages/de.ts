@@ -63,6 +63,7 @@ export default {
   chats: 'Chats',
   unnamedChat: 'Chat',
   noChats: 'Noch keine Chats',
+  noMatchingChats: 'Keine passenden Chats',
   chooseListedChat: 'Wähle einen Chat',
   chooseChat: 'Wähle einen Chat oder starte einen neuen',
   unreadCount: { one: '{0} ungelesene Nachricht', other: '{0} ungelesene Nachrichten' },
@@ -149,6 +150,7 @@ export default {
   streamError: 'Die Antwort ist unvollständig',
   streamCancelled: 'Die Antwort wurde abgebrochen',
   cardChanged: 'Diese Karte wurde geändert. Bitte erneut auswählen.',
+  cardClosed: 'Abgeschlossen',
   stopAnswer: 'Stoppen',
   showRest: 'Rest anzeigen',
   showMore: 'Mehr anzeigen',
@@ -355,6 +357,7 @@ export default {
   youAreSilenced: 'Du darfst in dieser Gruppe nicht mehr schreiben.',
   observing: 'Du beobachtest diesen Chat und kannst ihn nur lesen.',
   frozen: 'Dieser Chat ist geschlossen und kann nicht mehr geändert werden.',
+  frozenChat: 'Geschlossen',
   removeReaction: 'Reaktion entfernen',
   bar: 'Aus der Gruppe ausschließen',
   barQuestion:

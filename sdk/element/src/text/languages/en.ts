@@ -73,6 +73,7 @@ export default {
   chats: 'Chats',
   unnamedChat: 'Chat',
   noChats: 'No chats yet',
+  noMatchingChats: 'No matching chats',
   chooseListedChat: 'Choose a chat',
   chooseChat: 'Choose a chat, or start a new one',
   unreadCount: { one: '{0} unread', other: '{0} unread' },
@@ -168,6 +169,7 @@ export default {
   streamCancelled: 'The answer was stopped',
   // The button that ends a streamed answer.
   cardChanged: 'This card has changed. Please choose again.',
+  cardClosed: 'Closed',
   stopAnswer: 'Stop',
   showRest: 'Show the rest',
   showMore: 'Show more',
@@ -388,6 +390,8 @@ export default {
   observing: 'You observe this chat, and can only read it.',
   // In place of the text field, and after "Not sent.": the back end has frozen the group.
   frozen: 'This chat is closed, and can no longer be changed.',
+  // The mark in the header of such a chat.
+  frozenChat: 'Closed',
   removeReaction: 'Remove a reaction',
   bar: 'Bar from the group',
   barQuestion: '{0} can then neither read nor join this group, until an admin adds them again.',

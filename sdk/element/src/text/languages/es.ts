@@ -62,6 +62,7 @@ export default {
   chats: 'Chats',
   unnamedChat: 'Chat',
   noChats: 'Aún no hay chats',
+  noMatchingChats: 'Ningún chat coincide',
   chooseListedChat: 'Elige un chat',
   chooseChat: 'Elige un chat o inicia uno nuevo',
   unreadCount: { one: '{0} no leído', other: '{0} no leídos' },
@@ -148,6 +149,7 @@ export default {
   streamError: 'La respuesta está incompleta',
   streamCancelled: 'La respuesta se detuvo',
   cardChanged: 'Esta tarjeta ha cambiado. Vuelve a elegir.',
+  cardClosed: 'Cerrada',
   stopAnswer: 'Detener',
   showRest: 'Mostrar el resto',
   showMore: 'Mostrar más',
@@ -352,6 +354,7 @@ export default {
   youAreSilenced: 'Ya no tienes permiso para escribir en este grupo.',
   observing: 'Estás observando este chat y solo puedes leerlo.',
   frozen: 'Este chat está cerrado y ya no se puede modificar.',
+  frozenChat: 'Cerrado',
   removeReaction: 'Quitar una reacción',
   bar: 'Vetar del grupo',
   barQuestion:

@@ -63,6 +63,7 @@ export default {
   chats: 'Discussions',
   unnamedChat: 'Discussion',
   noChats: 'Aucune discussion pour le moment',
+  noMatchingChats: 'Aucune discussion ne correspond',
   chooseListedChat: 'Choisissez une discussion',
   chooseChat: 'Choisissez une discussion ou démarrez-en une',
   unreadCount: { one: '{0} non lu', other: '{0} non lus' },
@@ -149,6 +150,7 @@ export default {
   streamError: 'La réponse est incomplète',
   streamCancelled: 'La réponse a été interrompue',
   cardChanged: 'Cette carte a changé. Veuillez choisir à nouveau.',
+  cardClosed: 'Fermée',
   stopAnswer: 'Arrêter',
   showRest: 'Afficher la suite',
   showMore: 'Afficher plus',
@@ -354,6 +356,7 @@ export default {
   youAreSilenced: 'Vous n’avez plus le droit d’écrire dans ce groupe.',
   observing: 'Vous observez cette discussion et pouvez seulement la lire.',
   frozen: 'Cette discussion est fermée et ne peut plus être modifiée.',
+  frozenChat: 'Fermée',
   removeReaction: 'Retirer une réaction',
   bar: 'Bannir du groupe',
   barQuestion:

@@ -60,6 +60,7 @@ export default {
   chats: 'Conversas',
   unnamedChat: 'Conversa',
   noChats: 'Ainda não há conversas',
+  noMatchingChats: 'Nenhuma conversa corresponde',
   chooseListedChat: 'Escolha uma conversa',
   chooseChat: 'Escolha uma conversa ou inicie uma nova',
   unreadCount: { one: '{0} não lida', other: '{0} não lidas' },
@@ -146,6 +147,7 @@ export default {
   streamError: 'A resposta está incompleta',
   streamCancelled: 'A resposta foi interrompida',
   cardChanged: 'Este cartão mudou. Escolha novamente.',
+  cardClosed: 'Encerrado',
   stopAnswer: 'Parar',
   showRest: 'Mostrar o restante',
   showMore: 'Mostrar mais',
@@ -349,6 +351,7 @@ export default {
   youAreSilenced: 'Você não tem mais permissão para escrever neste grupo.',
   observing: 'Você está observando esta conversa e só pode ler as mensagens.',
   frozen: 'Esta conversa foi encerrada e não pode mais ser alterada.',
+  frozenChat: 'Encerrada',
   removeReaction: 'Remover uma reação',
   bar: 'Banir do grupo',
   barQuestion:

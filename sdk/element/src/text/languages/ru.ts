@@ -60,6 +60,7 @@ export default {
   chats: 'Чаты',
   unnamedChat: 'Чат',
   noChats: 'Чатов пока нет',
+  noMatchingChats: 'Нет подходящих чатов',
   chooseListedChat: 'Выберите чат',
   chooseChat: 'Выберите чат или начните новый',
   unreadCount: {
@@ -156,6 +157,7 @@ export default {
   streamError: 'Ответ неполный',
   streamCancelled: 'Ответ остановлен',
   cardChanged: 'Карточка изменилась. Выберите ещё раз.',
+  cardClosed: 'Закрыта',
   stopAnswer: 'Остановить',
   showRest: 'Показать полностью',
   showMore: 'Показать ещё',
@@ -373,6 +375,7 @@ export default {
   youAreSilenced: 'Вам запретили писать в этой группе.',
   observing: 'Вы наблюдаете за этим чатом и можете только читать его.',
   frozen: 'Этот чат закрыт, и изменить его больше нельзя.',
+  frozenChat: 'Закрыт',
   removeReaction: 'Удалить реакцию',
   bar: 'Забанить в группе',
   barQuestion:
