@@ -1,8 +1,8 @@
 #!/bin/bash
-# Runs the commands of docker.md and nginx.md in docs/operate, also as upgrades from the set-ups of
-# releases 0.5.0 and 0.6.0, and chats in Chromium. It needs what image-test.sh needs, and SeaweedFS
-# on the PATH as `weed`. That program and Debian's Caddy and rclone replace the official images.
-# The tests have no route to the internet.
+# Runs the commands of docker.md and nginx.md in docs/operate, and those of CHANGELOG.md for the
+# set-ups of releases 0.5.0 and 0.6.0, and chats in Chromium. It needs what image-test.sh needs, and
+# SeaweedFS on the PATH as `weed`. That program and Debian's Caddy and rclone replace the official
+# images. The tests have no route to the internet.
 # usage: scripts/checks/production-test.sh [flags of node --test]
 #        CADDY=program  use this Caddy instead of Debian's
 #        OLD=file.deb   use this package of release 0.5.0 instead of building it

@@ -33,6 +33,7 @@ constexpr auto released_addresses = std::to_array<std::string_view>({
   "operate/backup-and-restore.md",
   "operate/cluster.md",
   "operate/docker.md",
+  "operate/earlier-set-ups.md",
   "operate/kubernetes.md",
   "operate/monitoring.md",
   "operate/nginx.md",

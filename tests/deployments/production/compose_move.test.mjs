@@ -43,7 +43,7 @@ test('the move keeps the secrets, the backups, the options and the addresses of 
   await shell('echo JINDOU_CLIENT_API_CLOSED_ON=true >>.env; docker compose up -d --wait');
   await publicSite();
   const [oldOptions, oldFiles] = [await options(), await keptFiles()];
-  await shell(blocksOf('earlier-set-ups', 'Move to the new folder')[0]);
+  await shell(blocksOf('CHANGELOG', 'Move to the new folder')[0]);
   assert.match(engine.cwd, /deploy$/);
   assert.equal(await keptFiles(), oldFiles);
   // The old start script sets the address of the console, which `exec` does not see.

@@ -108,7 +108,7 @@ test('with files.delete-url, a file without a message leaves the bucket', async 
   addOptions(`SSL_CERT_FILE=/etc/jindou/local/ca.crt
 JINDOU_FILES_UNSENT_AGE=5s
 JINDOU_FILES_DELETE_DELAY=1s\n`);
-  const [option, start, check] = blocksOf('earlier-set-ups', 'Let the node delete files')[0].split('\n');
+  const [option, start, check] = blocksOf('CHANGELOG', 'Let the node delete files')[0].split('\n');
   await shell(`${option}\n${start}`);
   await publicSite();
   // The test's `up` restarts the bucket, too. SeaweedFS then holds its first upload for about
@@ -127,7 +127,7 @@ JINDOU_FILES_DELETE_DELAY=1s\n`);
 
 test('the move to the new folder does nothing while the files are in SeaweedFS', async () => {
   const { pid } = service('jindou');
-  await assert.rejects(shell(`set +e\n${blocksOf('earlier-set-ups', 'Move to the new folder')[0]}`));
+  await assert.rejects(shell(`set +e\n${blocksOf('CHANGELOG', 'Move to the new folder')[0]}`));
   assert.ok(service('jindou').running && service('jindou').pid === pid);
 });
 

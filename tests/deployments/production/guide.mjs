@@ -18,9 +18,9 @@ execFileSync('mount', ['--bind', join(folder, 'hosts'), '/etc/hosts']);
 /** The sources of this clone, and of release 0.5.0. */
 export const [current, released] = [clone, process.env.RELEASE];
 
-/** Returns the text below a heading of a page in docs/operate, up to the next heading. */
+/** Returns the text below a heading of a page in docs/operate or of the changelog, up to the next heading. */
 function sectionOf(page, heading, sources) {
-  const text = readFileSync(join(sources, `docs/operate/${page}.md`), 'utf8');
+  const text = readFileSync(join(sources, page === 'CHANGELOG' ? '' : 'docs/operate', `${page}.md`), 'utf8');
   const section = text.split(/^##+ /m).find((x) => x.startsWith(`${heading}\n`));
   assert.ok(section, `${page}.md has no section "${heading}"`);
   // A script that replaces the name keeps its pattern.
@@ -46,7 +46,7 @@ export function withCaddyLine(file, line) {
 }
 
 /** Returns the code spans in a row of the table that says how to leave the shipped bucket. */
-export const bucketSpans = (row) => spansOf('earlier-set-ups', 'Leave the bucket', row);
+export const bucketSpans = (row) => spansOf('CHANGELOG', 'Leave the bucket', row);
 
 /** Returns step 1 of the move for the shipped bucket. `setUp` is a column of that table. */
 export function fromShippedBucket(setUp) {

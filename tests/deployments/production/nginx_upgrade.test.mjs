@@ -30,8 +30,8 @@ test('after the upgrade of the package, old pictures show and new ones work', as
 });
 
 test('with the new files of nginx, the bucket gets nothing that the node has not signed', async (t) => {
-  await machine.shell(...blocksOf('earlier-set-ups', 'Update the bucket with nginx'));
-  await machine.follow('earlier-set-ups', ['Update nginx']);
+  await machine.shell(...blocksOf('CHANGELOG', 'Update the bucket with nginx'));
+  await machine.follow('CHANGELOG', ['Update nginx']);
   const tabs = await site.openTabs(t, tokens);
   await site.showsPhoto(tabs[1], photos[0], 0);
   await site.checkFiles(tokens[0], tabs[0]);
@@ -44,7 +44,7 @@ test('with the new files of nginx, the bucket gets nothing that the node has not
 });
 
 test('--check-bucket finds that the node can delete a file, and that no upload can copy one', async () => {
-  const output = await machine.shell(blocksOf('earlier-set-ups', 'Let the node delete files')[1]);
+  const output = await machine.shell(blocksOf('CHANGELOG', 'Let the node delete files')[1]);
   assert.match(output, /^ok +upload that copies a file: x-amz-copy-source has no effect$/m);
   assert.match(output, /^ok +download after the deletion/m);
 });
@@ -52,11 +52,11 @@ test('--check-bucket finds that the node can delete a file, and that no upload c
 test('the move to the new nginx file keeps the options and the bucket', async (t) => {
   const options = async () => optionsIn(await machine.shell('jindou-node --config-file=/etc/jindou/node.conf --dump-config'));
   const earlier = await options();
-  for (const name of spansOf('earlier-set-ups', 'Move to the new nginx file', 'of 0.5.0').slice(1, -1)) {
+  for (const name of spansOf('CHANGELOG', 'Move to the new nginx file', 'of 0.5.0').slice(1, -1)) {
     const [section, key] = name.split('.');
     await machine.shell(`sed -i '/^\\[${section}\\]/a ${key} = false' /etc/jindou/node.conf`);
   }
-  await machine.follow('earlier-set-ups', ['Move to the new nginx file']);
+  await machine.follow('CHANGELOG', ['Move to the new nginx file']);
   assert.deepEqual(changedKeys(earlier, await options()), ['node.public-url']);
   await site.showsOldAndNewPhotos(t, tokens, photos);
   await site.checkUnsignedHeaders(tokens[0]);

@@ -13,7 +13,7 @@ import { binFolder } from '../support/node_process.mjs';
 const project = new URL('../../../', import.meta.url);
 const files = ['docs/wukongim/moving.md', 'docs/wukongim/differences.md',
   'docs/get-started/installation.md',
-  ...['production', 'docker', 'nginx', 'upgrading', 'earlier-set-ups'].map((x) => `docs/operate/${x}.md`),
+  ...['production', 'docker', 'nginx', 'upgrading'].map((x) => `docs/operate/${x}.md`),
   'configs/deploy/compose.yaml',
   ...['compose.base.yaml', 'compose.disk.yaml', 'compose.yaml', 'start-node.sh']
     .map((x) => `configs/production/${x}`),
