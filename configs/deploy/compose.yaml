@@ -61,7 +61,7 @@ services:
       MANAGER_API_FROM: ${MANAGER_API_FROM:-0.0.0.0}
       # Compose does not notice a change in a mounted file. Raise this number with each
       # change of the Caddyfile, so that `docker compose up` recreates the container.
-      CADDYFILE_REVISION: "1"
+      CADDYFILE_REVISION: "2"
     ports:
       - 80:80 # for the certificate, and a redirect to HTTPS
       - 443:443

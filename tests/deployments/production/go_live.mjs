@@ -10,7 +10,7 @@ import { after, test } from 'node:test';
 import { eventually } from '../../e2e/support/eventually.mjs';
 import { folder } from '../images/container.mjs';
 import { configureNginx } from '../proxies/site.mjs';
-import { blocksOf, current, host, linksIn, tokenOf, tokensFor } from './guide.mjs';
+import { blocksOf, current, host, linksIn, tokenOf, tokensFor, withNginxLine } from './guide.mjs';
 import { Site } from './site.mjs';
 
 const [threeLines, printLinks] = blocksOf('production', 'Go live');
@@ -125,10 +125,10 @@ test('with the three lines of the README', async (t) => {
   await chatAndRestore(t, new Site(`https://${host}`, proxy.read(ca)));
 });
 
-test('in a rehearsal, Caddy does not try to change the trust store', async (t) => {
+test('in a rehearsal, Caddy needs no low port, and does not try to change the trust store', async (t) => {
   const server = new Server();
   await server.start(t, startNode.replace(host, 'localhost:8443')).says('is ready');
-  const caddy = server.start(t, `env ${blocksOf('production', 'Rehearse without a public name')[0]}`, true);
+  const caddy = server.start(t, `env ${blocksOf('production', 'Rehearse without a public name')[0]}`);
   await caddy.says('certificate obtained successfully');
   await caddy.says('trust store installation disabled');
   const site = new Site('https://localhost:8443', server.read(ca));
@@ -139,8 +139,8 @@ test('in a rehearsal, Caddy does not try to change the trust store', async (t) =
 test('behind nginx below a path', async (t) => {
   const proxy = new Server();
   const site = new Site(`https://${host}/chat`, proxy.makeCertificate());
-  const [belowPath] = /^sed .*location.*'/m.exec(blocksOf('nginx', 'Serve below a path')[0]);
-  const file = proxy.run(`cp jindou/share/doc/jindou/configs/deploy/nginx.conf site; ${belowPath} site; cat site`)
+  const [belowPath] = blocksOf('nginx', 'Serve below a path', current, 'nginx');
+  const file = withNginxLine(proxy.read('jindou/share/doc/jindou/configs/deploy/nginx.conf'), belowPath)
     .replaceAll('/etc/letsencrypt/live/chat.example.com', proxy.home).replaceAll('chat.example.com', host);
   proxy.start(t, `nginx ${configureNginx(proxy.home, file).join(' ')}`, true);
   await chatAndRestore(t, site, { flags: `--node.public-url=${site.url}` });

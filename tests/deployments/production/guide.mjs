@@ -37,13 +37,16 @@ export const spansOf = (page, heading, mark, sources = current) =>
   [...sectionOf(page, heading, sources).split('\n').find((x) => x.includes(mark))
     .matchAll(/`(.+?)`/g)].map((x) => x[1]);
 
-/** Returns a Caddyfile with a line of the manual. The file must have that line, apart from its value. */
-export function withCaddyLine(file, line) {
-  const shapeOf = (text) => text.trim().replace(/:[^}]*/, '');
+/** Returns a file with a line of the manual. The file must have that line, apart from its `value`. */
+function withLine(file, line, value) {
+  const shapeOf = (text) => text.trim().replace(value, '');
   const found = file.split('\n').filter((x) => shapeOf(x) === shapeOf(line));
-  assert.equal(found.length, 1, `lines of the Caddyfile like ${line}`);
-  return file.replace(found[0].trim(), () => line.trim());
+  assert.equal(found.length, 1, `lines of the file like ${line}`);
+  return file.split('\n').map((x) => (x === found[0] ? line.trim() : x)).join('\n');
 }
+
+export const withCaddyLine = (file, line) => withLine(file, line, /:[^}]*/);
+export const withNginxLine = (file, line) => withLine(file, line, / \S+(?=;$| \{$)/);
 
 /** Returns the code spans in a row of the table that says how to leave the shipped bucket. */
 export const bucketSpans = (row) => spansOf('CHANGELOG', 'Leave the bucket', row);

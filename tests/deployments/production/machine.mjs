@@ -28,9 +28,18 @@ export class Machine extends Container {
       export SSL_CERT_FILE=/etc/letsencrypt/live/${host}/fullchain.pem\n${blocks.join('\n')}`);
   }
 
-  /** Follows sections of a page, and returns the site. */
+  /** Changes a file, as a reader does in an editor. It keeps the owner and the mode. */
+  async edit(path, change) {
+    await this.must('sh', '-c', 'printf "%s\\n" "$1" >"$0"', path, change(await this.must('cat', path)));
+  }
+
+  /** Follows sections of a page that have only commands, and returns the site. */
   async follow(page, headings, sources) {
     await this.shell(...headings.flatMap((x) => blocksOf(page, x, sources)));
+    return this.site();
+  }
+
+  async site() {
     const site = new Site(`https://${host}`, await this.shell('cat "$SSL_CERT_FILE"'));
     await this.until(() => site.request('GET', '/').catch(() => false), 'the reload of nginx');
     return site;

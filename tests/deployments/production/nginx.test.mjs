@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { blocksOf, host, linksIn } from './guide.mjs';
+import { withOptions } from '../year/manual.mjs';
+import { blocksOf, current, host, linksIn, withNginxLine } from './guide.mjs';
 import { Machine } from './machine.mjs';
 import { publicPortsIn, Site, uploadHasBegun } from './site.mjs';
 
@@ -10,12 +11,28 @@ let machine;
 let site;
 let tokens;
 const photos = [];
+const siteFile = '/etc/nginx/conf.d/jindou.conf';
 
-const loginLinks = async () => linksIn(await machine.shell(...blocksOf('nginx', 'Log in')));
+const steps = (heading, language) => blocksOf('nginx', heading, current, language);
+const loginLinks = async () => linksIn(await machine.shell(...steps('Log in')));
+const editOptions = (heading) => machine.edit('/etc/jindou/node.conf', (x) => withOptions(x, steps(heading, 'ini')[0]));
+const editNginx = (path, heading) => machine.edit(path, (x) => withNginxLine(x, steps(heading, 'nginx')[0]));
+
+/** Gets a certificate, and configures nginx. */
+async function startNginx() {
+  const [copy, reload] = steps('Configure nginx');
+  await machine.shell(...steps('Get a certificate'), copy);
+  await machine.edit(siteFile, (x) => x.replaceAll('chat.example.com', host));
+  await editNginx('/etc/nginx/nginx.conf', 'Configure nginx');
+  await machine.shell(reload);
+  site = await machine.site();
+}
 
 before(async () => {
   machine = await Machine.start('test-machine');
-  site = await machine.follow('nginx', ['Get a certificate', 'Configure the node', 'Configure nginx']);
+  await editOptions('Configure the node');
+  await machine.shell(...steps('Configure the node'));
+  await startNginx();
   tokens = await machine.signTokens();
 });
 
@@ -36,9 +53,10 @@ test('the manager API and the signer are not published', async () => {
 });
 
 test('moderators get the console, and only a listed back end gets the manager API', async () => {
-  const [moderators, manager] = blocksOf('nginx', 'Publish more');
+  const [moderators, manager] = steps('Publish more');
   const token = await machine.must('cat', '/var/lib/jindou/manager.token');
   const becomes = (status) => machine.until(async () => await site.managerStatus(token) === status, `${status}`);
+  await editOptions('Publish more');
   await machine.shell(moderators, manager);
   await becomes(403);
   assert.equal((await site.request('GET', '/console/')).status, 200);
@@ -74,7 +92,7 @@ test('after the loss of the machine, an empty one shows the photo', async (t) =>
   await machine.remove();
   machine = await Machine.start('test-machine');
   await machine.shell(...offSite('Restore on an empty machine'));
-  site = await machine.follow('nginx', ['Get a certificate', 'Configure nginx']);
+  await startNginx();
   tokens = await machine.signTokens();
   await site.showsOldAndNewPhotos(t, tokens, photos);
 });
@@ -83,7 +101,9 @@ test('nginx streams a file of the largest size to the node', () =>
   site.checkLargeUpload(tokens[0], () => uploadHasBegun(machine)));
 
 test('the service moves below a path', async (t) => {
-  await machine.shell(...blocksOf('nginx', 'Serve below a path'));
+  await editOptions('Serve below a path');
+  await editNginx(siteFile, 'Serve below a path');
+  await machine.shell(...steps('Serve below a path'));
   site = new Site(`https://${host}/chat`, site.ca);
   await machine.until(async () => (await site.request('GET', `${site.origin}/demo/`)).status === 404, 'the reload');
   const [, bob] = await site.openTabs(t, await loginLinks());

@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { eventually } from '../../e2e/support/node_process.mjs';
-import { takeProcedure } from './manual.mjs';
+import { takeProcedure, withOptions } from './manual.mjs';
 
 /** Waits up to four minutes for `probe` to return true. An exception counts as false. */
 export const until = (what, probe) => eventually(async () =>
@@ -56,22 +56,10 @@ export class Machine {
     return text;
   }
 
-  /**
-   * Appends a section to node.conf. The node rejects an option that is set twice, so
-   * earlier lines with the same keys in that section are removed.
-   */
+  /** Appends a section to node.conf. */
   configure(lines) {
     const path = `${this.root}/etc/jindou/node.conf`;
-    const keyOf = (line) => /^[\w-]+(?= =)/.exec(line)?.[0];
-    const [section, ...options] = lines.trim().split('\n');
-    const keys = options.map(keyOf).filter(Boolean);
-    let current;
-    const kept = readFileSync(path, 'utf8').split('\n').filter((line) => {
-      if (line.startsWith('['))
-        current = line;
-      return current !== section || !keys.includes(keyOf(line));
-    });
-    writeFileSync(path, [...kept, section, ...options, ''].join('\n'));
+    writeFileSync(path, withOptions(readFileSync(path, 'utf8'), lines));
   }
 
   /** Follows all steps of one procedure of the manual, named "page: heading". */

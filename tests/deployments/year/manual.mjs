@@ -54,3 +54,20 @@ export function takeProcedure(name) {
   unfollowed.delete(name);
   return found[0].blocks;
 }
+
+/**
+ * Returns a node.conf with a further section. The node rejects an option that is set twice, so
+ * earlier lines with the same keys in that section are removed.
+ */
+export function withOptions(file, lines) {
+  const keyOf = (line) => /^[\w-]+(?= =)/.exec(line)?.[0];
+  const [section, ...options] = lines.trim().split('\n');
+  const keys = options.map(keyOf).filter(Boolean);
+  let current;
+  const kept = file.split('\n').filter((line) => {
+    if (line.startsWith('['))
+      current = line;
+    return current !== section || !keys.includes(keyOf(line));
+  });
+  return [...kept, section, ...options, ''].join('\n');
+}
