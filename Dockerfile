@@ -7,7 +7,14 @@
 #
 # A release has this file without the sources. There, the first two commands need
 # `--build-context package=FOLDER`, with the folder of the release.
-# That page also describes the arguments BASE_IMAGE, APT_MIRROR, NPM_REGISTRY and JOBS.
+#
+# Each command takes `--build-arg NAME=VALUE`:
+#
+#   BASE_IMAGE    An image of Debian 12 or 13. A prebuilt jindou package must be for the same version.
+#   APT_MIRROR    A mirror of Debian that also has debian-security. Use http://, because the base
+#                 image has no root certificates.
+#   NPM_REGISTRY  A mirror of the npm registry.
+#   JOBS          The number of compilers that run at once. Allow 2.2 GB of memory for each.
 
 ARG BASE_IMAGE=debian:12-slim
 

@@ -1,7 +1,12 @@
-# Three nodes on one machine. See docs/get-started/installation.md.
+# Three nodes on one machine. They tolerate the loss of one container.
 #
 #   echo "MANAGER_TOKEN=$(openssl rand -hex 32)" >>configs/docker/.env
 #   docker compose -f configs/docker/compose.cluster.yaml up -d --wait
+#   docker compose -f configs/docker/compose.cluster.yaml exec node-1 jindou-shell -e nodes
+#
+# The first node publishes the ports 5101 (TCP), 5201 (WebSocket), 5011 (manager API) and 5311
+# (monitor). The other nodes use the next numbers. The links between the nodes have no TLS, so
+# attach no other container to their network `peers`.
 name: jindou-cluster
 
 x-node: &node
