@@ -60,8 +60,8 @@ struct history {
   /// So many have expired behind all of `own_above`, `own_seq` and `hidden_to`,
   /// up to the newest seq of the page. Only with `own_of`.
   message_seq expired_unread = 0;
-  /// So many of the other messages there count as read: system lines, and the
-  /// messages of `own_of` with `keeps_unread`.
+  /// So many of the other messages there count as read: system lines, quiet
+  /// presses, and the messages of `own_of` with `keeps_unread`.
   message_seq quiet_lines = 0;
   /// The channel's last reaction number, and its last message that can mention
   /// anybody. While they are 0, no reactions or mentions need to be read.
@@ -72,6 +72,8 @@ struct history {
   message_seq own_kept_seq = 0;
   /// `own_of` is an observer of the group.
   bool observes = false;
+  /// `own_of` is one, and the group has `alert_observers`.
+  bool alerted = false;
   /// The label list of the group. Only with `own_of`.
   std::string labels = {};
   /// While it is false, no threads need to be read.

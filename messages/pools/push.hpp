@@ -26,6 +26,9 @@ struct push_item {
   std::string stream_no = {};
   /// Null unless it is a stored command.
   read_mark_ptr mark = {};
+  /// For a quiet press, the `sender_digest` of the only user for whom it is
+  /// unread. Otherwise 0.
+  std::uint64_t card_sender = 0;
 };
 
 /// The fields of an EVENT.

@@ -2,6 +2,7 @@
 
 #include "messages/files/file_tables.hpp"
 #include "messages/reminders/reminder_tables.hpp"
+#include "messages/tables/alert_tables.hpp"
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/command_tables.hpp"
 #include "messages/tables/declaration.hpp"
@@ -24,6 +25,7 @@
 #include "messages/tables/receipt_tables.hpp"
 #include "messages/tables/report_tables.hpp"
 #include "messages/tables/social_tables.hpp"
+#include "messages/tables/staff_row.hpp"
 #include "messages/tables/upload_row.hpp"
 #include "messages/threads/card_tables.hpp"
 #include "messages/threads/thread_tables.hpp"
@@ -72,7 +74,8 @@ using feature_tables = table_list<
   silence_by_user_row, kept_unread_row, draft_reply_row, observer_row,
   group_labels_row, erased_group_row, thread_reply_row, thread_row,
   reply_root_row, first_press_row, card_row, card_clue_row, press_row,
-  outdated_press_row, promotion_row>;
+  outdated_press_row, promotion_row, alert_row, announcement_row, press_run_row,
+  staff_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -128,7 +128,13 @@ std::optional<card_digests> digests_of_card(const command::append_message& x) {
     return std::nullopt;
   card_digester reader;
   wire::read_json(x.payload, reader);
-  return reader.finish(*buttons);
+  auto res = reader.finish(*buttons);
+  res.sender = sender_digest(x.from_uid);
+  return res;
+}
+
+std::uint64_t sender_digest(std::string_view uid) {
+  return (hash_of_user(uid) >> 1) | 1;
 }
 
 std::uint32_t quote_digest(std::string_view text) {

@@ -29,6 +29,8 @@ struct card_digests {
   /// The `quote_digest` of that member.
   std::uint32_t quote = 0;
   std::vector<button_digests> buttons = {};
+  /// The `sender_digest`.
+  std::uint64_t sender = 0;
 };
 
 /// Returns nothing if `x` is no card.
@@ -37,6 +39,11 @@ std::optional<card_digests> digests_of_card(const command::append_message& x);
 /// Returns the digest of the first 200 characters, which is what a reply
 /// quotes. It is 0 only for an empty text.
 std::uint32_t quote_digest(std::string_view text);
+
+/// Returns the number that stands for the sender of a card, so that an erasure
+/// finds no uid in its rows.
+/// Shape: it is positive, also as a signed number.
+std::uint64_t sender_digest(std::string_view uid);
 
 /// Combines two digests.
 /// Shape: the result is positive, also as a signed number.

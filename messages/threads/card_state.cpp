@@ -13,7 +13,7 @@ namespace {
 /// The order is written to disk, so never change it.
 void visit_card_numbers(auto& x, auto&& f) {
   f(x.version, x.payload, x.text, x.quote, x.text_version);
-  f(x.first, x.first_choice, x.judged_after);
+  f(x.first, x.first_choice, x.judged_after, x.sender);
 }
 
 void visit_button_numbers(auto& x, auto&& f) {
@@ -151,6 +151,7 @@ void card_state::edit(const card_edit& x) {
   payload = x.card.payload;
   text = x.card.text;
   quote = x.card.quote;
+  sender = x.card.sender;
   if (!counts(first_choice, first))
     first = first_choice = 0;
 }
@@ -182,11 +183,15 @@ press_judgement card_state::judge(std::uint64_t choice,
   return res;
 }
 
+std::uint64_t label_clue(std::uint64_t choice, std::uint32_t label) {
+  return joined_digest(choice, label);
+}
+
 std::vector<std::uint64_t>
 clues_of_press(std::uint64_t choice, std::uint32_t label, std::uint32_t quote) {
   std::vector<std::uint64_t> res{choice};
   if (label != 0)
-    res.push_back(joined_digest(choice, label));
+    res.push_back(label_clue(choice, label));
   if (quote != 0)
     res.push_back(joined_digest(choice, std::uint64_t{quote} << 32));
   return res;

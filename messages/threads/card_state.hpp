@@ -75,6 +75,8 @@ struct card_state {
   /// Each press after this message has a `press_row`.
   message_seq judged_after = 0;
   std::vector<button_state> buttons = {};
+  /// The `sender_digest`.
+  std::uint64_t sender = 0;
 
   /// Returns the state of a card whose earlier versions are not known.
   static card_state of(const card_digests& card, std::uint32_t version,
@@ -107,6 +109,9 @@ struct card_state {
                         const command::message_details& press,
                         std::span<const card_clue> earlier) const;
 };
+
+/// Returns the clue that a button has shown a label.
+std::uint64_t label_clue(std::uint64_t choice, std::uint32_t label);
 
 /// Returns the clues to what the user saw. The first is the id alone.
 std::vector<std::uint64_t>

@@ -75,6 +75,8 @@ command::message_details details_of_press(const command::append_message& x,
     res.flags |= history_since_join;
   if (!reads_alike_everywhere(x.payload, claim))
     res.flags |= unreadable;
+  if (claim.has_other_content)
+    res.flags |= other_content;
   return res;
 }
 

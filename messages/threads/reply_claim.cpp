@@ -26,6 +26,9 @@ Number claimed_number(std::string_view digits) {
 constexpr std::size_t usual_number_bytes_max = 100;
 constexpr std::size_t usual_depth_max = 32;
 
+/// A label has 80 characters of up to four bytes.
+constexpr std::size_t pressed_label_bytes_max = 320;
+
 std::uint32_t claimed_version(std::string_view digits) {
   std::uint32_t res = 0;
   const auto* end = digits.data() + digits.size();
@@ -40,6 +43,7 @@ public:
     if (read.is != wire::json_extent::verdict::good)
       return {};
     found_.link.choice = choice_;
+    found_.has_other_content = !is_text_ || !is_short_;
     if (found_.link.parent_seq == 0 || found_.link.parent_id == 0)
       found_.link = {};
     return std::move(found_);
@@ -63,10 +67,14 @@ public:
       found_.link.parent_seq = claimed_number<std::uint32_t>(digits);
     else if (next_ == member::id)
       found_.link.parent_id = claimed_number<message_id>(digits);
+    else if (next_ == member::type)
+      is_text_ = digits == "1";
     return true;
   }
 
   bool text(std::string_view x) override {
+    if (next_ == member::label)
+      is_short_ = x.size() <= pressed_label_bytes_max;
     if (next_ == member::id)
       found_.link.parent_id = claimed_number<message_id>(x);
     else if (next_ == member::uid && x.size() <= limits::name_bytes_max)
@@ -121,7 +129,8 @@ private:
     choice,
     version,
     label,
-    quote
+    quote,
+    type
   };
 
   static member member_of_reply(std::string_view name) {
@@ -147,6 +156,10 @@ private:
       next_ = member::version;
     } else if (x == "content") {
       next_ = member::label;
+      is_short_ = false;
+    } else if (x == "type") {
+      next_ = member::type;
+      is_text_ = false;
     }
   }
 
@@ -155,6 +168,8 @@ private:
   std::size_t depth_ = 0;
   bool in_reply_ = false;
   bool in_quote_ = false;
+  bool is_text_ = false;
+  bool is_short_ = false;
   member next_ = member::other;
 };
 

@@ -32,6 +32,8 @@ struct reply_claim {
   /// True if a number is so long, or the nesting so deep, that the parsers of
   /// some languages fail.
   bool is_unusual = false;
+  /// True unless the payload is a text whose `content` is as short as a label.
+  bool has_other_content = false;
 };
 
 /// Reads a payload that is a JSON object. It ignores values of other types.

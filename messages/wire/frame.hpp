@@ -135,6 +135,7 @@ struct recv_frame {
   std::string_view topic;     // topic bit
   std::string_view payload;
   bool keeps_unread = false; // only in JSON-RPC
+  bool quiet = false;        // only in JSON-RPC
 
   friend bool operator==(const recv_frame&, const recv_frame&) = default;
 };

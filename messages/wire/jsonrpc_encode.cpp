@@ -12,7 +12,8 @@ namespace {
 // The order of the members is that of the original; members of no value are
 // left out where it leaves them out.
 
-void write_header(json_writer& w, header_flags f, bool keeps_unread = false) {
+void write_header(json_writer& w, header_flags f, bool keeps_unread = false,
+                  bool quiet = false) {
   w.open("header");
   if (f.no_persist)
     w.truth("noPersist");
@@ -24,6 +25,8 @@ void write_header(json_writer& w, header_flags f, bool keeps_unread = false) {
     w.truth("dup");
   if (keeps_unread)
     w.truth("keepUnread");
+  if (quiet)
+    w.truth("quiet");
   w.close();
 }
 
@@ -87,7 +90,7 @@ void add_members(json_writer&, const pong_frame&) {
 
 void add_members(json_writer& w, const recv_frame& f) {
   // Some clients need the header even if it is empty.
-  write_header(w, f.flags, f.keeps_unread);
+  write_header(w, f.flags, f.keeps_unread, f.quiet);
   add_setting(w, f.setting);
   add_text(w, "msgKey", f.msg_key);
   add_number(w, "expire", f.expire);

@@ -140,10 +140,11 @@ shared_bytes cut(const mutable_block& block,
   return {block, block->data() + begin, ends[i] - begin};
 }
 
-void push_record(push_content& out, shared_bytes record, message_seq seq,
-                 std::uint64_t time, connection_id origin) {
+void push_record(push_content& out, shared_bytes record,
+                 const command::applied& as, connection_id origin) {
   if (auto body = command::decode_append(record.span()))
-    add_item(out, {std::move(record), *body, seq, time}, origin);
+    add_item(out, {std::move(record), *body, as.seq, as.time}, origin,
+             as.card_sender);
 }
 
 } // namespace
@@ -285,16 +286,16 @@ std::shared_ptr<push_content> distribution::content(std::int64_t now_ms) const {
   auto pushed_already = came_as_news && !receivers;
   for (bool in_log : is_stored) {
     if (!in_log) {
-      push_record(*res, cut(live, live_ends, passing++), 0,
-                  static_cast<std::uint64_t>(now_ms), origin);
+      push_record(*res, cut(live, live_ends, passing++),
+                  {.time = static_cast<std::uint64_t>(now_ms)}, origin);
       continue;
     }
     auto i = stored++;
     if (pushed_already || results.empty() || results[i].error != errc::none
         || results[i].duplicate)
       continue;
-    push_record(*res, applied->entries.get()[first + i].record, results[i].seq,
-                results[i].time, origin);
+    push_record(*res, applied->entries.get()[first + i].record, results[i],
+                origin);
   }
   return res->items.empty() ? nullptr : res;
 }

@@ -2,6 +2,7 @@
 
 #include "actors/sessions/frame_encoder.hpp"
 #include "actors/sessions/recv_memory.hpp"
+#include "messages/threads/card_digests.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -21,6 +22,10 @@ bool suits_group_cipher(const push_content& x) {
   return x.channel.type != channel_type::person && bytes <= grouped_bytes_max;
 }
 
+bool has_sent_pressed_card(std::string_view uid, const push_item& x) {
+  return x.card_sender != 0 && x.card_sender == sender_digest(uid);
+}
+
 } // namespace
 
 wire::recv_frame recv_for(const push_content& content, const push_item& item,
@@ -28,7 +33,8 @@ wire::recv_frame recv_for(const push_content& content, const push_item& item,
   auto& body = item.stored.body;
   wire::recv_frame f;
   f.flags = wire::flags_of(static_cast<std::uint8_t>(body.flags & 0x7));
-  if (receiver == body.from_uid)
+  f.quiet = item.card_sender != 0 && !has_sent_pressed_card(receiver, item);
+  if (receiver == body.from_uid || f.quiet)
     f.flags.red_dot = false;
   f.keeps_unread = (body.flags & command::append_flags::keeps_unread) != 0;
   f.setting = body.setting;
@@ -102,7 +108,8 @@ bool recv_writer::is_as_for_others(std::string_view receiver,
   if (content_->channel.type == channel_type::person)
     return false; // named after the other end
   for (auto& item : content_->items)
-    if (item.origin == to.id() || item.stored.body.from_uid == receiver)
+    if (item.origin == to.id() || item.stored.body.from_uid == receiver
+        || has_sent_pressed_card(receiver, item))
       return false;
   return true;
 }

@@ -92,6 +92,8 @@ constexpr std::uint16_t names_version = 16;
 constexpr std::uint16_t history_since_join = 32;
 /// Other JSON parsers could reject the press, or read something else.
 constexpr std::uint16_t unreadable = 64;
+/// The press has another type than a text, or a longer text than any label.
+constexpr std::uint16_t other_content = 128;
 } // namespace detail_flags
 
 /// What the proposer has found in a payload or in its options. The replicas
@@ -228,6 +230,9 @@ constexpr std::uint32_t banned_by_moderator = 1'024;
 constexpr std::uint32_t frozen = 2'048;
 /// The group has observers. Without this flag, no code looks for one.
 constexpr std::uint32_t observed = 16'384;
+/// The observers get unread counts, pushes and reminders. Only `alerts_put`
+/// changes this flag, and no channel actor caches it.
+constexpr std::uint32_t alerts_observers = 131'072;
 /// The group has labels, so the reads of other groups need not look for any.
 constexpr std::uint32_t labelled = 4'096;
 
@@ -284,11 +289,17 @@ struct applied {
   /// the sequence number within the stream.
   std::uint32_t changed = 0;
   stream_status stream = stream_status::none;
+  /// True if the command has also changed the notes of its group. It is not
+  /// part of the digest.
+  bool changes_notes = false;
   /// For a stream delta, the bytes of text that come before it.
   std::uint32_t text_offset = 0;
   /// For a `channel_put`, the flags that it has replaced. They are not part of
   /// the digest, so they need no feature level.
   std::uint32_t replaced_flags = 0;
+  /// For a quiet press, that of its `press_run_row`. It is not part of the
+  /// digest either.
+  std::uint64_t card_sender = 0;
 
   friend bool operator==(const applied&, const applied&) = default;
 };

@@ -63,7 +63,7 @@ result<void> add_unread(state& in, channel& of, const std::string& uid,
     return unread.error();
   to.last_seq = of.head.last_seq;
   to.unread = *unread;
-  const auto archived = stays_archived(in, of, to.view);
+  const auto archived = stays_archived(in, of, uid, to.view);
   if (!archived)
     return archived.error();
   to.archived = to.archived || *archived;

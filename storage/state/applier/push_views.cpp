@@ -5,14 +5,15 @@
 #include "messages/tables/push_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
-#include "storage/state/formats/line_runs.hpp"
+#include "storage/state/formats/own_messages.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/push_reads.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/reads/table_reads.hpp"
+#include "storage/state/reads/unread_reads.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -97,6 +98,35 @@ result<void> add_current_emojis(const push_question& x, state& of,
   return {};
 }
 
+/// Returns the last message before the membership or the observation.
+result<message_seq> alerted_after(state& of, const channel_key& chat,
+                                  const std::string& uid,
+                                  const alert_place& place) {
+  return place.observes_after ? result<message_seq>{*place.observes_after}
+                              : joined_after(of, chat, uid);
+}
+
+/// A read position normally begins at the join, and then no row is read.
+bool needs_announcement(const push_question& x, const push_facts& facts) {
+  return facts.error == errc::none && facts.may_read
+         && (facts.read_to < facts.joined_after
+             || std::ranges::any_of(
+               x.items,
+               [&facts](const auto& one) {
+                 return one.seq <= facts.joined_after;
+               }));
+}
+
+result<void> add_announced_history(const push_question& x, state& of,
+                                   push_facts& to) {
+  const auto announced = is_announced(of, x.channel, x.uid, to.joined_after);
+  if (!announced)
+    return announced.error();
+  if (*announced)
+    to.joined_after = 0;
+  return {};
+}
+
 result<void> add_membership_facts(const push_question& x, state& of,
                                   push_facts& to) {
   const auto found = of.channels().find(x.channel.type, x.channel.id);
@@ -104,11 +134,12 @@ result<void> add_membership_facts(const push_question& x, state& of,
     return found.error();
   if (*found == nullptr)
     return {};
-  const auto reader = takes_part(of, x.channel, *found, x.uid);
-  if (!reader)
-    return reader.error();
-  to.may_read = *reader;
-  const auto joined = joined_after(of, x.channel, x.uid);
+  const auto place = alert_place_of(of, **found, x.uid);
+  if (!place)
+    return place.error();
+  to.may_read = place->is_alerted;
+  to.only_observes = place->only_observes;
+  const auto joined = alerted_after(of, x.channel, x.uid, *place);
   if (!joined)
     return joined.error();
   to.joined_after = *joined;
@@ -143,7 +174,8 @@ bool is_with_erased_peer(const push_question& x, served_replicas& replicas) {
   return erased && *erased;
 }
 
-push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
+push_facts push_facts_for(const push_question& x, served_replicas& replicas,
+                          listing_rules rules) {
   push_facts res;
   res.items.resize(x.items.size());
   const auto add_from = [&](data_owner owner, auto* add) {
@@ -155,6 +187,8 @@ push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
   add_from(data_owner::channel(channel_type::person, x.uid),
            add_ban_and_blocks);
   add_from(data_owner::channel(x.channel), add_membership_facts);
+  if (!rules.since_join && needs_announcement(x, res))
+    add_from(data_owner::channel(x.channel), add_announced_history);
   res.erased = res.erased || is_with_erased_peer(x, replicas);
   return res;
 }
@@ -167,24 +201,12 @@ result<message_seq> nothing_unread_to(state& of, channel& in,
   auto answered = answered_to(of, in, uid, read_to);
   if (!answered || !rules.since_join)
     return answered;
-  const auto joined = joined_after(of, in.row.key, uid);
+  const auto place
+    = alerts_observers(in.row) ? alert_place_of(of, in, uid) : alert_place{};
+  if (!place)
+    return place.error();
+  const auto joined = alerted_after(of, in.row.key, uid, *place);
   return joined ? std::max(*answered, *joined) : joined;
-}
-
-/// Shape: `newest` is readable.
-result<bool> has_unread(state& of, channel& in, const std::string& uid,
-                        message_seq read_to, message_seq newest) {
-  if (newest <= read_to)
-    return false;
-  const auto own = own_messages_of(of, in, uid, read_to);
-  if (!own)
-    return own.error();
-  const auto last = line_runs{of, in.row}.skip_back(newest);
-  if (!last || (*last == newest && own->kept.empty()))
-    return last ? result<bool>{true} : last.error();
-  const auto count = readable_seqs{of, in, nullptr}.count_unread(
-    std::max<message_seq>(read_to, in.row.hidden_to), newest, *own);
-  return count ? result<bool>{*count > 0} : count.error();
 }
 
 /// Returns nothing for a chat that the user's list does not show. `counts` does
@@ -205,12 +227,12 @@ result<std::optional<badge_chat>> listed_chat_of(state& of,
   const auto found = of.channels().find(x.channel.type, x.channel.id);
   if (!found)
     return found.error();
-  const auto reader = takes_part(of, x.channel, *found, uid);
-  if (!reader)
-    return reader.error();
-  if (!*reader)
+  const auto place = alert_place_of(of, **found, uid);
+  if (!place)
+    return place.error();
+  if (!place->is_alerted)
     return res;
-  const auto archived = stays_archived(of, **found, x);
+  const auto archived = stays_archived(of, **found, uid, x);
   if (!archived)
     return archived.error();
   if (*archived || (end->newest() <= x.read_to && !is_marked_unread(x, 0)))
@@ -275,7 +297,7 @@ push_view_of(const fetch_push_facts& what, served_replicas& replicas,
              listing_rules rules) {
   const auto held = replicas.hold();
   auto res = replicas.each(what.questions, [&](const push_question& x) {
-    auto facts = push_facts_for(x, replicas);
+    auto facts = push_facts_for(x, replicas, rules);
     if (!x.with_count || facts.muted || facts.error != errc::none)
       return facts;
     const auto chat

@@ -1,6 +1,5 @@
 #include "storage/state/formats/line_runs.hpp"
 
-#include "messages/tables/line_run_row.hpp"
 #include "messages/users/group_line_type.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/feature_mark.hpp"
@@ -11,10 +10,29 @@ namespace jindou::storage {
 
 namespace {
 
+using keyed::counted_runs_max;
 using keyed::line_run_row;
+using keyed::press_run_row;
 
-/// The applier reads so many rows in well under a millisecond.
-constexpr std::size_t counted_runs_max = 256;
+/// Counts the messages of `runs` above `after` up to `last` that still exist.
+template <class Run>
+result<message_seq> count_in_runs(const result<std::vector<Run>>& runs,
+                                  expired_seqs& expired, message_seq after,
+                                  message_seq last) {
+  if (!runs)
+    return runs.error();
+  message_seq res = 0;
+  for (const auto& x : *runs) {
+    if (x.first > last)
+      break;
+    const auto to = expired.kept_to(std::min(x.last, last));
+    const auto from = to ? expired.kept_to(std::max(x.first - 1, after)) : to;
+    if (!from)
+      return from;
+    res += *to - std::min(*from, *to);
+  }
+  return res;
+}
 
 } // namespace
 
@@ -23,6 +41,11 @@ result<bool> line_runs::can_exist() const {
   if (of_.key.type == channel_type::person && level >= seventh_feature_level)
     return has_feature_mark(in_, of_.key);
   return of_.key.type == channel_type::group && level >= sixth_feature_level;
+}
+
+bool line_runs::can_have_presses() const {
+  return of_.key.type == channel_type::group
+         && in_.mark().feature_level >= eighth_feature_level;
 }
 
 bool line_runs::takes(const command::append_message& x) const {
@@ -40,6 +63,45 @@ result<void> line_runs::add(message_seq seq, const command::append_message& x) {
   if (of_.key.type == channel_type::person)
     if (auto done = add_feature_mark(in_, of_.key); !done)
       return done;
+  return extend(seq);
+}
+
+result<void> line_runs::add_press(message_seq seq, std::uint64_t card_sender) {
+  const auto before = in_.rows().find<press_run_row>(of_.key, seq - 1);
+  if (!before)
+    return before.error();
+  press_run_row run{of_.key, seq, seq, card_sender};
+  if (const auto& x = *before; x && x->card_sender == card_sender) {
+    run.first = x->first;
+    in_.rows().drop<press_run_row>(of_.key, seq - 1);
+  }
+  in_.rows().put(run);
+  return extend(seq);
+}
+
+result<std::uint64_t> line_runs::card_sender_of(message_seq seq) {
+  if (!can_have_presses())
+    return std::uint64_t{0};
+  const auto next
+    = in_.rows().list(rows_with<press_run_row>(of_.key).from(seq), 1);
+  if (!next)
+    return next.error();
+  return next->empty() || next->front().first > seq ? 0
+                                                    : next->front().card_sender;
+}
+
+result<std::vector<press_run_row>>
+line_runs::presses_for_reader(message_seq after) {
+  if (reader_ == 0 || !can_have_presses())
+    return std::vector<press_run_row>{};
+  auto res = in_.rows().list(rows_with<press_run_row>(of_.key).after(after),
+                             counted_runs_max);
+  if (res)
+    std::erase_if(*res, [this](auto& x) { return x.card_sender != reader_; });
+  return res;
+}
+
+result<void> line_runs::extend(message_seq seq) {
   const auto before = in_.rows().find<line_run_row>(of_.key, seq - 1);
   if (!before)
     return before.error();
@@ -50,26 +112,20 @@ result<void> line_runs::add(message_seq seq, const command::append_message& x) {
 }
 
 result<message_seq> line_runs::count(message_seq after, message_seq last) {
-  message_seq res = 0;
   if (after >= last)
-    return res;
+    return message_seq{0};
   if (const auto any = can_exist(); !any || !*any)
-    return any ? result<message_seq>{res} : any.error();
-  const auto runs = in_.rows().list(
-    rows_with<line_run_row>(of_.key).after(after), counted_runs_max);
-  if (!runs)
-    return runs.error();
+    return any ? result<message_seq>{message_seq{0}} : any.error();
   expired_seqs expired{in_.rows(), of_};
-  for (const auto& x : *runs) {
-    if (x.first > last)
-      break;
-    const auto to = expired.kept_to(std::min(x.last, last));
-    const auto from = to ? expired.kept_to(std::max(x.first - 1, after)) : to;
-    if (!from)
-      return from;
-    res += *to - std::min(*from, *to);
-  }
-  return res;
+  const auto all = count_in_runs(
+    in_.rows().list(rows_with<line_run_row>(of_.key).after(after),
+                    counted_runs_max),
+    expired, after, last);
+  if (!all || *all == 0)
+    return all;
+  const auto unread
+    = count_in_runs(presses_for_reader(after), expired, after, last);
+  return unread ? *all - std::min(*all, *unread) : unread;
 }
 
 result<message_seq> line_runs::skip_back(message_seq seq) {
@@ -79,7 +135,16 @@ result<message_seq> line_runs::skip_back(message_seq seq) {
     = in_.rows().list(rows_with<line_run_row>(of_.key).from(seq), 1);
   if (!next)
     return next.error();
-  return next->empty() ? seq : std::min(seq, next->front().first - 1);
+  if (next->empty() || next->front().first > seq)
+    return seq;
+  auto res = next->front().first - 1;
+  const auto presses = presses_for_reader(res);
+  if (!presses)
+    return presses.error();
+  for (const auto& x : *presses)
+    if (x.first <= seq)
+      res = std::min(x.last, seq);
+  return res;
 }
 
 } // namespace jindou::storage

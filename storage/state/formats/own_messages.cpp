@@ -2,6 +2,7 @@
 
 #include "messages/basics/number_list.hpp"
 #include "messages/tables/kept_unread_row.hpp"
+#include "messages/threads/card_digests.hpp"
 
 #include <algorithm>
 #include <string>
@@ -33,16 +34,18 @@ result<own_messages> own_messages_of(state& in, channel& of,
   const auto last = in.channels().last_of(of, uid);
   if (!last)
     return last.error();
+  const auto sender = last->seq != 0 ? sender_digest(uid) : 0;
   if (!last->exact || last->seq <= above)
-    return own_messages{};
+    return own_messages{.sender = sender};
   if (!can_keep_unread(in))
-    return own_messages{last->seq};
+    return own_messages{last->seq, {}, sender};
   const auto row = in.rows().find<kept_unread_row>(of.row.key, uid);
   if (!row)
     return row.error();
   auto res = *row ? own_messages_in(**row) : own_messages{};
   if (res.kept.empty() || res.kept.back().last != last->seq)
-    return own_messages{last->seq};
+    res = {last->seq};
+  res.sender = sender;
   return res;
 }
 

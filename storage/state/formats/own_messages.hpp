@@ -2,6 +2,7 @@
 
 #include "storage/state/state.hpp"
 
+#include <cstdint>
 #include <string_view>
 #include <vector>
 
@@ -20,10 +21,14 @@ struct own_messages {
   message_seq answered_to = 0;
   /// The user's later messages, oldest first. They are not unread for the user.
   std::vector<run> kept = {};
+  /// The user's `sender_digest`. It is 0 if the user has sent no message at
+  /// all, and so no card.
+  std::uint64_t sender = 0;
 };
 
-/// The result is empty if the user has no message above `above`. A reader
-/// passes its read position, which saves a lookup. Errors: those of the tables.
+/// The result has only `sender` if the user has no message above `above`. A
+/// reader passes its read position, which saves a lookup.
+/// Errors: those of the tables.
 result<own_messages> own_messages_of(state& in, channel& of,
                                      std::string_view uid,
                                      message_seq above = 0);

@@ -2,6 +2,7 @@
 
 #include "messages/basics/hash.hpp"
 #include "messages/raft/feature_level.hpp"
+#include "messages/threads/card_digests.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
@@ -209,7 +210,8 @@ result<message_seq> view_of(const fetch_read_to& what, state& of,
   if (*found == nullptr)
     return message_seq{0};
   return readable_seqs{of, **found, lifetimes}.before_unread(
-    std::min(what.last, (*found)->head.last_seq), what.unread);
+    std::min(what.last, (*found)->head.last_seq), what.unread,
+    sender_digest(what.uid));
 }
 
 result<std::string> view_of(const fetch_note& what, state& of) {

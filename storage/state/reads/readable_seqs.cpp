@@ -94,7 +94,7 @@ result<message_seq> readable_seqs::before_newest(message_seq last,
 result<message_seq> readable_seqs::count_quiet(message_seq after,
                                                message_seq last,
                                                const own_messages& own) {
-  line_runs lines{in_, of_.row};
+  line_runs lines{in_, of_.row, own.sender};
   auto res = lines.count(after, last);
   for (auto x = own.kept.begin(); res && x != own.kept.end(); ++x) {
     const auto from = std::max(x->first - 1, after);
@@ -116,10 +116,11 @@ result<message_seq> readable_seqs::count_unread(message_seq after,
 }
 
 result<message_seq> readable_seqs::before_unread(message_seq last,
-                                                 message_seq n) {
+                                                 message_seq n,
+                                                 std::uint64_t reader) {
   // Each round goes back by as many messages as the last one has met lines.
   constexpr int rounds_max = 16;
-  line_runs lines{in_, of_.row};
+  line_runs lines{in_, of_.row, reader};
   auto res = before_newest(last, n);
   for (int i = 0; res && *res > of_.row.hidden_to && i < rounds_max; ++i) {
     const auto missing = lines.count(*res, last);

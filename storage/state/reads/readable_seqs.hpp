@@ -4,6 +4,8 @@
 #include "storage/state/formats/own_messages.hpp"
 #include "storage/state/reads/message_lifetimes.hpp"
 
+#include <cstdint>
+
 namespace jindou::storage {
 
 /// The sequence numbers of one channel that reads may return. A message is
@@ -37,8 +39,8 @@ public:
   /// Shape: `hidden_to <= after <= last`.
   result<message_seq> count(message_seq after, message_seq last);
 
-  /// Counts those among them that are not unread for a reader: the system lines
-  /// and the reader's `own` messages.
+  /// Counts those among them that are not unread for a reader: those of
+  /// `line_runs`, and the reader's `own` messages.
   result<message_seq> count_quiet(message_seq after, message_seq last,
                                   const own_messages& own);
 
@@ -47,8 +49,9 @@ public:
                                    const own_messages& own = {});
 
   /// Returns the read position that leaves `n` messages up to `last` unread,
-  /// or 0. It is as exact as `count_unread`.
-  result<message_seq> before_unread(message_seq last, message_seq n);
+  /// or 0. It is as exact as `count_unread`. `reader` is a `sender_digest`.
+  result<message_seq> before_unread(message_seq last, message_seq n,
+                                    std::uint64_t reader = 0);
 
 private:
   /// Returns the newest message up to `last` that has not expired, after

@@ -7,6 +7,7 @@
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/observer_row.hpp"
+#include "messages/threads/card_digests.hpp"
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
@@ -261,11 +262,12 @@ with_inbox_marks(state& in, const std::string& uid,
   return all;
 }
 
-result<bool> stays_archived(state& in, channel& of,
+result<bool> stays_archived(state& in, channel& of, std::string_view uid,
                             const conversation_view& x) {
   if (x.archived_until == 0)
     return false;
-  const auto last = line_runs{in, of.row}.skip_back(of.head.last_seq);
+  const auto last
+    = line_runs{in, of.row, sender_digest(uid)}.skip_back(of.head.last_seq);
   if (!last)
     return last.error();
   return is_archived(x, *last, false);

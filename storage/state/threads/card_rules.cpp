@@ -3,6 +3,8 @@
 #include "messages/threads/card.hpp"
 #include "messages/threads/card_state.hpp"
 #include "messages/threads/reply_claim.hpp"
+#include "messages/wire/frame.hpp"
+#include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 
@@ -20,9 +22,16 @@ using keyed::card_clue_row;
 using keyed::first_press_row;
 using maybe_card = std::optional<card_state>;
 
-/// A tally edits its card for each vote. Beyond this version, no new label or
-/// quote becomes a clue, so a press without a version is rejected more often.
+/// A tally edits its card for each vote. Beyond this version, no new quote
+/// becomes a clue, so a press without a version is rejected more often.
 constexpr std::uint32_t versions_with_clues_max = 100;
+
+/// The same for labels. A press is quiet only with a known label, and most
+/// voters see an earlier one.
+constexpr std::uint32_t versions_with_labels_max = 100'000;
+
+/// In a group up to this size, a press is news for everybody.
+constexpr std::uint64_t members_who_follow_presses_max = 10;
 
 bool judges_presses(state& in) {
   return in.mark().feature_level >= eighth_feature_level;
@@ -107,6 +116,15 @@ result<std::vector<card_clue>> find_clues(keyed_tables& rows,
   return res;
 }
 
+bool takes_new_clue(const card_state& old, std::uint64_t clue) {
+  const auto is_its_label = [clue](const button_state& x) {
+    return label_clue(x.choice, x.label) == clue;
+  };
+  return old.version <= versions_with_clues_max || old.find(clue) != nullptr
+         || (old.version <= versions_with_labels_max
+             && std::ranges::any_of(old.buttons, is_its_label));
+}
+
 /// Keeps the clues of a version that an edit replaces.
 result<void> keep_clues(keyed_tables& rows, const keyed::card_row& card,
                         const card_state& old) {
@@ -116,8 +134,7 @@ result<void> keep_clues(keyed_tables& rows, const keyed::card_row& card,
       return found.error();
     if (!found->empty())
       x = x.merged_with(found->front());
-    else if (old.version > versions_with_clues_max
-             && old.find(x.clue) == nullptr)
+    else if (!takes_new_clue(old, x.clue))
       continue;
     rows.put(card_clue_row{card.channel, card.seq, x.clue, x.offer, x.text});
   }
@@ -201,6 +218,50 @@ result<void> store_verdict(keyed_tables& rows, const keyed::press_row& x,
                           button->ended_to);
 }
 
+/// True if the valid press `x` shows only a label that its button has had.
+/// Otherwise a user could pass any message off as a press. As for a quiet line,
+/// a lifetime would make the unread counts wrong.
+result<bool> is_plain_press(keyed_tables& rows, const channel_key& channel,
+                            const command::append_message& x,
+                            const card_state& card) {
+  const auto* button = card.find(x.reply.choice);
+  if (button == nullptr || x.expire != 0 || !x.mentions.empty()
+      || !x.file_keys.empty() || (x.setting & wire::setting::stream) != 0
+      || (x.details.flags & command::detail_flags::other_content) != 0)
+    return false;
+  if (x.details.label == button->label)
+    return true;
+  return rows.has<card_clue_row>(channel, message_seq{x.reply.parent_seq},
+                                 label_clue(x.reply.choice, x.details.label));
+}
+
+/// The size of the group decides once, so that no count changes later.
+result<void> note_if_quiet(state& in, channel& of,
+                           const command::append_message& x,
+                           const card_state& card) {
+  constexpr auto members = static_cast<std::size_t>(command::list::subscriber);
+  if (of.row.key.type != channel_type::group
+      || of.row.counts[members] <= members_who_follow_presses_max)
+    return {};
+  const auto is_plain = is_plain_press(in.rows(), of.row.key, x, card);
+  if (!is_plain || !*is_plain)
+    return is_plain ? result<void>{} : is_plain.error();
+  return line_runs{in, of.row}.add_press(of.head.last_seq, card.sender);
+}
+
+/// Both are empty for a message that is gone.
+result<std::pair<std::string, message_seq>>
+sender_and_parent(state& in, channel& of, message_seq seq) {
+  std::pair<std::string, message_seq> res;
+  const auto rec = current_record(in, of, seq);
+  if (!rec)
+    return rec.error();
+  const auto& bytes = *rec;
+  if (const auto x = bytes ? intact_message(*bytes) : std::nullopt)
+    res = {std::string{x->from_uid}, x->reply.parent_seq};
+  return res;
+}
+
 } // namespace
 
 std::optional<command::append_message> intact_message(byte_span rec) {
@@ -260,10 +321,26 @@ result<void> add_press(state& in, channel& of, const command::append_message& x,
   const auto judged = judge_press(in, of, x, *card);
   if (!judged)
     return judged.error();
+  if (is_valid(judged->verdict))
+    if (auto done = note_if_quiet(in, of, x, *card); !done)
+      return done;
   return store_verdict(in.rows(),
                        {of.row.key, x.reply.parent_seq, seq, judged->verdict,
                         x.reply.choice, card->first, judged->seen_text},
                        std::string{x.from_uid}, *card);
+}
+
+result<std::optional<std::string>>
+sender_of_pressed_card(state& in, channel& of, message_seq press) {
+  using maybe_uid = std::optional<std::string>;
+  const auto digest = line_runs{in, of.row}.card_sender_of(press);
+  if (!digest || *digest == 0)
+    return digest ? result<maybe_uid>{maybe_uid{}} : digest.error();
+  const auto own = sender_and_parent(in, of, press);
+  const auto card = own ? sender_and_parent(in, of, own->second) : own;
+  if (!card)
+    return card.error();
+  return maybe_uid{card->first == well_known::system_uid ? "" : card->first};
 }
 
 } // namespace jindou::storage

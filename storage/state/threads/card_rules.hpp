@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 /// Stores the state of each card, and the verdict on each press. Below feature
 /// level 8, a press has no verdict, and counts if the card has its button.
@@ -26,5 +27,11 @@ result<void> edit_card(state& in, channel& of, message_seq seq,
 /// Shape: `parent` is the current record of the message that it answers.
 result<void> add_press(state& in, channel& of, const command::append_message& x,
                        byte_span parent);
+
+/// Returns nothing unless the message `press` is a quiet press. Otherwise
+/// returns the sender of its card, which is empty for the system account and
+/// for a card that is gone.
+result<std::optional<std::string>>
+sender_of_pressed_card(state& in, channel& of, message_seq press);
 
 } // namespace jindou::storage

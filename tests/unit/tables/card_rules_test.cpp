@@ -1,11 +1,14 @@
 #include "messages/tables/feature_tables.hpp"
 #include "messages/threads/card_state.hpp"
 #include "messages/threads/message_details.hpp"
+#include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/threads/card_rules.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 // Tests which presses of a card count.
 
@@ -90,6 +93,37 @@ struct card_world : revision_world {
   press_verdict press_quoting(const char* id, const std::string& text) {
     return send_press("ann", id, R"(,"payload":{"content":")" + text + "\"}}")
       .verdict;
+  }
+
+  void add_members(int count) {
+    std::vector<std::string> all(static_cast<std::size_t>(count));
+    for (auto& x : all)
+      x = "member" + std::to_string(--count);
+    run(command::members_add{a, command::list::subscriber, false, all});
+  }
+
+  /// Presses the button "y" as our client does. Returns the sequence number.
+  message_seq vote(const std::string& label = "Accept", int version = 0) {
+    return send_press("ann", "y",
+                      R"(},"type":1,"content":")" + label
+                        + R"(","card_version":)" + std::to_string(version))
+      .press;
+  }
+
+  storage::channel& group() {
+    return **node.replica().channels().find(a.type, a.id);
+  }
+
+  /// Counts what is unread after the card.
+  message_seq unread_for(const char* uid) {
+    auto& in = node.replica();
+    const auto own = *storage::own_messages_of(in, group(), uid, 1);
+    return *storage::readable_seqs{in, group(), nullptr}.count_unread(
+      1, group().head.last_seq, own);
+  }
+
+  std::optional<std::string> notified_of(message_seq press) {
+    return *storage::sender_of_pressed_card(node.replica(), group(), press);
   }
 
   card_state card() {
@@ -251,6 +285,46 @@ TEST_F(card_rules_test, keeps_its_rows_until_the_card_goes) {
   for (const auto* table :
        {"card", "card_clue", "press", "outdated_press", "first_press"})
     EXPECT_EQ(count(table), 0) << table;
+}
+
+TEST_F(card_rules_test, keeps_a_vote_in_one_row_until_retention_removes_it) {
+  add_members(11);
+  for (int i = 0; i < 5; ++i)
+    vote();
+  EXPECT_EQ(notified_of(vote("Rude")), std::nullopt);
+  EXPECT_EQ(notified_of(4), "shop");
+  node.state_checkpoint();
+  EXPECT_EQ(count("press_run") + count("line_run"), 2);
+  run(deletion({3}));
+  EXPECT_EQ(unread_for("shop"), 5U);
+  EXPECT_EQ(unread_for("member0"), 1U);
+  hide("a");
+  remove();
+  node.state_checkpoint();
+  EXPECT_EQ(count("press_run") + count("line_run"), 0);
+}
+
+TEST_F(card_rules_test, keeps_a_vote_quiet_that_saw_an_earlier_tally) {
+  add_members(11);
+  for (int i = 1; i < 150; ++i)
+    change({.label = "Accept " + std::to_string(i)}, true);
+  vote("Accept 140", 140);
+  EXPECT_EQ(unread_for("member0"), 0U);
+  vote("Rude", 140);
+  EXPECT_EQ(unread_for("member0"), 1U);
+}
+
+TEST(card_level_test, counts_each_press_as_unread_below_level_8) {
+  card_world x;
+  x.begin_at_level(seventh_feature_level);
+  x.add_members(11);
+  x.send_card();
+  x.vote();
+  x.begin_at_level(eighth_feature_level);
+  EXPECT_EQ(x.unread_for("member0"), 1U);
+  x.vote();
+  EXPECT_EQ(x.unread_for("member0"), 1U);
+  EXPECT_EQ(x.unread_for("shop"), 2U);
 }
 
 TEST(card_level_test, keeps_the_presses_and_the_rules_of_level_7) {

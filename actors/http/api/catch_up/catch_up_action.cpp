@@ -219,7 +219,7 @@ waiting<result<rendered_rows>> rows_of(http_call& call,
     views.push_back(x.of);
   if (auto done = co_await hide_before_join(call, views); !done)
     co_return done.error();
-  if (auto done = co_await skip_system_lines(call, views); !done)
+  if (auto done = co_await skip_system_lines(call, by.uid, views); !done)
     co_return done.error();
   std::vector<shown_conversation> shown;
   for (std::size_t i = 0; i < page.size(); ++i)

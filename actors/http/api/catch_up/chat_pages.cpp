@@ -101,7 +101,8 @@ waiting<result<void>> rank_some(http_call& call, const chat_page_request& by,
   if (auto done = co_await hide_before_join(call, visible); !done)
     co_return done;
   if (by.filter != chat_filter::all)
-    if (auto done = co_await skip_system_lines(call, visible); !done)
+    if (auto done = co_await skip_system_lines(call, by.rows.uid, visible);
+        !done)
       co_return done;
   const keyed::settings_row none;
   std::vector<page_candidate> wanted;

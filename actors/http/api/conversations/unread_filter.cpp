@@ -24,10 +24,10 @@ history_range last_word_range(const std::string& uid,
   return out;
 }
 
-/// True if the messages before `x` decide whether its chat is unread for `uid`.
+/// True if `x` alone does not decide whether its chat is unread for `uid`.
 bool says_nothing_of_reading(const command::append_message& x,
                              const std::string& uid) {
-  return is_quiet_line(x)
+  return is_quiet_line(x) || x.reply.choice != 0
          || (x.from_uid == uid
              && (x.flags & command::append_flags::keeps_unread) != 0);
 }

@@ -9,7 +9,8 @@
 namespace jindou::actors::http {
 
 /// Drops the conversations in which the user wrote last, and those in which
-/// only system lines are new. The order of the others can change.
+/// only system lines and quiet presses are new. The order of the others can
+/// change.
 waiting<errc> keep_unread(node_call& call, const std::string& uid,
                           std::vector<listed_conversation>& all);
 

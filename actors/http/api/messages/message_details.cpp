@@ -51,6 +51,8 @@ prepare_messages(http_call& call, const channel_key& channel,
     done = co_await add_thread_roles(call, channel, messages, *members);
   if (done && call.caller.is_user())
     done = co_await add_own_choices(call, channel, messages, *members);
+  if (done && call.caller.is_user())
+    done = co_await mark_quiet_presses(call, channel, messages, *members);
   if (done && long_bytes != 0)
     done = co_await shorten_payloads(call, messages, most, long_bytes);
   if (!done)

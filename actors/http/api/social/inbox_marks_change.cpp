@@ -27,7 +27,7 @@ waiting<result<message_seq>> end_of_archive(http_call& call,
   std::vector<conversation_view> one{{x.channel}};
   for (const auto& row : keyed::rows_as<inbox_mark_row>(*std::move(found)))
     one.front().archived_until = row.archived_until;
-  if (auto done = co_await skip_system_lines(call, one); !done)
+  if (auto done = co_await skip_system_lines(call, x.uid, one); !done)
     co_return done.error();
   co_return one.front().archived_until;
 }

@@ -1,7 +1,9 @@
 #include "actors/http/api/threads/shown_threads.hpp"
 
 #include "messages/tables/feature_rows.hpp"
+#include "messages/tables/line_run_row.hpp"
 #include "messages/threads/card.hpp"
+#include "messages/threads/card_digests.hpp"
 #include "messages/threads/card_state.hpp"
 #include "messages/threads/reply_claim.hpp"
 
@@ -129,6 +131,34 @@ waiting<result<void>> add_own_choices(http_call& call,
     if (const auto json = own_presses_json(*cards[i], own); !json.empty())
       add_shown_members(to, cards[i]->seq, json);
   }
+  co_return result<void>{};
+}
+
+waiting<result<void>>
+mark_quiet_presses(http_call& call, const channel_key& channel,
+                   std::span<const stored_message> messages,
+                   shown_streams& to) {
+  using keyed::press_run_row;
+  std::vector<message_seq> presses;
+  std::vector<fetch_rows> queries;
+  for (const auto& x : messages) {
+    if (x.body.reply.choice == 0 || std::ranges::count(presses, x.seq) != 0)
+      continue;
+    presses.push_back(x.seq);
+    queries.push_back(keyed::query_rows(
+      keyed::rows_with<press_run_row>(channel).from(x.seq), 1));
+  }
+  if (presses.empty() || channel.type != channel_type::group)
+    co_return result<void>{};
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  const auto reader = sender_digest(call.caller.user().uid);
+  for (std::size_t i = 0; i < presses.size(); ++i)
+    for (const auto& x : keyed::rows_as<press_run_row>(std::move((*found)[i])))
+      if (x.first <= presses[i] && x.card_sender != reader)
+        add_shown_members(to, presses[i],
+                          json_object{}.number("quiet", 1U).end());
   co_return result<void>{};
 }
 

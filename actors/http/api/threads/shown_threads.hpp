@@ -20,4 +20,9 @@ waiting<result<void>> add_own_choices(http_call& call,
                                       std::span<const stored_message> messages,
                                       shown_streams& to);
 
+/// Adds `quiet` to each quiet press that is not unread for the calling user.
+waiting<result<void>>
+mark_quiet_presses(http_call& call, const channel_key& channel,
+                   std::span<const stored_message> messages, shown_streams& to);
+
 } // namespace jindou::actors::http

@@ -13,6 +13,7 @@
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
+#include "storage/state/rules/social/apply_notes.hpp"
 #include "storage/state/threads/card_rules.hpp"
 #include "storage/state/threads/thread_rules.hpp"
 
@@ -104,15 +105,34 @@ result<void> add_rows_of_message(state& in, const record::head& head,
   return {};
 }
 
+/// Tells the channel actor if the channel's last message, `x`, is a quiet
+/// press.
+result<void> report_quiet_press(state& in, channel& of,
+                                const command::append_message& x,
+                                command::applied& to) {
+  if (x.reply.choice == 0)
+    return {};
+  const auto sender = line_runs{in, of.row}.card_sender_of(of.head.last_seq);
+  if (!sender)
+    return sender.error();
+  to.card_sender = *sender;
+  return {};
+}
+
 /// Returns why `x` cannot be stored in `to`, which is null for a new channel.
-errc why_not_stored(const command::append_message& x, const channel* to) {
-  if (to != nullptr)
-    return command::channel_flags::is_erasing(to->row.flags)
-             ? errc::group_erasing
-             : errc::none;
-  if (x.chan_no != 0)
+errc why_not_stored(const state& in, const command::append_message& x,
+                    const channel* to) {
+  if (to != nullptr && command::channel_flags::is_erasing(to->row.flags))
+    return errc::group_erasing;
+  if (to == nullptr && x.chan_no != 0)
     return errc::corrupt; // names a channel that nobody has made
-  return x.channel_id.empty() ? errc::invalid_argument : errc::none;
+  if (to == nullptr && x.channel_id.empty())
+    return errc::invalid_argument;
+  const auto is_kept
+    = to != nullptr
+        ? is_kept_for_notes(in, to->row.key.type, to->row.key.id, to)
+        : is_kept_for_notes(in, x.channel_type, x.channel_id, nullptr);
+  return is_kept ? errc::reserved_for_notes : errc::none;
 }
 
 } // namespace
@@ -146,7 +166,7 @@ result<void> applying::on(const command::append_message& x) {
   if (!found)
     return found.error();
   auto* to = *found;
-  if (const auto why = why_not_stored(x, to); why != errc::none)
+  if (const auto why = why_not_stored(state_, x, to); why != errc::none)
     return refuse(why);
   auto hash = hashes_of(x, to);
   auto dup = to != nullptr ? is_duplicate(*to, x, hash) : result<bool>{false};
@@ -167,7 +187,9 @@ result<void> applying::on(const command::append_message& x) {
   store(*to, x, hash);
   if (stored_seq_ == 1)
     pending_.first_message(to->row.key);
-  return add_rows_of_message(state_, head_, *to, x);
+  if (auto done = add_rows_of_message(state_, head_, *to, x); !done)
+    return done;
+  return report_quiet_press(state_, *to, x, res_);
 }
 
 result<bool> applying::is_duplicate(channel& to,

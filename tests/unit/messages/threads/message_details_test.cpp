@@ -15,8 +15,9 @@ namespace detail_flags = command::detail_flags;
 
 command::message_details press_details(const std::string& more,
                                        const std::string& number = "") {
-  const auto payload
-    = R"({"choice":"a","reply":{"message_id":"7","message_seq":1)" + more;
+  const auto payload = R"({"type":1,"content":"","choice":"a",)"
+                       R"("reply":{"message_id":"7","message_seq":1)"
+                       + more;
   command::append_message x;
   x.payload = payload;
   x.client_msg_no = number;
@@ -67,6 +68,14 @@ TEST(message_details_test, marks_a_press_that_other_parsers_read_otherwise) {
         R"(},"a":)" + std::string(40, '[') + std::string(40, ']') + '}',
         R"(,"message_id":null}})"s, "}} more"s, "},\"a\":\"\xff\"}"s})
     EXPECT_EQ(press_details(more).flags, detail_flags::unreadable) << more;
+}
+
+TEST(message_details_test, marks_a_press_that_shows_more_than_a_label) {
+  using namespace std::string_literals;
+  for (const auto& more : {R"(},"type":2})"s, R"(},"content":["a"]})"s,
+                           R"(},"content":")" + std::string(321, 'a') + "\"}"})
+    EXPECT_NE(press_details(more).flags & detail_flags::other_content, 0)
+      << more;
 }
 
 TEST(message_details_test, keeps_the_stored_form) {
