@@ -17,29 +17,6 @@ constexpr std::size_t filtered_chats_min = 200;
 /// skips, so the skipped ones count as fewer rows of the call.
 constexpr std::size_t skipped_chats_per_row = 4;
 
-/// Moves those of `some` that have the labels `wanted` to `to`.
-waiting<result<void>> add_labelled(node_call& call,
-                                   std::vector<conversation_view> some,
-                                   std::string_view wanted,
-                                   std::vector<conversation_view>& to) {
-  std::vector<channel_key> channels;
-  channels.reserve(some.size());
-  for (const auto& x : some)
-    channels.push_back(x.channel);
-  const auto labels = co_await read_labels(call, std::move(channels));
-  if (!labels)
-    co_return labels.error();
-  std::size_t skipped = 0;
-  for (std::size_t i = 0; i < some.size(); ++i) {
-    if (has_labels((*labels)[i], wanted))
-      to.push_back(std::move(some[i]));
-    else
-      ++skipped;
-  }
-  call.work.rows_read -= skipped - (skipped / skipped_chats_per_row);
-  co_return result<void>{};
-}
-
 } // namespace
 
 waiting<result<std::vector<std::string>>>
@@ -66,6 +43,28 @@ read_labels(node_call& call, std::vector<channel_key> channels) {
   co_return res;
 }
 
+waiting<result<std::vector<labelled_chat>>>
+keep_labelled(node_call& call, std::vector<conversation_view> some,
+              std::span<const std::string> wanted) {
+  std::vector<channel_key> channels;
+  channels.reserve(some.size());
+  for (const auto& x : some)
+    channels.push_back(x.channel);
+  auto labels = co_await read_labels(call, std::move(channels));
+  if (!labels)
+    co_return labels.error();
+  std::vector<labelled_chat> res;
+  for (std::size_t i = 0; i < some.size(); ++i) {
+    auto& list = (*labels)[i];
+    if (std::ranges::any_of(wanted,
+                            [&list](auto& x) { return has_labels(list, x); }))
+      res.push_back({std::move(some[i]), std::move(list)});
+  }
+  const auto skipped = some.size() - res.size();
+  call.work.rows_read -= skipped - (skipped / skipped_chats_per_row);
+  co_return res;
+}
+
 waiting<result<std::vector<conversation_view>>>
 read_chats_with(node_call& call, std::string uid, std::string wanted,
                 channel_key after, std::size_t limit) {
@@ -83,10 +82,12 @@ read_chats_with(node_call& call, std::string uid, std::string wanted,
     if (!some)
       co_return some;
     after = some->size() == step ? some->back().channel : channel_key{};
-    const auto done
-      = co_await add_labelled(call, *std::move(some), wanted, res);
-    if (!done)
-      co_return done.error();
+    auto kept
+      = co_await keep_labelled(call, *std::move(some), std::span(&wanted, 1));
+    if (!kept)
+      co_return kept.error();
+    for (auto& x : *kept)
+      res.push_back(std::move(x.of));
   }
   res.resize(std::min(res.size(), limit));
   co_return res;

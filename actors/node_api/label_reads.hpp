@@ -3,6 +3,7 @@
 #include "actors/node_api/node_call.hpp"
 
 #include <cstddef>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,18 @@ namespace jindou::actors {
 /// channel that is no group.
 waiting<result<std::vector<std::string>>>
 read_labels(node_call& call, std::vector<channel_key> channels);
+
+/// A chat with its label list.
+struct labelled_chat {
+  conversation_view of;
+  std::string labels = {};
+};
+
+/// Returns those of `some` that have every label of any list in `wanted`. The
+/// others count as fewer rows of the call.
+waiting<result<std::vector<labelled_chat>>>
+keep_labelled(node_call& call, std::vector<conversation_view> some,
+              std::span<const std::string> wanted);
 
 /// Returns the first `limit` chats of a user after `after` that have every
 /// label of the list `wanted`, in the order of their channels. A label gives no

@@ -17,12 +17,14 @@ const agents = {
   few: `member of ${Math.ceil(chats / 10)}`, many: `member of ${chats}`, observer: `observer of ${chats}` };
 const building = ['open', 'building:7'];
 
-/** A job with `hasTarget` is one of the two that the targets are for. */
+/** A job with `hasTarget` is one of those that the targets are for. */
 const jobs = [
   { name: 'first page', path: '/conversation/page', body: { labels: building, limit: pageRows }, hasTarget: true },
   { name: 'count', path: '/conversation/unread', body: { labels: building, per_chat: 1 }, hasTarget: true },
+  { name: 'tabs', path: '/conversation/counts', body: { sets: [building, ['building:7'], ['done']] }, hasTarget: true },
   { name: 'first page, all match', path: '/conversation/page', body: { labels: ['open'], limit: pageRows } },
   { name: 'count, all match', path: '/conversation/unread', body: { labels: ['open'], per_label: 1 } },
+  { name: 'tabs, all match', path: '/conversation/counts', body: { sets: [building, ['open'], ['agent:0'], []] } },
   { name: 'first page, no filter', path: '/conversation/page', body: { limit: pageRows } },
   { name: 'count, no filter', path: '/conversation/unread', body: {} },
   { name: 'catch-up without changes', path: '/conversation/sync', body: { msg_count: 1 } },
@@ -63,7 +65,9 @@ async function measure(node, job, uid) {
   if (job.path === '/conversation/sync')
     body.cursor = (await call(node, uid, '/conversation/page', { labels: building, limit: 1 })).response.cursor;
   const { ms, response } = await call(node, uid, job.path, body);
-  if (job.hasTarget)
+  if (body.sets)
+    assert.deepEqual(response.counts[0], { chats: matches, unread: matches }, job.name);
+  else if (job.hasTarget)
     assert.equal(response.conversations.length, body.limit ?? (uid === 'observer' ? 0 : matches), job.name);
   return ms;
 }

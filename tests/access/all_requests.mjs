@@ -15,6 +15,7 @@ export const reads = {
   '/conversation/sync': () => [{ msg_count: 9 }, { msg_count: 9, cursor: '' }],
   '/conversation/page': ({ of }) => [{}, { channels: [of] }, { labels: ['open'], filter: 'unread' }],
   '/conversation/unread': () => [{ per_chat: 1, per_label: 1 }],
+  '/conversation/counts': () => [{ sets: [[], ['open']] }],
   '/conversation/search': ({ of }) => [{ keyword: of.channel_id }, { keyword: 'name' }],
   '/message/search': ({ of }, uid) => [{ ...of, payload: { content: 'text' } },
     { from_uid: uid, payload: { content: 'text' } }],

@@ -1,7 +1,7 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
 import {
-  compareFoundChats, compareLink, comparePages, compareReader, compareSearch, compareUnread, compareUpload,
+  compareCounts, compareFoundChats, compareLink, comparePages, compareReader, compareSearch, compareUnread, compareUpload,
   deletion, edit, forwarding, hiddenBy, mayFollow, mayRecall, pinnedTexts, reaction, recentsOf, search, shown,
   sorted, textOf, textsOf,
 } from './probes.mjs';
@@ -29,6 +29,7 @@ export const clientListProbes = {
     compareFoundChats(w, uid, async (x) => (await w.client(uid, path, x)).body),
   '/conversation/unread': (w, path, uid) =>
     compareUnread(w, uid, async (name, x) => (await w.client(uid, name, x)).body),
+  '/conversation/counts': (w, path, uid) => compareCounts(async (name, x) => (await w.client(uid, name, x)).body),
   '/message/search': async (w, path, uid) => compareSearch(
     (await w.client(uid, path, search)).body,
     w.model.listed(uid).flatMap((x) => shown(w, x, uid))),

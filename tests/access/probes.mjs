@@ -90,6 +90,18 @@ export async function compareUnread(w, uid, ask) {
     [countsOf(listed.filter((x) => !isObserved(x))), listed.map(isObserved)]];
 }
 
+/** The counts are those of the inbox, which has its own probe. */
+export async function compareCounts(ask) {
+  const rows = [];
+  for (let page = { more: 1 }; page.more; rows.push(...page.conversations))
+    page = await ask('/conversation/page', { after: page.next, filter: 'inbox' });
+  const unread = new Set(rows.filter((x) => x.unread > 0 || x.marked_unread)
+    .map((x) => `${x.channel_type}/${x.notes_of ?? x.channel_id}`));
+  const chats = rows.filter((x) => !x.notes_of).map((x) => `${x.channel_type}/${x.channel_id}`);
+  return [(await ask('/conversation/counts', { sets: [[]] })).counts,
+    [{ chats: chats.length, unread: chats.filter((x) => unread.has(x)).length }]];
+}
+
 /** The calls that choose the channels themselves. */
 export const listProbes = {
   async '/conversation/sync'(w, path, uid) {
@@ -106,6 +118,7 @@ export const listProbes = {
     compareFoundChats(w, uid, (x) => w.must(path, { uid, ...x })),
   '/conversation/unread': (w, path, uid) =>
     compareUnread(w, uid, (name, x) => w.must(name, { uid, ...x })),
+  '/conversation/counts': (w, path, uid) => compareCounts((name, x) => w.must(name, { uid, ...x })),
   '/conversation/channels': async (w, path, uid) => [
     (await w.must(path, { uid })).map((x) => x.channel_id).sort(),
     w.model.listed(uid).map((x) => x.id).sort()],

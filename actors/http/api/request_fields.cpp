@@ -91,10 +91,14 @@ std::optional<std::string> read_label_list(json_fields& x, std::size_t most) {
     return std::nullopt;
   x.refuse_if(all->size() > most, "field labels has more than "
                                     + std::to_string(most) + " elements");
-  x.refuse_if(x.good() && !std::ranges::all_of(*all, is_label),
+  return checked_label_list(x, *std::move(all));
+}
+
+std::string checked_label_list(json_fields& x, std::vector<std::string> all) {
+  x.refuse_if(x.good() && !std::ranges::all_of(all, is_label),
               "a label must have 1 to 64 bytes, without white space and "
               "control characters");
-  return x.good() ? label_list_of(*std::move(all)) : std::string{};
+  return x.good() ? label_list_of(std::move(all)) : std::string{};
 }
 
 std::string read_label_filter(json_fields& x) {

@@ -40,6 +40,9 @@ std::optional<std::string> read_label_list(json_fields& x, std::size_t most);
 /// Reads the `labels` that each selected chat must have. "" selects all chats.
 std::string read_label_filter(json_fields& x);
 
+/// Returns the label list of `all`, and rejects a text that is no label.
+std::string checked_label_list(json_fields& x, std::vector<std::string> all);
+
 /// Reads the message flags from the `header` object.
 wire::header_flags read_header(json_fields& x);
 

@@ -48,6 +48,14 @@ data_owners owner_of(const fetch_labels& x) {
   return owners_of_channels(x.channels);
 }
 
+data_owners owner_of(const fetch_listed_chats& x) {
+  data_owners res;
+  res.reserve(x.chats.size());
+  for (const auto& one : x.chats)
+    res.push_back(data_owner::channel(one.channel));
+  return res;
+}
+
 data_owners owner_of(const fetch_readable& x) {
   return owners_of_messages(x.messages);
 }

@@ -9,6 +9,7 @@
 #include "messages/log/queries/data_owner.hpp"
 #include "messages/log/queries/fetch_each.hpp"
 #include "messages/log/queries/fetch_labels.hpp"
+#include "messages/log/queries/fetch_listed_chats.hpp"
 #include "messages/log/queries/log_page.hpp"
 #include "messages/log/queries/presence_queries.hpp"
 #include "messages/log/queries/push_facts.hpp"
@@ -176,6 +177,8 @@ struct fetch_read_to {
   message_seq last = 0;
   message_seq unread = 0;
   reply_ptr<message_seq> answer;
+  /// The reader, for whom the presses on the own cards are unread.
+  std::string uid = {};
 };
 
 /// Asks for the value of the stored key `name`, which a `control_put` command
@@ -355,7 +358,8 @@ struct look_up {
     fetch_each<fetch_push_owner>, fetch_old_push_rows, fetch_holds,
     fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids,
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,
-    fetch_thread, fetch_root_author, fetch_reaction_news>
+    fetch_thread, fetch_reply_receivers, fetch_reaction_news,
+    fetch_listed_chats>
     what;
 };
 

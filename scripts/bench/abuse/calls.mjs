@@ -53,6 +53,7 @@ const readsOf = (x) => ({
   '/conversation/page': (n) => ({ limit: 100, ...n % 2 === 0 ? {} : { filter: 'unread' } }),
   '/conversation/search': () => ({ keyword: 'nobody' }),
   '/conversation/unread': () => ({ per_chat: 1 }),
+  '/conversation/counts': () => ({ sets: Array(8).fill([]) }),
   '/channel/messagesync': () => ({ ...large, start_message_seq: 1, pull_mode: 1, limit: 100 }),
   '/messages': () => ({ ...large, message_seqs: range(100, 1) }),
   '/message/search': (n) => ({ limit: 100, highlights: ['payload.content'],

@@ -6,6 +6,7 @@
 #include "storage/state/applier/applier_team.hpp"
 #include "storage/state/applier/browse_reads.hpp"
 #include "storage/state/applier/group_news.hpp"
+#include "storage/state/applier/listed_chats.hpp"
 #include "storage/state/applier/marked_chats.hpp"
 #include "storage/state/applier/presence_reads.hpp"
 #include "storage/state/applier/push_views.hpp"
@@ -279,8 +280,8 @@ void applier_reads::read_any(const look_up_ptr& x) {
       JINDOU_ASSERT(false);
     else if constexpr (std::is_same_v<Fetch, history_request>)
       read_history({x, &what});
-    else if constexpr (std::is_same_v<Fetch, fetch_ends>)
-      on_fetch_ends(what);
+    else if constexpr (listed_in<Fetch, fetch_ends, fetch_listed_chats>)
+      on_fetch_chats(what);
     else if constexpr (std::is_same_v<Fetch, fetch_stream_origins>)
       on_fetch_origins(what);
     else if constexpr (listed_in<Fetch, fetch_readable, fetch_retries>)
@@ -313,8 +314,17 @@ void applier_reads::read_any(const look_up_ptr& x) {
   std::visit(answer, x->what);
 }
 
+void applier_reads::on_fetch_chats(const fetch_listed_chats& what) {
+  auto res = listed_chats_of(what, replicas_, begin_step());
+  if (lifetimes_.exhausted())
+    return queries_.repeat_later();
+  if (replicas_.dead())
+    return respond(what, errc::disk_failed);
+  respond(what, std::move(res));
+}
+
 /// A damaged group costs its channels, not the answer.
-void applier_reads::on_fetch_ends(const fetch_ends& what) {
+void applier_reads::on_fetch_chats(const fetch_ends& what) {
   auto* lifetimes = begin_step();
   auto res = replicas_.each(what.channels, [&](const channel_key& key) {
     const auto found = replicas_.read(data_owner::channel(key), [&](state& in) {

@@ -46,6 +46,8 @@ result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
   return reader_range{errc::none, 0, 0, (*member)->since};
 }
 
+} // namespace
+
 reader_range range_of_reader(const fetch_reader_ranges& by,
                              const channel_key& channel,
                              served_replicas& replicas) {
@@ -57,8 +59,6 @@ reader_range range_of_reader(const fetch_reader_ranges& by,
       });
   return found ? *found : reader_range{found.error()};
 }
-
-} // namespace
 
 jindou::result<std::vector<reader_range>>
 reader_ranges_of(const fetch_reader_ranges& what, served_replicas& replicas) {

@@ -7,6 +7,12 @@
 
 namespace jindou::storage {
 
+/// Returns the range of one channel, without `deleted_at`. It ignores the
+/// channels of `by`.
+reader_range range_of_reader(const fetch_reader_ranges& by,
+                             const channel_key& channel,
+                             served_replicas& replicas);
+
 /// Returns the response to `what`, from the replicas of the user and of the
 /// channels.
 jindou::result<std::vector<reader_range>>

@@ -38,6 +38,7 @@ export const reads = {
   '/conversation/search': { whole: ({ of }) => ({ keyword: of.channel_id }),
     shows: (x, { of }) => JSON.stringify(x).includes(of.channel_id) },
   '/conversation/unread': { whole: none, shows: (x) => x.unread > 0 },
+  '/conversation/counts': { whole: () => ({ sets: [[]] }), shows: (x) => x.counts[0].unread > 0 },
   '/file/link': { body: ({ key }) => ({ keys: [key] }) },
   '/file/forward out': { whole: (chat) => ({ ...chat.lobby.of, ...origin(chat) }) },
 };

@@ -7,11 +7,11 @@
 
 namespace jindou::actors::http {
 
-namespace {
-
 bool reads_since_join(const http_call& call) {
   return call.caller.is_user() && is_since_join(*call.options.config);
 }
+
+namespace {
 
 waiting<result<std::vector<reader_range>>>
 read_ranges(http_call& call, std::vector<channel_key> channels) {

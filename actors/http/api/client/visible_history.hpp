@@ -24,6 +24,9 @@ waiting<result<message_seq>> hidden_up_to(http_call& call,
 waiting<result<std::vector<stored_message>>>
 find_visible(http_call& call, const message_query& wanted);
 
+/// True if the caller sees no messages from before its join.
+bool reads_since_join(const http_call& call);
+
 /// Raises the `deleted_at` of each conversation to the position of the join. If
 /// the caller may not read a channel, it hides all messages of that channel.
 waiting<result<void>> hide_before_join(http_call& call,

@@ -3,6 +3,7 @@
 #include "actors/http/api/catch_up/catch_up_action.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/conversations/archived_chats.hpp"
+#include "actors/http/api/conversations/chat_counts.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/conversations/misnamed_chats.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
@@ -55,7 +56,7 @@ public:
       co_return page;
     if (auto done = co_await hide_before_join(call_, *page); !done)
       co_return done.error();
-    if (auto done = co_await skip_system_lines(call_, *page); !done)
+    if (auto done = co_await skip_system_lines(call_, uid_, *page); !done)
       co_return done.error();
     co_return page;
   }
@@ -158,8 +159,11 @@ change_one(http_call& call, const conversation_request& request,
   what(request, view->last_seq, put);
   if (put.read_to != 0 && put.read_to < view->last_seq) {
     // Some are to stay unread, which expired ones cannot.
-    fetch_read_to question{
-      request.channel, view->last_seq, view->last_seq - put.read_to, {}};
+    fetch_read_to question{request.channel,
+                           view->last_seq,
+                           view->last_seq - put.read_to,
+                           {},
+                           request.uid};
     auto read_to = co_await call.read(std::move(question));
     if (!read_to)
       co_return read_to.error();
@@ -277,6 +281,8 @@ constexpr user_field chat_page_fields[]{{"after"},
 constexpr user_field unread_total_fields[]{
   {"per_chat"}, {"per_label"}, {"labels", filter_labels_max}};
 
+constexpr user_field chat_counts_fields[]{{"sets", counted_sets_max}};
+
 } // namespace
 
 waiting<result<std::vector<listed_conversation>>>
@@ -338,6 +344,10 @@ std::span<const route> conversation_routes() {
                 steps<parse_unread_total, answer_unread_total>)
       .coded()
       .for_users(policy::action::own_data, unread_total_fields),
+    route::read("/conversation/counts",
+                steps<parse_chat_counts, answer_chat_counts>)
+      .coded()
+      .for_users(policy::action::own_data, chat_counts_fields),
     route::read("/conversation/syncByChannels",
                 steps<parse_conversations_asked, sync_by_channels>),
     route::read("/conversation/channels",

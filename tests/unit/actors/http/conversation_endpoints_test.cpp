@@ -133,6 +133,20 @@ TEST_F(conversation_endpoints_test,
   EXPECT_EQ(nlohmann::json::parse(got.body)["chats"], matches);
 }
 
+TEST_F(conversation_endpoints_test, counts_all_sets_in_one_pass) {
+  for (int i = 1'000; i < 2'100; ++i) {
+    const auto id = "g" + std::to_string(i);
+    has(id, {});
+    node.labels[{2, id}] = i % 2 == 0 ? "done" : "b:7 open";
+  }
+  EXPECT_EQ(
+    post("/conversation/counts", R"({"uid":"u","sets":[["open"],["b:7"]]})")
+      .body,
+    R"({"counts":[{"chats":550,"unread":0},{"chats":550,"unread":0}]})");
+  EXPECT_EQ(node.label_lookups, 1'100U);
+  EXPECT_EQ(node.access_checks, 550U) << "only the matches cost further reads";
+}
+
 TEST_F(conversation_endpoints_test, lists_the_chats_with_the_newest_messages) {
   jindou::test::edit(options.config)->conversation.user_max_count = 3;
   for (int i = 2'000; i > 1'000; --i)

@@ -262,6 +262,12 @@ private:
     x.answer->answer(std::move(res));
   }
 
+  void on_fetch(fetch_listed_chats& x) {
+    const std::scoped_lock guard{mx};
+    access_checks += x.chats.size();
+    x.answer->answer(std::vector(x.chats.size(), listed_chat{true}));
+  }
+
   void on_fetch(fetch_member_facts& x) {
     x.answer->answer(member_facts{});
   }
