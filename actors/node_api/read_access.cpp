@@ -26,6 +26,7 @@ readable_among(node_call& call, std::string uid, std::uint8_t kind,
                        {},
                        kind == command::conversation_kind::command,
                        {},
+                       observed != observed_chats::kept,
                        observed == observed_chats::dropped};
     std::vector<std::size_t> asked;
     for (; next < all.size() && asked.size() < fetch_access::channels_max;

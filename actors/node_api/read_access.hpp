@@ -20,7 +20,8 @@ waiting<result<void>> need_read_access(node_call& call, std::string uid,
                                        channel_key channel);
 
 /// Says whether the groups that a user only observes count as readable.
-enum class observed_chats : std::uint8_t { kept, dropped };
+/// `dropped` keeps those with `alert_observers`, which count as unread.
+enum class observed_chats : std::uint8_t { kept, dropped, all_dropped };
 
 /// Returns for each channel whether `uid` may read it. `kind` is that of the
 /// user's conversations with them. A corrupt replica gives false.

@@ -1,6 +1,7 @@
 #include "messages/policy/policy.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/moderation/send_rules.hpp"
 #include "messages/options.hpp"
 #include "messages/users/read_rule.hpp"
@@ -81,7 +82,7 @@ struct rules {
     // No error may reveal that the channel of another tenant exists.
     if (has_tenants(options) && asks_lists() && peer.empty()
         && !member.subscribed && !member.observer)
-      return unless_system({errc::not_subscribed});
+      return unless_system(of_stranger());
     if (const auto e = of_closed_chat(); e != errc::none)
       return by_chat(e);
     const auto asks_peer = !peer.empty() && !facts.peer_is_system;
@@ -154,8 +155,14 @@ struct rules {
       return {errc::denied, member.has_roles() ? rejection_cause::silenced
                                                : rejection_cause::none};
     if (!member.subscribed)
-      return {errc::not_subscribed};
+      return of_stranger();
     return {passes_allow_list() ? errc::none : errc::not_allowed};
+  }
+
+  /// Only support sees the cause, so it reveals no notes to the user.
+  ruling of_stranger() const {
+    return {errc::not_subscribed, has(flag::notes) ? rejection_cause::not_staff
+                                                   : rejection_cause::none};
   }
 
   /// True if the subscribers and the lists of the chat apply to the user.
@@ -233,7 +240,8 @@ struct rules {
     case action::listen:
       return of_listening();
     case action::get_alerts:
-      return member.observer ? only_observes : of_reading();
+      return member.observer && !member.alerts_observers() ? only_observes
+                                                           : of_reading();
     case action::join:
       return member.observer ? only_observes : of_joining();
     case action::list_observers:

@@ -31,7 +31,8 @@ enum class action : std::uint8_t {
   /// A SUB frame.
   listen,
   /// To get unread counts, push notifications and sounds. It is only shown:
-  /// edit `channel_lists::participants`, and `observes` in `state_views.cpp`.
+  /// edit `alert_place_of` in the store's `observer_reads.hpp`, and its
+  /// callers.
   get_alerts,
   send,
   /// It is only shown: a SEND and an edit call `may_mention_all` directly.

@@ -23,7 +23,8 @@ struct observer_row {
   /// takes both values along.
   message_seq after_seq = 0;
   std::uint64_t joined_at_ms = 0;
-  /// The log index of the entry that has made the row, for the catch-up.
+  /// The log index of the entry that has made the row, or of a later switch of
+  /// `alert_observers`, for the catch-up.
   std::uint64_t position = 0;
 
   static constexpr declaration declared{

@@ -56,12 +56,24 @@ struct fetch_thread {
   reply_ptr<thread_page> answer = {};
 };
 
-/// Asks who has sent the root of the reply `seq`. The response is empty if the
-/// message is no reply, or if its root is gone.
-struct fetch_root_author {
+/// The users for whom a reply counts as a mention.
+struct reply_receivers {
+  /// The limit for the writers of the thread, besides the author of its root.
+  static constexpr std::size_t writers_max = 10;
+
+  std::vector<std::string> uids = {};
+  /// The reply is a quiet press. `uids` has at most the sender of the card, and
+  /// nobody else is notified.
+  bool is_quiet = false;
+};
+
+/// Asks who has sent the root of the reply `seq`, and the last replies before
+/// it. A press is no writing, and does not reach those writers. The response is
+/// empty if the message is no reply.
+struct fetch_reply_receivers {
   channel_key channel;
   message_seq seq = 0;
-  reply_ptr<std::string> answer = {};
+  reply_ptr<reply_receivers> answer = {};
 };
 
 inline data_owner owner_of(const fetch_thread_roles& x) {
@@ -72,7 +84,7 @@ inline data_owner owner_of(const fetch_thread& x) {
   return data_owner::channel(x.channel);
 }
 
-inline data_owner owner_of(const fetch_root_author& x) {
+inline data_owner owner_of(const fetch_reply_receivers& x) {
   return data_owner::channel(x.channel);
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/basics/notes_id.hpp"
 #include "messages/log/commands/command_parts.hpp"
 
 #include <cstdint>
@@ -32,7 +33,7 @@ constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
   return put | exists
          | (before
             & (lost_conversations | was_erased | read_only | open | frozen
-               | observed | labelled));
+               | observed | alerts_observers | labelled | has_notes));
 }
 
 } // namespace jindou::command::channel_flags

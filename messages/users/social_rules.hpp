@@ -65,6 +65,10 @@ struct member_facts {
     return (flags & command::channel_flags::frozen) != 0;
   }
 
+  bool alerts_observers() const {
+    return (flags & command::channel_flags::alerts_observers) != 0;
+  }
+
   bool is_open() const {
     return (flags & command::channel_flags::open) != 0;
   }

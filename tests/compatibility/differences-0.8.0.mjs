@@ -38,6 +38,6 @@ export default [
     reason: 'The test pins the list of parts of its release, which lacks the HTTP threads and further appliers.',
     replace: [['rows.map((x) => x.part)', 'rows.map((x) => x.part).filter((x) => !/-api-|-http-|^applier-/.test(x))']] },
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
-    reason: 'The test pins the list of features of its release, which lacks card_versions.',
-    replace: [['cards: 0, lines: 0,', 'cards: 0, card_versions: 1, lines: 0,']] },
+    reason: 'The test pins the list of features of its release, which lacks card_versions and team_inbox.',
+    replace: [['cards: 0, lines: 0,', 'cards: 0, card_versions: 1, team_inbox: 1, lines: 0,']] },
 ];

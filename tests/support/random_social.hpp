@@ -89,6 +89,12 @@ inline command::any random_control_command(random_commands& from,
   const auto uid = "u" + std::to_string(from.below(4));
   const auto on = from.below(3) != 0;
   switch (from.below(14)) {
+  case 8:
+    return command::staff_put{group, {uid, on ? by : ""}};
+  case 6:
+    return command::alerts_put{group, on};
+  case 7:
+    return command::members_assign{group, {uid}};
   case 10:
     return command::observers_add{group, {uid}};
   case 11:

@@ -72,6 +72,7 @@ table stored_channel_table(const channel_key& key, const browsed& found,
                {"send_ban", flag_cell(x.flags, flags::send_ban)},
                {"read_only", flag_cell(x.flags, flags::read_only)},
                {"frozen", flag_cell(x.flags, flags::frozen)},
+               {"alert_observers", flag_cell(x.flags, flags::alerts_observers)},
                {"large", flag_cell(x.flags, flags::large)},
                {"allow_stranger", flag_cell(x.flags, flags::allow_stranger)},
                {"members", std::to_string(x.counts[0]), kind::number},
@@ -112,13 +113,15 @@ waiting<table> show_stored_channel(shell_call& call) {
     co_return co_await list_roles(call, *key);
   if (words.size() > 1 && words[1] == "observers")
     co_return co_await list_observer_rows(call, *key);
+  if (words.size() > 1 && words[1] == "staff")
+    co_return co_await list_staff_rows(call, *key);
   browse query{browse::subject::channel, *key};
   if (words.size() > 1) {
     const auto* name = std::ranges::find(member_list_names, words[1]);
     if (name == member_list_names.end())
       co_return ended(outcome::usage,
-                      "expected `members`, `roles`, `observers`, `deny` or "
-                      "`allow` after the channel");
+                      "expected `members`, `roles`, `observers`, `staff`, "
+                      "`deny` or `allow` after the channel");
     query.what = browse::subject::members;
     query.list = static_cast<command::list>(name - member_list_names.begin());
   }
@@ -162,7 +165,7 @@ void add_channel_commands(registry& to, const node_parts& of) {
   add_channel_list_command(to, of);
   shell_command x;
   x.name = "channel";
-  x.usage = "ID/TYPE [members|roles|observers|deny|allow]";
+  x.usage = "ID/TYPE [members|roles|observers|staff|deny|allow]";
   x.sentence = "Show the flags and retention of a stored channel, or a list";
   x.example = "channel team/2 members";
   x.arguments_min = 1;

@@ -154,7 +154,8 @@ void explain_pushes(registry& all, const node_parts& of) {
       auto res = co_await replies.one();
       if (!res)
         co_return failed_read(res.error());
-      auto explained = co_await with_push(call, *std::move(res));
+      auto explained = co_await with_announcement(call, *std::move(res));
+      explained = co_await with_push(call, std::move(explained));
       co_return co_await with_reminder(call, std::move(explained));
     };
     start_call(of, asked, task, answer);

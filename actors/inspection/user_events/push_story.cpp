@@ -25,7 +25,10 @@ constexpr std::pair<std::string_view, std::string_view> push_sentences[]{
   {"expired", "The message had expired or was removed."},
   {"too_old", "The message was older than an hour."},
   {"not_member", "The user may not read the message."},
-  {"observer", "The user only observes the group."},
+  {"observer", "The user only observes the group, and its alert_observers is "
+               "off."},
+  {"quiet_press", "In a group above ten members, a valid press notifies only "
+                  "the sender of the card."},
   {"banned", "The user is banned."},
   {"blocked", "The user has blocked the sender."},
   {"muted", "The user has muted the chat, and is not mentioned by uid."},

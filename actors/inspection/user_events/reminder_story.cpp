@@ -23,7 +23,8 @@ constexpr std::pair<std::string_view, std::string_view> reminder_sentences[]{
               "or another request for the user is not accepted yet."},
   {reminders::withheld_cause,
    "A message of the chat's last reminder is still unread. The next one comes "
-   "a day after that, or with a first mention."},
+   "a day after that, with a first mention, or with the first message of a "
+   "user after those of the back end."},
   {"overflow", "The user has 1,000 other chats that wait or were reported "
                "within a day."},
   {"not_pushable", "Only a message with redDot in a chat causes a reminder. "
@@ -111,7 +112,8 @@ waiting<reminder_answer> stored_answer(shell_call& call, asked_message x) {
   const auto at = std::to_string(row.due_ms);
   if (x.seq <= row.request_seq)
     co_return reminder_answer{"failed", "retried", at};
-  if (read_to < row.reported_seq)
+  if (read_to < row.reported_seq
+      && !(chat.yields_to(false) && chat.knows(x.seq)))
     co_return reminder_answer{"skipped", std::string{reminders::withheld_cause},
                               at};
   co_return reminder_answer{"waiting", "waiting", at};

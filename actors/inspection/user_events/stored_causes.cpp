@@ -5,10 +5,14 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
-#include "actors/services/push_notifications/root_authors.hpp"
+#include "actors/services/push_notifications/reply_receivers.hpp"
+#include "messages/tables/alert_tables.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -42,7 +46,7 @@ waiting<std::string_view> cause_in_store(shell_call& call, asked_message x) {
   if (alerts && alerts->why.cause == rejection_cause::observer)
     co_return "observer";
   fetch_push_facts query;
-  query.questions.push_back({x.uid, x.channel});
+  query.questions.push_back({x.uid, x.channel, {{x.seq, {}}}});
   const auto facts = co_await call.read(std::move(query));
   if (facts && facts->front().error == errc::none
       && (!facts->front().may_read || x.seq <= facts->front().joined_after))
@@ -55,11 +59,49 @@ waiting<std::string_view> cause_in_store(shell_call& call, asked_message x) {
   if (found->messages.front().deleted)
     co_return "recalled";
   auto arrival = device_push::arrival_of(x.channel, found->messages.front());
-  co_await device_push::add_root_authors(call, std::span(&arrival, 1));
-  const auto is_left_out
-    = own.facts.member.member_count > call.of.config->push.members_max
-      && std::ranges::count(arrival.mentions, x.uid) == 0;
-  co_return is_left_out ? "large_group" : "";
+  co_await device_push::add_reply_receivers(call, std::span(&arrival, 1));
+  if (std::ranges::count(arrival.mentions, x.uid) != 0)
+    co_return "";
+  if (arrival.is_quiet)
+    co_return "quiet_press";
+  co_return own.facts.member.member_count > call.of.config->push.members_max
+    ? "large_group"
+    : "";
+}
+
+waiting<table> with_announcement(shell_call& call, table res) {
+  using keyed::alert_row;
+  constexpr std::array<std::pair<const char*, const char*>, 4> causes{{
+    {"", ""},
+    {"alert_observers", "The back end has turned alert_observers on"},
+    {"new_observer", "The back end has added this observer while "
+                     "alert_observers was on"},
+    {"assignment", "The back end has added this member with unread"},
+  }};
+  const auto x = asked_message_of(call.asked, res);
+  if (!x || x->channel.type != channel_type::group)
+    co_return res;
+  const auto group = co_await read_member_facts(call, x->channel, x->uid);
+  if (group && group->observer && group->alerts_observers())
+    res.notes.emplace_back("The user observes the group. It has "
+                           "alert_observers, so the user is notified like a "
+                           "member.");
+  auto rows = co_await call.read(
+    keyed::query_rows(keyed::row_with<alert_row>(x->channel, x->uid)));
+  if (!rows || rows->empty())
+    co_return res;
+  const auto row = keyed::take_row<alert_row>(rows->front());
+  if (x->seq > row.last_seq)
+    co_return res;
+  const auto& [word, sentence] = causes.at(static_cast<std::size_t>(row.cause));
+  res.facts.push_back({"announced_by", word});
+  res.facts.push_back(
+    {"announced_at", std::to_string(row.announced_ms), kind::time});
+  res.notes.push_back(std::string{sentence}
+                      + ". That announces the earlier unread messages with one "
+                        "push and one reminder, unless the user was alerted to "
+                        "them before.");
+  co_return res;
 }
 
 } // namespace jindou::actors::inspection

@@ -26,4 +26,8 @@ waiting<std::string_view> cause_in_message(shell_call& call, asked_message x);
 /// Returns what in the store explains now that no event exists, or "".
 waiting<std::string_view> cause_in_store(shell_call& call, asked_message x);
 
+/// Adds to the response of `why` whether the user is an alerted observer, and
+/// which announcement has covered the message.
+waiting<table> with_announcement(shell_call& call, table res);
+
 } // namespace jindou::actors::inspection

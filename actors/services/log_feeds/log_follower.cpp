@@ -34,9 +34,9 @@ void log_follower::step(bool stopping, bool has_room) {
     read();
 }
 
-log_window_ptr log_follower::open(const logged_message& x) {
-  const auto& res = windows_.at(x.group);
-  res->open.insert(x.index);
+log_window_ptr log_follower::open(group_id group, record::log_index index) {
+  const auto& res = windows_.at(group);
+  res->open.insert(index);
   return res;
 }
 
@@ -87,6 +87,7 @@ void log_follower::read() {
   if (services_.logs_end_at(x.page.cursors))
     return;
   x.messages_max = followed_page_size;
+  x.with_announcements = with_announcements_;
   reading_ = true;
   services_.loop->start(read_page(std::move(x)));
 }

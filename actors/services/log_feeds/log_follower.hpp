@@ -50,7 +50,16 @@ public:
   void step(bool stopping, bool has_room);
 
   /// Keeps the position before `x`, until the result closes that entry.
-  log_window_ptr open(const logged_message& x);
+  log_window_ptr open(const logged_message& x) {
+    return open(x.group, x.index);
+  }
+
+  log_window_ptr open(group_id group, record::log_index index);
+
+  /// Lets the pages have announcements. `on_page` opens their entries too.
+  void read_announcements() {
+    with_announcements_ = true;
+  }
 
   /// Like `open`, for work that takes long. The position passes `x`, and is
   /// saved with its index. So the next leader reads `x` again, but not the
@@ -89,6 +98,7 @@ private:
   std::map<group_id, log_window_ptr> windows_;
   std::int64_t next_look_ms_ = 0;
   bool reading_ = false;
+  bool with_announcements_ = false;
 };
 
 } // namespace jindou::actors::webhooks

@@ -1,5 +1,6 @@
 #include "actors/services/log_feeds/receiver_lists.hpp"
 
+#include "actors/node_api/social_reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/users/read_rule.hpp"
@@ -31,8 +32,10 @@ void add_named_receivers(const channel_key& x,
   }
 }
 
-void receiver_lists::find(const channel_key& channel, found_fun found) {
-  key wanted{channel.type, channel.id, services_.version_of(channel)};
+void receiver_lists::find(const channel_key& channel, found_fun found,
+                          bool with_observers) {
+  key wanted{channel.type, channel.id, services_.version_of(channel),
+             with_observers};
   auto [at, fresh] = lists_.try_emplace(wanted);
   if (!fresh && at->second.askers.empty())
     return found(list_ptr{at->second.members});
@@ -47,25 +50,51 @@ void receiver_lists::find(const channel_key& channel, found_fun found) {
   services_.loop->start(read(wanted));
 }
 
-waiting<void> receiver_lists::read(key of) {
+void receiver_lists::add(list_member x, entry& to) {
+  bytes_ += sizeof x + x.uid.size();
+  to.members->push_back(std::move(x));
+}
+
+waiting<errc> receiver_lists::add_subscribers(channel_key channel, entry& to) {
   fetch_members query;
-  query.channel = {std::get<0>(of), std::get<1>(of)};
+  query.channel = std::move(channel);
   query.limit = page_size;
-  auto& list = lists_.at(of); // It stays while it has askers.
-  for (;; query.after = list.members->back().uid) {
+  for (;; query.after = to.members->back().uid) {
     auto page = co_await services_.call().read_local(query);
-    if (!page) {
-      auto failed = lists_.extract(of);
-      for (auto& found : failed.mapped().askers)
-        found(page.error());
-      co_return;
-    }
-    for (auto& x : *page) {
-      bytes_ += sizeof x + x.uid.size();
-      list.members->push_back(std::move(x));
-    }
+    if (!page)
+      co_return page.error();
+    for (auto& x : *page)
+      add(std::move(x), to);
     if (page->size() != page_size)
-      break;
+      co_return errc::none;
+  }
+}
+
+waiting<errc> receiver_lists::add_observers(channel_key channel, entry& to) {
+  auto call = services_.call();
+  call.tolerate_lag({});
+  auto all = co_await read_observers(call, std::move(channel));
+  if (!all)
+    co_return all.error();
+  for (auto& x : *all)
+    add({std::move(x.uid), x.joined_at_ms}, to);
+  co_return errc::none;
+}
+
+waiting<void> receiver_lists::read(key of) {
+  const channel_key channel{std::get<0>(of), std::get<1>(of)};
+  auto& list = lists_.at(of); // It stays while it has askers.
+  // A user who is promoted between the two reads is then in both parts.
+  auto e = errc::none;
+  if (std::get<3>(of))
+    e = co_await add_observers(channel, list);
+  if (e == errc::none)
+    e = co_await add_subscribers(channel, list);
+  if (e != errc::none) {
+    auto failed = lists_.extract(of);
+    for (auto& found : failed.mapped().askers)
+      found(e);
+    co_return;
   }
   const list_ptr members = list.members;
   for (auto& found : std::exchange(list.askers, {}))

@@ -33,12 +33,15 @@ public:
   }
 
   /// Calls `found` once with the subscribers of `channel`. If no read is
-  /// needed, it does so before this function returns.
-  void find(const channel_key& channel, found_fun found);
+  /// needed, it does so before this function returns. With `with_observers`, the
+  /// list begins with those.
+  void find(const channel_key& channel, found_fun found,
+            bool with_observers = false);
 
 private:
-  /// The channel type, the channel id, and the version of the channel's lists.
-  using key = std::tuple<std::uint8_t, std::string, std::uint64_t>;
+  /// The channel type, the channel id, the version of the channel's lists, and
+  /// `with_observers`.
+  using key = std::tuple<std::uint8_t, std::string, std::uint64_t, bool>;
 
   struct entry {
     std::shared_ptr<std::vector<list_member>> members
@@ -49,6 +52,9 @@ private:
   };
 
   waiting<void> read(key of);
+  waiting<errc> add_subscribers(channel_key channel, entry& to);
+  waiting<errc> add_observers(channel_key channel, entry& to);
+  void add(list_member x, entry& to);
 
   const feed_services& services_;
   std::map<key, entry> lists_;

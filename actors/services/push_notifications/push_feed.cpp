@@ -166,6 +166,7 @@ void push_feed::carry_out(checked_push& x) {
     one.all = {chosen};
     for (const auto& to : x.devices)
       attempts_.start(one, to, x.what, x.effect);
+    push.rung_ms = services_.feeds.now_ms();
     pause_ms = interval_ms;
   } else if (x.failed && stop_ms_) {
     left_.push_back(push);

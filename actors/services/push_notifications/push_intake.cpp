@@ -1,13 +1,14 @@
 #include "actors/services/push_notifications/push_intake.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/services/push_notifications/announcements.hpp"
 #include "actors/services/push_notifications/push_check.hpp"
-#include "actors/services/push_notifications/root_authors.hpp"
+#include "actors/services/push_notifications/reply_receivers.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace jindou::actors::device_push {
@@ -43,35 +44,6 @@ constexpr std::size_t open_reactions_max = 1'000;
 /// The pause after the read of a member list has failed twice.
 constexpr std::chrono::seconds list_retry_pause{1};
 
-using member_lists = std::map<channel_key, arrival>;
-
-/// Sets `is_large` or `members` of each entry. A channel that cannot be read
-/// gets neither. A long list is not read, because that would delay SENDs.
-waiting<void> read_member_lists(node_call call, webhooks::receiver_lists& from,
-                                std::size_t members_max, member_lists& to) {
-  std::vector<fetch_member_facts> queries;
-  queries.reserve(to.size());
-  for (const auto& [channel, x] : to)
-    queries.push_back({channel, {}, {}});
-  const auto facts = co_await call.read_all(std::move(queries));
-  const auto replies
-    = call.expect<webhooks::receiver_lists::list_ptr>(to.size());
-  std::size_t i = 0;
-  for (auto& [channel, x] : to) {
-    x.is_large = facts[i] && facts[i]->member_count > members_max;
-    if (facts[i] && !x.is_large)
-      from.find(channel, replies.receiver(i));
-    else
-      replies.receiver(i)(errc::unavailable);
-    ++i;
-  }
-  const auto lists = co_await replies.all();
-  i = 0;
-  for (auto& [channel, x] : to)
-    if (const auto& list = lists[i++])
-      x.members = *list;
-}
-
 } // namespace
 
 push_intake::push_intake(const push_services& services,
@@ -86,7 +58,7 @@ push_intake::push_intake(const push_services& services,
            [this](const log_page& x) { on_page(x); }),
       lists_(services.feeds),
       large_(mode.loses_none) {
-  // nop
+  log_.read_announcements();
 }
 
 void push_intake::step(bool stopping) {
@@ -141,19 +113,14 @@ void push_intake::drop_lost(chat_push& x) const {
 // -- messages -----------------------------------------------------------------
 
 /// A feed that is turned on begins where the replica was at the start. That can
-/// be far behind the end of the log, if the node was down for a while.
-bool push_intake::is_before_start(const logged_message& x,
-                                  push_time now) const {
-  return mode_.loses_none && log_.positions().begins_here(x.group)
-         && std::cmp_less(x.stored.time,
-                          now.wall_ms - (now.steady_ms - start_ms_));
-}
-
-/// Counts a message that is too old.
-bool push_intake::admits(const logged_message& x, push_time now) const {
-  if (!can_cause_push(x.channel, x.stored.body) || is_before_start(x, now))
+/// be far behind the end of the log, if the node was down for a while. Counts
+/// an entry that is too old.
+bool push_intake::admits(group_id group, std::uint64_t time_ms,
+                         push_time now) const {
+  if (mode_.loses_none && log_.positions().begins_here(group)
+      && std::cmp_less(time_ms, now.wall_ms - (now.steady_ms - start_ms_)))
     return false;
-  if (!is_too_old(static_cast<std::int64_t>(x.stored.time), now))
+  if (!is_too_old(static_cast<std::int64_t>(time_ms), now))
     return true;
   services_.stats->add(skip_cause::too_old);
   return false;
@@ -167,7 +134,8 @@ void push_intake::on_page(const log_page& page) {
     const auto& body = x.stored.body;
     if (!body.from_uid.empty())
       changes_.add(x.channel, body.from_uid);
-    if (!admits(x, now))
+    if (!can_cause_push(x.channel, body)
+        || !admits(x.group, x.stored.time, now))
       continue;
     auto one = arrival_of(x.channel, x.stored);
     if (page.more)
@@ -183,7 +151,59 @@ void push_intake::on_page(const log_page& page) {
   }
   thin_out(all);
   ++reads_;
-  services_.feeds.loop->start(add_members(std::move(all)));
+  services_.feeds.loop->start(
+    add_page(std::move(all), open_announcements(page)));
+}
+
+std::vector<push_intake::announced_entry>
+push_intake::open_announcements(const log_page& page) {
+  const auto now = services_.now();
+  std::vector<announced_entry> res;
+  for (const auto& x : page.announcements) {
+    if (!admits(x.group, x.what.announced_ms, now))
+      continue;
+    if (res.empty() || res.back().all.front().group != x.group
+        || res.back().hold->index != x.index)
+      res.push_back(
+        {std::make_shared<log_hold>(log_.open(x.group, x.index), x.index)});
+    res.back().all.push_back(x);
+  }
+  return res;
+}
+
+/// An announcement follows the earlier messages of its page. So the pacer makes
+/// one push of them, which shows the announced message.
+/// Shape: the caller has counted it in `reads_`.
+waiting<void> push_intake::add_page(std::vector<arrival> all,
+                                    std::vector<announced_entry> entries) {
+  for (const auto& x : entries)
+    co_await add_announced(x, all);
+  if (!entries.empty())
+    std::ranges::stable_sort(
+      all, {}, [](const arrival& x) { return x.push.hold->index; });
+  co_await add_members(std::move(all));
+}
+
+waiting<void> push_intake::add_announced(const announced_entry& x,
+                                         std::vector<arrival>& to) {
+  const auto& feeds = services_.feeds;
+  const repeat_rule rule{
+    mode_.loses_none ? whole_ms(feeds.config->webhook.unread_delay) : 0,
+    mode_.remembered_ms};
+  for (;;) {
+    auto call = feeds.call();
+    call.tolerate_lag({});
+    auto found = co_await read_announced(call, x.all, rule);
+    if (found) {
+      for (auto& one : *found)
+        to.emplace_back(std::move(one)).push.hold = x.hold;
+      co_return;
+    }
+    if (!mode_.loses_none || found.error() == errc::corrupt
+        || !feeds.leads(x.all.front().group))
+      co_return services_.stats->add(skip_cause::unavailable);
+    co_await call.pause(list_retry_pause);
+  }
 }
 
 waiting<void> push_intake::read_members(member_lists& lists) {
@@ -206,18 +226,20 @@ waiting<void> push_intake::read_members(member_lists& lists) {
 
 /// Shape: the caller has counted it in `reads_`.
 waiting<void> push_intake::add_members(std::vector<arrival> all) {
-  member_lists lists;
-  for (const auto& x : all)
-    if (!has_two_ends(x.push.message->channel))
-      lists.try_emplace(x.push.message->channel);
-  co_await read_members(lists);
   auto call = services_.feeds.call();
   call.tolerate_lag({});
-  co_await add_root_authors(call, all);
+  co_await add_reply_receivers(call, all);
+  member_lists lists;
+  for (const auto& x : all)
+    if (needs_members(x))
+      lists.try_emplace(x.push.message->channel);
+  co_await read_members(lists);
   for (auto& x : all) {
-    if (const auto i = lists.find(x.push.message->channel); i != lists.end()) {
-      x.members = i->second.members;
-      x.is_large = i->second.is_large;
+    if (needs_members(x)) {
+      const auto& list = lists.at(x.push.message->channel);
+      x.members = list.members;
+      x.is_large = list.is_large;
+      x.with_observers = list.with_observers;
       if (!x.members && !x.is_large)
         services_.stats->add(skip_cause::unavailable);
     }
@@ -290,8 +312,21 @@ waiting<void> push_intake::add_if_sender_has_role(arrival x) {
     services_.stats->add(skip_cause::large_group);
 }
 
+waiting<void> push_intake::add_mentioned_observers(arrival x) {
+  auto call = services_.call();
+  call.tolerate_lag({});
+  const auto all = co_await read_observers(call, x.push.message->channel);
+  if (!all)
+    co_return services_.stats->add(skip_cause::unavailable);
+  for (const auto& one : *all)
+    if (std::ranges::count(x.mentions, one.uid) == 0)
+      add(one.uid, x.push, services_.now());
+}
+
 /// Shape: the caller has counted it in `reads_`.
 waiting<void> push_intake::add_page_of(large_mentions::mention x) {
+  if (std::exchange(x.what.with_observers, false))
+    co_await add_mentioned_observers(x.what);
   const auto push = x.what.push;
   auto call = services_.call();
   call.tolerate_lag({});

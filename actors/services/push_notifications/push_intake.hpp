@@ -5,6 +5,7 @@
 #include "actors/services/push_notifications/arrival_queue.hpp"
 #include "actors/services/push_notifications/chat_pacer.hpp"
 #include "actors/services/push_notifications/large_mentions.hpp"
+#include "actors/services/push_notifications/member_lists.hpp"
 #include "actors/services/push_notifications/push_services.hpp"
 #include "actors/services/push_notifications/updates/change_inbox.hpp"
 #include "actors/services/push_notifications/waiting_streams.hpp"
@@ -21,6 +22,8 @@ struct intake_mode {
   /// the members of a large group too. The feed must then ignore a message that
   /// it gets again.
   bool loses_none = false;
+  /// For this long, the feed itself knows what it has reported. Units: ms.
+  std::int64_t remembered_ms = 0;
 };
 
 /// Reads the messages of the Raft groups that this node leads, and adds them to
@@ -66,17 +69,28 @@ public:
   }
 
 private:
+  /// The announcements of one log entry.
+  struct announced_entry {
+    std::shared_ptr<const log_hold> hold;
+    std::vector<logged_announcement> all = {};
+  };
+
   bool is_too_old(std::int64_t sent_ms, push_time now) const {
     return !mode_.loses_none && now.wall_ms - sent_ms > push_age_ms_max;
   }
 
-  bool is_before_start(const logged_message& x, push_time now) const;
+  bool admits(group_id group, std::uint64_t time_ms, push_time now) const;
   void on_page(const log_page& page);
-  bool admits(const logged_message& x, push_time now) const;
-  waiting<void> read_members(std::map<channel_key, arrival>& lists);
+  std::vector<announced_entry> open_announcements(const log_page& page);
+  waiting<void> add_page(std::vector<arrival> all,
+                         std::vector<announced_entry> entries);
+  waiting<void> add_announced(const announced_entry& x,
+                              std::vector<arrival>& to);
+  waiting<void> read_members(member_lists& lists);
   waiting<void> add_members(std::vector<arrival> all);
   waiting<void> look_at_streams(std::vector<waiting_streams::message_ptr> all);
   waiting<void> add_if_sender_has_role(arrival x);
+  waiting<void> add_mentioned_observers(arrival x);
   waiting<void> add_page_of(large_mentions::mention x);
   waiting<void> add_reaction(command::reaction_put x);
   void spread();

@@ -65,6 +65,7 @@ push_message push_message_of(const channel_key& channel,
   push_message res{channel, x.seq, x.body.message_id,
                    std::string{x.body.from_uid},
                    static_cast<std::int64_t>(x.time)};
+  res.is_from_back_end = x.body.is_from_back_end();
   if (x.body.expire != 0)
     res.expires_ms = res.sent_ms + (std::int64_t{x.body.expire} * 1'000);
   return res;
@@ -81,13 +82,17 @@ arrival arrival_of(const channel_key& channel, const stored_message& x) {
     .push = {.message = std::make_shared<push_message>(std::move(message)),
              .first_seq = x.seq},
     .mentions = std::move(mentions.uids),
-    .is_group_reply = x.body.reply.parent_seq != 0 && !has_two_ends(channel)};
+    .is_group_reply = x.body.reply.parent_seq != 0 && !has_two_ends(channel),
+    .is_press = x.body.reply.choice != 0 && !has_two_ends(channel)};
 }
 
 void thin_out(std::vector<arrival>& all) {
   std::map<channel_key, kept_arrivals> channels;
   for (auto i = all.size(); i > 0; --i) {
     auto* x = &all[i - 1];
+    // It can be quiet, and then replaces no message for the other members.
+    if (x->is_press)
+      continue;
     auto& kept = channels[x->push.message->channel];
     if (!kept.needs(*x)) {
       kept.oldest->push.first_seq = x->push.first_seq;
@@ -106,7 +111,7 @@ std::vector<std::string_view> receivers_of(const arrival& x) {
   const auto& message = *x.push.message;
   const auto& channel = message.channel;
   std::vector<std::string_view> res;
-  if (x.is_large)
+  if (x.is_large || x.is_quiet)
     res.assign(x.mentions.begin(), x.mentions.end());
   if (x.members)
     for (const auto& one : *x.members)
@@ -132,6 +137,8 @@ std::optional<skip_cause> objection_to_receiver(const push_message& x,
     return skip_cause::erased;
   if (facts.banned)
     return skip_cause::banned;
+  if (facts.only_observes)
+    return skip_cause::observer;
   if (!facts.may_read || x.seq <= facts.joined_after)
     return skip_cause::not_member;
   if (item.blocked)
@@ -168,6 +175,9 @@ push_decision decide(chat_push& x, const push_facts& facts, push_time now) {
   auto is_due = false;
   auto all = std::exchange(x.all, {});
   for (std::size_t i = 0; i < all.size(); ++i) {
+    // The feed can have seen the new receiver already at an earlier message.
+    if (all[i].message->is_announced() && all[i].message->sent_ms < x.rung_ms)
+      continue;
     const auto& item = facts.items[i];
     auto why = objection_to_push(all[i], facts, item, now.wall_ms);
     if (!why && now.wall_ms - all[i].message->sent_ms > push_age_ms_max)

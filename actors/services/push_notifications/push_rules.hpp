@@ -28,8 +28,13 @@ struct arrival {
   /// Null for a chat of two users, and for a group that is too large.
   std::shared_ptr<const std::vector<list_member>> members = {};
   bool is_large = false;
-  /// If true, `mentions` needs `add_root_authors`.
+  /// If true, `mentions` needs `add_reply_receivers`.
   bool is_group_reply = false;
+  bool is_press = false;
+  /// It is a press that notifies only the user in `mentions`.
+  bool is_quiet = false;
+  /// The group has `alert_observers`.
+  bool with_observers = false;
 };
 
 push_message push_message_of(const channel_key& channel,
@@ -42,8 +47,8 @@ arrival arrival_of(const channel_key& channel, const stored_message& x);
 /// receiver. So a busy group costs little more than a quiet one.
 void thin_out(std::vector<arrival>& all);
 
-/// Returns all members but the sender. In a large group, it returns only the
-/// mentioned uids, which need not be members.
+/// Returns all members but the sender. In a large group and for a quiet press,
+/// it returns only the mentioned uids, which need not be members.
 std::vector<std::string_view> receivers_of(const arrival& x);
 
 using skipped_pushes = std::vector<std::pair<waiting_push, skip_cause>>;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/tables/alert_tables.hpp"
 #include "messages/tables/push_tables.hpp"
 #include "messages/users/read_rule.hpp"
 
@@ -36,13 +37,14 @@ enum class skip_cause : std::uint8_t {
   overflow,
   unavailable,
   large_group,
+  observer,
 };
 
 /// The names in the metrics and the shell, in the order of `skip_cause`.
-constexpr std::array<std::string_view, 14> skip_cause_names{
-  "no_device",  "read",     "recalled",    "expired",    "too_old",
-  "not_member", "banned",   "erased",      "blocked",    "muted",
-  "resting",    "overflow", "unavailable", "large_group"};
+constexpr std::array<std::string_view, 15> skip_cause_names{
+  "no_device",  "read",     "recalled",    "expired",     "too_old",
+  "not_member", "banned",   "erased",      "blocked",     "muted",
+  "resting",    "overflow", "unavailable", "large_group", "observer"};
 
 /// True for a chat of two users, and for that of a visitor with a team.
 inline bool is_direct_chat(const channel_key& x) {
@@ -57,13 +59,20 @@ struct push_message {
   message_id id = 0;
   /// The sender, or the user who has reacted.
   std::string from_uid = {};
-  /// For a streamed message, the end of its wait. Units: ms since 1970.
+  /// For a streamed message, the end of its wait, and for an announced one the
+  /// time of the announcement. Units: ms since 1970.
   std::int64_t sent_ms = 0;
   std::int64_t expires_ms = INT64_MAX;
   bool is_reaction = false;
   bool mentions_all = false;
   /// The `client_msg_no` of a streamed message, and "" for any other.
   std::string streamed_as = {};
+  bool is_from_back_end = false;
+  keyed::announced_by announced = keyed::announced_by::nothing;
+
+  bool is_announced() const {
+    return announced != keyed::announced_by::nothing;
+  }
 };
 
 /// While it lives, a new leader reads its message again.
@@ -170,6 +179,8 @@ struct chat_push {
   std::optional<shown_state> shown = {};
   /// See `push_destination`.
   std::string host = {};
+  /// When the last push of the chat was chosen. Units: ms since 1970.
+  std::int64_t rung_ms = 0;
 
   bool goes_first() const {
     return !shown && std::ranges::any_of(all, &waiting_push::goes_first);

@@ -34,17 +34,21 @@ bool may_be_reminded(const std::string& uid, const channel_key& channel) {
 }
 
 /// Shape: `waiting` has four numbers for each noted message. Two more can
-/// follow for `mention_`, which release 0.7.0 ignores.
+/// follow for `mention_`, and then one for `only_back_end_`. Earlier releases
+/// ignore what they do not know.
 chat_reminder::chat_reminder(keyed::reminder_row stored)
     : stored_(stored), row_(std::move(stored)) {
   std::string_view text = row_.waiting;
+  auto left = text.empty() ? 0 : std::ranges::count(text, ' ') + 1;
   for (noted_message x;
-       take_number(text, x.seq) && take_number(text, x.sent_ms);) {
-    if (text.empty())
-      mention_ = {.seq = x.seq, .urgency = static_cast<int>(x.sent_ms)};
-    else if (take_number(text, x.marks_from_ms) && take_number(text, x.urgency))
-      noted_.push_back(x);
-  }
+       left >= 4 && take_number(text, x.seq) && take_number(text, x.sent_ms)
+       && take_number(text, x.marks_from_ms) && take_number(text, x.urgency);
+       left -= 4)
+    noted_.push_back(x);
+  if (noted_message x; (left == 2 || left == 3) && take_number(text, x.seq)
+                       && take_number(text, x.urgency))
+    mention_ = x;
+  only_back_end_ = left == 1 || left == 3;
 }
 
 keyed::reminder_row chat_reminder::row() const {
@@ -54,6 +58,8 @@ keyed::reminder_row chat_reminder::row() const {
     append_numbers(res.waiting, x.seq, x.sent_ms, x.marks_from_ms, x.urgency);
   if (mention_.seq != 0)
     append_numbers(res.waiting, mention_.seq, mention_.urgency);
+  if (only_back_end_)
+    append_numbers(res.waiting, 1);
   return res;
 }
 
@@ -89,8 +95,13 @@ chat_reminder::reported_part(message_seq read_to, std::int64_t now_ms) const {
 
 bool chat_reminder::is_silent(const unread_chat& x) const {
   return x.reported_urgency
-         && std::ranges::none_of(noted_, [&x](const noted_message& one) {
-              return one.urgency > x.reported_urgency;
+         && std::ranges::none_of(noted_,
+                                 [&x](const noted_message& one) {
+                                   return one.urgency > x.reported_urgency;
+                                 })
+         && std::ranges::none_of(x.messages, [this](const auto& one) {
+              return one.note.seq > row_.reported_seq
+                     && yields_to(one.is_from_back_end);
             });
 }
 
@@ -117,13 +128,29 @@ bool chat_reminder::repair(reminder_time at) {
   return true;
 }
 
+/// The delay begins again. A new member or observer is also reminded of a chat
+/// that was reported before.
+void chat_reminder::prepare_announcement(const device_push::push_message& x) {
+  if (x.announced != keyed::announced_by::switch_on && row_.reported_seq != 0
+      && std::cmp_less(row_.reported_ms, x.sent_ms)) {
+    row_.reported_seq = 0;
+    mention_ = {};
+    only_back_end_ = false;
+  }
+  std::erase_if(noted_, [this, &x](const noted_message& one) {
+    return one.seq == x.seq && one.sent_ms < x.sent_ms
+           && one.seq > row_.request_seq;
+  });
+}
+
 void chat_reminder::add(const device_push::waiting_push& x,
                         const push_facts& facts, reminder_time at) {
   // Without this, a busy group would cause writes for its absent members all
   // day. The next check finds the message in the history.
   if (is_withheld(facts.read_to, 0, at.now_ms) && !noted_.empty()
       && row_.request_id.empty() && due_ms() >= at.now_ms + far_check_ms
-      && !x.is_mention() && x.message->streamed_as.empty())
+      && !x.is_mention() && x.message->streamed_as.empty()
+      && !x.message->is_announced() && !yields_to(x.message->is_from_back_end))
     return;
   std::erase_if(noted_, [&facts](const noted_message& one) {
     return device_push::has_read(one.seq, one.marks_from_ms, facts);
@@ -140,11 +167,19 @@ void chat_reminder::add(const device_push::waiting_push& x,
     postpone(due);
 }
 
-void chat_reminder::review(const unread_chat& x, reminder_time at) {
-  for (const auto& [one, why] : x.skipped)
-    std::erase_if(noted_, [seq = one.message->seq](const noted_message& y) {
-      return y.seq == seq;
+/// The alerts of an observer can have begun again since the check.
+void chat_reminder::drop_skipped(const device_push::skipped_pushes& all) {
+  for (const auto& x : all)
+    std::erase_if(noted_, [&x](const noted_message& one) {
+      const auto& message = *x.first.message;
+      return one.seq == message.seq
+             && (x.second != device_push::skip_cause::observer
+                 || one.sent_ms <= message.sent_ms);
     });
+}
+
+void chat_reminder::review(const unread_chat& x, reminder_time at) {
+  drop_skipped(x.skipped);
   // An edit can add or remove a mention.
   for (const auto& one : x.messages)
     if (const auto own
@@ -154,11 +189,14 @@ void chat_reminder::review(const unread_chat& x, reminder_time at) {
   if (!x.messages.empty() && !knows(x.messages.front().note.seq))
     insert(x.messages.front().note, at.now_ms);
   if (x.reported_urgency)
-    postpone(next_check_in_silence_ms(*x.reported_urgency, at));
-  else if (noted_.empty())
-    row_.due_ms = 0;
-  else
+    postpone(next_check_in_silence_ms(x, at));
+  else if (!noted_.empty())
     postpone(ready_ms(at.delay_ms));
+  // The row prevents a second reminder if the alerts begin again.
+  else if (x.only_observes && at.now_ms < quiet_until_ms())
+    postpone(quiet_until_ms());
+  else
+    row_.due_ms = 0;
 }
 
 void chat_reminder::postpone(std::int64_t until_ms) {
@@ -186,6 +224,10 @@ void chat_reminder::leave_request(const unread_chat* reported,
       urgency = x.note.urgency;
       mention_ = {.seq = x.note.seq, .urgency = urgency};
     }
+  only_back_end_
+    = (only_back_end_ || !is_withheld(reported->read_to, 0, at.now_ms))
+      && std::ranges::all_of(reported->messages,
+                             &unread_message::is_from_back_end);
   row_.reported_seq = last;
   row_.reported_ms = static_cast<std::uint64_t>(at.now_ms);
   std::erase_if(noted_, [last](const auto& x) { return x.seq <= last; });
@@ -205,9 +247,8 @@ void chat_reminder::insert(noted_message x, std::int64_t now_ms) {
                                           {}, &noted_message::urgency));
 }
 
-/// `urgency` is that of the reported messages. Most recalls and reads come soon
-/// after a reminder, so the pauses grow.
-std::int64_t chat_reminder::next_check_in_silence_ms(int urgency,
+/// Most recalls and reads come soon after a reminder, so the pauses grow.
+std::int64_t chat_reminder::next_check_in_silence_ms(const unread_chat& x,
                                                      reminder_time at) const {
   auto res = quiet_until_ms();
   if (noted_.empty())
@@ -216,9 +257,12 @@ std::int64_t chat_reminder::next_check_in_silence_ms(int urgency,
   const auto pause_ms
     = std::max(at.delay_ms, std::min(age_ms / 4, silent_check_ms_max));
   res = std::min(res, at.now_ms + pause_ms);
-  for (const auto& x : noted_)
-    if (x.urgency > urgency)
-      res = std::min(res, x.sent_ms + at.delay_ms);
+  for (const auto& one : noted_)
+    if (one.urgency > x.reported_urgency)
+      res = std::min(res, one.sent_ms + at.delay_ms);
+  for (const auto& one : x.messages)
+    if (one.note.seq > row_.reported_seq && yields_to(one.is_from_back_end))
+      res = std::min(res, one.note.sent_ms + at.delay_ms);
   return res;
 }
 

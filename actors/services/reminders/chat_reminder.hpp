@@ -85,6 +85,12 @@ public:
   /// position says. Only a check sees that a reported message is gone.
   bool is_withheld(message_seq read_to, int urgency, std::int64_t now_ms) const;
 
+  /// True if such a message ends the day of silence. That of a user does so
+  /// once, if the back end has sent all reported messages.
+  bool yields_to(bool is_from_back_end) const {
+    return only_back_end_ && !is_from_back_end;
+  }
+
   /// Returns a chat whose check finds the reported messages that are unread.
   std::optional<chat_reminder> reported_part(message_seq read_to,
                                              std::int64_t now_ms) const;
@@ -95,6 +101,9 @@ public:
   /// Corrects the times that a wrong clock has put too far ahead, and ends a
   /// row that must cause no reminder. Returns true if it has changed the row.
   bool repair(reminder_time at);
+
+  /// Forgets what the announcement `x` replaces, unless the row has had it.
+  void prepare_announcement(const device_push::push_message& x);
 
   /// Takes a new message that the rules of push allow.
   void add(const device_push::waiting_push& x, const push_facts& facts,
@@ -114,7 +123,9 @@ public:
 
 private:
   void insert(noted_message x, std::int64_t now_ms);
-  std::int64_t next_check_in_silence_ms(int urgency, reminder_time at) const;
+  void drop_skipped(const device_push::skipped_pushes& all);
+  std::int64_t next_check_in_silence_ms(const unread_chat& x,
+                                        reminder_time at) const;
   std::int64_t latest_due_ms(reminder_time at) const;
   std::int64_t quiet_until_ms() const;
   /// Returns when the oldest noted message has waited for the delay.
@@ -125,6 +136,8 @@ private:
   std::vector<noted_message> noted_;
   /// The last reported mention, without its times. Its `seq` is 0 without one.
   noted_message mention_;
+  /// The back end has sent all messages that this silence has reported.
+  bool only_back_end_ = false;
 };
 
 } // namespace jindou::actors::reminders

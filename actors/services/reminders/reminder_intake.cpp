@@ -55,7 +55,8 @@ reminder_intake::reminder_intake(const reminder_services& services,
       log_(services, at_start, pacer_, *services.changes,
            {.which = webhooks::hook::unread,
             .delay_ms = settle_ms_of(services),
-            .loses_none = true}) {
+            .loses_none = true,
+            .remembered_ms = quiet_ms}) {
   // nop
 }
 
@@ -167,13 +168,16 @@ void reminder_intake::apply(chat_push& x, const push_facts& facts,
   for (auto& one : std::exchange(x.all, {})) {
     const auto why
       = device_push::objection_to_push(one, facts, *item++, at.now_ms);
+    if (!why && one.message->is_announced())
+      to.prepare_announcement(*one.message);
     if (to.knows(one.message->seq))
       continue;
     if (why) {
       skipped.emplace_back(std::move(one), *why);
       continue;
     }
-    if (to.is_withheld(facts.read_to, one.urgency(), at.now_ms))
+    if (to.is_withheld(facts.read_to, one.urgency(), at.now_ms)
+        && !to.yields_to(one.message->is_from_back_end))
       services_.note_withheld(
         x.uid, x.channel, {one.first_seq, one.message->seq, one.message->id});
     to.add(one, facts, at);

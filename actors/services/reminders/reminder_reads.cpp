@@ -5,7 +5,7 @@
 #include "actors/node_api/unread.hpp"
 #include "actors/services/push_notifications/push_check.hpp"
 #include "actors/services/push_notifications/push_content.hpp"
-#include "actors/services/push_notifications/root_authors.hpp"
+#include "actors/services/push_notifications/reply_receivers.hpp"
 #include "messages/log/state/stream_result.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/users/read_rule.hpp"
@@ -107,6 +107,7 @@ waiting<result<void>> chat_checker::check_receiver() {
     co_return facts.error();
   facts_ = *std::move(facts);
   res_.read_to = std::max(facts_.read_to, facts_.joined_after);
+  res_.only_observes = facts_.only_observes;
   may_receive_ = facts_.may_read && !facts_.erased && !facts_.banned;
   for (const auto& x : of_.noted()) {
     auto push = push_of(x);
@@ -168,8 +169,12 @@ waiting<result<void>> chat_checker::read_noted() {
 /// them here.
 waiting<void> chat_checker::add_candidate(stored_message x,
                                           const noted_message* noted) {
+  if (noted == nullptr
+      && (x.seq < of_.first_seq() || x.body.from_uid == uid_
+          || !device_push::can_cause_push(of_.channel(), x.body)))
+    co_return;
   auto found = device_push::arrival_of(of_.channel(), x);
-  co_await device_push::add_root_authors(call_, std::span(&found, 1));
+  co_await device_push::add_reply_receivers(call_, std::span(&found, 1));
   found.push.mentioned = std::ranges::count(found.mentions, uid_) != 0;
   if (noted != nullptr) {
     auto message = *found.push.message;
@@ -177,9 +182,7 @@ waiting<void> chat_checker::add_candidate(stored_message x,
     found.push.message
       = std::make_shared<device_push::push_message>(std::move(message));
     found.push.marks_from_ms = noted->marks_from_ms;
-  } else if (x.seq < of_.first_seq() || x.body.from_uid == uid_
-             || !device_push::can_cause_push(of_.channel(), x.body)
-             || (is_large_ && !found.push.mentioned)) {
+  } else if ((is_large_ || found.is_quiet) && !found.push.mentioned) {
     co_return;
   }
   const auto seq = x.seq;
@@ -228,6 +231,7 @@ waiting<result<void>> chat_checker::add_message(const candidate& x) {
   to.id = body.message_id;
   to.from_uid = body.from_uid;
   to.stored_ms = x.stored.time;
+  to.is_from_back_end = body.is_from_back_end();
   to.take_content(body.payload, streams);
   co_return result<void>{};
 }

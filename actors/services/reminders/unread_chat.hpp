@@ -42,6 +42,7 @@ struct unread_message {
   std::string text = {};
   std::string plain_text = {};
   std::optional<std::string> payload = {};
+  bool is_from_back_end = false;
 
   void take_content(std::string_view whole_payload,
                     std::span<const stream_state> streams) {
@@ -73,6 +74,8 @@ struct unread_chat {
   /// The label list and the `extra` of a group.
   std::string labels = {};
   std::string extra = {};
+  /// See `push_facts::only_observes`.
+  bool only_observes = false;
 };
 
 } // namespace jindou::actors::reminders

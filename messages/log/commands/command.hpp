@@ -9,6 +9,7 @@
 #include "messages/log/commands/group_commands.hpp"
 #include "messages/log/commands/group_erasure_commands.hpp"
 #include "messages/log/commands/inbox_commands.hpp"
+#include "messages/log/commands/notes_command.hpp"
 #include "messages/log/commands/observer_commands.hpp"
 #include "messages/log/commands/pending_commands.hpp"
 #include "messages/log/commands/privacy_commands.hpp"
@@ -112,6 +113,9 @@ enum class op : std::uint8_t {
   labels_put = 71,
   group_erase = 72,
   group_erase_end = 73,
+  staff_put = 74,
+  alerts_put = 75,
+  members_assign = 76,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -294,7 +298,7 @@ struct any
         removal_keep, invitations_charge, push_options_put, upload_refund,
         uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
         draft_put, observers_add, observers_remove, group_freeze, labels_put,
-        group_erase, group_erase_end> {
+        group_erase, group_erase_end, staff_put, alerts_put, members_assign> {
   using variant::variant;
 
   any() = default;

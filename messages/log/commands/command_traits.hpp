@@ -119,6 +119,9 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::labels_put, 7, notifies::nobody, erased::if_rejected},
   {op::group_erase, 7, notifies::channel, erased::always},
   {op::group_erase_end, 7, notifies::channel, erased::always},
+  {op::staff_put, 8, notifies::channel, erased::never},
+  {op::alerts_put, 8, notifies::nobody, erased::never},
+  {op::members_assign, 8, notifies::channel, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -159,6 +162,9 @@ constexpr auto essential_ops = std::to_array<op>({
   op::group_remove,
   op::observers_add,
   op::observers_remove,
+  op::alerts_put,
+  op::members_assign,
+  op::staff_put,
   op::role_put,
   op::group_silence,
   op::group_settings,

@@ -37,4 +37,32 @@ struct observers_remove {
   bool operator==(const observers_remove&) const = default;
 };
 
+/// Turns `alert_observers` on or off. Turning it on makes an announcement for
+/// each observer. It needs feature level 8.
+/// Errors: `unsupported` unless the channel is a group that exists.
+struct alerts_put {
+  channel_key channel;
+  bool on = false;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).flag(x.on);
+  }
+
+  bool operator==(const alerts_put&) const = default;
+};
+
+/// Adds subscribers like a `members_add`, and makes an announcement for each
+/// one who was no member. It needs feature level 8.
+/// Errors: `not_found` if the channel is no stored group.
+struct members_assign {
+  channel_key channel;
+  std::vector<std::string> uids;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).names(x.uids, keyed::observer_row::observers_max);
+  }
+
+  bool operator==(const members_assign&) const = default;
+};
+
 } // namespace jindou::command

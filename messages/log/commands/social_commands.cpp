@@ -13,6 +13,8 @@ std::optional<any> list_command_in(const any& x) {
     return members_add{made->channel, list::subscriber, false, made->uids};
   if (const auto* add = std::get_if<group_add>(&x))
     return members_add{add->channel, list::subscriber, false, add->uids};
+  if (const auto* add = std::get_if<members_assign>(&x))
+    return members_add{add->channel, list::subscriber, false, add->uids};
   if (const auto* remove = std::get_if<group_remove>(&x))
     return members_remove{remove->channel, list::subscriber, remove->uids};
   if (const auto* block = std::get_if<block_put>(&x)) {

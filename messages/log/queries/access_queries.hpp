@@ -26,6 +26,8 @@ struct fetch_access {
   reply_ptr<std::vector<errc>> answer;
   /// If true, a group that the user only observes counts as not readable.
   bool without_observed = false;
+  /// If true, that does not apply to a group with `alert_observers`.
+  bool with_alerted = false;
 };
 
 /// Which messages of a channel a user may read.

@@ -4,6 +4,7 @@
 #include "messages/basics/reply.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/pools/views.hpp"
+#include "messages/tables/alert_tables.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -48,6 +49,13 @@ struct logged_message {
   stored_message stored;
 };
 
+/// An announcement that the log entry `index` has made for one user.
+struct logged_announcement {
+  group_id group = 0;
+  record::log_index index = 0;
+  keyed::alert_row what;
+};
+
 struct log_page {
   std::vector<log_cursor> cursors;
   /// The messages, ordered by group and then by log index. Edited messages
@@ -57,6 +65,8 @@ struct log_page {
   std::size_t damaged = 0;
   /// True if the page ended at a size limit, so that more messages may follow.
   bool more = false;
+  /// They are ordered like the messages.
+  std::vector<logged_announcement> announcements = {};
 };
 
 /// Asks the applier for the next page of stored messages, continuing after the
@@ -79,6 +89,8 @@ struct log_page_request {
   bool only_kept = false;
   /// If true, the page also has the tombstones that are not hidden.
   bool with_deleted = false;
+  /// If true, the page has the announcements of the entries that it passes.
+  bool with_announcements = false;
 
   /// A log row to fetch. It is internal to the store: the applier and a reader
   /// pass it to each other.
@@ -98,6 +110,14 @@ struct log_page_request {
       for (auto& at : page.cursors)
         if (at.group == rows.back().group)
           at.passed = rows.back().index - 1;
+    for (const auto& at : page.cursors)
+      drop_announcements_after(at);
+  }
+
+  void drop_announcements_after(const log_cursor& at) {
+    std::erase_if(page.announcements, [&at](const logged_announcement& x) {
+      return x.group == at.group && x.index > at.passed;
+    });
   }
 };
 using log_page_request_ptr = std::shared_ptr<log_page_request>;

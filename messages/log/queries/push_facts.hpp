@@ -44,7 +44,8 @@ struct push_facts {
   /// The erasure of the receiver is running.
   bool erased = false;
   bool muted = false;
-  /// The last message before the receiver's membership.
+  /// The last message before the receiver's membership. It is 0 if an
+  /// announcement has covered the earlier ones, and the receiver may read them.
   message_seq joined_after = 0;
   /// The receiver has read, deleted or answered the messages up to this one.
   message_seq read_to = 0;
@@ -56,6 +57,8 @@ struct push_facts {
   std::int64_t marked_ms = 0;
   /// The chat has unread messages and is not muted.
   bool counts = false;
+  /// The receiver is an observer who is not alerted. `may_read` is false then.
+  bool only_observes = false;
 };
 
 /// Shape: the response follows the order of `questions`.

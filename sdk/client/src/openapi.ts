@@ -906,6 +906,7 @@ export interface components {
             readonly status: number;
         };
         readonly Conversation: {
+            readonly alerted?: number;
             readonly archived?: number;
             readonly changes?: readonly string[];
             readonly channel_id: string;
@@ -986,6 +987,7 @@ export interface components {
             readonly message_idstr: string;
             readonly message_seq: number;
             readonly not_stoppable?: number;
+            readonly notes_of?: string;
             readonly own_choices?: readonly {
                 readonly id: string;
                 readonly message_seq: number;
@@ -1151,6 +1153,8 @@ export interface operations {
                             readonly admin_uids?: readonly string[];
                             readonly admins_change_members?: number;
                             readonly admins_change_profile?: number;
+                            readonly alert_observers?: number;
+                            readonly alerted?: number;
                             readonly channel_id: string;
                             readonly channel_type: number;
                             readonly disband: number;
@@ -1168,6 +1172,8 @@ export interface operations {
                             readonly members_leave?: number;
                             readonly mute: number;
                             readonly name: string;
+                            readonly notes_group?: string;
+                            readonly notes_of?: string;
                             readonly observer?: number;
                             readonly open?: number;
                             readonly owner_disbands?: number;
@@ -2020,6 +2026,7 @@ export interface operations {
                         readonly reports: number;
                         readonly search: number;
                         readonly stream_stop?: number;
+                        readonly team_inbox?: number;
                         readonly threads?: number;
                         readonly uid?: string;
                         readonly uploaded_logos_only?: number;

@@ -1,8 +1,10 @@
 #include "storage/state/reads/log_paging.hpp"
 
+#include "messages/tables/observer_row.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace jindou::storage {
 
@@ -24,8 +26,9 @@ static_assert(log_hint(1) == log_hint(1 + seqs_per_hint));
 /// Collects the locations of the next messages in the log for the page request
 /// `x`, and advances the cursor `at` past them. Stops when the page is full or
 /// at the end of one position block (an index row that locates 64 log entries).
-result<void> pass_block(replica_store& of, log_cursor& at,
-                        log_page_request& x) {
+/// It passes no entry after `last`, unless the block is damaged.
+result<void> pass_block(replica_store& of, log_cursor& at, log_page_request& x,
+                        record::log_index last) {
   auto i = static_cast<unsigned>(at.passed % position_block::capacity);
   auto block = of.log_block_of(at.passed + 1);
   if (!block) {
@@ -35,12 +38,37 @@ result<void> pass_block(replica_store& of, log_cursor& at,
     ++x.page.damaged;
     return {};
   }
-  for (; i < block->size() && x.rows.size() < x.messages_max; ++i) {
+  for (;
+       i < block->size() && x.rows.size() < x.messages_max && at.passed < last;
+       ++i) {
     ++at.passed;
     if (block->hint(i) != 0)
       x.rows.push_back({at.group, at.passed, block->at(i), block->hint(i)});
   }
   return {};
+}
+
+/// Adds the next announcements after `at`, and returns the index up to which
+/// they are complete.
+result<record::log_index> add_announcements(state& of, const log_cursor& at,
+                                            log_page_request& x) {
+  // One entry has fewer rows, so the page always makes progress.
+  constexpr auto most = keyed::observer_row::observers_max + 1;
+  if (!x.with_announcements || !at.wanted || at.passed >= at.applied
+      || of.mark().feature_level < eighth_feature_level)
+    return at.applied;
+  x.drop_announcements_after(at); // A blocked step can have added them.
+  auto rows = of.rows().list(rows_with<keyed::announcement_row>().from(
+                               at.passed + 1, std::string_view{}),
+                             most);
+  if (!rows)
+    return rows.error();
+  const auto last
+    = rows->size() == most ? rows->back().position - 1 : at.applied;
+  for (auto& one : *rows)
+    x.page.announcements.push_back(
+      {at.group, one.position, std::move(one.what)});
+  return last;
 }
 
 result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
@@ -53,12 +81,16 @@ result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
   }
   at.applied = of.mark().applied;
   at.rep = of.mark().rep;
+  const auto last = add_announcements(of, at, x);
+  if (!last)
+    return last.error();
   while (at.wanted && at.passed < at.applied) {
-    if (x.rows.size() >= x.messages_max || ++blocks > page_blocks_max) {
+    if (x.rows.size() >= x.messages_max || at.passed >= *last
+        || ++blocks > page_blocks_max) {
       x.page.more = true;
       break;
     }
-    if (auto done = pass_block(of, at, x); !done)
+    if (auto done = pass_block(of, at, x, *last); !done)
       return done;
   }
   return {};
@@ -198,6 +230,7 @@ void locate_page(served_replicas& replicas, log_page_request& x,
     });
     if (replicas.is_blocked())
       return;
+    x.drop_announcements_after(cursor);
   }
   if (x.rows.size() < x.messages_min)
     x.keep_rows(0);

@@ -16,8 +16,7 @@ namespace jindou::storage {
 result<bool> is_reader(state& in, const channel_key& key, const channel* found,
                        const std::string& uid);
 
-/// Like `is_reader`, but false for an observer. Only such a user has a receipt,
-/// and gets pushes and reminders.
+/// Like `is_reader`, but false for an observer. Only such a user has a receipt.
 result<bool> takes_part(state& in, const channel_key& key, const channel* found,
                         const std::string& uid);
 

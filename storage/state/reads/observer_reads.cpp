@@ -1,5 +1,8 @@
 #include "storage/state/reads/observer_reads.hpp"
 
+#include "messages/tables/alert_tables.hpp"
+#include "storage/state/reads/mark_reads.hpp"
+
 #include <utility>
 
 namespace jindou::storage {
@@ -52,6 +55,37 @@ result<reader_facts> place_of_reader(state& in, const channel_row& of,
   if (!observer)
     return observer.error();
   return reader_facts{.observer = *observer};
+}
+
+bool alerts_observers(const channel_row& x) {
+  return (x.flags & command::channel_flags::alerts_observers) != 0;
+}
+
+result<alert_place> alert_place_of(state& in, const channel& of,
+                                   const std::string& uid) {
+  const auto member = takes_part(in, of.row.key, &of, uid);
+  if (!member)
+    return member.error();
+  if (*member)
+    return alert_place{.is_alerted = true};
+  const auto observer = find_observer(in, of.row, uid);
+  if (!observer)
+    return observer.error();
+  const auto& row = *observer;
+  if (!row || !alerts_observers(of.row))
+    return alert_place{.only_observes = row.has_value()};
+  return alert_place{.is_alerted = true, .observes_after = row->after_seq};
+}
+
+result<bool> is_announced(state& in, const channel_key& key,
+                          const std::string& uid, message_seq seq) {
+  if (in.mark().feature_level < eighth_feature_level)
+    return false;
+  const auto found = in.rows().find<keyed::alert_row>(key, uid);
+  if (!found)
+    return found.error();
+  const auto& row = *found;
+  return row && row->last_seq >= seq;
 }
 
 result<bool> is_new_observer(state& in, const channel_key& key,

@@ -26,7 +26,27 @@ result<std::vector<std::string>> observers_of(state& in, const channel_row& of);
 result<reader_facts> place_of_reader(state& in, const channel_row& of,
                                      std::string_view uid);
 
-/// True if the user observes a channel since a later log index than `after`.
+/// True if the group has `alert_observers`.
+bool alerts_observers(const channel_row& x);
+
+/// Says whether a user gets the unread counts, pushes and reminders of a chat.
+struct alert_place {
+  bool is_alerted = false;
+  /// The user is an observer, and not alerted.
+  bool only_observes = false;
+  /// For an alerted observer, the last message before the observation.
+  std::optional<message_seq> observes_after = {};
+};
+
+result<alert_place> alert_place_of(state& in, const channel& of,
+                                   const std::string& uid);
+
+/// True if an announcement for the user covers the messages up to `seq`.
+result<bool> is_announced(state& in, const channel_key& key,
+                          const std::string& uid, message_seq seq);
+
+/// True if the user has become an observer after the log index `after`, or if
+/// `alert_observers` has changed since.
 result<bool> is_new_observer(state& in, const channel_key& key,
                              std::string_view uid, std::uint64_t after);
 

@@ -100,6 +100,7 @@ result<void> add_facts_of_row(state& of, const channel_row& in,
   if (!observes)
     return observes.error();
   to.so_far.observes = *observes;
+  to.so_far.alerted = *observes && alerts_observers(in);
   const auto replies = has_replies(of, in.key);
   if (!replies)
     return replies.error();
@@ -230,9 +231,11 @@ result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
   const auto place = place_of_reader(of, row, by.uid);
   if (!place)
     return place.error();
+  const auto takes_observer
+    = !by.without_observed || (by.with_alerted && alerts_observers(row));
   return reader_facts{place->subscribed,
                       by.of_commands && row.list_version == 0,
-                      place->observer && !by.without_observed};
+                      place->observer && takes_observer};
 }
 
 result<channel_end> end_of(const channel_key& key, state& of,

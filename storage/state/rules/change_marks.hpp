@@ -60,8 +60,9 @@ public:
   void listed(const channel_key& channel, command::list list,
               const std::string& uid);
 
-  /// For a user who has become an observer, or is none any more. It only makes
-  /// a notice, for that user.
+  /// For a user who has become an observer, or is none any more, and for one
+  /// who is assigned, or has gained or lost notes or alerts. It only makes a
+  /// notice, for that user.
   void observer(chat_change::kind what, const channel_key& group,
                 const std::string& uid);
 

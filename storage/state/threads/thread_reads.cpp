@@ -3,7 +3,6 @@
 #include "messages/threads/thread_tables.hpp"
 #include "storage/state/formats/feature_mark.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
-#include "storage/state/reads/revision_reads.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -167,25 +166,6 @@ result<thread_page> view_of(const fetch_thread& what, state& of,
   if (*in == nullptr)
     return thread_page{what.seq};
   return thread_reader{of, **in, lifetimes, what.hidden_to}.page_of(what);
-}
-
-result<std::string> view_of(const fetch_root_author& what, state& of) {
-  const auto root = thread_root_of(of, what.channel, what.seq);
-  if (!root)
-    return root.error();
-  const auto in = of.channels().find(what.channel.type, what.channel.id);
-  if (!in)
-    return in.error();
-  if (*in == nullptr || *root == what.seq)
-    return std::string{};
-  const auto found = current_record(of, **in, *root);
-  if (!found)
-    return found.error();
-  const auto& rec = *found;
-  if (!rec)
-    return std::string{};
-  const auto message = command::decode_append(*rec);
-  return message ? std::string{message->from_uid} : std::string{};
 }
 
 } // namespace jindou::storage

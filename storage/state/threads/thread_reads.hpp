@@ -19,6 +19,6 @@ result<thread_roles> view_of(const fetch_thread_roles& what, state& of,
                              message_lifetimes* lifetimes);
 result<thread_page> view_of(const fetch_thread& what, state& of,
                             message_lifetimes* lifetimes);
-result<std::string> view_of(const fetch_root_author& what, state& of);
+result<reply_receivers> view_of(const fetch_reply_receivers& what, state& of);
 
 } // namespace jindou::storage

@@ -145,6 +145,9 @@ std::vector<golden> goldens() {
     {group_rules_put{g1, {1, 2}}, "0102020067310100000002000000"},
     {observers_add{g1, {"u"}}, "0102020067310100010075"},
     {observers_remove{g1, {"v"}}, "0102020067310100010076"},
+    {staff_put{g1, {"u"}}, "0102020067310100010075"},
+    {alerts_put{g1, true}, "01020200673101"},
+    {members_assign{g1, {"u"}}, "0102020067310100010075"},
     {group_freeze{g1, true}, "01020200673101"},
     {labels_put{g1, "a b"}, "0102020067310300612062"},
     {group_erase{g1}, "010202006731"},
@@ -248,7 +251,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 73U);
+  EXPECT_EQ(command::op_count, 76U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

@@ -252,6 +252,37 @@ TEST_F(observer_rules_test, no_error_shows_an_observer_to_a_plain_member) {
   EXPECT_EQ(errors_about("oli"), errors_about("eve"));
 }
 
+TEST(observer_level_test, alerts_and_assignments_need_the_eighth_level) {
+  erasure_world x;
+  x.node.run(x.node.make.level(seventh_feature_level));
+  const channel_key group{channel_type::group, "ticket"};
+  x.run(command::channel_put{group, command::channel_flags::exists});
+  EXPECT_NE(x.run(command::alerts_put{group, true}).error, errc::none);
+  EXPECT_NE(x.run(command::members_assign{group, {"oli"}}).error, errc::none);
+}
+
+TEST_F(observer_rules_test, announces_once_for_each_change) {
+  const auto announced = [this](const command::any& x) {
+    EXPECT_EQ(run(x).error, errc::none);
+    const auto rows = *node.replica().rows().list(
+      keyed::rows_with<keyed::announcement_row>(node.replica().mark().applied));
+    std::string res;
+    for (const auto& one : rows)
+      res += one.what.uid + '@' + std::to_string(one.what.earlier.last_seq);
+    return res;
+  };
+  EXPECT_EQ(announced(command::alerts_put{group, true}), "oli@0");
+  EXPECT_EQ(announced(command::alerts_put{group, true}), "");
+  EXPECT_EQ(announced(command::observers_add{group, {"ben", "oli", "pia"}}),
+            "pia@0");
+  EXPECT_EQ(announced(command::alerts_put{group, false}), "");
+  EXPECT_EQ(announced(command::alerts_put{group, true}), "ben@1oli@1pia@1");
+  const command::members_assign assign{group, {"ann", "eve", "oli"}};
+  EXPECT_EQ(announced(assign), "eve@0oli@0");
+  EXPECT_EQ(announced(assign), "");
+  EXPECT_TRUE(facts("oli").subscribed && facts("oli").alerts_observers());
+}
+
 TEST_F(observer_rules_test, only_a_group_has_observers_and_at_most_500) {
   uid_list many;
   while (many.size() < keyed::observer_row::observers_max)

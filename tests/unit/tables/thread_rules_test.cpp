@@ -48,6 +48,15 @@ struct thread_world : revision_world {
     }
   }
 
+  std::string reached_by(message_seq seq) {
+    const auto found
+      = *storage::view_of(fetch_reply_receivers{a, seq}, node.replica());
+    std::string res;
+    for (const auto& uid : found.uids)
+      res += uid + ' ';
+    return res;
+  }
+
   thread_roles roles(storage::message_lifetimes* lifetimes = nullptr) {
     std::vector<message_seq> seqs(last_id - 100);
     std::iota(seqs.begin(), seqs.end(), 1);
@@ -116,8 +125,22 @@ TEST_F(thread_rules_test, puts_an_answer_to_a_reply_into_the_same_thread) {
   EXPECT_EQ(thread_of(1), "1(3) 3 5 6");
   EXPECT_EQ(thread_of(6), "1(3) 3 5 6");
   EXPECT_EQ(thread_of(2), "2(1) 4");
-  EXPECT_EQ(*storage::view_of(fetch_root_author{a, 6}, node.replica()), "ann");
-  EXPECT_EQ(*storage::view_of(fetch_root_author{a, 1}, node.replica()), "");
+  EXPECT_EQ(reached_by(6), "ann ");
+  EXPECT_EQ(reached_by(1), "");
+}
+
+TEST_F(thread_rules_test, lets_a_reply_reach_the_last_ten_writers) {
+  for (const auto* uid : {"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"})
+    post({1, 101}, uid);
+  press("presser", "yes");
+  post({2, 102}, "elsewhere");
+  while (last_id < 400)
+    post();
+  for (const auto* uid : {"k", "j", "sender"})
+    post({1, 101}, uid);
+  EXPECT_EQ(reached_by(303), "j k i h g f e d c b ann ");
+  EXPECT_EQ(reached_by(4), "a ann ");
+  EXPECT_EQ(reached_by(13), "ann ") << "a press reaches no writer";
 }
 
 TEST_F(thread_rules_test, writes_no_row_without_a_true_parent) {

@@ -4,6 +4,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/http/api/social/unread_arrival.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
@@ -33,6 +34,22 @@ waiting<result<void>> carry_out_if_found(http_call& call, channel_order order) {
   if (!done && done.error() == errc::not_found)
     co_return result<void>{};
   co_return done;
+}
+
+waiting<result<void, api_error>> add_subscribers(http_call& call,
+                                                 channel_order order) {
+  result<void> done;
+  if (const auto* x
+      = std::get_if<command::members_assign>(&order.commands.back())) {
+    if (!call.options.node.has_level(eighth_feature_level))
+      co_return social_failure(call, errc::needs_upgrade);
+    done = co_await open_unread(call, *x);
+  }
+  if (done)
+    done = co_await carry_out_with_roles(call, std::move(order));
+  if (!done)
+    co_return error_of(done.error(), call.options.node);
+  co_return result<void, api_error>{};
 }
 
 auto read_subscriber_list(http_call& call, channel_key channel) {
@@ -85,7 +102,7 @@ constexpr route channel_rows[]{
     .for_users(policy::action::disband, channel_fields)
     .with_user_handler(steps<parse_group_disband, disband_group>),
   route::write("/channel/subscriber_add",
-               steps<parse_subscriber_add, carry_out_with_roles, ok_json>)
+               steps<parse_subscriber_add, add_subscribers, ok_json>)
     .for_users(policy::action::add_members, member_change_fields)
     .with_user_handler(steps<parse_group_add, add_to_group>),
   route::write("/channel/subscriber_remove",

@@ -155,7 +155,15 @@ channel_order parse_subscriber_add(json_fields& x) {
   need_uids(x, uids);
   auto out = order_of(key, event_type::subscriber_add,
                       command::channel_put{key, flag_bits::exists, true});
-  append_members(out.commands, key, command::list::subscriber, reset, uids);
+  if (!read_setting(x, "unread").value_or(false)) {
+    append_members(out.commands, key, command::list::subscriber, reset, uids);
+    return out;
+  }
+  x.refuse_if(key.type != channel_type::group || reset,
+              "unread needs channel_type 2, and cannot be combined with reset");
+  x.refuse_if(uids.size() > keyed::observer_row::observers_max,
+              "with unread, field subscribers takes at most 500 elements");
+  out.commands.emplace_back(command::members_assign{key, std::move(uids)});
   return out;
 }
 

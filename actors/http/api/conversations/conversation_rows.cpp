@@ -70,6 +70,7 @@ read_wave(http_call& call, std::string_view uid,
     if (wave[i].last == 0 && empty == empty_rows::kept_or_error)
       out.back() = {.messages = {},
                     .observes = out.back().observes,
+                    .alerted = out.back().alerted,
                     .labels = std::move(out.back().labels)};
   }
   co_return out;
@@ -104,8 +105,10 @@ void add_settings(const settings_by_channel& all, const conversation_view& of,
     out.append(R"(,"marks_seq":)").append(std::to_string(found.last_seq));
   if (found.observes)
     out += R"(,"observer":1)";
+  if (found.alerted)
+    out += R"(,"alerted":1)";
   // A client that knows no observers must not count the chat.
-  if (x.mute || found.observes)
+  if (x.mute || (found.observes && !found.alerted))
     out += R"(,"mute":1)";
   if (x.stick)
     out += R"(,"stick":1)";

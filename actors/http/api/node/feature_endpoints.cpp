@@ -88,6 +88,7 @@ std::string features_json(const http_call& call) {
     .number("reports",
             bit(config->moderation.on && level(fourth_feature_level)))
     .number("search", bit(config->search.on))
+    .number("team_inbox", bit(level(eighth_feature_level)))
     .number("uploaded_logos_only", bit(config->moderation.strict_on))
     .end();
 }

@@ -69,7 +69,7 @@ waiting<result<void>> add_found_chats(http_call& call, const chat_search& by,
   }
   const auto takes_part
     = co_await readable_among(call, by.uid, command::conversation_kind::chat,
-                              channels, observed_chats::dropped);
+                              channels, observed_chats::all_dropped);
   if (!takes_part)
     co_return takes_part.error();
   auto labels = co_await read_labels(call, std::move(channels));

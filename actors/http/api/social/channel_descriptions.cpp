@@ -6,6 +6,7 @@
 #include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/policy_reads.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/policy/rights.hpp"
 #include "messages/users/group_rule_names.hpp"
 #include "messages/users/labels.hpp"
@@ -28,9 +29,12 @@ struct channel_description {
   std::vector<keyed::role_row> roles = {};
   member_facts facts = {};
   std::string labels = {};
+  /// It is empty unless the caller may know of the notes.
+  std::string notes_group = {};
   /// JSON. It is empty unless the request names a user.
   std::string rights = {};
   bool gets_no_alerts = false;
+  bool may_list_observers = false;
 };
 
 using channel_descriptions = std::vector<channel_description>;
@@ -72,8 +76,34 @@ waiting<errc> add_rights_to(http_call& call, const std::string& uid,
     all[i].gets_no_alerts
       = x.decide(policy::action::get_alerts, options).why.cause
         == rejection_cause::observer;
+    all[i].may_list_observers
+      = x.decide(policy::action::list_observers, options).why == errc::none;
   }
   co_return e;
+}
+
+/// The manager sees all notes, unless it asks for a user.
+waiting<errc> add_notes_to(http_call& call, const std::string& uid,
+                           channel_descriptions& all) {
+  std::vector<channel_description*> tickets;
+  std::vector<fetch_member_facts> queries;
+  for (auto& x : all)
+    if ((x.facts.flags & command::channel_flags::has_notes) != 0) {
+      tickets.push_back(&x);
+      queries.push_back({notes_channel_of(x.of.stored), uid, {}});
+    }
+  if (queries.empty())
+    co_return errc::none;
+  // A user must not find the notes by the cost of the call.
+  const auto work = call.work;
+  const auto found = co_await call.read_each(queries);
+  call.work = work;
+  if (!found)
+    co_return found.error();
+  for (std::size_t i = 0; i < tickets.size(); ++i)
+    if ((*found)[i].subscribed || (uid.empty() && call.caller.is_manager()))
+      tickets[i]->notes_group = std::move(queries[i].channel.id);
+  co_return errc::none;
 }
 
 bool is_labelled(const member_facts& x) {
@@ -134,6 +164,10 @@ void add_rules_and_roles(const http_call& call, const channel_description& x,
     to.number("generation", x.facts.generation);
   for (const auto& one : named_group_rules)
     to.number(one.name, one.holds_in(x.facts, lines_on) ? 1 : 0);
+  if (!x.notes_group.empty())
+    to.text("notes_group", x.notes_group);
+  if (const auto id = ticket_of_notes(x.of.stored, x.facts.flags); !id.empty())
+    to.text("notes_of", id);
   if (hides_members(call, x.facts) && x.facts.role == member_role::member)
     return;
   std::string_view owner;
@@ -144,6 +178,20 @@ void add_rules_and_roles(const http_call& call, const channel_description& x,
     else
       administrators.push_back(one.uid);
   to.text("owner_uid", owner).array("admin_uids", administrators, json_text);
+}
+
+/// A plain member must not learn that the group has observers.
+void add_observation(const http_call& call, const channel_description& x,
+                     json_object& to) {
+  if (x.facts.observer)
+    to.number("observer", 1);
+  if (!x.facts.alerts_observers())
+    return;
+  if (x.facts.observer)
+    to.number("alerted", 1);
+  // The back end can pass on a response that it has read for a user.
+  if (x.rights.empty() ? call.caller.is_manager() : x.may_list_observers)
+    to.number("alert_observers", 1);
 }
 
 std::string description_json(const http_call& call, const logo_links& links,
@@ -175,8 +223,7 @@ std::string description_json(const http_call& call, const logo_links& links,
   if (x.of.stored.type == channel_type::group)
     add_rules_and_roles(call, x, res);
   add_labels(res, x.labels);
-  if (x.facts.observer)
-    res.number("observer", 1);
+  add_observation(call, x, res);
   if (!x.rights.empty())
     res.json("rights", x.rights);
   return res.end();
@@ -200,6 +247,8 @@ json_response describe_channels(http_call& call, channels_request request) {
     if (auto e = co_await add_rights_to(call, request.uid, *all);
         e != errc::none)
       co_return social_failure(call, e);
+  if (auto e = co_await add_notes_to(call, request.uid, *all); e != errc::none)
+    co_return social_failure(call, e);
   std::vector<keyed::profile_row> profiles;
   for (const auto& x : *all)
     profiles.push_back(x.profile);

@@ -47,6 +47,15 @@ json_response label_group(http_call& call, channel_key group,
                                     std::move(put));
 }
 
+/// Until `upgrade finalize`, no group alerts its observers, so ending that
+/// succeeds.
+json_response switch_alerts(http_call& call, command::alerts_put x) {
+  if (!x.on && !call.options.node.has_level(eighth_feature_level))
+    co_return ok_json();
+  const auto owner = data_owner::channel(x.channel);
+  co_return co_await propose_change(call, owner, std::move(x));
+}
+
 prepared<group_settings_request> classify_settings(http_call& call,
                                                    group_settings_request x) {
   if (call.caller.is_user() && x.flags.open.has_value())
@@ -64,7 +73,9 @@ json_response put_group_settings(http_call& call,
   const auto has_rules = request.rules != keyed::chosen_rules{};
   // The newest settings are first, so that `needs_upgrade` changes nothing.
   result<std::string, api_error> done = ok_json();
-  if (request.labels)
+  if (request.alert_observers.has_value())
+    done = co_await switch_alerts(call, {x.channel, *request.alert_observers});
+  if (done && request.labels)
     done = co_await label_group(call, x.channel, *request.labels);
   if (done && request.frozen)
     done = co_await freeze_group(call, {x.channel, *request.frozen});
@@ -72,9 +83,9 @@ json_response put_group_settings(http_call& call,
     done = co_await propose_change(
       call, data_owner::channel(x.channel),
       command::group_rules_put{x.channel, request.rules});
-  if (!done
-      || ((request.labels || request.frozen.has_value() || has_rules)
-          && !x.read_only && !x.open))
+  const auto has_others = request.labels || request.frozen.has_value()
+                          || request.alert_observers.has_value() || has_rules;
+  if (!done || (has_others && !x.read_only && !x.open))
     co_return done;
   co_return co_await control_group(call, x.channel, event_type::channel_update,
                                    x);

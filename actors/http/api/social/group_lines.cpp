@@ -55,6 +55,10 @@ struct member_preview {
     add(x.uids);
   }
 
+  void operator()(const command::members_assign& x) {
+    add(x.uids);
+  }
+
   void operator()(const command::members_remove& x) {
     if (x.list == command::list::subscriber)
       remove(x.uids);

@@ -4,6 +4,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/http/api/social/unread_arrival.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -40,6 +41,8 @@ Command parse_observer_change(json_fields& x) {
 json_response add_observers(http_call& call, command::observers_add x) {
   if (!call.options.node.has_level(seventh_feature_level))
     co_return social_failure(call, errc::needs_upgrade);
+  if (const auto done = co_await open_unread(call, x); !done)
+    co_return social_failure(call, done.error());
   channel_order order{x.channel, event_type::subscriber_add, {}, {}};
   order.commands.emplace_back(
     command::channel_put{x.channel, command::channel_flags::exists, true});

@@ -234,6 +234,9 @@ group_settings_request parse_group_settings(json_fields& x) {
   res.labels = read_label_list(x, keyed::group_labels_row::labels_max);
   x.refuse_if(x.is_from_user() && res.labels,
               "only the back end can change the labels of a group");
+  res.alert_observers = read_setting(x, "alert_observers");
+  x.refuse_if(x.is_from_user() && res.alert_observers.has_value(),
+              "only the back end can set alert_observers");
   return res;
 }
 
@@ -299,6 +302,7 @@ api_error social_error_of(errc e, std::string_view limit) {
     return invalid_request("the owner keeps the role until another member "
                            "becomes the owner");
   case errc::disk_full:
+  case errc::reserved_for_notes:
     return error_of(e);
   default:
     if (e == errc::too_large && limit.empty())

@@ -64,6 +64,7 @@ struct group_settings_request {
   keyed::chosen_rules rules = {};
   std::optional<bool> frozen = {};
   std::optional<std::string> labels = {};
+  std::optional<bool> alert_observers = {};
 };
 
 group_settings_request parse_group_settings(json_fields& x);

@@ -81,6 +81,7 @@ const texts: Record<string, Show> = {
   send_ban: flag('yes'),
   read_only: flag('yes'),
   frozen: flag('yes'),
+  alert_observers: flag('yes'),
   disband: flag('yes'),
   alive: flag('no'),
   can_stop: flag('no'),

@@ -1,6 +1,22 @@
 // The results of pushes. docs/operate/support.md has the same list.
 import type { Phrase } from './phrase';
 
+/** Why a user has got one push and one reminder for earlier messages. */
+export const announcements: Record<string, Phrase> = {
+  alert_observers: [
+    'The back end has turned on alert_observers after this message. That announces what the observers have not read.',
+    '后端在该消息之后开启了 alert_observers，因此会通知观察者尚未阅读的消息。',
+  ],
+  new_observer: [
+    'The user has become an alerted observer after this message. That announces the chat.',
+    '该用户在该消息之后成为接收提醒的观察者，因此会收到该会话的通知。',
+  ],
+  assignment: [
+    'The back end has assigned the chat to the user after this message. That announces the chat.',
+    '后端在该消息之后将该会话分配给该用户，因此该用户会收到通知。',
+  ],
+};
+
 export const pushCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   sent: [
     ['Accepted by the provider', '推送服务已接受'],
@@ -111,7 +127,17 @@ export const pushCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   ],
   observer: [
     ['User only observes', '用户仅为观察者'],
-    ['An observer gets no push.', '观察者不会收到推送。'],
+    [
+      'An observer gets a push only while the group has alert_observers.',
+      '只有群开启了 alert_observers，观察者才会收到推送。',
+    ],
+  ],
+  quiet_press: [
+    ['Press in a large group', '大群中的按钮点击'],
+    [
+      'Above ten members, a valid press notifies only the sender of the card.',
+      '成员超过十人时，有效的点击只通知卡片的发送者。',
+    ],
   ],
   large_group: [
     ['Large group', '群成员过多'],

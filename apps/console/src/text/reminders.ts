@@ -18,8 +18,8 @@ export const reminderCauses: typeof pushCauses = {
     ['Chat was already reported', '该会话已提醒过'],
     [
       'A reported message is still unread. The next reminder comes a day later, ' +
-        'or with a first mention.',
-      '已提醒的消息仍未读。下一次提醒在一天之后，或在首次被提及时。',
+        'with a first mention, or with the first message of a user after those of the back end.',
+      '已提醒的消息仍未读。下一次提醒在一天之后、首次被提及时，或后端消息之后的第一条用户消息时。',
     ],
   ],
   dropped: [
@@ -64,7 +64,10 @@ export const reminderCauses: typeof pushCauses = {
   ],
   observer: [
     ['User only observes', '用户仅为观察者'],
-    ['An observer gets no reminder.', '观察者不会收到提醒。'],
+    [
+      'An observer gets a reminder only while the group has alert_observers.',
+      '只有群开启了 alert_observers，观察者才会收到提醒。',
+    ],
   ],
   large_group: [
     ['Large group', '群成员过多'],

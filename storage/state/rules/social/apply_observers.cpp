@@ -3,7 +3,9 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/join_row.hpp"
 #include "storage/state/reads/observer_reads.hpp"
+#include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/social/announcements.hpp"
 #include "storage/state/rules/social/membership_periods.hpp"
 
 #include <set>
@@ -11,13 +13,17 @@
 
 namespace jindou::storage {
 
+/// Returns null unless the channel is a stored group.
+result<channel*> observer_rules::find_group(const channel_key& key) {
+  if (key.type != channel_type::group || is_command_channel(key.id))
+    return nullptr;
+  return state_.channels().find(key.type, key.id);
+}
+
 result<void> observer_rules::on(const command::observers_add& x) {
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || x.channel.type != channel_type::group
-      || is_command_channel(x.channel.id))
-    return refuse(errc::not_found);
+  const auto found = find_group(x.channel);
+  if (!found || *found == nullptr)
+    return found ? refuse(errc::not_found) : found.error();
   auto& group = **found;
   const auto old = observers_of(state_, group.row);
   if (!old)
@@ -67,6 +73,11 @@ result<bool> observer_rules::add(channel& to, const std::string& uid) {
     if (const auto done = periods.begin(like_member, uid); !done)
       return done.error();
     lists_.pending_.added(like_member, uid);
+    announcements news{state_, head_, to};
+    if (alerts_observers(to.row))
+      if (const auto done = news.add(uid, keyed::announced_by::new_observer);
+          !done)
+        return done.error();
   }
   if (join->has_value())
     rows.drop<keyed::join_row>(key, uid);
@@ -84,6 +95,61 @@ result<void> observer_rules::on(const command::observers_remove& x) {
   if (auto done = remove(**found, x.uids); !done)
     return done;
   return lists_.close_list_change(**found, command::list::subscriber);
+}
+
+/// It changes nothing that a member could see, not even the channel's time.
+result<void> observer_rules::on(const command::alerts_put& x) {
+  const auto facts = member_facts_of(state_, x.channel, {});
+  if (!facts)
+    return facts.error();
+  if ((facts->flags & command::channel_flags::notes) != 0)
+    return refuse(errc::reserved_for_notes);
+  if (!facts->user_group && !facts->takes_roles)
+    return refuse(errc::unsupported);
+  const auto found = find_group(x.channel);
+  if (!found || *found == nullptr)
+    return found ? refuse(errc::unsupported) : found.error();
+  auto& group = **found;
+  if (alerts_observers(group.row) == x.on)
+    return {};
+  auto all = state_.rows().list(rows_with<keyed::observer_row>(x.channel));
+  if (!all)
+    return all.error();
+  announcements news{state_, head_, group};
+  for (auto& one : *all) {
+    if (auto done = x.on ? news.add(one.uid, keyed::announced_by::switch_on)
+                         : news.end_period(one.uid);
+        !done)
+      return done;
+    one.position = head_.index;
+    state_.rows().put(one);
+    marks_.observer(chat_change::kind::settings, x.channel, one.uid);
+  }
+  group.row.flags ^= command::channel_flags::alerts_observers;
+  state_.channels().touch(group);
+  res_.changed = 1;
+  return {};
+}
+
+result<void> observer_rules::on(const command::members_assign& x) {
+  constexpr auto list = command::list::subscriber;
+  const auto found = find_group(x.channel);
+  if (!found || *found == nullptr)
+    return found ? refuse(errc::not_found) : found.error();
+  announcements news{state_, head_, **found};
+  for (const auto& uid : std::set<std::string>{x.uids.begin(), x.uids.end()}) {
+    const auto is_member
+      = state_.rows().has<member_row>((*found)->row.chan_no, list, uid);
+    if (!is_member)
+      return is_member.error();
+    if (*is_member || uid.empty())
+      continue;
+    if (auto done = news.add(uid, keyed::announced_by::assignment); !done)
+      return done;
+    // The user has got the conversation before, and could not read it then.
+    marks_.observer(chat_change::kind::listing, x.channel, uid);
+  }
+  return lists_.on(command::members_add{x.channel, list, false, x.uids});
 }
 
 result<void> observer_rules::remove(channel& from,

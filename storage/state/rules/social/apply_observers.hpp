@@ -24,6 +24,8 @@ public:
 
   result<void> on(const command::observers_add& x);
   result<void> on(const command::observers_remove& x);
+  result<void> on(const command::alerts_put& x);
+  result<void> on(const command::members_assign& x);
 
   /// Call it after `uid` has entered a list and got its join position. A new
   /// subscriber is no observer any more, and gets its earlier position back.
@@ -33,6 +35,7 @@ public:
   result<void> remove(channel& from, std::span<const std::string> uids);
 
 private:
+  result<channel*> find_group(const channel_key& key);
   result<bool> add(channel& to, const std::string& uid);
   result<void> drop_row(channel& from, const std::string& uid);
 

@@ -122,6 +122,8 @@ std::string table_of_states() {
 std::string table_of_users() {
   const auto observer
     = test::known_facts({.user_group = true, .observer = true});
+  auto alerted = observer;
+  alerted.member.flags = command::channel_flags::alerts_observers;
   auto silenced = group_member_with(member_role::owner);
   auto banned = silenced;
   silenced.member.denied = true;
@@ -130,13 +132,13 @@ std::string table_of_users() {
   const auto plain = test::known_facts({});
   auto blocked = plain;
   blocked.peer.denied = true;
-  std::string res = "| Action | Observer | Silenced | With a send ban "
-                    "| One-to-one chat | Blocked there |\n"
-                    "|---|---|---|---|---|---|\n";
+  std::string res = "| Action | Observer | Alerted observer | Silenced "
+                    "| With a send ban | One-to-one chat | Blocked there |\n"
+                    "|---|---|---|---|---|---|---|\n";
   for (const auto& [text, what] : page_rows) {
     res.append("| ").append(text).append(" |");
     for (const auto is_allowed :
-         {is_allowed_on_page(what, observer),
+         {is_allowed_on_page(what, observer), is_allowed_on_page(what, alerted),
           is_allowed_on_page(what, silenced), is_allowed_on_page(what, banned),
           is_allowed_on_page(what, plain, two),
           is_allowed_on_page(what, blocked, two)})

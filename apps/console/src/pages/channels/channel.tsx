@@ -7,7 +7,7 @@ import { Badge, State } from '../../parts/badge';
 import { Choice, chosen, Filter } from '../../parts/choice';
 import { Facts } from '../../parts/facts';
 import { Heading } from '../../parts/heading';
-import { UserLink } from '../../parts/links';
+import { ChannelLink, UserLink } from '../../parts/links';
 import { type Custom, List } from '../../parts/list';
 import { Panel } from '../../parts/panel';
 import { Tap } from '../../parts/tap';
@@ -17,12 +17,14 @@ import { Value } from '../../parts/value';
 import { format } from '../../text/format';
 import { t } from '../../text/language';
 
-const tabs = ['messages', 'members', 'roles', 'observers', 'deny', 'allow'] as const;
+const tabs = ['messages', 'members', 'roles', 'observers', 'staff', 'deny', 'allow'] as const;
 
 const limit = (name: string, kind: Kind): Custom => ({
   name,
   show: (x) => (x[name] ? format(x[name], kind) : t('noLimit')),
 });
+
+const linked = (name: string): Custom => ({ name, show: (x) => <ChannelLink name={x[name]} /> });
 
 function Messages({ channel }: { channel: string }) {
   const answer = usePages(`history ${channelWord(channel)}`, every.normal, 'before');
@@ -105,6 +107,7 @@ export function ChannelPage({ name = '' }: Params) {
                     'send_ban',
                     'read_only',
                     'frozen',
+                    'alert_observers',
                     'large',
                     'allow_stranger',
                     'created',
@@ -113,6 +116,8 @@ export function ChannelPage({ name = '' }: Params) {
                     'owner',
                     'rules',
                     'labels',
+                    linked('notes_group'),
+                    linked('notes_of'),
                   ]}
                 />
               </section>
@@ -143,6 +148,7 @@ export function ChannelPage({ name = '' }: Params) {
           options={tabs.map((x) => [x, t(x)])}
         />
       )}
+      {tab === 'staff' && <p>{t('staffHint')}</p>}
       {tab === 'messages' ? <Messages channel={name} /> : <UidList channel={name} list={tab} />}
       <Tap actor={channelWord(name)} />
     </>

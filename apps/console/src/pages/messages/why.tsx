@@ -14,6 +14,7 @@ import { Text } from '../../parts/text';
 import { Cause, EventKind } from '../../parts/user_events';
 import { rejections } from '../../text/causes';
 import { lookUp, say, t } from '../../text/language';
+import { announcements } from '../../text/pushes';
 import { missingEvidence, senderLabel, type Verdict, verdicts } from '../../text/verdicts';
 
 const verdictOf = ({ answer = '' }: Row): Verdict =>
@@ -39,6 +40,15 @@ const Reminder = ({ facts }: { facts: Row }) =>
       <Cause cause={facts.reminder_cause} event={`reminder_${facts.reminder}`} />
     </p>
   ) : null;
+
+const Announcement = ({ facts }: { facts: Row }) => {
+  const text = lookUp(announcements, facts.announced_by);
+  return text ? (
+    <p class="notice" data-announced={facts.announced_by}>
+      {say(text)}
+    </p>
+  ) : null;
+};
 
 function Result({ table, linked }: { table: Table; linked?: boolean }) {
   const { tone, title, meaning } = verdictOf(table.facts);
@@ -70,6 +80,7 @@ function Result({ table, linked }: { table: Table; linked?: boolean }) {
           {t('refresh')}
         </button>
       </div>
+      <Announcement facts={table.facts} />
       <Push facts={table.facts} />
       <Reminder facts={table.facts} />
       <Facts table={table} items={['reason', 'rejected_by', 'waits_because', 'deleted', 'ban']} />

@@ -1,0 +1,128 @@
+#include "actors/http/api/social/unread_arrival.hpp"
+
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/unread.hpp"
+#include "messages/basics/notes_id.hpp"
+#include "messages/options.hpp"
+#include "messages/users/erased_chat.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// A user who gets the chat unread after the message `read_to`.
+struct arriving_reader {
+  std::string uid;
+  message_seq read_to = 0;
+};
+
+/// Returns nobody if the group will reject the command.
+waiting<result<std::vector<arriving_reader>>>
+read_non_members(http_call& call, channel_key group,
+                 std::vector<std::string> uids) {
+  std::set<std::string> named{uids.begin(), uids.end()};
+  named.erase("");
+  std::vector<fetch_member_facts> queries;
+  queries.reserve(named.size());
+  for (const auto& uid : named)
+    queries.push_back({group, uid, {}});
+  const auto facts = co_await call.read_each(std::move(queries));
+  if (!facts)
+    co_return facts.error();
+  std::vector<arriving_reader> res;
+  auto next = facts->begin();
+  for (const auto& uid : named)
+    if (const auto& x = *next++; !x.subscribed
+                                 && !command::channel_flags::is_erasing(x.flags)
+                                 && ticket_of_notes(group, x.flags).empty())
+      res.push_back({uid});
+  co_return res;
+}
+
+const keyed::observer_row*
+observer_among(const std::vector<keyed::observer_row>& all,
+               const std::string& uid) {
+  const auto res
+    = std::ranges::lower_bound(all, uid, {}, &keyed::observer_row::uid);
+  return res != all.end() && res->uid == uid ? &*res : nullptr;
+}
+
+/// A user who has written the last message has nothing unread, and gets the
+/// mark instead.
+waiting<result<void>> put_unread(http_call& call, channel_key group,
+                                 std::vector<arriving_reader> all) {
+  std::vector<history_range> ranges;
+  ranges.reserve(all.size());
+  for (const auto& x : all)
+    ranges.push_back(deciding_range(x.uid, {group, x.read_to}, 0, 1));
+  const auto found = co_await read_applied_all(call, ranges);
+  proposal_list writes;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const auto& [uid, read_to] = all[i];
+    if (!found[i])
+      co_return found[i].error();
+    const auto& chat = *found[i];
+    const auto owner = data_owner::user(uid);
+    writes.add(owner, command::conversation_put{
+                        uid, group, command::conversation_kind::chat, read_to,
+                        0, command::conversation_put::mode::overwrite});
+    command::inbox_marks_put marks{uid, group, chat.last_seq, false};
+    if (chat.own_seq != 0 && reading_of({group, read_to}, chat).unread == 0)
+      marks.unread = true;
+    if (chat.last_seq != 0)
+      writes.add(owner, marks);
+  }
+  co_return first_error(co_await call.propose_all(std::move(writes)));
+}
+
+} // namespace
+
+waiting<result<void>> open_unread(http_call& call, command::members_assign x) {
+  auto all = co_await read_non_members(call, x.channel, std::move(x.uids));
+  if (!all)
+    co_return all.error();
+  if (is_since_join(*call.options.config)) {
+    const auto observers = co_await read_observers(call, x.channel);
+    if (!observers)
+      co_return observers.error();
+    std::vector<arriving_reader> promoted;
+    for (const auto& one : *all)
+      if (const auto* row = observer_among(*observers, one.uid))
+        promoted.push_back({one.uid, row->after_seq});
+    *all = std::move(promoted);
+  }
+  co_return co_await put_unread(call, std::move(x.channel), *std::move(all));
+}
+
+waiting<result<void>> open_unread(http_call& call, command::observers_add x) {
+  const auto group = co_await read_member_facts(call, x.channel, {});
+  if (!group)
+    co_return group.error();
+  // The system lines need the same facts, and then read nothing.
+  call.access = {{}, x.channel};
+  call.access.add(*group);
+  if (!group->alerts_observers() || is_since_join(*call.options.config))
+    co_return result<void>{};
+  const auto old = co_await read_observers(call, x.channel);
+  if (!old)
+    co_return old.error();
+  std::erase_if(x.uids, [&old](const std::string& uid) {
+    return observer_among(*old, uid) != nullptr;
+  });
+  auto all = co_await read_non_members(call, x.channel, std::move(x.uids));
+  if (!all)
+    co_return all.error();
+  // The command will fail then.
+  if (old->size() + all->size() > keyed::observer_row::observers_max)
+    all->clear();
+  co_return co_await put_unread(call, std::move(x.channel), *std::move(all));
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "actors/node_api/node_call.hpp"
+#include "actors/services/push_notifications/push_rules.hpp"
+
+#include <span>
+
+namespace jindou::actors::device_push {
+
+/// Adds the author of each reply's root and the last writers of its thread to
+/// its `mentions`, and finds the quiet presses. If a read fails, the reply
+/// counts like any other message.
+waiting<void> add_reply_receivers(node_call& call, std::span<arrival> all);
+
+} // namespace jindou::actors::device_push

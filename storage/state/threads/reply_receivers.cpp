@@ -1,0 +1,179 @@
+#include "messages/tables/line_run_row.hpp"
+#include "messages/threads/thread_tables.hpp"
+#include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/threads/card_rules.hpp"
+#include "storage/state/threads/thread_reads.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <ranges>
+#include <string>
+#include <utility>
+#include <vector>
+
+// Finds the users whom a reply in a thread reaches.
+
+namespace jindou::storage {
+
+namespace {
+
+/// The writers are those of this many replies, whose records take about 0.4 ms.
+/// A run of quiet presses counts as one reply.
+constexpr std::size_t writer_records_max = 100;
+
+/// The applier reads this many rows in about a millisecond.
+constexpr std::size_t writer_rows_max = 1'000;
+
+struct written_reply {
+  /// It is empty if the message is gone.
+  std::string from_uid = {};
+  bool is_press = false;
+};
+
+result<written_reply> written_reply_at(state& in, channel& of,
+                                       message_seq seq) {
+  const auto found = current_record(in, of, seq);
+  if (!found)
+    return found.error();
+  const auto& rec = *found;
+  if (!rec)
+    return written_reply{};
+  const auto x = command::decode_append(*rec);
+  return x ? written_reply{std::string{x->from_uid}, x->reply.choice != 0}
+           : written_reply{};
+}
+
+/// Finds the last writers of one thread, with limited work. The tables have
+/// only ascending scans, so it goes back in ranges that grow.
+class last_writers {
+public:
+  last_writers(state& in, channel& of, message_seq root)
+      : in_(in), of_(of), root_(root) {
+    // nop
+  }
+
+  /// Returns the senders of the replies before `seq`, except for `sender`.
+  result<std::vector<std::string>> before(message_seq seq,
+                                          const std::string& sender) {
+    end_ = seq;
+    for (message_seq span = 32; end_ > root_ + 1 && !is_done(); span *= 2) {
+      const auto first = end_ - std::min(span, end_ - root_ - 1);
+      const auto seqs = replies_from(first);
+      if (!seqs)
+        return seqs.error();
+      for (const auto one : std::views::reverse(*seqs))
+        if (auto done = add(one, sender); !done)
+          return done.error();
+      end_ = std::min(end_, first);
+    }
+    return std::move(uids_);
+  }
+
+private:
+  bool is_done() const {
+    return uids_.size() == reply_receivers::writers_max
+           || records_ == writer_records_max || rows_ > writer_rows_max;
+  }
+
+  result<std::vector<message_seq>> replies_from(message_seq first) {
+    using keyed::thread_reply_row;
+    std::vector<message_seq> res;
+    const auto done = in_.rows().scan(
+      rows_with<thread_reply_row>(of_.row.key, root_).from(first),
+      [&](row_values& x) {
+        const auto seq = keyed::take_row<thread_reply_row>(x).seq;
+        if (seq < end_)
+          res.push_back(seq);
+        return seq < end_ && ++rows_ <= writer_rows_max;
+      });
+    if (!done)
+      return done.error();
+    return res;
+  }
+
+  result<void> add(message_seq seq, const std::string& sender) {
+    if (seq >= end_ || is_done())
+      return {};
+    ++records_;
+    auto x = written_reply_at(in_, of_, seq);
+    if (!x)
+      return x.error();
+    if (x->is_press)
+      return skip_run_of(seq);
+    if (!x->from_uid.empty() && x->from_uid != sender
+        && std::ranges::count(uids_, x->from_uid) == 0)
+      uids_.push_back(std::move(x->from_uid));
+    return {};
+  }
+
+  /// Otherwise the presses of a poll would hide all writers before them.
+  result<void> skip_run_of(message_seq press) {
+    if (in_.mark().feature_level < eighth_feature_level)
+      return {};
+    const auto run = in_.rows().list(
+      rows_with<keyed::press_run_row>(of_.row.key).from(press), 1);
+    if (!run)
+      return run.error();
+    if (!run->empty() && run->front().first <= press)
+      end_ = run->front().first;
+    return {};
+  }
+
+  state& in_;
+  channel& of_;
+  message_seq root_;
+  /// The replies from this one on need no further look.
+  message_seq end_ = 0;
+  std::size_t records_ = 0;
+  std::size_t rows_ = 0;
+  std::vector<std::string> uids_;
+};
+
+result<reply_receivers> receivers_in_thread(state& in, channel& of,
+                                            message_seq seq,
+                                            const written_reply& reply) {
+  const auto root = thread_root_of(in, of.row.key, seq);
+  if (!root)
+    return root.error();
+  if (*root == seq)
+    return reply_receivers{};
+  auto author = written_reply_at(in, of, *root);
+  if (!author)
+    return author.error();
+  auto res = reply.is_press
+               ? std::vector<std::string>{}
+               : last_writers{in, of, *root}.before(seq, reply.from_uid);
+  if (!res)
+    return res.error();
+  if (!author->from_uid.empty()
+      && std::ranges::count(*res, author->from_uid) == 0)
+    res->push_back(std::move(author->from_uid));
+  return reply_receivers{*std::move(res)};
+}
+
+} // namespace
+
+result<reply_receivers> view_of(const fetch_reply_receivers& what, state& of) {
+  const auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || of.mark().feature_level < seventh_feature_level)
+    return reply_receivers{};
+  auto& in = **found;
+  const auto reply = written_reply_at(of, in, what.seq);
+  if (!reply)
+    return reply.error();
+  auto quiet = reply->is_press ? sender_of_pressed_card(of, in, what.seq)
+                               : std::optional<std::string>{};
+  if (!quiet)
+    return quiet.error();
+  auto& card_sender = *quiet;
+  if (!card_sender)
+    return receivers_in_thread(of, in, what.seq, *reply);
+  reply_receivers res{.is_quiet = true};
+  if (!card_sender->empty())
+    res.uids.push_back(*std::move(card_sender));
+  return res;
+}
+
+} // namespace jindou::storage
