@@ -118,3 +118,16 @@ test('no tab plays a sound for the chat that the user is reading', async (t) => 
   await sendText(node, 'ben', 'fay', 'Covered');
   await becomes(() => tonesOf(other), 1);
 });
+
+test('a press in a large group plays no sound', async (t) => {
+  const chat = await shop.group('vote', ...[...'abcdefghijk'].map((x) => `voter-${x}`));
+  const card = await shop.post('voter-a', chat, { type: 1200, content: 'Lunch?', buttons: [{ id: 'y', label: 'Yes' }] });
+  const tab = await shop.open(t, 'voter-b', 'sound', countTones);
+  await tab.page.click('#search');
+  await settleChats(node, [tab]);
+  await shop.post('voter-c', chat, { type: 1, content: 'Yes', choice: 'y', reply: card });
+  await settleChats(node, [tab]);
+  assert.deepEqual([await tonesOf(tab), await unreadIn(tab)], [0, 1]);
+  await shop.post('voter-c', chat, { type: 1, content: 'Never', choice: 'y', reply: card });
+  await becomes(async () => [await tonesOf(tab), await unreadIn(tab)], [1, 2]);
+});
