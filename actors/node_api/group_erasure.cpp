@@ -2,6 +2,7 @@
 
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -49,26 +50,9 @@ std::vector<fetch_due_holds> due_erased_holds(const node_call& call,
   return res;
 }
 
-} // namespace
-
-waiting<result<void>> start_group_erasure(node_call& call, std::string id) {
-  const auto jobs = co_await read_group_jobs(call, id, "");
-  if (!jobs)
-    co_return jobs.error();
-  const auto most = group_erasures_per_home_max(call.data_groups().size());
-  if (jobs->size() >= most
-      && std::ranges::count(*jobs, id, &erasure_job::uid) == 0)
-    co_return errc::too_large;
-  // In the other order, a late entry could hide commands of the next group.
-  const auto done = co_await erase_channel_data(call, command_channel_id(id));
-  if (!done)
-    co_return done;
-  co_return co_await erase_channel_data(call, std::move(id));
-}
-
 /// The row comes first. A row from after the read of the jobs would look done.
-waiting<result<group_erasure_status>> read_group_erasure(node_call& call,
-                                                         std::string id) {
+waiting<result<group_erasure_status>> read_own_erasure(node_call& call,
+                                                       std::string id) {
   using keyed::erased_group_row;
   const channel_key group{channel_type::group, id};
   auto query = keyed::query_rows(keyed::row_with<erased_group_row>(group));
@@ -88,16 +72,52 @@ waiting<result<group_erasure_status>> read_group_erasure(node_call& call,
   co_return res;
 }
 
+} // namespace
+
+waiting<result<void>> start_group_erasure(node_call& call, std::string id) {
+  const auto jobs = co_await read_group_jobs(call, id, "");
+  if (!jobs)
+    co_return jobs.error();
+  const auto most = group_erasures_per_home_max(call.data_groups().size());
+  if (jobs->size() >= most
+      && std::ranges::count(*jobs, id, &erasure_job::uid) == 0)
+    co_return errc::too_large;
+  // In the other order, a late entry could hide commands of the next group.
+  const auto done = co_await erase_channel_data(call, command_channel_id(id));
+  if (!done)
+    co_return done;
+  co_return co_await erase_channel_data(call, std::move(id));
+}
+
+/// The erasure of a ticket ends with that of its notes.
+waiting<result<group_erasure_status>> read_group_erasure(node_call& call,
+                                                         std::string id) {
+  auto res = co_await read_own_erasure(call, id);
+  if (!res || res->last.generation == 0 || (res->job && res->job->is_hiding()))
+    co_return res;
+  auto notes_id = notes_channel_of({channel_type::group, std::move(id)}).id;
+  auto notes = co_await read_own_erasure(call, std::move(notes_id));
+  if (!notes)
+    co_return notes;
+  if (notes->job && notes->last.time <= res->last.time
+      && (!res->job || notes->job->is_hiding()))
+    res->job = std::move(notes->job);
+  co_return res;
+}
+
 waiting<result<std::size_t>> count_files_of_erased(node_call& call,
                                                    std::string id) {
   const auto group = channel_hash_of({channel_type::group, id});
   const auto commands
     = channel_hash_of({channel_type::group, command_channel_id(id)});
+  const auto notes
+    = channel_hash_of(notes_channel_of({channel_type::group, id}));
   // The hold of a report can be in any Raft group.
   const auto is_of_group = [&](const file_hold& x) {
     return x.revoked == keyed::revocation::erased
            && (x.id.holder.id == group || x.id.holder.id == commands
-               || was_uploaded_to(x.id.key, group));
+               || x.id.holder.id == notes || was_uploaded_to(x.id.key, group)
+               || was_uploaded_to(x.id.key, notes));
   };
   std::set<std::string> keys;
   auto is_cut = false;

@@ -1,5 +1,6 @@
 #include "actors/node_api/writes.hpp"
 
+#include "actors/node_api/notes.hpp"
 #include "actors/node_api/succession.hpp"
 #include "messages/users/erased_chat.hpp"
 
@@ -121,7 +122,14 @@ waiting<result<applied_list>> carry_out_for_results(node_call& call,
     count_members<command::group_add>(call.work, x);
     count_members<command::group_remove>(call.work, x);
   }
-  co_return co_await call.ask_channel(std::move(order));
+  auto channel = order.channel;
+  auto res = co_await call.ask_channel(std::move(order));
+  if (res && std::ranges::any_of(*res, &command::applied::changes_notes))
+    if (auto done
+        = co_await finish_change_of_notes(call, std::move(channel), *res);
+        !done)
+      co_return done.error();
+  co_return res;
 }
 
 waiting<result<void>> change_flag(node_call& call, channel_key channel,

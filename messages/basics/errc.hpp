@@ -54,6 +54,8 @@ enum class errc : std::uint8_t {
   too_many_contacts,
   /// The back end has frozen the group, so no user can change it.
   frozen,
+  /// Only the node creates and changes the notes of a ticket.
+  reserved_for_notes,
 
   // -- the pools
   // -----------------------------------------------------------------

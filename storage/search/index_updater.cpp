@@ -1,6 +1,7 @@
 #include "storage/search/index_updater.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/search/search_payload.hpp"
 #include "storage/log.hpp"
@@ -174,7 +175,8 @@ void index_updater::entry_effects::add(group_id group, const raft::entry& x) {
   if (const auto* hide = std::get_if<command::messages_hide>(&*any))
     hidden.push_back(hide->channel);
   if (const auto* erase = std::get_if<command::group_erase>(&*any))
-    hidden.push_back(erase->channel);
+    hidden.insert(hidden.end(),
+                  {erase->channel, notes_channel_of(erase->channel)});
   if (const auto* event = std::get_if<command::event_put>(&*any))
     streams.emplace(event->channel, event->client_msg_no);
   if (const auto* ended = std::get_if<command::message_expire>(&*any))

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/mutant.hpp"
+#include "messages/log/changes/apply_observer.hpp"
 #include "messages/log/changes/chat_change.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/pools/views.hpp"
@@ -151,6 +152,9 @@ public:
 
   /// `apply` adds the changes of chats to this list, unless it is null.
   std::vector<chat_change>* reported_changes = nullptr;
+
+  /// What the last entry with `applied::changes_notes` has done to the notes.
+  subscriber_change changed_notes;
 
 protected:
   cut_row mark_;

@@ -1,6 +1,7 @@
 #include "storage/users/user_removal.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "messages/wire/json_text.hpp"
@@ -52,7 +53,8 @@ std::vector<command::any> leave_lists(const user_channel& in,
   using command::channel_flags::lost_conversations;
   const auto& row = in.stored.row;
   std::vector<command::any> res;
-  if (in.subscribed)
+  // The user loses the notes of a ticket by leaving that ticket.
+  if (in.subscribed && (row.flags & command::channel_flags::notes) == 0)
     res.emplace_back(command::members_remove{row.key, list::subscriber, {uid}});
   // An empty allow list would open a group to all of its subscribers, and the
   // agent chats of a user to everybody.

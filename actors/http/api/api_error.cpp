@@ -135,6 +135,10 @@ api_error error_of(errc e) {
     return needs_finalize("this call");
   if (e == errc::frozen)
     return channel_frozen();
+  if (e == errc::reserved_for_notes)
+    return {409, "reserved_for_notes",
+            "the id is reserved for the notes of a ticket. Only "
+            "/channel/notes_set creates and changes them"};
   if (e == errc::disk_full) // Back ends retry if `msg` begins like this.
     return with_cause(unavailable("unavailable: the disk is full"),
                       "disk_full");

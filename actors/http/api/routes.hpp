@@ -29,6 +29,7 @@ std::span<const route> import_routes();
 std::span<const route> mark_routes();
 std::span<const route> message_routes();
 std::span<const route> move_routes();
+std::span<const route> notes_routes();
 std::span<const route> observer_routes();
 std::span<const route> presence_routes();
 std::span<const route> push_routes();

@@ -7,6 +7,7 @@
 #include "actors/node_api/label_reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/services/watching/presence_store.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/users/group_rule_names.hpp"
 #include "messages/users/revocation.hpp"
 
@@ -59,6 +60,20 @@ std::string rules_cell(const shell_call& call, const member_facts& group) {
     if (x.holds_in(group, call.of.config->client_api.group_lines_on))
       res.append(res.empty() ? "" : " ").append(x.name);
   return res;
+}
+
+/// Links a ticket and its notes. Other channels get no fact.
+void add_facts_of_notes(table& to, const channel_key& channel,
+                        std::uint32_t flags) {
+  if ((flags & command::channel_flags::has_notes) != 0)
+    to.facts.push_back({"notes_group", spell(notes_channel_of(channel))});
+  const auto ticket = ticket_of_notes(channel, flags);
+  if (ticket.empty())
+    return;
+  to.facts.push_back(
+    {"notes_of", spell(channel_key{channel.type, std::string{ticket}})});
+  to.notes.emplace_back("The members of these notes are the staff who can read "
+                        "the ticket. Add `staff` to list them.");
 }
 
 std::string seconds_cell(std::int64_t seconds) {
@@ -158,6 +173,7 @@ waiting<table> with_group_facts(shell_call& call, table x,
                   {"owner", owner},
                   {"rules", group ? rules_cell(call, *group) : ""},
                   {"labels", labels ? labels->front() : ""}});
+  add_facts_of_notes(x, channel, group ? group->flags : 0);
   note_later_reads(call, x, profile && group && roles && labels);
   co_return x;
 }

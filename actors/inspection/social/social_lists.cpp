@@ -1,9 +1,13 @@
 #include "actors/inspection/social/social_lists.hpp"
 
 #include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/commands/member_commands.hpp"
 #include "actors/inspection/social/social_facts.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/node_api/notes.hpp"
+#include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "messages/basics/notes_id.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -100,6 +104,32 @@ waiting<table> list_observer_rows(shell_call& call, channel_key channel) {
   for (const auto& x : *all)
     res.rows.push_back({x.uid, unless_zero(x.joined_at_ms),
                         std::to_string(call.of.online.devices(x.uid).size())});
+  add_stale_fact(res, call.stale());
+  res = co_await with_names(call, std::move(res));
+  co_return co_await with_roles(call, std::move(res), channel, "");
+}
+
+waiting<table> list_staff_rows(shell_call& call, channel_key channel) {
+  if (const auto id = ticket_of_notes(channel); !id.empty())
+    channel.id.resize(id.size());
+  const auto notes = notes_channel_of(channel);
+  const auto all = co_await read_staff(call, channel);
+  const auto readers
+    = co_await read_members(call, notes, command::list::subscriber);
+  if (!all || !readers)
+    co_return failed_read(all ? readers.error() : all.error());
+  table res;
+  res.facts = {{"channel", spell(channel)},
+               {"count", std::to_string(all->size()), kind::number}};
+  res.columns = {{"uid"}, {"reads_notes"}, {"sessions", kind::number}};
+  for (const auto& x : *all)
+    res.rows.push_back(
+      {x.uid,
+       yes_or_no(std::ranges::count(*readers, x.uid, &list_member::uid) != 0),
+       std::to_string(call.of.online.devices(x.uid).size())});
+  if (readers->size() < all->size())
+    res.notes.emplace_back("Staff can read the notes only while they are "
+                           "members or observers of the ticket.");
   add_stale_fact(res, call.stale());
   res = co_await with_names(call, std::move(res));
   co_return co_await with_roles(call, std::move(res), channel, "");

@@ -15,4 +15,8 @@ waiting<table> list_roles(shell_call& call, channel_key channel);
 /// Lists the observers of a group.
 waiting<table> list_observer_rows(shell_call& call, channel_key channel);
 
+/// Lists the staff of a ticket, and says who of them can read its notes.
+/// `channel` is the ticket or its notes.
+waiting<table> list_staff_rows(shell_call& call, channel_key channel);
+
 } // namespace jindou::actors::inspection

@@ -8,6 +8,7 @@
 #include "actors/node_api/reports/user_purge.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/read_rule.hpp"
 
@@ -22,10 +23,11 @@ namespace jindou::actors {
 namespace {
 
 /// The back end can send with any uid. With an `@`, a flag would be set on the
-/// chat between two users. The system account sends for the back end.
+/// chat between two users. The system account sends for the back end. Notes
+/// have no flags.
 bool can_be_restricted(const channel_key& x) {
   return !x.id.empty() && !is_command_channel(x.id)
-         && x.id != well_known::system_uid
+         && ticket_of_notes(x).empty() && x.id != well_known::system_uid
          && (x.type != channel_type::person || !has_special_characters(x.id));
 }
 
@@ -39,7 +41,8 @@ report_actions actions_that_fit(const report& x) {
   // The flag `send_ban` has no effect on a group.
   if (can_be_restricted(x.target) && x.target.type == channel_type::person)
     res |= bit_of(report_action::mute) | bit_of(report_action::purge);
-  if (!x.channel.id.empty() && !has_two_ends(x.channel))
+  if (!x.channel.id.empty() && !has_two_ends(x.channel)
+      && ticket_of_notes(x.channel).empty())
     res |= bit_of(report_action::disband);
   return res;
 }

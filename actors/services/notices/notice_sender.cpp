@@ -170,8 +170,9 @@ waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
       push_to_users(to, {x.uid}, notice_payload(x.what, x.channel));
     co_return result<void>{};
   }
-  // These two say only what the user's own data has.
-  if (x.what == kind::settings || x.what == kind::listing) {
+  // These say only what the user's own data has.
+  if (x.what == kind::settings || x.what == kind::listing
+      || x.what == kind::profile) {
     push_to_user(to, x, x.uid);
     co_return result<void>{};
   }

@@ -4,6 +4,7 @@
 #include "actors/node_api/social_reads.hpp"
 #include "actors/services/push_notifications/providers/push_devices.hpp"
 #include "actors/services/push_notifications/updates/update_rules.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/search/search_payload.hpp"
 
 #include <algorithm>
@@ -18,6 +19,18 @@ namespace {
 
 /// The badge considers the first 2,000 chats of a user.
 constexpr std::size_t badge_pages_max = 20;
+
+/// A ticket with its notes is one chat.
+std::uint32_t badge_for(const std::vector<channel_key>& counted) {
+  auto res = static_cast<std::uint32_t>(counted.size());
+  for (const auto& x : counted)
+    if (const auto id = ticket_of_notes(x);
+        !id.empty()
+        && std::ranges::binary_search(counted,
+                                      channel_key{x.type, std::string{id}}))
+      --res;
+  return res;
+}
 
 /// Runs the steps of a check. Each step keeps only the pushes that can still
 /// be sent, so most users without a device cost one lookup.
@@ -306,7 +319,7 @@ waiting<void> push_checker::add_badges() {
   for (auto* x : open_) {
     const auto& counted = x->effect.counted = of_user[x->push.uid];
     if (counted)
-      x->what.badge = static_cast<std::uint32_t>(counted->size());
+      x->what.badge = badge_for(*counted);
     else
       fail(*x);
   }

@@ -4,6 +4,7 @@
 #include "actors/services/push_notifications/providers/push_bodies.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hex.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/log/state/stream_result.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/text/plain_text.hpp"
@@ -110,6 +111,8 @@ providers::content content_of(const push_message& x, const std::string& uid,
               {"channel_type", std::to_string(x.channel.type)},
               {"message_id", std::to_string(x.id)},
               {"message_seq", std::to_string(x.seq)}};
+  if (const auto ticket = ticket_of_notes(x.channel); !ticket.empty())
+    res.data.emplace_back("notes_of", ticket);
   if (x.is_reaction)
     res.data.emplace_back("reaction", "1");
   if (is_mention)

@@ -3,6 +3,7 @@
 #include "actors/services/push_notifications/push_content.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/labels.hpp"
+#include "messages/users/notes_json.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <algorithm>
@@ -48,6 +49,7 @@ std::string json_of_chat(const unread_chat& x, const std::string& uid,
     .array("messages", std::span{x.messages}.last(count),
            [is_full](const auto& one) { return json_of_unread(one, is_full); });
   add_labels(res, x.labels);
+  add_notes_of(res, x.channel.type, x.channel.id);
   if (!x.extra.empty() && (is_full || x.extra.size() <= short_extra_bytes_max))
     res.json("extra", x.extra);
   return res.end();

@@ -17,7 +17,8 @@ struct chat_change {
     extras,
     /// It concerns the senders of the messages that `raised` has passed.
     receipts,
-    /// The channel (uid, person) stands for the profile of that user.
+    /// The channel (uid, person) stands for the profile of that user. With a
+    /// `uid`, that user has gained or lost the notes of the group.
     profile,
     members,
     reactions,

@@ -111,7 +111,8 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
     bytes += item.record.size();
     stored += stored_messages_in(*done);
     notifier_.note(x);
-    if (!report_cached_rows(i, item, *done))
+    if (!report_cached_rows(i, item, *done)
+        || (done->changes_notes && !report_notes()))
       return false;
   }
   if (replicas_.dead() || replicas_.broken(i))
@@ -135,15 +136,22 @@ applier_requests::apply_next(std::size_t i, apply_progress& x) {
   if (replicas_.dead() || replicas_.broken(i)
       || !checkpoints_.state_checkpoint_if_due(*to))
     return std::nullopt;
-  if (options_.listener)
-    if (auto* observer = options_.listener->observer())
-      preview_entry(*to, to->group(), item.record.span(), *observer);
+  auto* observer = options_.listener ? options_.listener->observer() : nullptr;
+  if (observer != nullptr)
+    preview_entry(*to, to->group(), item.record.span(), *observer);
   changed_slots_.clear();
   to->reported_changes = notifier_.changes_of(item);
   auto done = apply(*to, item.record.span(), item.pos, changed_slots_);
   if (!done) {
     replicas_.failed(*to, done.error());
     return std::nullopt;
+  }
+  if (done->changes_notes) {
+    auto change = std::exchange(to->changed_notes, {});
+    changed_notes_ = change.channel;
+    if (observer != nullptr
+        && !(change.joining.empty() && change.leaving.empty()))
+      observer->before_change(std::move(change));
   }
   to->note_applied(record::peek(item.record.span()));
   for (const auto slot : changed_slots_)
@@ -169,6 +177,19 @@ bool applier_requests::report_cached_rows(std::size_t i, const apply_item& x,
   if (!rows)
     return false;
   notifier_.send_rows(*std::move(key), *std::move(rows));
+  return true;
+}
+
+/// Sends the actor of `changed_notes_` its lists, before anybody gets a
+/// response to the entry. Returns false if the replica cannot be read.
+bool applier_requests::report_notes() {
+  auto key = std::exchange(changed_notes_, {});
+  const auto version = options_.cache_validity->version_of(
+    slot_of(hash_of_channel(key.type, key.id)));
+  auto lists = lists_of(key);
+  if (!lists)
+    return false;
+  notifier_.send_lists(std::move(key), std::move(lists), version);
   return true;
 }
 

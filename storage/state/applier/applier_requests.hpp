@@ -64,6 +64,7 @@ private:
   std::optional<command::applied> apply_next(std::size_t i, apply_progress& x);
   bool report_cached_rows(std::size_t i, const apply_item& x,
                           const command::applied& done);
+  bool report_notes();
   void answer(pending_request& x, proposal_parts& parts);
   void refuse(const apply_order& x, errc why, std::size_t answered = 0);
   std::optional<channel_key> key_of(group_id group, std::uint32_t chan_no);
@@ -76,6 +77,8 @@ private:
   /// By group id.
   std::vector<queue> queues_;
   std::vector<slot_id> changed_slots_;
+  /// The notes that the last applied entry has changed.
+  channel_key changed_notes_;
   change_notifier notifier_;
   /// The first replica that has paused until `resume`.
   std::optional<std::size_t> paused_at_;

@@ -96,8 +96,24 @@ bool change_notifier::due_before_next(const apply_progress& x) {
     return false;
   if (keyed::channel_of_cached_rows(items[x.next()].record.span()))
     return true;
-  return changes_channel(op_in(items[x.next()]))
-         && !changes_channel(op_in(items[x.next() - 1]));
+  if (!changes_channel(op_in(items[x.next()])))
+    return false;
+  // Only an erasure names notes. `send_lists` must not overtake it.
+  const auto last = op_in(items[x.next() - 1]);
+  return !changes_channel(last) || last == command::op::group_erase
+         || last == command::op::group_erase_end;
+}
+
+void change_notifier::send_lists(channel_key to,
+                                 std::shared_ptr<const channel_view> lists,
+                                 std::uint64_t version) {
+  if (!options_.listener)
+    return;
+  channel_news x;
+  x.channel = std::move(to);
+  x.lists = std::move(lists);
+  x.version = version;
+  send(std::move(x));
 }
 
 void change_notifier::send_rows(channel_key to, keyed::channel_rows rows) {

@@ -70,6 +70,11 @@ public:
   /// has changed them. The actor gets them whoever has proposed the entry.
   void send_rows(channel_key to, keyed::channel_rows rows);
 
+  /// The same for the record and the lists of notes, which change with an entry
+  /// of their ticket. `version` is that of their slot.
+  void send_lists(channel_key to, std::shared_ptr<const channel_view> lists,
+                  std::uint64_t version);
+
   /// Passes the last applied item to `applied_listener::on_command` if it
   /// changed a channel, a user or the state of group 0.
   void note(const apply_progress& x) const;

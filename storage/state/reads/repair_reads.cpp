@@ -1,14 +1,17 @@
 #include "storage/state/reads/repair_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/tables/group_tables.hpp"
+#include "messages/tables/staff_row.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/rules/change_marks.hpp"
 #include "storage/state/rules/pending_changes.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::storage {
@@ -122,6 +125,18 @@ result<change_list> next_changes(const fetch_repairs& what, state& in,
 
 // -- the check of one row -----------------------------------------------------
 
+/// Returns the last note from before `uid` gained them, and 0 for other groups.
+result<message_seq> start_in_notes(state& in, const channel_key& group,
+                                   const std::string& uid) {
+  const channel_key ticket{group.type, std::string{ticket_of_notes(group)}};
+  if (ticket.id.empty() || in.mark().feature_level < eighth_feature_level)
+    return message_seq{0};
+  const auto row = in.rows().find<keyed::staff_row>(ticket, uid);
+  if (!row)
+    return row.error();
+  return row->value_or(keyed::staff_row{}).after_seq;
+}
+
 /// Compares the two Raft groups of one change.
 class change_check {
 public:
@@ -233,6 +248,10 @@ private:
     const auto& row = *observer;
     put.read_to
       = row ? row->after_seq : join->value_or(keyed::join_row{}).after_seq;
+    const auto gained = start_in_notes(*find_(channel_), x_.channel, x_.uid);
+    if (!gained)
+      return gained.error();
+    put.read_to = std::max(put.read_to, *gained);
     const command::pending_put again{x_.channel, x_.uid,
                                      pending_check::unlisted};
     to.push_back({user_, {put, again}});
@@ -268,6 +287,28 @@ private:
   chan_t chan_no_ = 0;
 };
 
+/// The row of a ticket also stands for its notes, if the user is in the staff.
+result<void> add_repair_of_notes(pending_change_row x,
+                                 const state_of_owner& find,
+                                 std::vector<repair>& to) {
+  if (x.channel.type != channel_type::group
+      || x.check == pending_check::mute_copied)
+    return {};
+  auto& in = *find(data_owner::channel(x.channel));
+  const auto ticket = in.channels().find(x.channel.type, x.channel.id);
+  if (!ticket || *ticket == nullptr)
+    return ticket ? result<void>{} : ticket.error();
+  if (((*ticket)->row.flags & command::channel_flags::has_notes) == 0)
+    return {};
+  const auto is_staff = in.rows().has<keyed::staff_row>(x.channel, x.uid);
+  if (!is_staff || !*is_staff)
+    return is_staff ? result<void>{} : is_staff.error();
+  x.channel = notes_channel_of(x.channel);
+  if (x.check != pending_check::unlisted)
+    x.check = pending_check::subscriber_listed;
+  return change_check{x, find}.add_repair(to);
+}
+
 } // namespace
 
 result<repair_page> find_repairs(const fetch_repairs& what, state& own,
@@ -279,9 +320,13 @@ result<repair_page> find_repairs(const fetch_repairs& what, state& own,
   res.rows = changes->size();
   for (const auto& x : *changes) {
     change_check check{x, find};
-    if (!check.is_possible())
+    if (!check.is_possible()) {
       res.skipped = true;
-    else if (auto done = check.add_repair(res.repairs); !done)
+      continue;
+    }
+    auto done = check.add_repair(res.repairs);
+    done = done ? add_repair_of_notes(x, find, res.repairs) : done;
+    if (!done)
       return done.error();
   }
   return res;

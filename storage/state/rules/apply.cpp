@@ -14,6 +14,7 @@
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
+#include "storage/state/rules/social/apply_notes.hpp"
 #include "storage/state/rules/social/apply_observers.hpp"
 #include "storage/state/rules/social/apply_reports.hpp"
 #include "storage/state/rules/social/apply_social.hpp"
@@ -105,13 +106,18 @@ result<applied> applying::run(byte_span rec) {
     auto x = command::decode_append(rec);
     return finish(x ? on(*x) : refuse(x.error()));
   }
-  auto x = decode_at_level(state_.mark(), head_, rec);
-  if (!x)
-    return finish(refuse(x.error()));
-  if (const auto waits = names_group_in_erasure(state_, *x); !waits || *waits)
-    return finish(waits ? refuse(errc::group_erasing) : waits.error());
+  const auto x = decode_at_level(state_.mark(), head_, rec);
+  return finish(x ? run_command(*x) : refuse(x.error()));
+}
+
+result<void> applying::run_command(const command::any& x) {
+  if (const auto waits = names_group_in_erasure(state_, x); !waits || *waits)
+    return waits ? refuse(errc::group_erasing) : waits.error();
+  notes_rules notes{state_, head_, res_, *this};
+  if (auto ok = notes.prepare(x); !ok || res_.error != errc::none)
+    return ok;
   social_rules social{state_, head_, res_, *this};
-  auto by_its_rules = [this, &social](const auto& cmd) {
+  auto by_its_rules = [this, &social, &notes](const auto& cmd) {
     if constexpr (plain_rules::has<decltype(cmd)>)
       return plain_rules::apply(cmd, state_, head_, res_);
     else if constexpr (requires(pending_changes rules) { rules.on(cmd); })
@@ -120,13 +126,16 @@ result<applied> applying::run(byte_span rec) {
       return observer_rules{state_, head_, res_, *this}.on(cmd);
     else if constexpr (applies<group_erasure_rules, decltype(cmd)>)
       return group_erasure_rules{state_, head_, res_, *this}.on(cmd);
+    else if constexpr (applies<notes_rules, decltype(cmd)>)
+      return notes.on(cmd);
     else if constexpr (requires { social.on(cmd); })
       return social.on(cmd);
     else
       return on(cmd);
   };
-  auto outcome = std::visit(by_its_rules, *x);
-  return finish(outcome ? social.review_roles() : outcome);
+  auto outcome = std::visit(by_its_rules, x);
+  outcome = outcome ? social.review_roles() : outcome;
+  return outcome ? notes.follow(x) : outcome;
 }
 
 // -- the replica's own --------------------------------------------------------

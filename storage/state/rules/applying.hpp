@@ -27,12 +27,14 @@ public:
 
 private:
   friend class group_erasure_rules;
+  friend class notes_rules;
   friend class observer_rules;
   friend class social_rules;
 
   // Each returns a fault of the store; what else goes wrong is in `res_`.
   using done = result<void>;
 
+  done run_command(const command::any& x);
   done on(const command::append_message& x);
   done on(const command::channel_put& x);
   done on(const command::channel_disband& x);

@@ -119,6 +119,18 @@ void pending_changes::observer_removed(const channel_key& from,
   add(pending_check::unlisted, from, uid);
 }
 
+result<void> pending_changes::notes_changed(const channel_key& notes,
+                                            const std::string& uid,
+                                            bool gains) {
+  const auto has_row = state_.rows().has<pending_change_row>(head_.index, uid);
+  if (!has_row)
+    return has_row.error();
+  if (!*has_row)
+    add(gains ? pending_check::subscriber_listed : pending_check::unlisted,
+        notes, uid);
+  return {};
+}
+
 result<void> pending_changes::before_clear(const channel_row& of,
                                            command::list list) {
   if (list != command::list::deny || !are_kept())

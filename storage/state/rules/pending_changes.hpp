@@ -41,6 +41,11 @@ public:
   /// Call it when `uid` stops observing a group.
   void observer_removed(const channel_key& from, const std::string& uid);
 
+  /// Call it when `uid` gains or loses the notes of a ticket. An entry has one
+  /// row for each user, so a row for the ticket also stands for its notes.
+  result<void> notes_changed(const channel_key& notes, const std::string& uid,
+                             bool gains);
+
   /// Call it before a list is emptied.
   result<void> before_clear(const channel_row& of, command::list list);
 

@@ -6,6 +6,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/users/notes_json.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -211,10 +212,11 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
   for (const auto& message : std::views::reverse(found.messages))
     if (message.seq > show.after && recents.size() < show.count)
       recents.push_back(&message);
-  return json_object{}
-    .text("channel_id", shown_to(uid, of.channel))
-    .number("channel_type", of.channel.type)
-    .number("unread", read.unread)
+  json_object res;
+  res.text("channel_id", shown_to(uid, of.channel))
+    .number("channel_type", of.channel.type);
+  add_notes_of(res, of.channel.type, of.channel.id);
+  return res.number("unread", read.unread)
     .number("timestamp", seconds)
     .number("last_msg_seq", last)
     .text("last_client_msg_no",

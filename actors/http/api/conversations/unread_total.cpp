@@ -4,8 +4,10 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/marks/inbox_marks.hpp"
 #include "messages/users/labels.hpp"
+#include "messages/users/notes_json.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -21,10 +23,10 @@ struct badge_count {
   std::uint64_t messages = 0;
   std::uint64_t chats = 0;
 
-  void add(const unread_count& x) {
+  void add(const unread_count& x, bool is_new_chat) {
     // A mark alone counts as one message.
     messages += std::max<message_seq>(x.messages, 1);
-    ++chats;
+    chats += is_new_chat ? 1 : 0;
   }
 };
 
@@ -33,15 +35,27 @@ struct unread_sum {
   std::map<std::string, badge_count> by_label = {};
   /// The JSON object of each unread chat, also of a muted or archived one.
   std::vector<std::string> rows = {};
+  /// Says for each ticket with unread notes whether it has counted yet.
+  std::map<std::string, bool, std::less<>> tickets = {};
+
+  /// A ticket with its notes is one chat. Both have the same labels.
+  bool is_new_chat(const channel_key& x) {
+    if (tickets.empty() || x.type != channel_type::group)
+      return true;
+    const auto id = ticket_of_notes(x);
+    const auto i = tickets.find(id.empty() ? std::string_view{x.id} : id);
+    return i == tickets.end() || !std::exchange(i->second, true);
+  }
 };
 
 void add_unread_chat(std::string_view uid, const listed_conversation& x,
                      bool mute, unread_sum& to) {
   const auto archived = is_archived(x.of, x.unread.last_seq, mute);
   if (!mute && !archived) {
-    to.total.add(x.unread);
+    const auto is_new = to.is_new_chat(x.of.channel);
+    to.total.add(x.unread, is_new);
     for (const auto label : labels_in(x.unread.labels))
-      to.by_label[std::string{label}].add(x.unread);
+      to.by_label[std::string{label}].add(x.unread, is_new);
   }
   json_object row;
   row.text("channel_id", shown_to(uid, x.of.channel))
@@ -54,6 +68,7 @@ void add_unread_chat(std::string_view uid, const listed_conversation& x,
   if (x.unread.marked)
     row.number("marked_unread", 1);
   add_labels(row, x.unread.labels);
+  add_notes_of(row, x.of.channel.type, x.of.channel.id);
   to.rows.push_back(row.end());
 }
 
@@ -77,6 +92,9 @@ waiting<result<unread_sum>> sum_unread(http_call& call,
   if (!settings)
     co_return settings.error();
   unread_sum res;
+  for (const auto& x : *all)
+    if (const auto id = ticket_of_notes(x.of.channel); !id.empty())
+      res.tickets.emplace(id, false);
   for (const auto& x : *all) {
     const auto own = settings->find(x.of.channel);
     add_unread_chat(uid, x, own != settings->end() && own->second.mute, res);

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/notes_json.hpp"
 
 namespace jindou::actors::http {
 
@@ -55,6 +56,7 @@ std::string message_object(const stored_message& x, const message_form& form,
     .text("from_uid", form.from)
     .text("channel_id", form.channel_id)
     .number("channel_type", form.channel_type);
+  add_notes_of(out, form.channel_type, form.channel_id);
   if (!body.topic.empty())
     out.text("topic", body.topic);
   out.number("expire", body.expire)

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
+#include "messages/users/notes_json.hpp"
 
 #include <set>
 #include <utility>
@@ -72,8 +73,8 @@ std::string evidence_json(const report_evidence& x,
 } // namespace
 
 std::string report_entry_json(const report& x) {
-  return json_object{}
-    .text("report_id", x.id)
+  json_object res;
+  res.text("report_id", x.id)
     .text("state", to_string(x.state))
     .text("kind", to_string(x.kind))
     .text("reason", to_string(x.reason))
@@ -91,8 +92,9 @@ std::string report_entry_json(const report& x) {
     .json("actions", actions_json(x.actions))
     .text("moderator_note", x.moderator_note)
     .text("creator_uid", x.creator)
-    .number("target_erased", x.is_target_erased ? 1 : 0)
-    .end();
+    .number("target_erased", x.is_target_erased ? 1 : 0);
+  add_notes_of(res, x.channel.type, x.channel.id);
+  return res.end();
 }
 
 std::string report_page_json(const report_page& x) {

@@ -6,6 +6,7 @@
 #include "messages/basics/hex.hpp"
 #include "messages/search/search_text.hpp"
 #include "messages/users/labels.hpp"
+#include "messages/users/notes_json.hpp"
 
 #include <cstdint>
 
@@ -82,6 +83,7 @@ std::string found_chats_json(std::vector<named_chat> found, std::size_t limit,
                .number("channel_type", x.shown.type)
                .text("name", x.name);
              add_labels(row, x.labels);
+             add_notes_of(row, x.shown.type, x.shown.id);
              if (x.observer)
                row.number("observer", 1);
              return row.end();

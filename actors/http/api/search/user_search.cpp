@@ -5,6 +5,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/search/search_text.hpp"
+#include "messages/users/notes_json.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -180,6 +181,7 @@ std::optional<std::string> hit_json(const user_search& x,
   out.text("from_uid", body.from_uid)
     .text("channel_id", id_for_user(found.channel, x.uid))
     .number("channel_type", found.channel.type);
+  add_notes_of(out, found.channel.type, found.channel.id);
   text_unless_empty(out, "topic", body.topic);
   text_unless_empty(out, "stream_no", body.stream_no);
   out.number("timestamp", found.stored.time / 1'000)

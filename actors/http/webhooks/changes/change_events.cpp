@@ -5,6 +5,7 @@
 #include "actors/http/api/reports/report_json.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/users/notes_json.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -29,6 +30,7 @@ std::string change_json(const message_change& x) {
     .number("timestamp", x.message.time / 1'000)
     .text("version", std::to_string(x.message.version))
     .number("updated_at_ms", x.message.updated);
+  add_notes_of(out, x.channel.type, x.channel.id);
   if (!x.message.deleted)
     out.text("client_msg_no", body.client_msg_no)
       .base64("payload", body.payload);

@@ -3,6 +3,8 @@
 #include "messages/basics/percent_encoding.hpp"
 #include "messages/wire/json_text.hpp"
 
+#include <algorithm>
+
 namespace jindou::actors::device_push::providers {
 
 namespace {
@@ -35,14 +37,19 @@ void cut_to_fit(std::string& part, const std::function<bool()>& fits) {
   part = whole_characters(whole, good);
 }
 
+/// The link of a note names its ticket.
 std::string link_to_chat(const content& x, std::string_view page) {
+  const auto ticket = std::ranges::find_if(
+    x.data, [](const auto& one) { return one.first == "notes_of"; });
+  const auto is_note = ticket != x.data.end();
   std::string res{page};
   auto separator = '#';
   for (const auto& [name, value] : x.data)
     if (name == "channel_id" || name == "channel_type")
-      res
-        += std::exchange(separator, '&') + name + '=' + percent_encoded(value);
-  return res;
+      res += std::exchange(separator, '&') + name + '='
+             + percent_encoded(is_note && name == "channel_id" ? ticket->second
+                                                               : value);
+  return is_note ? res + "&notes=1" : res;
 }
 
 /// Begins the notification of a browser or of Android.

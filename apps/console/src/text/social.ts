@@ -8,6 +8,11 @@ export const social = {
   roles: ['Roles', '角色'],
   noRoles: ['The channel has no owner and no administrator.', '该频道没有群主和管理员。'],
   observers: ['Observers', '观察者'],
+  staff: ['Staff', '员工'],
+  staffHint: [
+    'Staff can read the notes of a ticket only while they are its members or observers.',
+    '员工只有在身为工单的成员或观察者时，才能阅读其内部备注。',
+  ],
   foundNames: ['Names that contain this text', '包含该文本的名称'],
   noNames: ['No such name was found.', '没有找到这样的名称。'],
   moreNames: ['Search more names', '继续搜索名称'],

@@ -73,6 +73,7 @@ export const states = {
   send_banned: ['Sending banned', '已全局禁言', 'bad'],
   disbanded: ['Disbanded', '已解散', 'bad'],
   group_erasing: ['Group is being erased', '群组正在抹除', 'bad'],
+  reserved_for_notes: ['Id is reserved for notes', 'ID 为内部备注保留', 'bad'],
   denied: ['On the deny list', '在黑名单中', 'bad'],
   not_allowed: ['Not allowed', '不允许', 'bad'],
   not_subscribed: ['Not a member', '不是成员', 'bad'],

@@ -6,6 +6,7 @@
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
+#include "storage/state/rules/social/apply_notes.hpp"
 
 #include <algorithm>
 
@@ -58,6 +59,8 @@ result<void> applying::move_in(const command::append_message& x) {
   auto& to = **found;
   if (command::channel_flags::is_erasing(to.row.flags))
     return refuse(errc::group_erasing);
+  if (is_kept_for_notes(state_, x.channel_type, x.channel_id, &to))
+    return refuse(errc::reserved_for_notes);
   if (x.imported_seq <= to.row.moved_to)
     return move_in_again(to, x);
   if (to.head.last_seq != to.row.moved_to

@@ -1,0 +1,338 @@
+#include "storage/state/rules/social/apply_notes.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
+#include "messages/log/commands/command_traits.hpp"
+#include "messages/tables/feature_rows.hpp"
+#include "messages/users/erased_chat.hpp"
+#include "storage/state/reads/observer_reads.hpp"
+#include "storage/state/reads/social_reads.hpp"
+#include "storage/state/rules/apply_tables.hpp"
+#include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/social/apply_group_erasure.hpp"
+#include "storage/state/rules/social/membership_periods.hpp"
+
+#include <algorithm>
+#include <concepts>
+#include <iterator>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+using keyed::staff_row;
+
+/// True if the channel has no record, no list and no visible message.
+bool is_unused_channel(const channel* x) {
+  using namespace command::channel_flags;
+  return x == nullptr
+         || ((x->row.flags & ~(was_erased | erasing)) == 0
+             && x->row.counts == decltype(x->row.counts){}
+             && x->head.last_seq <= x->row.hidden_to);
+}
+
+bool is_about_description(command::op x) {
+  return x == command::op::profile_put || x == command::op::labels_put;
+}
+
+/// Returns the group whose record, lists, roles or description `x` changes, or
+/// null. The commands of an erasure do not count.
+const channel_key* group_changed_by(const command::any& x) {
+  using command::op;
+  const auto code = command::op_of(x);
+  const auto changes
+    = command::traits_of(code).notifies == command::notifies::channel
+      || is_about_description(code) || code == op::role_put
+      || code == op::group_rules_put || code == op::alerts_put;
+  const auto channel_of = []<class Command>(const Command& cmd) {
+    if constexpr (waits_for_erasure<Command>)
+      return &cmd.channel;
+    else
+      return static_cast<const channel_key*>(nullptr);
+  };
+  const auto* res = changes ? std::visit(channel_of, x) : nullptr;
+  return res != nullptr && res->type == channel_type::group ? res : nullptr;
+}
+
+/// The lock marks a push and the row of an older client, in every language.
+std::string name_of_notes(const channel_key& ticket, const std::string& name) {
+  auto res = "\xf0\x9f\x94\x92 " + (name.empty() ? ticket.id : name);
+  auto size = std::min(res.size(), keyed::profile_row::name_bytes_max);
+  while ((static_cast<unsigned char>(res[size]) & 0xc0U) == 0x80)
+    --size;
+  res.resize(size);
+  return res;
+}
+
+} // namespace
+
+bool is_kept_for_notes(const state& in, std::uint8_t type, std::string_view id,
+                       const channel* stored) {
+  return in.mark().feature_level >= eighth_feature_level
+         && is_unused_channel(stored) && !ticket_of_notes(type, id).empty();
+}
+
+// -- the commands of others ---------------------------------------------------
+
+result<void> notes_rules::prepare(const command::any& x) {
+  if (state_.mark().feature_level < eighth_feature_level)
+    return {};
+  if (const auto* erase = std::get_if<command::group_erase>(&x))
+    return prepare_erasure(erase->channel);
+  const auto* group = group_changed_by(x);
+  if (group == nullptr || ticket_of_notes(*group).empty())
+    return {};
+  const auto found = state_.channels().find(group->type, group->id);
+  if (!found)
+    return found.error();
+  const auto is_reserved
+    = is_unused_channel(*found)
+      || ((*found)->row.flags & command::channel_flags::notes) != 0;
+  return is_reserved ? refuse(errc::reserved_for_notes) : result<void>{};
+}
+
+result<void> notes_rules::follow(const command::any& x) {
+  const auto* ticket = state_.mark().feature_level >= eighth_feature_level
+                         ? group_changed_by(x)
+                         : nullptr;
+  if (ticket == nullptr || res_.changed == 0)
+    return {};
+  const auto flags = flags_of(*ticket);
+  if (!flags || (*flags & command::channel_flags::has_notes) == 0)
+    return flags ? result<void>{} : flags.error();
+  const auto notes = notes_channel_of(*ticket);
+  return is_about_description(command::op_of(x))
+           ? copy_description(*ticket, notes)
+           : follow_lists(*ticket, notes);
+}
+
+/// One entry erases both groups, so no crash can leave the notes to the next
+/// ticket with that id. Each group has its own job.
+result<void> notes_rules::prepare_erasure(const channel_key& erased) {
+  const auto flags = flags_of(erased);
+  if (!flags)
+    return flags.error();
+  if (const auto id = ticket_of_notes(erased, *flags); !id.empty()) {
+    const channel_key ticket{erased.type, std::string{id}};
+    state_.rows().drop<staff_row>(ticket);
+    const auto done = follow_lists(ticket, erased);
+    return done ? mark_ticket(ticket, false) : done;
+  }
+  if ((*flags & command::channel_flags::has_notes) == 0)
+    return {};
+  const command::group_erase notes{notes_channel_of(erased)};
+  report({notes.channel});
+  command::applied ignored;
+  return group_erasure_rules{state_, head_, ignored, lists_}.on(notes);
+}
+
+// -- the staff ----------------------------------------------------------------
+
+/// `follow` then changes the subscribers.
+result<void> notes_rules::on(const command::staff_put& x) {
+  const auto& ticket = x.channel;
+  if (ticket.id.size() > command::staff_put::ticket_bytes_max)
+    return refuse(errc::invalid_argument);
+  const auto found = state_.channels().find(ticket.type, ticket.id);
+  if (!found)
+    return found.error();
+  auto uids = x.uids;
+  std::erase(uids, "");
+  const auto flags = *found != nullptr ? (*found)->row.flags : 0;
+  res_.chan_no = *found != nullptr ? (*found)->row.chan_no : 0;
+  if ((flags & command::channel_flags::has_notes) == 0) {
+    if (uids.empty())
+      return {};
+    if (*found == nullptr || ticket.type != channel_type::group
+        || is_command_channel(ticket.id))
+      return refuse(errc::not_found);
+    if (auto done = create(ticket, notes_channel_of(ticket));
+        !done || res_.error != errc::none)
+      return done;
+  }
+  return replace_staff(ticket, std::move(uids));
+}
+
+result<void> notes_rules::create(const channel_key& ticket,
+                                 const channel_key& notes) {
+  namespace flags = command::channel_flags;
+  const auto found = lists_.find_or_make(notes);
+  if (!found || *found == nullptr)
+    return found ? refuse(errc::unavailable) : found.error();
+  auto& row = (*found)->row;
+  if (flags::is_erasing(row.flags))
+    return refuse(errc::group_erasing);
+  if (!is_unused_channel(*found))
+    return refuse(errc::not_allowed);
+  row.flags |= flags::exists | flags::notes;
+  row.created = row.updated = head_.time;
+  state_.channels().touch(**found);
+  report({notes});
+  const auto done = mark_ticket(ticket, true);
+  return done ? copy_description(ticket, notes) : done;
+}
+
+result<void> notes_rules::replace_staff(const channel_key& ticket,
+                                        uid_list uids) {
+  auto& rows = state_.rows();
+  const auto old = rows.list(rows_with<staff_row>(ticket));
+  if (!old)
+    return old.error();
+  std::ranges::sort(uids);
+  uids.erase(std::ranges::unique(uids).begin(), uids.end());
+  for (const auto& x : *old)
+    if (!std::ranges::binary_search(uids, x.uid)) {
+      rows.drop<staff_row>(ticket, x.uid);
+      ++res_.changed;
+    }
+  for (const auto& uid : uids)
+    if (!std::ranges::binary_search(*old, uid, {}, &staff_row::uid)) {
+      rows.put(staff_row{ticket, uid});
+      ++res_.changed;
+    }
+  return {};
+}
+
+// -- the subscribers of the notes ---------------------------------------------
+
+/// Returns the staff who can read the ticket, sorted.
+result<notes_rules::uid_list>
+notes_rules::reading_staff(const channel_key& ticket) {
+  auto staff = state_.rows().list(rows_with<staff_row>(ticket));
+  if (!staff)
+    return staff.error();
+  const auto found = state_.channels().find(ticket.type, ticket.id);
+  if (!found || *found == nullptr)
+    return found ? result<uid_list>{uid_list{}} : found.error();
+  uid_list res;
+  for (auto& x : *staff) {
+    const auto place = place_of_reader(state_, (*found)->row, x.uid);
+    if (!place)
+      return place.error();
+    if (place->subscribed || place->observer)
+      res.push_back(std::move(x.uid));
+  }
+  return res;
+}
+
+/// It compares whole lists, so it needs no knowledge of the command.
+result<void> notes_rules::follow_lists(const channel_key& ticket,
+                                       const channel_key& notes) {
+  const auto wanted = reading_staff(ticket);
+  if (!wanted)
+    return wanted.error();
+  const auto found = state_.channels().find(notes.type, notes.id);
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  auto& to = **found;
+  const auto old
+    = uids_on_list(state_.rows(), to.row.chan_no, command::list::subscriber);
+  if (!old || *old == *wanted)
+    return old ? result<void>{} : old.error();
+  subscriber_change x{.channel = notes, .last_seq = to.head.last_seq};
+  std::ranges::set_difference(*wanted, *old, std::back_inserter(x.joining));
+  std::ranges::set_difference(*old, *wanted, std::back_inserter(x.leaving));
+  for (const auto* some : {&x.joining, &x.leaving})
+    for (const auto& uid : *some)
+      if (auto done = move_subscriber(to, ticket, uid, some == &x.joining);
+          !done)
+        return done;
+  to.row.counts[static_cast<std::size_t>(command::list::subscriber)]
+    = wanted->size();
+  ++to.row.list_version;
+  to.row.updated = head_.time;
+  state_.channels().touch(to);
+  report(std::move(x));
+  // The position of a removal would tell former staff of later removals.
+  return marks_.members(notes);
+}
+
+result<void> notes_rules::move_subscriber(channel& notes,
+                                          const channel_key& ticket,
+                                          const std::string& uid, bool joins) {
+  constexpr auto list = command::list::subscriber;
+  auto& rows = state_.rows();
+  const auto& key = notes.row.key;
+  const auto member = rows.find<member_row>(notes.row.chan_no, list, uid);
+  const auto is_staff = rows.has<staff_row>(ticket, uid);
+  if (!member || !is_staff)
+    return member ? is_staff.error() : member.error();
+  membership_periods periods{state_, notes, list, head_.time};
+  const auto& old = *member;
+  if (auto done
+      = old ? periods.end(*old) : periods.begin({key, list, false, {}}, uid);
+      !done)
+    return done;
+  if (joins) {
+    rows.put(member_row{{uid, head_.time}, notes.row.chan_no, list});
+  } else {
+    rows.drop<member_row>(notes.row.chan_no, list, uid);
+    marks_.observer(chat_change::kind::removal, key, uid);
+  }
+  if (*is_staff)
+    rows.put(staff_row{ticket, uid, notes.head.last_seq, head_.time});
+  marks_.observer(chat_change::kind::profile, ticket, uid);
+  return lists_.pending_.notes_changed(key, uid, joins);
+}
+
+// -- the other data of the notes ----------------------------------------------
+
+/// With copies, no read of a name or of labels needs a case for notes.
+result<void> notes_rules::copy_description(const channel_key& ticket,
+                                           const channel_key& notes) {
+  using keyed::group_labels_row;
+  const auto profile = state_.rows().find<keyed::profile_row>(ticket);
+  const auto labels = labels_of(state_.rows(), ticket);
+  if (!profile || !labels)
+    return profile ? labels.error() : profile.error();
+  const auto from = profile->value_or(keyed::profile_row{});
+  command::applied copied;
+  table_rules tables{state_, head_, copied};
+  auto done = tables.on(keyed::put_row(keyed::profile_row{
+    notes, name_of_notes(ticket, from.name), {}, from.extra}));
+  if (done)
+    done = labels->empty()
+             ? tables.on(keyed::drop_rows<group_labels_row>(notes))
+             : tables.on(keyed::put_row(group_labels_row{notes, *labels}));
+  if (!done || copied.changed == 0)
+    return done;
+  const auto found = state_.channels().find(notes.type, notes.id);
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  auto& flags = (*found)->row.flags;
+  flags &= ~command::channel_flags::labelled;
+  flags |= labels->empty() ? 0 : command::channel_flags::labelled;
+  state_.channels().touch(**found);
+  return marks_.profile(notes);
+}
+
+result<std::uint32_t> notes_rules::flags_of(const channel_key& x) {
+  const auto found = state_.channels().find(x.type, x.id);
+  if (!found)
+    return found.error();
+  return *found != nullptr ? (*found)->row.flags : 0;
+}
+
+result<void> notes_rules::mark_ticket(const channel_key& ticket,
+                                      bool has_notes) {
+  const auto found = state_.channels().find(ticket.type, ticket.id);
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  auto& flags = (*found)->row.flags;
+  flags &= ~command::channel_flags::has_notes;
+  flags |= has_notes ? command::channel_flags::has_notes : 0;
+  state_.channels().touch(**found);
+  return {};
+}
+
+/// The entry names only the ticket, so the applier must learn of this change.
+void notes_rules::report(subscriber_change x) {
+  lists_.channel_changed(x.channel);
+  res_.changes_notes = true;
+  x.index = head_.index;
+  x.time = head_.time;
+  state_.changed_notes = std::move(x);
+}
+
+} // namespace jindou::storage
