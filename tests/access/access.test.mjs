@@ -23,6 +23,7 @@ import { chooseSeed } from '../e2e/support/seed.mjs';
 import { clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
+import { checkHiddenNotes } from './hidden_notes.mjs';
 import { checkHiddenUsers, hiddenUserOptions } from './hidden_users.mjs';
 import { users } from './model.mjs';
 import { checkModerator } from './moderator.mjs';
@@ -48,6 +49,7 @@ const exempt = {
     '/user/systemuids_add', '/user/systemuids_remove', '/route', '/connz', '/varz',
     '/conn/kick', '/conn/remove', '/user/presence'],
   'send as any user': ['/message/sendbatch', '/message/event', '/import/messages'],
+  'name the staff, which checkHiddenNotes tests': ['/channel/notes_set'],
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],
   'manage a group with all rights': ['/channel/create', '/channel/role', '/channel/silence',
     '/channel/join'],
@@ -228,6 +230,11 @@ describe('the model', { concurrency: true }, () => {
   test('equals a node without the observers and the other tenant', async (t) => {
     const nodes = await Promise.all([0, 1].map(() => NodeProcess.startFor(t, ...hiddenUserOptions)));
     await checkHiddenUsers(...nodes);
+  });
+
+  test('equals a node without the notes', async (t) => {
+    const nodes = await Promise.all([0, 1].map(() => NodeProcess.startFor(t, ...hiddenUserOptions)));
+    await checkHiddenNotes(...nodes);
   });
 
   test('equals three nodes', async (t) => {

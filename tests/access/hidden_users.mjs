@@ -17,17 +17,17 @@ export const hiddenUserOptions = [clientApiOn, '--cluster.groups=2', '--storage.
 /** Ben is Ann's colleague. Eva was a member, and has written. Oli has only ever observed. */
 const [ann, ben, bob, eva, oli] = ['acme:ann', 'acme:ben', 'acme2:bob', 'staff:eva', 'staff:oli'];
 const [ticket, foreignGroup] = ['acme:ticket', 'acme2:ticket'].map((channel_id) => ({ channel_id, channel_type: 2 }));
-const allCalls = { ...reads, ...ownChanges, ...chatChanges, ...lastChanges };
-const quiet = (node) => settle(node, { timersOf: ['notices', 'watching'] });
+export const allCalls = { ...reads, ...ownChanges, ...chatChanges, ...lastChanges };
+export const quiet = (node) => settle(node, { timersOf: ['notices', 'watching'] });
 
-async function addUsers(node, ...uids) {
+export async function addUsers(node, ...uids) {
   await node.addUsers(...uids);
   for (const uid of uids)
     await node.must('/channel/profile', { ...peer(uid), name: `Name of ${uid}` });
 }
 
 /** Lets a user add a file and a message to a chat. The reply to it is a stream that names all users. */
-async function filledChat(node, uid, of) {
+export async function filledChat(node, uid, of) {
   const upload = await new ClientApi(node, uid).ok('/file/upload', { ...of, size: 1 });
   await putFile(upload, 'x');
   const { message_id } = await say(node, uid, of, 'first text', { client_msg_no: 'first' });
@@ -65,6 +65,7 @@ async function addHiddenUsers(node, chat) {
   await addUsers(node, bob, oli);
   await node.must('/channel', { ...foreignGroup, subscribers: [bob] });
   await node.must('/channel/settings', { ...foreignGroup, labels: ['open'] });
+  await node.must('/channel/settings', { ...ticket, alert_observers: 1 });
   await node.must('/channel/observer_add', { ...ticket, observers: [oli] });
   const foreign = await filledChat(node, bob, foreignGroup);
   const clients = await Promise.all([bob, eva, oli].map((uid) => node.login(uid)));
@@ -79,7 +80,7 @@ async function addHiddenUsers(node, chat) {
 }
 
 /** Removes what differs between any two nodes: ids, times, addresses, log positions and the order of chats. */
-function comparable(x) {
+export function comparable(x) {
   const isOpaque = (name) => /cursor$|^next$|version$|^(keys?|url|report_id|headers|cost)$/.test(name);
   return JSON.parse(JSON.stringify(x, (name, value) => {
     if (isOpaque(name) || /^\d{10,}$/.test(value))

@@ -46,6 +46,17 @@ const groupRoles = {
   system: { outsider: true, account: systemAccount },
 };
 
+/** The columns for the notes of a ticket. The steps change the ticket. All but the `owner` are in the staff. */
+const notesRoles = {
+  staff: {},
+  'staff+': groupRoles.admin,
+  observer: groupRoles.observer,
+  denied: groupRoles.denied,
+  former: groupRoles.former,
+  stranger: groupRoles.stranger,
+  owner: groupRoles.owner,
+};
+
 const pairRoles = {
   contact: { steps: [allow] },
   blocked: { steps: [allow, blockedBy('author')] },
@@ -89,6 +100,8 @@ export const states = {
     only: ['member', 'observer', 'stranger'] },
   'frozen, banned, disbanded': { like: 'frozen', steps: [allRules, frozen, flags({ ban: 1, disband: 1 })],
     only: ['owner', 'observer', 'denied', 'stranger'] },
+  'alerted observers': { like: 'open', steps: [allRules, settings({ alert_observers: 1 })],
+    only: ['owner', 'member', 'observer', 'former', 'stranger'] },
   'rules off': { like: 'open', only: ['owner', 'admin', ...withoutRank] },
   'no roles': { like: 'rules off', only: withoutRank },
   'user group': { like: 'open', ofUser: true,
@@ -96,6 +109,9 @@ export const states = {
   'groups off': { like: 'open', service: 'groups off', steps: [allRules], only: ['owner', 'member', 'observer', 'stranger'] },
   'groups off, user group': { like: 'user group', service: 'groups off', ofUser: true,
     only: ['owner', 'member', 'muted+', 'stranger'] },
+  notes: { isNotes: true, steps: [allRules] },
+  'notes, closed service, frozen, banned, disbanded ticket': { like: 'notes', isNotes: true, service: 'closed',
+    only: ['staff', 'observer', 'owner'], steps: [allRules, frozen, flags({ ban: 1, disband: 1 })] },
   'data channel': { like: 'no roles', service: 'groups off', type: 7, only: withoutRank },
   'data channel, banned': { like: 'data channel', service: 'groups off', type: 7, steps: [banned],
     only: ['member', 'stranger'] },
@@ -107,8 +123,10 @@ export const states = {
     service: 'closed', only: ['blocked', 'foreign'], steps: [(x) => systemAccount(x.author)] },
 };
 
-const rolesOf = ({ isPair, only }) =>
-  Object.fromEntries(Object.entries(isPair ? pairRoles : groupRoles).filter(([x]) => only?.includes(x) ?? true));
+function rolesOf({ isPair, isNotes, only }) {
+  const all = isNotes ? notesRoles : groupRoles;
+  return Object.fromEntries(Object.entries(isPair ? pairRoles : all).filter(([x]) => only?.includes(x) ?? true));
+}
 
 let names = 0;
 const newName = (kind, tenant = 'acme') => `${tenant}:${kind}${++names}`;
@@ -153,7 +171,15 @@ export class Cast {
       : await node.must('/channel/create', { login_uid: uids.owner, request_id: newName('request') });
     const of = { channel_id, channel_type: state.type ?? 2 };
     await node.must('/channel/subscriber_add', { ...of, subscribers: [others.author, others.target, ...members] });
-    return { of, ofAuthor: of };
+    return state.isNotes ? this.#notesOf(of) : { of, ofAuthor: of };
+  }
+
+  async #notesOf(ticket) {
+    const { node, uids, others } = this;
+    await node.must('/channel/notes_set',
+      { ...ticket, uids: [others.author, others.target, ...Object.values(uids).filter((x) => x !== uids.owner)] });
+    const of = group((await node.must('/channel/get', { channels: [ticket] })).channels[0].notes_group);
+    return { of, ofAuthor: of, ticket };
   }
 
   /**
@@ -175,13 +201,14 @@ export class Cast {
       chat.key = await this.#newFile(chat.ofAuthor, author);
       await say(node, author, chat.ofAuthor, '', { client_msg_no: 'stream', is_stream: 1 });
     }
+    const changed = { ...chat, of: chat.ticket ?? chat.of };
     await Promise.all((state.isPair ? [role] : Object.keys(this.roles)).map(async (x) => {
       chat.filled[uids[x]] = await fill?.(node, chat, uids[x]);
       for (const step of this.roles[x].steps ?? [])
-        await node.must(...step(chat, uids[x]));
+        await node.must(...step(changed, uids[x]));
     }));
     for (const step of state.steps ?? [])
-      await node.must(...step(chat));
+      await node.must(...step(changed));
     return chat;
   }
 }

@@ -97,6 +97,12 @@ const sends = {
     await node.must('/channel/observer_add', { ...group, observers: [user.uid] });
     return user.send(group);
   }],
+  not_staff: [3, async (user) => {
+    const ticket = await backEndGroup(user);
+    await node.must('/channel/notes_set', { ...ticket, uids: ['third'] });
+    const { channels } = await node.must('/channel/get', { channels: [ticket] });
+    return user.send({ ...ticket, channel_id: channels[0].notes_group });
+  }],
   vetoed: [11, toOwner(text({ content: 'veto' }))],
   too_large: [15, (user) => user.send(peer('x'.repeat(5_000)))],
   bad_payload: [9, toOwner(text(), { msgKey: 'wrong' })],
