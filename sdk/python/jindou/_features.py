@@ -4,7 +4,7 @@ from typing import Literal
 from ._errors import JindouError
 from ._transport import Call
 
-Feature = Literal["card_versions", "cards", "lines", "once", "stream_stop", "threads"]
+Feature = Literal["card_versions", "cards", "lines", "once", "stream_stop", "team_inbox", "threads"]
 
 NEEDS: dict[Feature, str] = {
     "card_versions": "keep_presses=False needs release 0.9.0 and `upgrade finalize`",
@@ -14,6 +14,7 @@ NEEDS: dict[Feature, str] = {
              "moderation.reserved-types",
     "once": "idempotency_key and keep_unread need release 0.7.0 and `upgrade finalize`",
     "stream_stop": "stoppable_by needs release 0.8.0 and `upgrade finalize`",
+    "team_inbox": "alert_observers, notes and unread need release 0.9.0 and `upgrade finalize`",
     "threads": "threads need release 0.8.0 and `upgrade finalize`",
 }
 
@@ -31,6 +32,6 @@ async def has_feature(call: Call, name: Feature) -> bool:
 
 
 async def need_feature(call: Call, name: Feature) -> None:
-    """Without this check, a node would accept the message and ignore what it does not know."""
+    """Without this check, a node would accept the request and ignore what it does not know."""
     if not await has_feature(call, name):
         raise JindouError(NEEDS[name], "final", "needs_upgrade")

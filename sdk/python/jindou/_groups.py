@@ -6,8 +6,10 @@ from ._arguments import check_can_log_in, checked, labels_in, optional_flag, uid
 from ._channels import group_channel
 from ._encoding import Json
 from ._errors import JindouError
+from ._features import need_feature
 from ._listing import list_ids
 from ._members import change_members, change_observers, read_members, read_observers
+from ._members import read_staff, write_staff
 from ._modes import Mode, iterator, method
 from ._profiles import Profile, differences, profile_fields_of, read_profile, write_profile
 from ._transport import Call, Subject
@@ -16,6 +18,7 @@ from ._users import ErasureState
 MEMBER, OWNER, ADMIN = 0, 1, 2
 ADMINS_MAX = 100
 OBSERVERS_MAX = 500
+STAFF_MAX = 500
 
 
 @dataclass(frozen=True)
@@ -32,6 +35,13 @@ class Group(Profile):
     observers: list[str] = field(default_factory=list)
     labels: list[str] = field(default_factory=list)
     frozen: bool = False
+    alert_observers: bool = False
+    notes: list[str] = field(default_factory=list)
+    """The staff of the notes."""
+    notes_group: str | None = None
+    """The id of the group that has the notes."""
+    notes_of: str | None = None
+    """If this group has the notes of another one, the id of that one."""
 
 
 @dataclass(frozen=True)
@@ -46,6 +56,9 @@ class _Wanted:
     observers: list[str] | None
     labels: list[str] | None
     frozen: int | None
+    alert_observers: int | None
+    notes: list[str] | None
+    unread: bool
 
 
 @dataclass(frozen=True)
@@ -118,13 +131,16 @@ async def _write_moves(call: Call, channel: Json, row: Json, wanted: _Wanted,
     """Returns False if it must begin again."""
     # These two come first, because the observers have a limit.
     await change_observers(call, "remove", channel, moves.old_observers)
-    await change_members(call, "add", channel, moves.promoted)
+    await change_members(call, "add", channel, moves.promoted, wanted.unread)
+    # The alert must not reach the users above. New observers need it to get the chat unread.
+    if wanted.alert_observers == 1 and not row.get("alert_observers"):
+        await call.write("/channel/settings", {**channel, "alert_observers": 1})
     # An observer leaves the members before a new member can see them. Only the owner waits for
     # the roles, so that nobody else inherits the group.
     late = [x for x in moves.new_observers if x == row.get("owner_uid")]
     early = [x for x in moves.new_observers if x not in late]
     await change_observers(call, "add", channel, early)
-    await change_members(call, "add", channel, moves.added)
+    await change_members(call, "add", channel, moves.added, wanted.unread)
     admins = [x for x in row.get("admin_uids", []) if x not in early]
     if not await _write_roles(call, channel, {**row, "admin_uids": admins}, wanted):
         return False
@@ -138,7 +154,11 @@ async def _write_group(call: Call, channel: Json, wanted: _Wanted) -> bool:
     row = await read_profile(call, channel)
     if row["disband"]:
         raise JindouError("the group is disbanded", "final", "channel_disbanded")
+    if wanted.alert_observers or wanted.notes or wanted.unread:
+        await need_feature(call, "team_inbox")
     settings = differences(row, wanted.settings)
+    if wanted.alert_observers == 0 and row.get("alert_observers"):
+        settings["alert_observers"] = 0
     if wanted.labels is not None and set(wanted.labels) != set(row.get("labels", [])):
         settings["labels"] = wanted.labels
     freezes = wanted.frozen == 1 and not row.get("frozen")
@@ -153,13 +173,19 @@ async def _write_group(call: Call, channel: Json, wanted: _Wanted) -> bool:
     names_users = wanted.members is not None or wanted.admins or wanted.owner or wanted.observers
     members = await read_members(call, channel) if names_users else []
     moves = _moves_of(wanted, members, observers or [])
-    check_can_log_in([*moves.added, *moves.new_observers])
+    staff = [] if wanted.notes is None else await read_staff(call, channel, row)
+    notes = wanted.notes or []
+    kept_staff = [x for x in notes if x in staff]
+    check_can_log_in([*moves.added, *moves.new_observers, *(x for x in notes if x not in staff)])
 
     if row.get("exists") == 0:
         await call.write("/channel", channel)
     # Freezing is the first change and lifting it is the last, so no failure lets a user write.
     if freezes:
         await call.write("/channel/settings", {**channel, "frozen": 1})
+    # Staff read the notes while they can read the group. So their list shrinks before the group
+    # gains users, and grows after it has lost users.
+    await write_staff(call, channel, staff, kept_staff)
     # The name comes before the settings, so that no system line calls a new group renamed.
     await write_profile(call, channel, row, wanted.profile)
     # The settings come before the members, so that nobody can write in a new read-only group.
@@ -167,6 +193,7 @@ async def _write_group(call: Call, channel: Json, wanted: _Wanted) -> bool:
         await call.write("/channel/settings", {**channel, **settings})
     if not await _write_moves(call, channel, row, wanted, moves):
         return False
+    await write_staff(call, channel, kept_staff, notes)
     if wanted.frozen == 0 and row.get("frozen"):
         await call.write("/channel/settings", {**channel, "frozen": 0})
     return True
@@ -184,6 +211,8 @@ class Groups(Subject[Mode]):
         owner_disbands: bool | None = None, succession: bool | None = None,
         system_lines: bool | None = None, observers: Iterable[str] | None = None,
         labels: Iterable[str] | None = None, frozen: bool | None = None,
+        alert_observers: bool | None = None, notes: Iterable[str] | None = None,
+        unread: bool | None = None,
     ) -> bool:
         """Creates or changes a group, and returns True if it has written anything.
 
@@ -197,6 +226,10 @@ class Groups(Subject[Mode]):
         `observers` read the group, but plain members do not see them. A member among them stays
         a member. `labels` filter the lists of chats, and each member can read them. No user can
         change anything in a group that is `frozen`.
+
+        With `alert_observers`, the observers get unread counts, pushes and reminders. `notes` is
+        the staff of a second group, which is hidden from all other users. With `unread`, the
+        members that this call adds get the chat unread, with one push.
         """
         flags = {
             "read_only": read_only, "open": open, "admins_change_members": admins_change_members,
@@ -211,7 +244,12 @@ class Groups(Subject[Mode]):
             owner=owner if owner in (None, "") else checked("owner", owner),
             observers=None if observers is None else uids_in("observers", observers),
             labels=None if labels is None else labels_in(labels),
-            frozen=optional_flag("frozen", frozen))
+            frozen=optional_flag("frozen", frozen),
+            alert_observers=optional_flag("alert_observers", alert_observers),
+            notes=None if notes is None else uids_in("notes", notes),
+            unread=optional_flag("unread", unread) == 1)
+        if len(wanted.notes or []) > STAFF_MAX:
+            raise ValueError(f"notes has at most {STAFF_MAX} uids")
         async with Call(self._nodes) as call:
             rounds = 0
             while not await _write_group(call, channel, wanted):
@@ -233,19 +271,26 @@ class Groups(Subject[Mode]):
                 admins=row.get("admin_uids", []), owner=row.get("owner_uid") or None,
                 read_only=row.get("read_only") == 1, disbanded=row["disband"] == 1, raw=row,
                 observers=await read_observers(call, channel) or [],
-                labels=row.get("labels", []), frozen=row.get("frozen") == 1)
+                labels=row.get("labels", []), frozen=row.get("frozen") == 1,
+                alert_observers=row.get("alert_observers") == 1,
+                notes=await read_staff(call, channel, row),
+                notes_group=row.get("notes_group"), notes_of=row.get("notes_of"))
 
     @iterator
     def list(self, prefix: str) -> AsyncIterator[str]:
-        """Iterates over the ids of the groups that begin with `prefix`."""
+        """Iterates over the ids of the groups that begin with `prefix`, also those of notes."""
         return list_ids(self._nodes, "/channel/list", "channel_ids", prefix)
 
     @method
-    async def add(self, group: str, members: Iterable[str]) -> None:
+    async def add(self, group: str, members: Iterable[str], *, unread: bool | None = None) -> None:
+        """With `unread`, each user who becomes a member gets the chat unread, with one push."""
         channel, uids = group_channel(group), uids_in("members", members)
+        is_unread = optional_flag("unread", unread) == 1
         check_can_log_in(uids)
         async with Call(self._nodes) as call:
-            await change_members(call, "add", channel, uids)
+            if is_unread:
+                await need_feature(call, "team_inbox")
+            await change_members(call, "add", channel, uids, is_unread)
 
     @method
     async def remove(self, group: str, members: Iterable[str]) -> None:
@@ -269,7 +314,7 @@ class Groups(Subject[Mode]):
 
     @method
     async def erase(self, group: str) -> ErasureState:
-        """Hides the group, and starts to remove all its data. You cannot undo this."""
+        """Hides the group and its notes, and starts to remove their data. You cannot undo this."""
         try:
             response = await self._nodes.write("/channel/erase", group_channel(group))
         except JindouError as error:

@@ -8,7 +8,7 @@ PART_BYTES = 16 * 1024
 # These calls take a body, but only read or add messages. So a late one undoes nothing.
 HARMLESS = """
   /channel/erase_status /channel/get /channel/list /channel/members /channel/messagesync
-  /channel/messageupdates /channel/observers /channel/receipts /channel/subscribers
+  /channel/messageupdates /channel/notes /channel/observers /channel/receipts /channel/subscribers
   /conversation/channels /conversation/counts /conversation/drafts /conversation/page
   /conversation/search /conversation/sync /conversation/syncByChannels /conversation/unread
   /features /file/limits /file/link /import/state /message /message/choice /message/eventsync

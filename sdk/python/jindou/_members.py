@@ -1,4 +1,4 @@
-"""Reads and changes the members and the observers of a group."""
+"""Reads and changes the members, the observers and the staff of the notes of a group."""
 import re
 from urllib.parse import quote
 
@@ -8,6 +8,9 @@ from ._transport import Call
 
 # The node writes this many members well within its deadline.
 BATCH_SIZE = 1000
+
+# The node's limit for a request with `unread`.
+UNREAD_BATCH_SIZE = 500
 
 # A proxy can decode and normalize a path. It changes no id of this form.
 PLAIN_ID = re.compile(r"[\w-][\w.:-]*")
@@ -36,10 +39,13 @@ async def read_members(call: Call, channel: Json) -> list[str]:
     return list(await call.read(f"/cluster/channels/{group}/{kind}/subscribers"))
 
 
-async def change_members(call: Call, verb: str, channel: Json, uids: list[str]) -> None:
-    for at in range(0, len(uids), BATCH_SIZE):
+async def change_members(call: Call, verb: str, channel: Json, uids: list[str],
+                         unread: bool = False) -> None:
+    fields = {**channel, "unread": 1} if unread else channel
+    size = UNREAD_BATCH_SIZE if unread else BATCH_SIZE
+    for at in range(0, len(uids), size):
         await call.write(f"/channel/subscriber_{verb}",
-                         {**channel, "subscribers": uids[at:at + BATCH_SIZE]})
+                         {**fields, "subscribers": uids[at:at + size]})
 
 
 async def read_observers(call: Call, channel: Json) -> list[str] | None:
@@ -56,3 +62,15 @@ async def change_observers(call: Call, verb: str, channel: Json, uids: list[str]
     """One request can name as many observers as a group can have."""
     if uids:
         await call.write(f"/channel/observer_{verb}", {**channel, "observers": uids})
+
+
+async def read_staff(call: Call, channel: Json, row: Json) -> list[str]:
+    """Returns the staff of the notes. A group without notes needs no request."""
+    if not row.get("notes_group"):
+        return []
+    return list((await call.read("/channel/notes", channel))["uids"])
+
+
+async def write_staff(call: Call, channel: Json, old: list[str], new: list[str]) -> None:
+    if set(old) != set(new):
+        await call.write("/channel/notes_set", {**channel, "uids": new})

@@ -38,6 +38,8 @@ class Message:
     """For a reply, the `seq` of the root of its thread. A webhook does not have it."""
     reply_count: int = 0
     """For the root of a thread, the number of its replies."""
+    notes_of: str | None = None
+    """For a note, the id of the group that it is about. Do not pass it on to a customer."""
 
 
 def payload_in(row: Json) -> Json | None:
@@ -69,6 +71,7 @@ def message_of(row: Json) -> Message:
                     for x in row.get("event_meta", {}).get("events", [])),
         thread_root=row.get("thread_root_seq"),
         reply_count=row.get("reply_count", 0),
+        notes_of=row.get("notes_of"),
         raw=row)
 
 

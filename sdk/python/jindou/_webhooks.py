@@ -47,6 +47,8 @@ class UnreadChat:
     labels: list[str] = field(default_factory=list)
     extra: Json = field(default_factory=dict)
     """Those of a group. A large reminder can leave out an `extra` of more than 512 bytes."""
+    notes_of: str | None = None
+    """If the chat has the notes of a group, the id of that group."""
 
 
 @dataclass(frozen=True)
@@ -77,7 +79,7 @@ def _chat_of(row: Json) -> UnreadChat:
         group=row["channel_id"] if row["channel_type"] == GROUP else None,
         person=row["channel_id"] if row["channel_type"] == PERSON else None,
         name=row["name"], unread=row["unread"], mentioned=row["mentioned"] == 1,
-        labels=row.get("labels", []), extra=row.get("extra", {}),
+        labels=row.get("labels", []), extra=row.get("extra", {}), notes_of=row.get("notes_of"),
         messages=[UnreadMessage(
             id=x["message_idstr"], seq=x["message_seq"], sender=x["from_uid"] or None,
             sender_name=x["from_name"], text=x["text"], payload=payload_in(x), time=time_of(x),

@@ -11,6 +11,7 @@ const needs = {
     'moderation.reserved-types',
   once: 'idempotencyKey and keepUnread need release 0.7.0 and `upgrade finalize`',
   stream_stop: 'stoppableBy needs release 0.8.0 and `upgrade finalize`',
+  team_inbox: 'alertObservers, notes and unread need release 0.9.0 and `upgrade finalize`',
   threads: 'threads need release 0.8.0 and `upgrade finalize`',
 };
 
@@ -28,7 +29,7 @@ export async function hasFeature(call: Call, name: Feature): Promise<boolean> {
   return features.has(name);
 }
 
-/** Without this check, a node would accept the message and ignore what it does not know. */
+/** Without this check, a node would accept the request and ignore what it does not know. */
 export async function needFeature(call: Call, name: Feature): Promise<void> {
   if (!(await hasFeature(call, name))) throw new JindouError(needs[name], 'final', 'needs_upgrade');
 }

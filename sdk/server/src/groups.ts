@@ -3,15 +3,22 @@ import { optionalUids, uidsIn } from './arguments.js';
 import { type Channel, groupChannel } from './channels.js';
 import { type Json, toJson } from './encoding.js';
 import { JindouError } from './errors.js';
+import { needFeature } from './features.js';
 import { listIds } from './listing.js';
 import { changeMembers, changeObservers, readMembers, readObservers } from './members.js';
+import { readStaff, writeStaff } from './members.js';
 import { differences, type Profile, profileOf, type ProfileRow } from './profiles.js';
 import { profileFieldsOf, profileKeys, readProfile, writeProfile } from './profiles.js';
 import type { Call, Nodes } from './transport.js';
 import type { ErasureState } from './users.js';
 
+export interface AddOptions {
+  /** Each user who becomes a member by this call gets the chat unread, with one push. */
+  unread?: boolean;
+}
+
 /** A field that you omit stays as it is. All flags are off in a new group. */
-export interface GroupOptions extends Partial<Profile> {
+export interface GroupOptions extends Partial<Profile>, AddOptions {
   /** Everybody else is removed, except `admins` and `owner` of the same call. */
   members?: Iterable<string>;
   /** They become members too. Every other administrator becomes a plain member. */
@@ -20,6 +27,10 @@ export interface GroupOptions extends Partial<Profile> {
   owner?: string;
   /** They read the group, but plain members do not see them. A member among them stays one. */
   observers?: Iterable<string>;
+  /** The observers get unread counts, pushes and reminders. */
+  alertObservers?: boolean;
+  /** The staff of a second group, which is hidden from all other users. */
+  notes?: Iterable<string>;
   /** They filter the lists of chats. Each member can read them. */
   labels?: Iterable<string>;
   /** No user can change anything in the group. */
@@ -46,6 +57,13 @@ export interface Group extends Profile {
   admins: string[];
   owner?: string;
   observers: string[];
+  alertObservers: boolean;
+  /** The staff of the notes. */
+  notes: string[];
+  /** The id of the group that has the notes. */
+  notesGroup?: string;
+  /** If this group has the notes of another one, the id of that one. */
+  notesOf?: string;
   labels: string[];
   frozen: boolean;
   readOnly: boolean;
@@ -58,6 +76,7 @@ const role = { member: 0, owner: 1, admin: 2 };
 
 const adminsMax = 100;
 const observersMax = 500;
+const staffMax = 500;
 
 /** The flags of `GroupOptions`, with their names in `/channel/settings`. */
 const settingNames = {
@@ -82,6 +101,9 @@ interface Wanted {
   observers?: string[];
   labels?: string[];
   frozen?: number;
+  alertObservers?: number;
+  notes?: string[];
+  unread: boolean;
 }
 
 /** The changes of the members and the observers. */
@@ -97,8 +119,11 @@ interface Moves {
 
 function wantedIn(options: GroupOptions): Wanted {
   const keys = ['members', 'admins', 'owner', 'observers', 'labels', 'frozen'];
-  checkKeys(options, [...profileKeys, ...keys, ...Object.keys(settingNames)]);
-  const { members, admins, owner, observers, labels, frozen } = options;
+  const inboxKeys = ['alertObservers', 'notes', 'unread'];
+  checkKeys(options, [...profileKeys, ...keys, ...inboxKeys, ...Object.keys(settingNames)]);
+  const { members, admins, owner, observers, labels, frozen, alertObservers, unread } = options;
+  const notes = optionalUids('notes', options.notes);
+  if (notes && notes.length > staffMax) throw new TypeError(`notes has at most ${staffMax} uids`);
   const flags = Object.entries(settingNames).map(
     ([key, name]) => [name, optionalFlag(key, (options as Json)[key])] as const,
   );
@@ -111,6 +136,9 @@ function wantedIn(options: GroupOptions): Wanted {
     observers: optionalUids('observers', observers),
     labels: optionalLabels('labels', labels),
     frozen: optionalFlag('frozen', frozen),
+    alertObservers: optionalFlag('alertObservers', alertObservers),
+    notes,
+    unread: optionalFlag('unread', unread) === 1,
   };
 }
 
@@ -181,13 +209,16 @@ async function writeMoves(
 ): Promise<boolean> {
   // These two come first, because the observers have a limit.
   await changeObservers(call, 'remove', channel, moves.oldObservers);
-  await changeMembers(call, 'add', channel, moves.promoted);
+  await changeMembers(call, 'add', channel, moves.promoted, wanted.unread);
+  // The alert must not reach the users above. New observers need it to get the chat unread.
+  if (wanted.alertObservers === 1 && !row.alert_observers)
+    await call.write('/channel/settings', { ...channel, alert_observers: 1 });
   // An observer leaves the members before a new member can see them. Only the owner waits for the
   // roles, so that nobody else inherits the group.
   const late = moves.newObservers.filter((x) => x === row.owner_uid);
   const early = without(moves.newObservers, late);
   await changeObservers(call, 'add', channel, early);
-  await changeMembers(call, 'add', channel, moves.added);
+  await changeMembers(call, 'add', channel, moves.added, wanted.unread);
   const admins = without(row.admin_uids ?? [], early);
   if (!(await writeRoles(call, channel, { ...row, admin_uids: admins }, wanted))) return false;
   await changeObservers(call, 'add', channel, late);
@@ -199,11 +230,14 @@ async function writeMoves(
 async function writeGroup(call: Call, channel: Channel, wanted: Wanted): Promise<boolean> {
   const row = await readProfile(call, channel);
   if (row.disband) throw new JindouError('the group is disbanded', 'final', 'channel_disbanded');
+  if (wanted.alertObservers || wanted.notes?.length || wanted.unread)
+    await needFeature(call, 'team_inbox');
   const textOf = (labels: string[] = []) => toJson([...labels].sort());
   const relabels = wanted.labels && textOf(wanted.labels) !== textOf(row.labels);
   const settings = differences(row, {
     ...wanted.settings,
     labels: relabels ? wanted.labels : undefined,
+    alert_observers: wanted.alertObservers === 0 ? 0 : undefined,
   });
   const freezes = wanted.frozen === 1 && !row.frozen;
   const needsNewNode = freezes || relabels || wanted.observers?.length;
@@ -217,16 +251,24 @@ async function writeGroup(call: Call, channel: Channel, wanted: Wanted): Promise
     wanted.members || wanted.admins?.length || wanted.owner || wanted.observers?.length;
   const members = namesUsers ? await readMembers(call, channel) : [];
   const moves = movesOf(wanted, members, observers ?? []);
-  [...moves.added, ...moves.newObservers].forEach(checkCanLogIn);
+  const staff = wanted.notes ? await readStaff(call, channel, row) : [];
+  const notes = wanted.notes ?? [];
+  const newStaff = without(notes, staff);
+  const keptStaff = without(notes, newStaff);
+  [...moves.added, ...moves.newObservers, ...newStaff].forEach(checkCanLogIn);
 
   if (row.exists === 0) await call.write('/channel', channel);
   // Freezing is the first change and lifting it is the last, so no failure lets a user write.
   if (freezes) await call.write('/channel/settings', { ...channel, frozen: 1 });
+  // Staff read the notes while they can read the group. So their list shrinks before the group
+  // gains users, and grows after it has lost users.
+  await writeStaff(call, channel, staff, keptStaff);
   // The name comes before the settings, so that no system line calls a new group renamed.
   await writeProfile(call, channel, row, wanted.profile);
   // The settings come before the members, so that nobody can write in a new read-only group.
   if (settings) await call.write('/channel/settings', { ...channel, ...settings });
   if (!(await writeMoves(call, channel, row, wanted, moves))) return false;
+  await writeStaff(call, channel, keptStaff, notes);
   if (wanted.frozen === 0 && row.frozen)
     await call.write('/channel/settings', { ...channel, frozen: 0 });
   return true;
@@ -266,6 +308,10 @@ export class Groups {
         admins: row.admin_uids ?? [],
         owner: row.owner_uid || undefined,
         observers: (await readObservers(call, channel)) ?? [],
+        alertObservers: row.alert_observers === 1,
+        notes: await readStaff(call, channel, row),
+        notesGroup: row.notes_group,
+        notesOf: row.notes_of,
         labels: row.labels ?? [],
         frozen: row.frozen === 1,
         readOnly: row.read_only === 1,
@@ -275,15 +321,20 @@ export class Groups {
     });
   }
 
-  /** Iterates over the ids of the groups that begin with `prefix`. */
+  /** Iterates over the ids of the groups that begin with `prefix`, also those of notes. */
   list(prefix: string): AsyncGenerator<string> {
     return listIds(this.#nodes, '/channel/list', 'channel_ids', prefix);
   }
 
-  async add(id: string, members: Iterable<string>): Promise<void> {
+  async add(id: string, members: Iterable<string>, options: AddOptions = {}): Promise<void> {
+    checkKeys(options, ['unread']);
+    const unread = optionalFlag('unread', options.unread) === 1;
     const [channel, uids] = [groupChannel(id), uidsIn('members', members)];
     uids.forEach(checkCanLogIn);
-    await this.#nodes.run((call) => changeMembers(call, 'add', channel, uids));
+    await this.#nodes.run(async (call) => {
+      if (unread) await needFeature(call, 'team_inbox');
+      await changeMembers(call, 'add', channel, uids, unread);
+    });
   }
 
   async remove(id: string, members: Iterable<string>): Promise<void> {
@@ -305,7 +356,7 @@ export class Groups {
     await this.#nodes.write('/channel/delete', groupChannel(id));
   }
 
-  /** Hides the group, and starts to remove all its data. You cannot undo this. */
+  /** Hides the group and its notes, and starts to remove their data. You cannot undo this. */
   async erase(id: string): Promise<ErasureState> {
     const channel = groupChannel(id);
     try {

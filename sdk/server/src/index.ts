@@ -19,7 +19,7 @@ import { Webhooks } from './webhooks.js';
 export type { Chat, Target } from './channels.js';
 export { JindouError, type Outcome, StoppedError, WebhookError } from './errors.js';
 export type { UploadOptions } from './files.js';
-export type { Group, GroupOptions } from './groups.js';
+export type { AddOptions, Group, GroupOptions } from './groups.js';
 export type { HistoryOptions, Message } from './messages.js';
 export type { Button, Content, ContentFields } from './payloads.js';
 export type { Profile } from './profiles.js';

@@ -1,10 +1,14 @@
-// Reads and changes the members and the observers of a group.
+// Reads and changes the members, the observers and the staff of the notes of a group.
 import type { Channel } from './channels.js';
 import { JindouError } from './errors.js';
+import type { ProfileRow } from './profiles.js';
 import type { Call } from './transport.js';
 
 /** The node writes this many members well within its deadline. */
 const batchSize = 1000;
+
+/** The node's limit for a request with `unread`. */
+const unreadBatchSize = 500;
 
 /** A proxy can decode and normalize a path. It changes no id of this form. */
 const plainId = /^[\p{L}\p{N}_-][\p{L}\p{N}_.:-]*$/u;
@@ -38,10 +42,13 @@ export async function changeMembers(
   verb: 'add' | 'remove',
   channel: Channel,
   uids: string[],
+  unread = false,
 ): Promise<void> {
-  for (let at = 0; at < uids.length; at += batchSize) {
-    const subscribers = uids.slice(at, at + batchSize);
-    await call.write(`/channel/subscriber_${verb}`, { ...channel, subscribers });
+  const fields = unread ? { ...channel, unread: 1 } : channel;
+  const size = unread ? unreadBatchSize : batchSize;
+  for (let at = 0; at < uids.length; at += size) {
+    const subscribers = uids.slice(at, at + size);
+    await call.write(`/channel/subscriber_${verb}`, { ...fields, subscribers });
   }
 }
 
@@ -64,4 +71,15 @@ export async function changeObservers(
 ): Promise<void> {
   if (observers.length > 0)
     await call.write(`/channel/observer_${verb}`, { ...channel, observers });
+}
+
+/** Returns the staff of the notes. A group without notes needs no request. */
+export async function readStaff(call: Call, channel: Channel, row: ProfileRow): Promise<string[]> {
+  if (!row.notes_group) return [];
+  return (await call.read<{ uids: string[] }>('/channel/notes', channel)).uids;
+}
+
+export async function writeStaff(call: Call, channel: Channel, old: string[], uids: string[]) {
+  if (old.length !== uids.length || uids.some((x) => !old.includes(x)))
+    await call.write('/channel/notes_set', { ...channel, uids });
 }

@@ -28,6 +28,8 @@ export interface Message {
   threadRoot?: number;
   /** For the root of a thread, the number of its replies. */
   replyCount: number;
+  /** For a note, the id of the group that it is about. Do not pass it on to a customer. */
+  notesOf?: string;
   /** The message as the node has sent it. */
   raw: Json;
 }
@@ -55,6 +57,7 @@ export interface MessageRow extends Channel, Json {
   event_meta?: { events?: { event_key: string; status: string }[] };
   thread_root_seq?: number;
   reply_count?: number;
+  notes_of?: string;
   is_deleted?: number;
 }
 
@@ -82,6 +85,7 @@ export function messageOf(row: MessageRow): Message {
     stopped: row.event_meta?.events?.find((x) => x.event_key === 'main')?.status === 'cancelled',
     threadRoot: row.thread_root_seq,
     replyCount: row.reply_count ?? 0,
+    notesOf: row.notes_of,
     raw: row,
   };
 }

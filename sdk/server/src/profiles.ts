@@ -20,6 +20,8 @@ export interface ProfileRow extends Json {
   owner_uid?: string;
   admin_uids?: string[];
   labels?: string[];
+  notes_group?: string;
+  notes_of?: string;
 }
 
 /** The node removes these from a name, which would then differ at each call. */

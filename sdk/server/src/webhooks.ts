@@ -36,6 +36,8 @@ export interface UnreadChat {
   /** Those of a group. A large reminder can leave out an `extra` of more than 512 bytes. */
   labels: string[];
   extra: Json;
+  /** If the chat has the notes of a group, the id of that group. */
+  notesOf?: string;
   /** The newest few messages, oldest first. */
   messages: UnreadMessage[];
 }
@@ -68,6 +70,7 @@ interface ChatRow {
   mentioned: number;
   labels?: string[];
   extra?: Json;
+  notes_of?: string;
   messages: (MessageRow & { from_name: string; text: string; plain_text?: string })[];
 }
 
@@ -84,6 +87,7 @@ const chatOf = (x: ChatRow): UnreadChat => ({
   mentioned: x.mentioned === 1,
   labels: x.labels ?? [],
   extra: x.extra ?? {},
+  notesOf: x.notes_of,
   messages: x.messages.map((row) => ({
     id: row.message_idstr,
     seq: row.message_seq,

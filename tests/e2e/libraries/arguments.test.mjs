@@ -28,7 +28,7 @@ const wrong = {
 };
 
 const groupFlags = ['readOnly', 'open', 'adminsChangeMembers', 'adminsChangeProfile', 'membersLeave',
-  'ownerSetsRoles', 'ownerDisbands', 'succession', 'systemLines', 'frozen'];
+  'ownerSetsRoles', 'ownerDisbands', 'succession', 'systemLines', 'frozen', 'alertObservers', 'unread'];
 const profile = { name: 'text', picture: 'text', extra: 'object' };
 const sending = { sender: 'optionalId', idempotencyKey: 'optionalId', redDot: 'flag', keepUnread: 'flag', replyTo: 'message' };
 const content = { text: 'text', payload: 'object', title: 'text', buttons: 'list' };
@@ -37,7 +37,8 @@ const where = { group: 'id', between: 'list' };
 /** Each method with options, and the kind of each option. */
 const optionsOf = (chat, group = 'team') => [
   [(x) => chat.groups.set(group, x), { ...profile, members: 'list', admins: 'list', owner: 'optionalId',
-    observers: 'list', labels: 'list', ...Object.fromEntries(groupFlags.map((x) => [x, 'flag'])) }],
+    observers: 'list', notes: 'list', labels: 'list', ...Object.fromEntries(groupFlags.map((x) => [x, 'flag'])) }],
+  [(x) => chat.groups.add(group, ['ann'], x), { unread: 'flag' }],
   [(x) => chat.users.set('ann', x), profile],
   [(x) => chat.users.erase('ann', x), { keepBan: 'flag', keepReports: 'flag' }],
   [(x) => chat.token('ann', x), { name: 'text', picture: 'text', expiresIn: 'seconds', claims: 'object' }],
@@ -147,7 +148,7 @@ for (const library of libraries) describe(library.name, () => {
   it('takes 0 and 1 as flags, and changes nothing for null or undefined', async (t) => {
     const { chat, group } = await setUp(t);
     const state = { name: 'Team', extra: { a: 1 }, members: ['ann'], admins: ['ben'], owner: 'cem', readOnly: 1, open: 0,
-      observers: ['dan'], labels: ['open'], frozen: 1 };
+      observers: ['dan'], alertObservers: 1, notes: ['dan'], labels: ['open'], frozen: 1 };
     await chat.groups.set(group, state);
     const before = await chat.groups.get(group);
     assert.deepEqual([before.readOnly, before.raw.open], [true, 0]);
@@ -168,12 +169,13 @@ for (const library of libraries) describe(library.name, () => {
     assert.equal(raw.header.red_dot, 1);
   });
 
-  it('keeps the observers if the new list is too long, in which members do not count', async (t) => {
+  it('writes nothing if a list is too long, and counts no member as an observer', async (t) => {
     const { chat, group } = await setUp(t);
     const observers = Array.from({ length: 501 }, (_, i) => `staff${i}`);
     await chat.groups.set(group, { observers: ['dan'] });
     const before = await chat.groups.get(group);
     await assert.rejects(chat.groups.set(group, { name: 'No', observers }), /at most 500 observers/);
+    await assert.rejects(chat.groups.set(group, { name: 'No', notes: observers }), /notes has at most 500/);
     assert.deepEqual(await chat.groups.get(group), before);
     await chat.groups.set(group, { members: ['staff0'], observers });
     assert.equal((await chat.groups.get(group)).observers.length, 500);
@@ -186,7 +188,7 @@ for (const library of libraries) describe(library.name, () => {
     for (const uid of ['eve@a.example', 'a#b', 'line\nbreak', 'a____cmd', 'é'.repeat(513)])
       for (const call of [
         () => chat.groups.add(group, ['ann', uid]), () => chat.contacts.add('ann', uid),
-        ...[{ members: [uid] }, { admins: [uid] }, { owner: uid }, { observers: [uid] }]
+        ...[{ members: [uid] }, { admins: [uid] }, { owner: uid }, { observers: [uid] }, { notes: [uid] }]
           .map((x) => () => chat.groups.set(group, { name: 'No', ...x })),
       ])
         await assert.rejects(call, (x) => /TypeError|ValueError/.test(x.name) && x.message.includes(JSON.stringify(uid.slice(0, 100))));

@@ -57,6 +57,8 @@ for (const library of libraries)
     const chat = await library.open(`http://${node.http}`, { token: node.token, timeoutMs: 120_000 });
     for (const call of [
       ...[{ labels: ['open'] }, { frozen: true }, { observers: ['omar'] }].map((x) => () => chat.groups.set(group, x)),
+      ...[{ alertObservers: true }, { notes: ['omar'] }, { unread: true }].map((x) => () => chat.groups.set(group, x)),
+      () => chat.groups.add(group, ['omar'], { unread: true }),
       () => chat.groups.erase(group),
       () => chat.send({ group, text: 'Refund?', buttons: [{ id: 'yes', label: 'Yes' }] }),
       () => chat.edit(message.message_id, { group, keepPresses: false }),

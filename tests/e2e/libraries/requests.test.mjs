@@ -15,7 +15,7 @@ after(() => {
   return node.discard();
 });
 
-const reads = ['get', 'subscribers', 'observers'];
+const reads = ['get', 'subscribers', 'observers', 'notes', 'features'];
 
 /** Returns a request as its last word and its own values, such as `observer_add mara`. */
 function summaryOf({ path, text }) {
@@ -40,8 +40,8 @@ for (const library of libraries) describe(library.name, () => {
 
   it('makes no further request for a plain group', async (t) => {
     const { requestsOf } = await setUp(t);
-    assert.deepEqual(await requestsOf({ name: 'A', members: ['ann'], labels: [], frozen: false }),
-      ['get', 'subscribers', 'channel', 'profile A', 'subscriber_add ann']);
+    assert.deepEqual(await requestsOf({ name: 'A', members: ['ann'], labels: [], frozen: false,
+      alertObservers: false, notes: [], unread: false }), ['get', 'subscribers', 'channel', 'profile A', 'subscriber_add ann']);
     assert.deepEqual(await requestsOf({ name: 'A', members: ['ann'] }), ['get', 'subscribers']);
   });
 
@@ -61,6 +61,47 @@ for (const library of libraries) describe(library.name, () => {
     assert.deepEqual(await writesOf({ members: ['rita'], owner: 'omar', observers: ['mara'] }),
       ['subscriber_add omar', 'role omar role=1', 'role mara role=0', 'observer_add mara']);
     assert.deepEqual(await writesOf({ members: ['rita', 'mara'] }), ['subscriber_add mara', 'subscriber_remove omar']);
+  });
+
+  it('alerts only those who stay or become observers, and assigns without an alert', async (t) => {
+    const { writesOf } = await setUp(t);
+    const team = { observers: ['mara', 'omar'], notes: ['mara', 'omar'] };
+    assert.deepEqual(await writesOf({ ...team, members: ['rita'], labels: ['waiting'], alertObservers: true }), ['channel',
+      'settings waiting', 'settings alert_observers=1', 'observer_add mara,omar', 'subscriber_add rita', 'notes_set mara,omar']);
+    const taken = { ...team, members: ['rita', 'mara', 'pia'], labels: ['open'], alertObservers: false, unread: true };
+    assert.deepEqual(await writesOf(taken),
+      ['settings alert_observers=0 open', 'subscriber_add unread=1 mara', 'subscriber_add unread=1 pia']);
+    assert.deepEqual(await writesOf(taken), []);
+    await writesOf({ observers: ['omar', 'quinn'] });
+    assert.deepEqual(await writesOf({ members: ['rita', 'pia', 'omar'], observers: ['mara'], alertObservers: true }),
+      ['observer_remove quinn', 'subscriber_add omar', 'settings alert_observers=1', 'observer_add mara']);
+  });
+
+  it('assigns more members than one request can name', async (t) => {
+    const { chat, group } = await setUp(t);
+    await chat.groups.add(group, Array.from({ length: 501 }, (_, i) => `u${i}`), { unread: true });
+    assert.equal((await chat.groups.get(group)).members.length, 501);
+  });
+
+  it('takes the notes away before it adds members, and grants them after it removes members', async (t) => {
+    const { chat, group, writesOf, requestsOf } = await setUp(t);
+    await chat.groups.set(group, { members: ['mara', 'pia'], notes: ['mara', 'omar'] });
+    // Neither Omar nor Pia may read the notes, before or after this call.
+    assert.deepEqual(await writesOf({ members: ['mara', 'omar'], notes: ['mara', 'pia'] }),
+      ['notes_set mara', 'subscriber_add omar', 'subscriber_remove pia', 'notes_set mara,pia']);
+    assert.deepEqual(await writesOf({ notes: ['pia', 'mara'] }), []);
+    assert.deepEqual(await requestsOf({ members: ['mara', 'omar'] }), ['get', 'subscribers']);
+    assert.deepEqual(await writesOf({ notes: [] }), ['notes_set ']);
+  });
+
+  it('writes nothing that a node of 0.8.0 would ignore', async (t) => {
+    const { chat, proxy, group } = await setUp(t);
+    proxy.rule = ({ path }) => path === '/features' ? [200, { threads: 1 }] : undefined;
+    const missing = { code: 'needs_upgrade', outcome: 'final' };
+    for (const options of [{ alertObservers: true }, { notes: ['mara'] }, { unread: true }])
+      await assert.rejects(chat.groups.set(group, { members: ['mara'], ...options }), missing);
+    await assert.rejects(chat.groups.add(group, ['mara'], { unread: true }), missing);
+    assert.equal(await chat.groups.get(group), undefined);
   });
 
   it('writes nothing that a node of 0.7.0 would ignore', async (t) => {

@@ -45,7 +45,7 @@ export const scenarios = {
     const { raw, time, ...last } = (await all(chat.history({ group }))).at(-1);
     assert.deepEqual(last, { id: ids[2], seq: 3, group, to: undefined, sender: undefined, text: '你好',
       payload: { type: 1, content: '你好', order: 7 }, idempotencyKey: 'k', streaming: false, stopped: false,
-      threadRoot: undefined, replyCount: 0 });
+      threadRoot: undefined, replyCount: 0, notesOf: undefined });
     assert.deepEqual([time.getTime(), raw.message_idstr], [rows[2].timestamp * 1000, ids[2]]);
   },
 
@@ -107,6 +107,26 @@ export const scenarios = {
     assert.deepEqual(await state(), [[omar, rita], [mara], [], true]);
     assert.deepEqual([await unreadOf(mara), await unreadOf(omar)], [[1], [1]]);
     assert.equal(await says(resident, id), reason.frozen);
+  },
+
+  async 'lets a ticket wait, assigns it, and keeps its notes'({ chat, node, named }) {
+    const [id, rita, ...team] = ['ticket', 'rita', 'mara', 'omar'].map(named);
+    const unread = () => Promise.all(team.map(async (uid) => (await node.must('/conversation/unread', { uid })).unread));
+    const waiting = { members: [rita], observers: team, notes: team, alertObservers: true };
+    assert.deepEqual([await chat.groups.set(id, waiting), await chat.groups.set(id, waiting)], [true, false]);
+    await chat.send({ group: id, sender: rita, text: 'It is cold' });
+    assert.deepEqual(await unread(), [1, 1]);
+    const ticket = await chat.groups.get(id);
+    const notes = await chat.groups.get(ticket.notesGroup);
+    assert.deepEqual([ticket.alertObservers, ticket.notes, ticket.notesOf], [true, team, undefined]);
+    assert.deepEqual([notes.alertObservers, notes.notes, notes.notesGroup, notes.notesOf], [false, [], undefined, id]);
+
+    await chat.groups.set(id, { alertObservers: false });
+    await chat.groups.add(id, [team[0]], { unread: true });
+    assert.deepEqual(await unread(), [1, 0]);
+    assert.deepEqual(await all(chat.groups.list(id)), [id, notes.id]);
+    await Promise.all([id, notes.id].map((x) => chat.groups.erase(x)));
+    assert.deepEqual([await chat.groups.get(id), await chat.groups.get(notes.id)], [undefined, undefined]);
   },
 
   async 'writes nothing if a label is invalid'({ chat, named }) {

@@ -12,7 +12,7 @@ import { startNode } from '../../../sdk/server/build/testing.js';
 import { BackEnd } from '../support/back_end.mjs';
 import { within } from '../support/deadline.mjs';
 import { temporaryFolder } from '../support/documented_node.mjs';
-import { nodeProgram as program, python, pythonEnv, repository } from '../support/libraries.mjs';
+import { libraries, nodeProgram as program, python, pythonEnv, repository } from '../support/libraries.mjs';
 import { binFolder, eventually, retryIfLate } from '../support/node_process.mjs';
 
 const run = (...args) => within(promisify(execFile)(...args), args[0]);
@@ -41,6 +41,27 @@ it('starts a node, waits for its webhooks, and stops it', async (t) => {
   assert.ok(existsSync(node.dataDir));
   await node.stop();
   assert.ok(!existsSync(node.dataDir));
+});
+
+it('tells the notes of a ticket apart in the webhooks of each library', async (t) => {
+  const back = await BackEnd.start(t);
+  const { chat, ...node } = await startNode({ program, flags: [...back.options, '--cluster.groups=2',
+    '--webhook.focus-events=msg.notify,msg.unread', '--webhook.unread-delay=1s'] });
+  t.after(node.stop);
+  await chat.groups.set('ticket', { members: ['rita'], observers: ['mara', 'omar'], notes: ['mara', 'omar'] });
+  const { notesGroup } = await chat.groups.get('ticket');
+  for (const group of ['ticket', notesGroup])
+    await chat.send({ group, sender: 'mara', text: 'hi' });
+  await node.waitForWebhooks({ reminders: true });
+  for (const library of libraries) {
+    t.after(() => library.close());
+    const { webhooks } = await library.open(node.managerUrl, { token: node.managerToken, webhookSecret: node.webhookSecret });
+    const events = (name) => Promise.all(back.of(name).map((x) => webhooks.parse(x.text, x.headers, name)));
+    assert.deepEqual((await events('msg.notify')).flatMap((x) => x.messages).map((x) => [x.group, x.notesOf]).sort(),
+      [['ticket', undefined], [notesGroup, 'ticket']], library.name);
+    assert.deepEqual((await events('msg.unread')).flatMap(({ reminder: x }) => x.chats.map((y) => [x.uid, y.notesOf])).sort(),
+      [['omar', 'ticket'], ['rita', undefined]], library.name);
+  }
 });
 
 it('blames the back end only if that has failed', (t) => retryIfLate(5_000, async () => {
