@@ -12,7 +12,7 @@ import { all, nodeProgram as program, python, pythonEnv, repository } from '../s
 import { packedLibraries } from '../support/packed_libraries.mjs';
 
 const block = (text) => codeBlock('docs/back-end/tickets.md', text);
-const functions = ['save_ticket', 'badges_of', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
+const functions = ['save_ticket', 'tabs_of', 'add_note', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
 const flags = [...block('bin/jindou-node').match(/--client-api\S+/g), '--cluster.groups=2'];
 
 const run = async (file, args, options) => (await promisify(execFile)(file, args, { maxBuffer: Infinity, ...options })
@@ -34,11 +34,44 @@ it('passes its test with the fixture of the installed wheel, and runs its JavaSc
   await run(process.execPath, ['--input-type=module', '-e', block('startNode')], { cwd: join(repository, 'sdk'), env });
 });
 
+it('takes a ticket through its states with plain HTTP calls', async (t) => {
+  const { chat, managerUrl, managerToken } = await nodeFor(t);
+  const call = codeBlock('docs/back-end/integration.md', 'call() {').split('\n')[0]
+    .replace('http://127.0.0.1:5001', managerUrl).replace('$(cat data/manager.token)', managerToken);
+  const [, variables] = block('/channel/notes_set').split('\n');
+  const [group, mara, omar, rita] = ['acme:t-1001', 'acme:mara', 'acme:omar', 'acme.rita'];
+  const tabs = JSON.parse(/tabs='(.*?)'/s.exec(block('<jindou-chat'))[1]);
+  const states = [];
+  for (const step of block('/channel/notes_set').split('\n\n')) {
+    assert.doesNotMatch(await run('bash', ['-ec', [call, variables, step, step].join('\n')]), /"outcome"/);
+    if (states.length === 0)
+      await chat.send({ group, sender: rita, text: 'It is cold' });
+    const { members, observers, notes, frozen } = await chat.groups.get(group);
+    assert.deepEqual(notes, [mara, omar]);
+    const { counts } = await chat.call('/conversation/counts', { uid: mara, sets: tabs.map((x) => x.labels) });
+    const alerted = [];
+    for (const uid of [mara, omar]) {
+      if ((await chat.call('/conversation/unread', { uid })).chats > 0)
+        alerted.push(uid);
+      await chat.call('/conversations/clearUnread', { uid, channel_id: group, channel_type: 2 });
+    }
+    states.push([members, observers, frozen, counts.map((x) => x.chats), alerted]);
+  }
+  assert.deepEqual(states, [
+    [[rita], [mara, omar], false, [1, 0, 1], [mara, omar]],
+    [[rita, mara], [omar], false, [0, 1, 1], [mara]],
+    [[rita, omar], [mara], false, [0, 0, 1], [omar]],
+    [[rita, omar], [mara], true, [0, 0, 1], []]]);
+});
+
 it('exports and erases one customer', async (t) => {
   const { chat, managerUrl, managerToken } = await nodeFor(t);
-  const printedBy = (code) => run(python, ['-c', `import sys, jindou\n${functions}
+  const printedBy = (code) => run(python, ['-c', `import jindou\n${functions}
 chat = jindou.Jindou("${managerUrl}", token="${managerToken}")\n${code}`], { env: pythonEnv });
-  await printedBy('save_ticket(chat, agent="acme:omar", closed=True)');
+  await printedBy('save_ticket(chat, agent="acme:omar", closed=True); add_note(chat, "acme:t-1001", "Call first")');
+  const { notesGroup } = await chat.groups.get('acme:t-1001');
+  const internal = await chat.send({ group: notesGroup, sender: 'acme:mara',
+    payload: await chat.files.upload(Buffer.from('50 euros'), { name: 'cost.txt', group: notesGroup }) });
   await chat.groups.set('acme2:t-1', { members: ['acme2:bob'] });
   const payload = await chat.files.upload(Buffer.from('80 euros'), { name: 'quote.txt', group: 'acme:t-1001' });
   const quote = await chat.send({ group: 'acme:t-1001', payload });
@@ -46,11 +79,16 @@ chat = jindou.Jindou("${managerUrl}", token="${managerToken}")\n${code}`], { env
   await Promise.all(Array.from({ length: 120 }, () => chat.send({ sender: 'acme:mara', to: 'acme:omar', text: 'x'.repeat(20_000) })));
 
   const folder = temporaryFolder(t);
-  const [group, message, ...lines] = (await printedBy(`export_customer(chat, "acme", sys.stdout, "${folder}")`))
-    .trim().split('\n').map((x) => JSON.parse(x));
+  await printedBy(`export_customer(chat, "acme", "${folder}")`);
+  const read = (...path) => readFileSync(join(folder, ...path), 'utf8');
+  const [[group, message, ...lines], notes] = ['chats', 'notes']
+    .map((part) => read(part, 'lines.jsonl').trim().split('\n').map((x) => JSON.parse(x)));
+  assert.deepEqual([notes[0].notes_of, notes.filter((x) => x.payload).map((x) => x.type), read('notes', internal)],
+    ['acme:t-1001', ['group_message', 'group_message', 'message'], '50 euros']);
+  assert.deepEqual(lines.filter((x) => JSON.stringify(x).includes(notesGroup)), []);
   assert.deepEqual([group.members, group.observers, group.labels, group.frozen, JSON.parse(atob(message.payload)).name],
-    [['acme.rita', 'acme:omar'], ['acme:mara'], ['building:7', 'closed'], true, 'quote.txt']);
-  assert.deepEqual([group.type, message.type, readFileSync(join(folder, quote), 'utf8')], ['group', 'group_message', '80 euros']);
+    [['acme.rita', 'acme:omar'], ['acme:mara'], ['agent:acme:omar', 'closed'], true, 'quote.txt']);
+  assert.deepEqual([group.type, message.type, read('chats', quote)], ['group', 'group_message', '80 euros']);
   const count = (type) => lines.filter((x) => x.type === type).length;
   assert.deepEqual([count('end'), count('message'), count('more') > 0], [3, 240, true]);
 
