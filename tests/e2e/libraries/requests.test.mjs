@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 
+import { Alerted } from '../support/alerted.mjs';
 import { all, libraries } from '../support/libraries.mjs';
 import { LossyProxy } from '../support/lossy_proxy.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
@@ -23,6 +24,29 @@ function summaryOf({ path, text }) {
   const values = fields.map(([name, x]) => typeof x === 'number' ? `${name}=${x}` : x);
   return [path.split('/').at(-1), ...values].join(' ');
 }
+
+it('causes one push and one reminder for each user whom a change of a ticket concerns', async (t) => {
+  const world = await Alerted.start();
+  t.after(() => world.stop());
+  const teamOf = ({ name }) => [`${name}-mara`, `${name}-omar`];
+  await world.register(...libraries.flatMap(teamOf));
+  /** Takes a step with each library, and checks the totals of both users. */
+  const check = async (step, expected) => {
+    await Promise.all(libraries.map(async (x) =>
+      step(await x.open(`http://${world.node.http}`, { token: world.node.token, timeoutMs: 120_000 }), x.name, teamOf(x))));
+    await world.settle();
+    for (const x of libraries)
+      assert.deepEqual(teamOf(x).map((uid) => world.of(uid).map((y) => y.length)), expected.map((n) => [n, n]), x.name);
+  };
+  const save = (agent, alertObservers) => (chat, group, team) => chat.groups.set(group,
+    { members: ['rita', ...team.filter((_, i) => i === agent)], observers: team, notes: team, alertObservers, unread: agent >= 0 });
+  await check(async (chat, group, team) => {
+    await save(-1, true)(chat, group, team);
+    await chat.send({ group, sender: 'rita', text: 'It is cold' });
+  }, [1, 1]);
+  await check(save(0, false), [2, 1]);
+  await check(save(1, false), [2, 2]);
+});
 
 for (const library of libraries) describe(library.name, () => {
   async function setUp(t) {
@@ -70,7 +94,7 @@ for (const library of libraries) describe(library.name, () => {
       'settings waiting', 'settings alert_observers=1', 'observer_add mara,omar', 'subscriber_add rita', 'notes_set mara,omar']);
     const taken = { ...team, members: ['rita', 'mara', 'pia'], labels: ['open'], alertObservers: false, unread: true };
     assert.deepEqual(await writesOf(taken),
-      ['settings alert_observers=0 open', 'subscriber_add unread=1 mara', 'subscriber_add unread=1 pia']);
+      ['settings alert_observers=0 open', 'subscriber_add mara unread=1', 'subscriber_add pia unread=1']);
     assert.deepEqual(await writesOf(taken), []);
     await writesOf({ observers: ['omar', 'quinn'] });
     assert.deepEqual(await writesOf({ members: ['rita', 'pia', 'omar'], observers: ['mara'], alertObservers: true }),
