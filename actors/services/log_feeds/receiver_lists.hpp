@@ -33,8 +33,8 @@ public:
   }
 
   /// Calls `found` once with the subscribers of `channel`. If no read is
-  /// needed, it does so before this function returns. With `with_observers`, the
-  /// list begins with those.
+  /// needed, it does so before this function returns. With `with_observers`,
+  /// the list begins with those.
   void find(const channel_key& channel, found_fun found,
             bool with_observers = false);
 

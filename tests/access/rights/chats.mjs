@@ -101,7 +101,7 @@ export const states = {
   'frozen, banned, disbanded': { like: 'frozen', steps: [allRules, frozen, flags({ ban: 1, disband: 1 })],
     only: ['owner', 'observer', 'denied', 'stranger'] },
   'alerted observers': { like: 'open', steps: [allRules, settings({ alert_observers: 1 })],
-    only: ['owner', 'member', 'observer', 'former', 'stranger'] },
+    only: ['owner', 'admin', 'member', 'observer', 'former', 'denied', 'silenced+', 'stranger'] },
   'rules off': { like: 'open', only: ['owner', 'admin', ...withoutRank] },
   'no roles': { like: 'rules off', only: withoutRank },
   'user group': { like: 'open', ofUser: true,

@@ -111,6 +111,7 @@ export class Checker {
     this.same([row.labels ?? [], !!row.frozen, row.generation ?? 0, members.map((x) => x.uid), observers],
       [channel.labels, channel.frozen, channel.generation, channel.members.toSorted(),
         channel.observers.toSorted()], `group ${channel.name}`);
+    this.same(!!row.alert_observers, channel.alertsObservers, `alert_observers of ${channel.name}`);
     if (!channel.frozen)
       return;
     const { reason } = await this.driver.send(channel.as(), 'late', payloadOf(''),

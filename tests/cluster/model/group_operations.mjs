@@ -1,10 +1,10 @@
-// The operations that only a group has: labels, observers, freezing and its erasure.
+// The operations that only a group has: labels, observers and their alerts, freezing and its erasure.
 import { reasons } from './driver.mjs';
 import { Operations } from './operations.mjs';
 import { allLabels, base64, markOfGroup, payloadOf } from './texts.mjs';
 
 /** What a group also does in each round. Three moves include both directions. */
-export const groupDeck = ['label', 'move', 'move', 'move', 'freezeAndThaw'];
+export const groupDeck = ['label', 'switchAlerts', 'move', 'move', 'move', 'freezeAndThaw'];
 
 const administrator = 2;
 
@@ -33,9 +33,17 @@ export class GroupOperations extends Operations {
     this.reached.add('new labels');
   }
 
+  async switchAlerts() {
+    const on = !this.channel.alertsObservers;
+    await this.#change('/channel/settings', { alert_observers: Number(on) });
+    this.channel.alertsObservers = on;
+  }
+
   /** All members are administrators, so that they can pin. */
-  async addMember(uid) {
-    await this.#change('/channel/subscriber_add', { subscribers: [uid] });
+  async addMember(uid, unread = false) {
+    await this.#change('/channel/subscriber_add', { subscribers: [uid], unread: Number(unread) });
+    if (unread)
+      this.channel.assign(uid);
     await this.#change('/channel/role', { member_uid: uid, role: administrator });
     this.channel.join(uid);
   }
@@ -51,7 +59,9 @@ export class GroupOperations extends Operations {
   async move() {
     const { channel: { members, observers }, dice } = this;
     if (observers.length > 0 && (members.length === 1 || observers.length > 1 || dice.chance(0.5))) {
-      await this.addMember(dice.pick(observers));
+      const uid = dice.pick(observers);
+      // Without a later message, the node sets a mark instead, which this model does not predict.
+      await this.addMember(uid, dice.chance(0.7) && this.channel.live.at(-1)?.seq > this.channel.assignedAfter(uid));
       this.reached.add('an observer becomes a member');
     } else {
       await this.#addObserver(dice.pick(members.slice(1)));

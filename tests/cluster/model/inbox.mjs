@@ -1,9 +1,9 @@
 // Compares the pins, the archive, the unread marks and the filtered lists of one node with the model.
 
 const stateOf = (row) => ({ archived: !!row.archived, marked: !!row.marked_unread,
-  labels: row.labels ?? [], observer: !!row.observer, generation: row.generation ?? 0 });
+  labels: row.labels ?? [], observer: !!row.observer, alerted: !!row.alerted, generation: row.generation ?? 0 });
 const wantedState = (c, uid) => ({ archived: c.marksOf(uid).archived, marked: c.isMarked(uid),
-  labels: c.labels, observer: c.observers.includes(uid), generation: c.generation });
+  labels: c.labels, observer: c.observers.includes(uid), alerted: c.isAlerted(uid), generation: c.generation });
 
 const wantedPins = (channel) => channel.pins.map((x) => [x.id, x.version, x.pinnedBy]);
 
@@ -34,11 +34,12 @@ async function catchUp(check, uid, device = { cursor: '', chats: {} }) {
   return { cursor, chats };
 }
 
-/** A chat that the user only observes is in no count, and not among the unread chats. */
+/** A chat that the user observes without alerts is in no count, and not among the unread chats. */
 async function compareLists(check, uid, labels) {
   const channels = check.model.channelsOf(uid).filter((c) => c.hasLabels(labels));
   const inbox = channels.filter((c) => !c.marksOf(uid).archived);
-  const unreadOf = (c) => c.observers.includes(uid) ? 0 : Math.max(c.unread(uid), Number(c.isMarked(uid)));
+  const unreadOf = (c) => c.observers.includes(uid) && !c.isAlerted(uid) ? 0
+    : Math.max(c.unread(uid), Number(c.isMarked(uid)));
   const whose = `${uid} with the labels [${labels}]`;
   const lists = { inbox, unread: inbox.filter((c) => unreadOf(c) > 0),
     archived: channels.filter((c) => !inbox.includes(c)) };

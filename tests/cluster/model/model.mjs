@@ -25,6 +25,7 @@ export class Channel {
   observers = [];
   labels = [];
   frozen = false;
+  alertsObservers = false;
   /** The number of erasures of the group. */
   generation = 0;
 
@@ -77,6 +78,20 @@ export class Channel {
   join(uid) { this.#enter('members', uid); }
 
   observe(uid) { this.#enter('observers', uid); }
+
+  isAlerted(uid) { return this.alertsObservers && this.observers.includes(uid); }
+
+  /** The last message that an assignment leaves read. An answer counts as reading. */
+  assignedAfter(uid) {
+    return Math.max(this.joinedAfter.get(uid), this.messages.findLast((x) => x.from === uid)?.seq ?? 0);
+  }
+
+  /** Makes the chat unread for a promoted observer. An unread mark that has ended does not return. */
+  assign(uid) {
+    const marks = this.marksOf(uid);
+    Object.assign(marks, { archived: false, markedAt: this.isMarked(uid) ? marks.markedAt : undefined });
+    this.readTo.set(uid, this.assignedAfter(uid));
+  }
 
   /** Returns the root of the thread that a new message with `text` joins, if any. */
   #rootFor(text) {
@@ -199,7 +214,7 @@ export class Channel {
   /** The erasure of the group. Only its sequence and reaction numbers continue. */
   wipe(generation) {
     this.keep(0);
-    Object.assign(this, { members: [], observers: [], labels: [], frozen: false, generation });
+    Object.assign(this, { members: [], observers: [], labels: [], frozen: false, alertsObservers: false, generation });
     [this.readTo, this.receipts, this.marks].forEach((x) => x.clear());
   }
 }

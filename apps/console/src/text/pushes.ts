@@ -4,7 +4,8 @@ import type { Phrase } from './phrase';
 /** Why a user has got one push and one reminder for earlier messages. */
 export const announcements: Record<string, Phrase> = {
   alert_observers: [
-    'The back end has turned on alert_observers after this message. That announces what the observers have not read.',
+    'The back end has turned on alert_observers after this message. ' +
+      'That announces what the observers have not read.',
     '后端在该消息之后开启了 alert_observers，因此会通知观察者尚未阅读的消息。',
   ],
   new_observer: [

@@ -236,6 +236,11 @@ void feed_world::read_log(const log_page_request& x) {
     at.had_messages
       = std::ranges::count(page.messages, at.group, &logged_message::group)
         != 0;
+  for (std::size_t i = 0; i < page.cursors.size() && x.with_announcements; ++i)
+    for (const auto& at = page.cursors[i];
+         const auto& [index, what] : logs[at.group].announcements)
+      if (index > x.page.cursors[i].passed && index <= at.passed)
+        page.announcements.push_back({at.group, index, what});
   std::erase_if(page.messages, [](auto& one) { return one.stored.deleted; });
   x.answer->answer(std::move(page));
 }

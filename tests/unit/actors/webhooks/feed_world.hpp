@@ -73,6 +73,8 @@ protected:
     std::map<std::string, std::string> values;
     std::map<change_number, const logged_message*> revised;
     bool led = true;
+    /// The key is the log index.
+    std::map<record::log_index, keyed::alert_row> announcements = {};
   };
 
   /// A special value for `status`. The request gets no response, and its
