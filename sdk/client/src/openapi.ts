@@ -927,6 +927,7 @@ export interface components {
                 readonly message_seq: number;
             }[];
             readonly mute?: number;
+            readonly notes_of?: string;
             readonly observer?: number;
             readonly offset_msg_seq: number;
             readonly pin_version?: number;
@@ -1754,6 +1755,7 @@ export interface operations {
                             readonly channel_type: number;
                             readonly labels?: readonly string[];
                             readonly name: string;
+                            readonly notes_of?: string;
                             readonly observer?: number;
                         }[];
                         readonly more: number;
@@ -1871,6 +1873,7 @@ export interface operations {
                             readonly last_msg_seq: number;
                             readonly marked_unread?: number;
                             readonly mute: number;
+                            readonly notes_of?: string;
                             readonly unread: number;
                         }[];
                         readonly incomplete?: number;
@@ -2430,6 +2433,7 @@ export interface operations {
                             readonly message_id: string;
                             readonly message_idstr: string;
                             readonly message_seq: number;
+                            readonly notes_of?: string;
                             readonly payload: string;
                             readonly payload_json?: string;
                             readonly stream_no?: string;
