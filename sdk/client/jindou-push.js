@@ -2,7 +2,8 @@
 // page. See docs/operate/push.md.
 
 /**
- * @typedef {{ navigate?: string, uid?: string, channel_id?: string, channel_type?: string }} Target
+ * @typedef {{ navigate?: string, uid?: string, channel_id?: string, channel_type?: string,
+ *   notes_of?: string }} Target
  * @typedef {NotificationOptions & { title?: string, navigate?: string, data?: Target }} Shown
  */
 
@@ -67,11 +68,13 @@ async function tabFor(page, uid) {
  * Opens the chat in a tab that is open already, or otherwise in a new one.
  * @param {Target} target
  */
-async function openChat({ navigate = pushWorker.origin, uid, channel_id: id, channel_type: type }) {
+async function openChat({ navigate = pushWorker.origin, uid, ...target }) {
+  const { channel_id: id, channel_type: type, notes_of: ticket } = target;
   const tab = await tabFor(new URL(navigate), uid);
   if (!tab) return pushWorker.clients.openWindow(navigate);
   // A push of `push test` has no chat.
-  if (id) tab.postMessage({ jindouOpen: { uid, chat: { id, type: Number(type) } } });
+  const chat = { id: ticket || id, type: Number(type), ...(ticket && { notes: true }) };
+  if (id) tab.postMessage({ jindouOpen: { uid, chat } });
   return tab.focus();
 }
 

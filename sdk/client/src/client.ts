@@ -63,9 +63,14 @@ export class Client extends InboxClient implements Chat {
       limit: searchRows,
       page,
     });
-    const messages = (found.messages ?? []).map((x) =>
-      this.marked(messageOfRow(chatOf(x), x, this.uid)),
-    );
+    const messages = (found.messages ?? []).map((x) => {
+      const { notes } = this.session.list;
+      if (x.notes_of && !notes.find(x.channel_id)?.links.ticket) {
+        notes.link(x.notes_of, x.channel_id);
+        this.session.changed();
+      }
+      return this.marked(messageOfRow(chatOf(x), x, this.uid));
+    });
     const { total, incomplete } = found;
     const more = page * searchRows < total;
     return { messages, total, more, ...(incomplete && { incomplete }) } as SearchPage;

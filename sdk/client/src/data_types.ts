@@ -224,9 +224,16 @@ export interface ChatSummary extends Profile, Settings, InboxMarks {
   readonly key: string;
   /** The labels that the back end has given to the group, sorted. */
   readonly labels: readonly string[];
-  /** Is true if the user only observes the group. `mute` is then true too. */
+  /** Is true if the user only observes the group. Unless `alerted`, `mute` is then true too. */
   readonly observer: boolean;
+  /** Is true if the back end lets an observed group count like the chat of a member. */
+  readonly alerted: boolean;
+  /** Includes the unread `notes`, which only `markRead(notes.chat)` marks as read. */
   readonly unread: number;
+  /** The internal notes of a ticket, if the user can read them. They are a group without a row. */
+  readonly notes?: Pick<ChatSummary, 'chat' | 'unread' | 'mentions'>;
+  /** Is set in the summary of such notes, and names their ticket. */
+  readonly notesOf?: ChatId;
   /** What the chat adds to `unread()`: 0 if it is muted or archived, else at least 1 if marked. */
   readonly badge: number;
   /** The user has read the messages up to this sequence number. */

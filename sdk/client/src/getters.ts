@@ -1,4 +1,4 @@
-import type { ChatFilter, ChatSelection, LabelOptions } from './inbox_types.js';
+import type { ChatCount, ChatFilter, ChatSelection, LabelOptions } from './inbox_types.js';
 import { roleIn } from './logic/access.js';
 import { unaskedBytesMax } from './logic/attachments.js';
 import { chatKey, person, personType } from './logic/ids.js';
@@ -13,7 +13,7 @@ import {
 import { isCard, isLine, namesForStop } from './logic/messages.js';
 import { ModerationClient } from './moderation.js';
 import type { ChatRights } from './rights_types.js';
-import { summaryOf } from './summary.js';
+import { summaryWithNotes } from './summary.js';
 import type {
   ChatId,
   ChatMessage,
@@ -58,7 +58,7 @@ export class Getters extends ModerationClient {
       if (filter) return this.chats({ labels }).filter((x) => passes(x, filter));
       list.wantFirstPage(labels);
       return list
-        .shown(labels)
+        .rows(labels)
         .map((x) => this.summary(x))
         .sort((a, b) => Number(b.pinned) - Number(a.pinned) || b.time - a.time);
     };
@@ -83,10 +83,18 @@ export class Getters extends ModerationClient {
     return this.byLabel.map;
   };
 
+  counts(sets: readonly (readonly string[])[]): readonly ChatCount[] | undefined {
+    const { list } = this.session;
+    list.labels.inUse = true;
+    return this.cached(`counts ${JSON.stringify(sets)}`, () =>
+      list.counts.of(sets, this.features().teamInbox ? list.all().map((x) => x.state) : undefined),
+    );
+  }
+
   summary(chat: ChatId): ChatSummary {
     return this.session.cache.summary(chat, () => {
       this.session.directory.profile(chat);
-      return summaryOf(this.session, chat);
+      return summaryWithNotes(this.session, chat);
     });
   }
 

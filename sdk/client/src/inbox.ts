@@ -3,20 +3,40 @@ import type { InboxMarks } from './data_types.js';
 import { Getters } from './getters.js';
 import type { ChatFilter, ChatSelection, Pin, PinnedMessages } from './inbox_types.js';
 import { chatKey, named, personType } from './logic/ids.js';
+import type { Session } from './session.js';
 import type { ChatId, ChatMessage, Settings } from './types.js';
 
 /** The actions with which a user sorts chats and messages. `Client` adds the rest of `Chat`. */
 export class InboxClient extends Getters implements PinnedMessages {
+  constructor(session: Session) {
+    super(session);
+    // Until the catch-up has ended, the settings can be outdated.
+    const due = () => session.status === 'online' && session.list.notes.correction();
+    const job = session.job(async () => {
+      const change = due();
+      if (change) await this.storeSettings(...change);
+    });
+    this.subscribe(() => due() && job.request());
+  }
+
   async loadMoreChats(which?: ChatFilter | ChatSelection): Promise<void> {
     const { list } = this.session;
     const { labels } = this.atNode(which);
-    const before = list.shown(labels).length;
+    const before = list.rows(labels).length;
     // The list of another filter can have loaded all chats of a page.
     do await list.loadMore(this.atNode(which));
-    while (this.hasMoreChats(which) && list.shown(labels).length === before);
+    while (this.hasMoreChats(which) && list.rows(labels).length === before);
   }
 
   async changeSettings(chat: ChatId, changes: Partial<Settings & InboxMarks>): Promise<void> {
+    const { archived } = changes;
+    const notes = this.notesOf(chat);
+    // Otherwise unread notes would bring the ticket back at once.
+    if (notes && archived !== undefined) await this.storeSettings(notes, { archived });
+    await this.storeSettings(chat, changes);
+  }
+
+  private async storeSettings(chat: ChatId, changes: Partial<Settings & InboxMarks>) {
     const { api, list, persistence, account } = this.session;
     if (changes.draft !== undefined) persistence.drafts.drop(chat);
     const loader = list.of(chat);
@@ -50,6 +70,8 @@ export class InboxClient extends Getters implements PinnedMessages {
   }
 
   async deleteChat(chat: ChatId): Promise<void> {
+    const notes = this.notesOf(chat);
+    if (notes) await this.deleteChat(notes);
     // A draft would keep the chat in the list.
     this.session.persistence.drafts.drop(chat);
     if (chat.type === personType && this.features().drafts && this.stateOf(chat).settings.draft)
@@ -78,6 +100,11 @@ export class InboxClient extends Getters implements PinnedMessages {
 
   unpin(message: ChatMessage): Promise<void> {
     return this.setPin(message, false);
+  }
+
+  private notesOf(chat: ChatId): ChatId | undefined {
+    const notes = this.session.list.notes.find(this.stateOf(chat).links.notes);
+    return notes?.listed ? notes.chat : undefined;
   }
 
   private async setPin({ chat, id }: ChatMessage, pinned: boolean): Promise<void> {

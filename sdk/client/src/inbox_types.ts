@@ -3,7 +3,7 @@ import type { ChatId, ChatMessage, ChatSummary } from './data_types.js';
 
 /**
  * `inbox` has the chats that are not archived. `unread` has those of them that have unread
- * messages or are marked as unread, but no chat that the user only observes.
+ * messages or notes, or are marked as unread. An observed chat needs notes or `alerted` for that.
  */
 export type ChatFilter = 'inbox' | 'unread' | 'archived';
 
@@ -14,6 +14,15 @@ export interface LabelOptions {
 
 export interface ChatSelection extends LabelOptions {
   readonly filter?: ChatFilter;
+}
+
+/** The numbers for one set of labels. They leave out archived chats. */
+export interface ChatCount {
+  readonly chats: number;
+  /** How many of them have unread messages or notes, or the mark. Observed and muted ones count. */
+  readonly unread: number;
+  /** Is true if a limit of the node has cut the count, so that there can be more. */
+  readonly incomplete: boolean;
 }
 
 /**
@@ -31,6 +40,12 @@ export interface ChatLists {
   unread(which?: LabelOptions): number;
   /** The same for each label, without a call. It can miss all but the newest 1,000 unread chats. */
   unreadByLabel(): ReadonlyMap<string, number>;
+  /**
+   * Counts the chats for each of up to eight sets of labels, where an empty set has all chats.
+   * It is undefined while it loads, and without `features().teamInbox`. After changes, it makes at
+   * most one call in 2 seconds.
+   */
+  counts(sets: readonly (readonly string[])[]): readonly ChatCount[] | undefined;
 }
 
 export interface Pin {

@@ -32,6 +32,8 @@ export interface Features {
   readonly threads: boolean;
   /** `stop`. */
   readonly streamStop: boolean;
+  /** `counts`, and `alerted` and `notes` in a summary. */
+  readonly teamInbox: boolean;
   /** Only the back end decides who meets whom, and no group is open. */
   readonly closed: boolean;
   /** The setting of this name in `Privacy`. */

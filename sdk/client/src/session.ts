@@ -2,6 +2,7 @@ import type { ClientApi } from './api.js';
 import type { Command, Link } from './link/link.js';
 import type { Ack, Outgoing } from './link/outgoing.js';
 import { Listeners } from './listeners.js';
+import { groupFactsOf } from './logic/chat_inputs.js';
 import type { ChatState } from './logic/chat_state.js';
 import { GetterCache } from './logic/getter_cache.js';
 import { chatKey, chatOf, groupType, type Named, person, personType } from './logic/ids.js';
@@ -219,8 +220,11 @@ export class Session implements Host {
 
   private onRemoved(chat: ChatId, left: boolean): void {
     this.directory.left(chat);
+    const isNotes = !!this.list.of(chat).state.links.ticket;
+    // Internal notes must not stay on the device of a user who has lost them.
+    if (left && isNotes) this.persistence.generations.forget(chat);
     this.listeners.emit('removed', chat);
-    if (left && !this.leaving.has(chatKey(chat)))
+    if (left && !isNotes && !this.leaving.has(chatKey(chat)))
       this.listeners.emit('excluded', { chat, name: this.directory.knownProfile(chat).name });
   }
 
@@ -326,13 +330,19 @@ export class Session implements Host {
   /** Only the sync changes a listed group, because this row can be older than its last one. */
   private onGroup(row: ProfileRow): void {
     const chat = chatOf(row);
-    const { labels = [], generation } = row;
-    const { state } = this.list.of(chat);
+    const { labels = [], generation, notes_group: notes, notes_of: ticket } = row;
+    const { list, persistence } = this;
+    const { state } = list.of(chat);
     if (state.listed) {
-      if (labels.join(' ') !== state.labels.join(' ')) this.list.request();
-    } else if (this.persistence.generations.accepts({ chat, generation })) {
-      Object.assign(this.list.of(chat).state, { labels, observed: !!row.observer });
+      if (labels.join(' ') !== state.labels.join(' ')) list.request();
+    } else if (persistence.generations.accepts({ chat, generation })) {
+      Object.assign(list.of(chat).state, groupFactsOf(row));
     }
+    const former = list.notes.find(state.links.notes);
+    if (notes) list.notes.link(chat.id, notes);
+    else if (ticket) list.notes.link(ticket, chat.id);
+    else if (former?.listed) list.request();
+    else if (former) persistence.generations.forget(former.chat);
   }
 
   onEvent(type: string, event: Payload): void {

@@ -41,7 +41,8 @@ export interface Events {
   removed: ChatId;
   /**
    * Follows `removed` if the user is no longer a member, and this client has not called `leave`.
-   * The user was removed, or has left on another device. `name` is the last known one.
+   * The user was removed, or has left on another device. Notes cause no such event.
+   * `name` is the last known one.
    */
   excluded: { readonly chat: ChatId; readonly name: string };
   status: Status;
@@ -148,6 +149,7 @@ export interface Chat
   /** Call this at each key press. `summary` has the draft at once, the node a second later. */
   setDraft(chat: ChatId, text: string, details?: DraftDetails): void;
 
+  /** `mute` and `archived` also apply to the notes of a ticket, and so does `deleteChat`. */
   changeSettings(chat: ChatId, changes: Partial<Settings & InboxMarks>): Promise<void>;
   /** Changes the profile of a group, or the user's own with `person(uid)`. */
   changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void>;

@@ -1,6 +1,6 @@
 import { ChatError, ClientApi, type TokenSource } from './api.js';
 import type { LabelOptions } from './inbox_types.js';
-import type { ConversationRow } from './logic/chat_state.js';
+import type { ConversationRow } from './logic/chat_inputs.js';
 import { checkedLabels, labelsField } from './logic/labels.js';
 import type { Options } from './types.js';
 

@@ -1,10 +1,16 @@
 // The entry `@jindou/client/push`. It shares no code with the main entry.
 import type { ChatError } from './api.js';
 import { type Choice, storeChoice, storedChoice } from './push/choice.js';
-import { chatIn, followClicks, ownPage, withoutFragment } from './push/clicks.js';
+import {
+  chatIn,
+  followClicks,
+  type NotifiedChat,
+  ownPage,
+  withoutFragment,
+} from './push/clicks.js';
 import type { Chat, ChatId } from './types.js';
 
-export { notifiedChat } from './push/clicks.js';
+export { notifiedChat, type NotifiedChat } from './push/clicks.js';
 
 /** With `denied`, the user has forbidden notifications in the settings of the browser. */
 export type PushState = 'unavailable' | 'denied' | 'off' | 'on';
@@ -22,7 +28,7 @@ export interface PushOptions {
    */
   readonly page?: string;
   /** Gets the chat of a clicked notification, also of the one that has opened this page. */
-  readonly open?: (chat: ChatId) => void;
+  readonly open?: (chat: NotifiedChat) => void;
   /** Says that this page shows only one chat, so that clicks prefer a page with all chats. */
   readonly oneChat?: boolean;
   /**

@@ -35,6 +35,12 @@ function click(page, tabs, inboxes) {
 
 const reuseOf = (url) => [[url, { jindouOpen: { uid: 'bob', chat: { id: 'ann', type: 1 } } }], ['focus']];
 
+it('opens the ticket of a note, with its notes', async () => {
+  const data = { navigate: at('/'), uid: 'bob', channel_id: 'n', channel_type: '2', notes_of: 't' };
+  const [[, { jindouOpen }]] = await effectsOf('notificationclick', { notification: { close() {}, data } }, [at('/')]);
+  assert.deepEqual(jindouOpen.chat, { id: 't', type: 2, notes: true });
+});
+
 it('shows a push that it cannot read', async () => {
   const [[what, title]] = await effectsOf('push', { data: null });
   assert.deepEqual([what, title], ['show', 'New message']);

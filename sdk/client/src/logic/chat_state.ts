@@ -1,6 +1,5 @@
-import type { CallResponse } from '../calls.js';
-import type { Features } from '../moderation_types.js';
 import type { ChatId, ChatMessage, Payload, Settings, Timeline } from '../types.js';
+import { type ChatObserver, type ConversationRow, groupFactsOf } from './chat_inputs.js';
 import { groupType, personType } from './ids.js';
 import { badgeOf, ChatMarks, type Progress } from './inbox_marks.js';
 import { OwnMarks, Receipts } from './marks.js';
@@ -25,18 +24,6 @@ import { Typing } from './typing.js';
 import { UnreadCount } from './unread.js';
 import { MessageWindow } from './window.js';
 
-/** A chat in the response of `/conversation/sync`. */
-export type ConversationRow = CallResponse<'/conversation/page'>['conversations'][number];
-
-export interface ChatObserver {
-  uid(): string;
-  features(): Features;
-  /** `sentHere` is true for a message that this connection has sent. */
-  onMessage(message: ChatMessage, sentHere: boolean): void;
-  onUpdate(message: ChatMessage): void;
-  onReaction(chat: ChatId, seq: number): void;
-}
-
 /** All that is known of one chat. It takes pushes and responses in any order. */
 export class ChatState {
   readonly sequencer = new Sequencer();
@@ -56,6 +43,10 @@ export class ChatState {
   labels: readonly string[] = [];
   /** Is true if the user only observes the group. */
   observed = false;
+  /** Is true if the observed group counts like the chat of a member. */
+  alerted = false;
+  /** A ticket has the id of its notes, and the notes have the id of their ticket. */
+  links: { notes?: string; ticket?: string } = {};
   /** The number of erasures of a group's id. It is undefined until that is known. */
   generation?: number;
   /** The message that the draft of the node answers. */
@@ -95,8 +86,13 @@ export class ChatState {
     return { newest: this.sequencer.newest, readTo: this.unread.readTo, mute: this.settings.mute };
   }
 
+  /** The node then names the chat as muted, whatever the user has chosen. */
+  get onlyObserved(): boolean {
+    return this.observed && !this.alerted;
+  }
+
   get isSilent(): boolean {
-    return this.settings.mute || this.observed;
+    return this.settings.mute || this.onlyObserved;
   }
 
   /** What the chat adds to the unread total. */
@@ -161,11 +157,10 @@ export class ChatState {
     this.listed = true;
     this.time = Math.max(this.time, Math.round(row.version / 1e6));
     this.newestExtraVersion = Math.max(this.newestExtraVersion, row.extra_version ?? 0);
-    // The row of an observer always has `mute`, but a message still ends the archive mark.
-    const mute = !!row.mute && !row.observer;
+    Object.assign(this, groupFactsOf(row));
+    // A message still ends the archive mark of a chat that is silent only because it is observed.
+    const mute = !!row.mute && !this.onlyObserved;
     this.settings = { mute, pinned: !!row.stick, draft: row.draft ?? '' };
-    this.labels = row.labels ?? [];
-    this.observed = !!row.observer;
     if (this.chat.type === groupType) this.generation = row.generation ?? 0;
     this.draftReplySeq = row.draft_reply_seq;
     this.inbox.report(row);
@@ -294,6 +289,7 @@ export class ChatState {
     const next = new ChatState(this.chat, this.observer);
     next.sequencer.floor = this.sequencer.released ?? this.sequencer.floor;
     next.labels = this.labels;
+    next.links.ticket = this.links.ticket;
     next.generation = this.generation;
     next.unlist();
     return next;

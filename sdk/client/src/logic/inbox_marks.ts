@@ -78,6 +78,6 @@ export const filterIn = (x: unknown): ChatFilter | undefined =>
 
 export function passes(x: ChatSummary, filter: ChatFilter): boolean {
   if (x.archived) return filter === 'archived';
-  if (filter === 'unread') return !x.observer && (x.unread > 0 || x.markedUnread);
-  return filter === 'inbox';
+  if (filter !== 'unread') return filter === 'inbox';
+  return x.observer && !x.alerted ? !!x.notes?.unread : x.unread > 0 || x.markedUnread;
 }

@@ -51,6 +51,12 @@ export class OwnMarks {
     return this.current.read_seq > this.reported.read_seq;
   }
 
+  /** The node has moved the read position back, so the next reading needs a mark again. */
+  rewind(seq: number): void {
+    this.current = { ...this.current, read_seq: seq };
+    this.reported = { ...this.reported, read_seq: seq };
+  }
+
   confirm(mark: Mark): void {
     this.reported = higher(this.reported, mark);
   }

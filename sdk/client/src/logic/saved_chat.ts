@@ -17,6 +17,8 @@ export function saveChat(state: ChatState, count: number) {
     time,
     labels: state.labels as readonly string[] | undefined,
     observed: state.observed || undefined,
+    alerted: state.alerted || undefined,
+    links: state.links as ChatState['links'] | undefined,
     generation: state.generation,
     inbox: state.inbox.saved as SavedMarks | undefined,
     pinVersion: state.pins.version || undefined,
@@ -62,6 +64,8 @@ export function restoreChat(state: ChatState, saved: SavedChat): void {
   state.time = saved.time;
   state.labels = saved.labels ?? []; // Version 0.7.0 has not saved them.
   state.observed = !!saved.observed;
+  state.alerted = !!saved.alerted;
+  state.links = saved.links ?? {}; // Version 0.8.0 has not saved them.
   state.inbox.saved = saved.inbox ?? {}; // Version 0.6.0 has not saved it.
   state.pins.expect(saved.pinVersion);
   state.newest = saved.last;

@@ -1,7 +1,10 @@
 // The address that a notification opens, and how a page learns of the click.
 import type { Chat, ChatId } from '../types.js';
 
-type WorkerMessage = MessageEvent<{ jindouOpen?: { uid: string; chat: ChatId } } | null>;
+/** For an internal note, it is the ticket, with `notes`. */
+export type NotifiedChat = ChatId & { readonly notes?: boolean };
+
+type WorkerMessage = MessageEvent<{ jindouOpen?: { uid: string; chat: NotifiedChat } } | null>;
 
 /** Has no query and no fragment, because both can hold a secret such as a login token. */
 export const ownPage = (): string => location.origin + location.pathname;
@@ -16,15 +19,16 @@ export function chatIn(id?: string | null, type?: string | null): ChatId | undef
 }
 
 /** Returns the chat that a notification has put into the address of the page. */
-export function notifiedChat(): ChatId | undefined {
+export function notifiedChat(): NotifiedChat | undefined {
   const fields = new URLSearchParams(location.hash.slice(1));
-  return chatIn(fields.get('channel_id'), fields.get('channel_type'));
+  const chat = chatIn(fields.get('channel_id'), fields.get('channel_type'));
+  return chat && fields.has('notes') ? { ...chat, notes: true } : chat;
 }
 
 /** Calls `open` for the click that has opened this page, and for later ones until the chat ends. */
 export function followClicks(
   chat: Pick<Chat, 'on' | 'status' | 'uid'>,
-  open: (chat: ChatId) => void,
+  open: (chat: NotifiedChat) => void,
   isInbox: boolean,
 ): void {
   const ended = new AbortController();

@@ -1,7 +1,7 @@
 import { restoreChat, type SavedChat, saveChat } from '../logic/saved_chat.js';
 import type { BlockedUser, Features } from '../moderation_types.js';
-import type { ListPosition } from '../sync/chat_list.js';
 import type { KnownChat } from '../sync/directory.js';
+import type { ListPosition } from '../sync/list_types.js';
 import type { Generations } from './generations.js';
 import type { UserStorage } from './storage.js';
 import type { StorageHost } from './storage_host.js';
@@ -57,8 +57,8 @@ export class StoredChats {
       else directory.forget(x.chat);
     }
     list.position = saved.position;
-    // The cursor of an earlier version has passed marks, pins or labels that its copy lacks.
-    if (saved.chats.some((x) => !x.inbox || !x.labels)) list.requestFullList();
+    // The cursor of an earlier version has passed marks, labels or notes that its copy lacks.
+    if (saved.chats.some((x) => !x.inbox || !x.labels || !x.links)) list.requestFullList();
   }
 
   saveSoon(): void {

@@ -35,6 +35,7 @@ const featuresOf = (row: Partial<CallResponse<'/features'>>): Features => ({
   lines: !!row.lines,
   threads: !!row.threads,
   streamStop: !!row.stream_stop,
+  teamInbox: !!row.team_inbox,
   closed: !!row.closed,
   onlyContactsAdd: !!row.only_contacts_add,
   uploadedLogosOnly: !!row.uploaded_logos_only,

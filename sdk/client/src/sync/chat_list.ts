@@ -1,6 +1,8 @@
 import { ChatError, type ClientApi, isFinal } from '../api.js';
-import { type ChatObserver, ChatState, type ConversationRow } from '../logic/chat_state.js';
-import { chatKey, chatOf, named, personType } from '../logic/ids.js';
+import { takeAssignment } from '../logic/assignment.js';
+import type { ConversationRow } from '../logic/chat_inputs.js';
+import { ChatState } from '../logic/chat_state.js';
+import { chatKey, chatOf, group, named, personType } from '../logic/ids.js';
 import {
   type Badge,
   hasLabels,
@@ -8,12 +10,15 @@ import {
   type Selection,
   selectionKey,
 } from '../logic/labels.js';
-import { type SavedPages, UnloadedChats } from '../logic/unloaded_chats.js';
+import { UnloadedChats } from '../logic/unloaded_chats.js';
 import type { ChatId } from '../types.js';
+import { ChatCounts } from './chat_counts.js';
 import { ChatLoader, pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
 import { LabelCounts } from './label_counts.js';
 import { ListCalls, type SyncPage } from './list_calls.js';
+import type { ListObserver, ListPosition, Removal } from './list_types.js';
+import { Notes } from './notes.js';
 
 /**
  * A notice, or the last push of a chat, can be lost. A sync after this pause finds the change. The
@@ -27,38 +32,12 @@ const recentsAfterLogin = 10;
 /** With `paging`, a page has this many chats, which fill several screens. */
 const listRows = 50;
 
-/** After `left`, the user is no longer a member. After `erased`, nothing of the group stays. */
-export type Removal = 'deleted' | 'left' | 'erased';
-
-/** Where the next sync goes on. It is stored with the chats. */
-export interface ListPosition {
-  cursor: string;
-  pages?: SavedPages;
-}
-
-export interface ListObserver extends ChatObserver {
-  /** The sync waits for this, so that it shows no message before the blocks are known. */
-  beforeSync(): Promise<void>;
-  /** The node has named a chat. `changes` says what has changed in it. */
-  onRow(chat: ChatId, changes: readonly string[]): void;
-  /** `left` is true if the user is no longer a member. */
-  onRemoved(chat: ChatId, left: boolean): void;
-  /** Returns the draft that was typed on this device. */
-  draft(chat: ChatId): string | undefined;
-  /** Is true if unsent messages stay when the user is no longer a member. */
-  readonly keepsUnsent: boolean;
-  /** A row has the id of a known group, but another generation. */
-  onErased(group: ChatId): void;
-  /** Finds the erased groups among the chats that have no row. */
-  checkUnlisted(): Promise<void>;
-  /** The list has caught up with the node. */
-  onSynced(): void;
-}
-
 /** All chats of the user, kept current with the cursor of `/conversation/sync`. */
 export class ChatList {
   readonly pages = new UnloadedChats();
+  readonly notes = new Notes(this);
   readonly labels: LabelCounts;
+  readonly counts: ChatCounts;
   private readonly calls: ListCalls;
   private readonly byKey = new Map<string, ChatLoader>();
   private readonly job: Job;
@@ -93,6 +72,7 @@ export class ChatList {
   ) {
     this.job = new Job(host, 200, () => this.sync());
     this.labels = new LabelCounts(api, host);
+    this.counts = new ChatCounts(api, host);
     this.calls = new ListCalls(api, previewBytes);
   }
 
@@ -123,10 +103,9 @@ export class ChatList {
   }
 
   /** The chats of the list. A first message puts a chat there while it is still on its way. */
-  shown(labels: readonly string[] = []): ChatId[] {
+  shown(): ChatId[] {
     return this.all()
       .map((x) => x.state)
-      .filter((x) => hasLabels(x.labels, labels))
       .filter(
         (x) =>
           x.listed ||
@@ -135,6 +114,19 @@ export class ChatList {
           (x.chat.type === personType && this.observer.draft(x.chat)),
       )
       .map((x) => x.chat);
+  }
+
+  /** The same without notes. These keep their ticket in the list, also if it was deleted. */
+  rows(labels: readonly string[]): ChatId[] {
+    const rows = this.shown().map((chat) => {
+      const loader = this.of(chat);
+      const { links, last } = loader.state;
+      const ticket = links.ticket && this.of(group(links.ticket));
+      return ticket ? last && !this.lacksRow(ticket) && ticket : loader;
+    });
+    return [...new Set(rows)].flatMap((x) =>
+      x && hasLabels(x.state.labels, labels) ? x.state.chat : [],
+    );
   }
 
   /** Takes all drafts of one-to-one chats. The sync has them only for listed chats. */
@@ -172,6 +164,7 @@ export class ChatList {
   loggedIn(): void {
     this.calls.shortens = true;
     this.labels.loggedIn();
+    this.counts.version += 1;
     this.afterLogin = true;
     this.missedNotices = true;
     for (const x of this.all()) x.state.streams.interrupt();
@@ -221,6 +214,7 @@ export class ChatList {
 
   remove(chat: ChatId, why: Removal): void {
     this.pages.take(chat);
+    this.counts.version += 1;
     const loader = this.find(chat);
     if (!loader) return;
     // A deleted chat can be open, and must be opened again after an erasure.
@@ -229,6 +223,7 @@ export class ChatList {
     this.drafted.delete(chatKey(chat));
     if (why !== 'deleted') {
       loader.stop();
+      delete this.notes.find(loader.state.links.ticket)?.links.notes;
       const { state } = this.put(loader.state.afterLeaving());
       if (why === 'erased') Object.assign(state, { labels: [], generation: undefined });
       else if (this.observer.keepsUnsent)
@@ -242,6 +237,7 @@ export class ChatList {
     this.stopped = true;
     clearTimeout(this.nextSync);
     this.job.stop();
+    this.counts.job.stop();
     this.all().forEach((x) => x.stop());
     this.waiting.splice(0).forEach((x) => x.fail(new ChatError(0, 'closed', 'the chat is closed')));
   }
@@ -360,6 +356,7 @@ export class ChatList {
       const listed = this.all().filter((x) => x.state.listed);
       this.unnamed = new Map(listed.map(({ state: x }) => [chatKey(x.chat), x.chat]));
       this.missedErasures = true;
+      this.counts.version += 1;
     }
     for (const x of page.removed) {
       // The chat can have got a new message while this page was on its way.
@@ -378,7 +375,9 @@ export class ChatList {
       const loader = this.find(chat) ?? this.put(new ChatState(chat, this.observer));
       this.unnamed.delete(chatKey(chat));
       this.asked.add(loader);
+      takeAssignment(loader.state, row);
       loader.state.report(row, this.first, this.pages.take(chat, row.readed_to_msg_seq));
+      if (row.notes_of) this.notes.link(row.notes_of, chat.id);
       this.observer.onRow(loader.state.chat, row.changes ?? []);
     }
   }
@@ -388,10 +387,10 @@ export class ChatList {
     this.first = true;
     for (const old of this.all()) {
       old.stop();
-      const { chat, pending, listed, window, mustReopen } = old.state;
+      const { chat, pending, listed, links, window, mustReopen } = old.state;
       const unsent = new Map([...pending].filter(([, x]) => x.state !== 'sent'));
       const loader = this.put(new ChatState(chat, this.observer, unsent));
-      Object.assign(loader.state, { listed, mustReopen: mustReopen || window.loaded });
+      Object.assign(loader.state, { listed, links, mustReopen: mustReopen || window.loaded });
     }
   }
 }

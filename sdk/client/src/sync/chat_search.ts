@@ -20,7 +20,7 @@ export async function findChats(
     const limit = foundMax - rows.length;
     const page = await api.call('/conversation/search', { ...fields, after: next, limit });
     if (signal?.aborted) throw new ChatError(400, 'cancelled', 'the search was cancelled');
-    rows.push(...page.conversations);
+    rows.push(...page.conversations.filter((x) => !x.notes_of));
     next = page.next;
   } while (next && rows.length < foundMax);
   const unnamed = rows.filter((x) => x.name && directory.knownProfile(chatOf(x)).name !== x.name);
