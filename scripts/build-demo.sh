@@ -44,7 +44,7 @@ cp static/embed.html "$to/client/"
 # The parts that src/lazy.ts loads. Only the first two have libraries. 0.8.0 asks for `threads`.
 scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --outdir="$to/client/jindou-chat"
 bundle typed=src/text/typed.ts emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts \
-  pictures=src/parts/pictures.ts link_previews=src/text/link_previews.ts \
+  pictures=src/parts/pictures.ts link_previews=src/text/link_previews.ts desk=src/desk/desk.tsx \
   presses=src/conversation/presses.ts cards=../client/src/cards.ts threads{,2}=../client/src/threads.ts \
   --format=esm --outdir="$to/client/jindou-chat"
 bundle uploads=../client/src/sync/send_file.ts --inject:tools/same-errors.mjs \

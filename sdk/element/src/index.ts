@@ -11,6 +11,7 @@ export type {
   LinkPreview,
   RenderedMessage,
   RenderOptions,
+  Tab,
 } from './frame/host';
 export type { Texts } from './text/language';
 export type { JindouChatElement, JindouChatEvents };

@@ -22,6 +22,7 @@ interface Parts {
   cards: typeof import('@jindou/client/cards');
   presses: typeof import('./conversation/presses');
   threads2: typeof import('@jindou/client/threads');
+  desk: typeof import('./desk/desk');
   uploads: typeof import('../../client/src/sync/send_file');
 }
 
@@ -95,6 +96,7 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
       cards: () => import('@jindou/client/cards'),
       presses: () => import('./conversation/presses'),
       threads2: () => import('@jindou/client/threads'),
+      desk: () => import('./desk/desk'),
       uploads: () => import('../../client/src/sync/send_file'),
     };
     return importBundled(name, attempt, imports[name]);

@@ -38,7 +38,7 @@ export class Page {
   }
 
   start(options: ChatOptions): void {
-    const { uid, deviceFlag = 0, person, group, labels, without, push } = options;
+    const { uid, deviceFlag = 0, person, group, labels, tabs, without, push } = options;
     const { lang, theme, colours, texts, formatting } = options;
     const looks = { lang, theme, colours, texts, formatting, without: [without].flat().join(' ') };
     this.uid = uid;
@@ -50,6 +50,7 @@ export class Page {
       person,
       group,
       labels,
+      tabs,
       ...looks,
     });
     if (push) this.sendChange({ type: 'push', body: { device_flag: deviceFlag, ...push } });

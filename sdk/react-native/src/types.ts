@@ -85,6 +85,8 @@ export interface ChatOptions extends Login {
   group?: string;
   /** Shows only the chats with these labels. */
   labels?: readonly string[];
+  /** Up to eight tabs above the list. Each shows the chats that also have its labels. */
+  tabs?: readonly { title: string; labels?: readonly string[] }[];
   /** The default is the language of the WebView. */
   lang?: string;
   /** The default follows the system. */

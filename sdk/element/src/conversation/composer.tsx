@@ -86,15 +86,19 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
     ? { kind: 'edit', message: editing }
     : quoted && { kind: 'reply', message: quoted };
   const suggestions = useSuggestions(id, field, text, onInput);
-  const { uploads, offered, dragging } = useUploads(id, view && (view.root?.id ?? view.rootSeq));
+  const { uploads, offered, dragging } = useUploads(
+    id,
+    field,
+    view && (view.root?.id ?? view.rootSeq),
+  );
   const saving = savesEdit || uploads.isSending;
   const hasFiles = !editing && uploads.value.length > 0;
   const isCaption = !editing && !!captionedOf(uploads.value);
   const hasVoice =
     canSend && can.profiles && has('voice') && canRecord() && chat.fileBytesMax() > 0;
-  const prompt = t(
-    !hasUser ? 'connecting' : isCaption ? 'addCaption' : thread ? 'writeInThread' : 'write',
-  );
+  const isNote = !!chat.summary(id).notesOf;
+  const purpose = isCaption ? 'addCaption' : thread ? 'writeInThread' : 'write';
+  const prompt = t(!hasUser ? 'connecting' : isNote ? 'writeNote' : purpose);
 
   const currentTarget = useRef(target);
   currentTarget.current = target;
@@ -107,7 +111,9 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
     // end when the node responds, and the user may have gone elsewhere by then.
     const isOutside = !field.current?.form?.contains(root.activeElement);
     const isElsewhere =
-      (!focus.wasShown && !thread && route.value.at) ||
+      (!focus.wasShown && !thread && !isNote && route.value.at) ||
+      // The rest of a note must never end up in the field for the customer.
+      (!isNote && isOutside && root.querySelector('.notes')) ||
       (!opensChat && isOutside && root.activeElement?.matches(':not(.frame, .launcher)'));
     focus.isDue = !!target || (hasKeyboard() && !isElsewhere && mayFocus());
     focus.wasShown = true;
@@ -231,6 +237,12 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
       onSubmit={submit}
       onKeyDown={onEscape(shown && endTarget)}>
       {dragging && <DropSign />}
+      {isNote && (
+        <p class="note-label">
+          <Icon name="note" />
+          {t('notesHint')}
+        </p>
+      )}
       {shown && <TargetBar target={shown} onCancel={endTarget} />}
       <UploadList uploads={uploads} />
       {records && <RecorderBar onRecorded={onRecorded} onClose={() => setRecords(false)} />}
@@ -271,8 +283,8 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
             type="submit"
             class="send"
             part="send"
-            icon={editing ? 'check' : 'send'}
-            label={t(editing ? 'save' : 'send')}
+            icon={editing ? 'check' : isNote ? 'note' : 'send'}
+            label={t(editing ? 'save' : isNote ? 'sendNote' : 'send')}
             disabled={(!text.trim() && !hasFiles) || saving || !canSend}
             onMouseDown={(e) => e.preventDefault() /* keeps the keyboard of a phone open */}
           />

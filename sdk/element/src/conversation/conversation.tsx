@@ -1,7 +1,7 @@
 import type { ChatId, ChatMessage } from '@jindou/client';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-import { useSession } from '../frame/session';
+import { type Route, useSession } from '../frame/session';
 import { ChatMenu } from '../list/chat_menu';
 import { LiveAvatar } from '../parts/avatar';
 import { Boundary, Broken } from '../parts/boundary';
@@ -12,8 +12,9 @@ import { presenceText } from '../text/times';
 import { ComposerOrBarrier } from './composer';
 import { Details } from './details';
 import { VoiceOutput } from './files/voice_player';
+import { NotesButton, NotesPanel } from './notes';
 import { PinBar } from './pins';
-import type { Source } from './source';
+import { sourceOf } from './source';
 import type { Target } from './target';
 import { ThreadPanel, type ThreadRoute } from './thread';
 import { Timeline } from './timeline';
@@ -23,8 +24,8 @@ const pollMs = 2000;
 /** A larger group has no system lines, and its members would cost many calls. */
 const namedGroupMax = 200;
 
-/** What is open beside the messages, or in their place: the details or a thread. */
-type Panel = 'details' | ThreadRoute;
+/** What is open beside the messages, or in their place: the details, a thread or the notes. */
+type Panel = 'details' | ThreadRoute | Pick<Route, 'notes'>;
 
 function Subtitle({ id }: { id: ChatId }) {
   const session = useSession();
@@ -84,12 +85,14 @@ function Heading({ id }: { id: ChatId }) {
 }
 
 export function Conversation({ id }: { id: ChatId }) {
-  const { chat, can, t, has, titleOf, openChat, single, search, root, route } = useSession();
+  const session = useSession();
+  const { chat, can, t, has, titleOf, openChat, single, search, root, route } = session;
   const [target, setTarget] = useState<Target>();
-  const [panel, setPanel] = useState<Panel>();
+  const [panel, setPanel] = useState<Panel | undefined>({ notes: route.value.notes });
   const showsDetails = panel === 'details';
   const hasThreads = has('threads') && has('replies') && chat.features().threads;
-  const thread = hasThreads && !showsDetails && panel;
+  const thread = hasThreads && !showsDetails && panel && 'rootSeq' in panel && panel;
+  const notesRoute = showsDetails ? undefined : panel?.notes;
   const openThread = useCallback(
     (x: ChatMessage) =>
       setPanel({ rootSeq: x.threadRoot ?? x.seq, opener: x, at: x.threadRoot && x.seq }),
@@ -97,24 +100,30 @@ export function Conversation({ id }: { id: ChatId }) {
   );
   const header = useRef<HTMLElement>(null);
   const summary = chat.summary(id);
-  const source: Source = {
-    ...summary,
-    ...chat.timeline(id),
-    route: route.value,
-    // A press on a card, or a reply in a thread, must not skip the unread messages.
-    sent: summary.last?.keepsUnread ? undefined : summary.last,
-    open: (around) => chat.open(id, around),
-    loadOlder: () => chat.loadOlder(id),
-    loadNewer: () => chat.loadNewer(id),
-  };
+  const { notes } = summary;
+  const awaitsNotes =
+    !!notesRoute && !notes && (chat.status !== 'online' || chat.isProfileLoading(id));
   usePolling(id);
   // No notice names the new name of a member, but the list of members has it after each change.
   if (summary.memberCount > 0 && summary.memberCount <= namedGroupMax) chat.members(id);
   // A search result must not open behind a panel that covers the messages.
   useLayoutEffect(
-    () => route.subscribe(() => header.current?.clientHeight || setPanel(undefined)),
+    () =>
+      route.subscribe(() => {
+        if (route.value.notes) setPanel({ notes: route.value.notes });
+        else if (!header.current?.clientHeight) setPanel(undefined);
+      }),
     [route],
   );
+  useLayoutEffect(() => {
+    // A pop-up that opens again must not repeat the request.
+    if (notesRoute) delete route.value.notes;
+    if (!notesRoute || notes || awaitsNotes) return;
+    // The user has lost the notes, and may still be typing. Keys do nothing in the frame.
+    setPanel(undefined);
+    if (!root.activeElement && session.mayFocus())
+      root.querySelector<HTMLElement>('.frame')?.focus();
+  }, [notesRoute, notes, awaitsNotes, root, route, session]);
   /** The focus returns to the first of `selectors` that the chat still has. */
   function closePanel(...selectors: string[]) {
     setPanel(undefined);
@@ -125,7 +134,7 @@ export function Conversation({ id }: { id: ChatId }) {
         ?.focus({ preventScroll: true }),
     );
   }
-  const closeDetails = () => closePanel('> header [aria-expanded]');
+  const closeDetails = () => closePanel('> header .icon-button[aria-expanded]');
   const closeThread = (opener: string) =>
     closePanel(`${opener} .reply-count`, opener, '.message[tabindex="0"]');
   return (
@@ -145,6 +154,13 @@ export function Conversation({ id }: { id: ChatId }) {
             <Heading id={id} />
           </Boundary>
           <slot name="header" />
+          {notes && (
+            <NotesButton
+              notes={notes}
+              isOpen={!!notesRoute}
+              onClick={() => setPanel(notesRoute ? undefined : { notes: {} })}
+            />
+          )}
           {can.search && has('search') && (
             <IconButton
               icon="search"
@@ -172,13 +188,23 @@ export function Conversation({ id }: { id: ChatId }) {
         <VoiceOutput />
         <Timeline
           id={id}
-          source={source}
+          source={sourceOf(chat, id, route.value)}
           onThread={hasThreads ? openThread : undefined}
           onTarget={setTarget}
         />
         <ComposerOrBarrier id={id} target={target} onTarget={setTarget} />
       </section>
       {showsDetails && has('details') && <Details id={id} onClose={closeDetails} />}
+      {notes && notesRoute && (
+        <NotesPanel
+          key={notes.chat.id}
+          ticket={summary}
+          id={notes.chat}
+          route={notesRoute}
+          onRoute={(x) => setPanel({ notes: x })}
+          onClose={() => closePanel('.notes-button')}
+        />
+      )}
       {thread && (
         <ThreadPanel
           key={thread.rootSeq}

@@ -19,6 +19,7 @@ import { membersText } from '../text/previews';
 import { Members } from './members';
 import { Observers } from './observers';
 import { may } from './rights';
+import { onlyObserves } from './source';
 
 const item = (icon: IconName, text: string, run: () => void, kind = 'danger') => (
   <button class={`item ${kind}`} onClick={run}>
@@ -132,7 +133,7 @@ export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
       </section>
       <section>
         {toggle('pinned', 'pin')}
-        {!summary.observer && toggle('mute', 'mute')}
+        {!onlyObserves(summary) && toggle('mute', 'mute')}
         <GroupSettings id={id} />
       </section>
       {isGroup && <Members id={id} />}

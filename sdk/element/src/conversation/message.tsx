@@ -243,7 +243,7 @@ export function Message(props: Props) {
   const stream = useStreamState(chat, message);
   const folded = message.blocked && !props.isLine && !unfolded;
   const custom = useCustomContent(
-    props.rootSeq ? 'thread' : 'message',
+    props.rootSeq ? 'thread' : chat.summary(message.chat).notesOf ? 'note' : 'message',
     session.renderMessage,
     folded || message.recalled ? undefined : message,
   );

@@ -5,6 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { Attention } from './attention';
+import { ownUnread } from './source';
 import { isGrowing } from './streams';
 
 /** A message counts as seen when its end is on the screen. */
@@ -51,8 +52,8 @@ export function useReading(id: ChatId, box: { current: HTMLElement | null }, opt
     if (!isPlaced() || (seqs.length === 0 && messages.length > 0)) return;
     if (thread) return thread.markRead(seqs.filter((x) => x <= lastToMark(chat, messages)));
     // Opening the chat has ended its unread mark. One that the user has set since then stays.
-    const { markedUnread, unread } = chat.summary(id);
-    if (state.hasRead && markedUnread && unread === 0) return;
+    const summary = chat.summary(id);
+    if (state.hasRead && summary.markedUnread && ownUnread(summary) === 0) return;
     state.hasRead = true;
     const now = chat.timeline(id);
     const newest = Math.min(Math.max(0, ...seqs), lastToMark(chat, messages));

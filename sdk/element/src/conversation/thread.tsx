@@ -1,18 +1,15 @@
 // The panel with a message and its replies. These also stay in the timeline of the chat.
 import type { ChatId, ChatMessage } from '@jindou/client';
 import type { Thread } from '@jindou/client/threads';
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 
-import { useLayer } from '../frame/layers';
 import { type Route, SessionContext, useSession } from '../frame/session';
 import { usePart } from '../lazy';
 import { Boundary } from '../parts/boundary';
-import { onEscape } from '../parts/escape';
-import { IconButton } from '../parts/icon';
-import { Spinner } from '../parts/spinner';
 import { useChanges } from '../store';
 import { previewLine } from '../text/previews';
 import { ComposerOrBarrier } from './composer';
+import { Panel } from './panel';
 import type { Source } from './source';
 import type { Target } from './target';
 import { Timeline } from './timeline';
@@ -89,56 +86,35 @@ function RootText({ root }: { root: ChatMessage }) {
 
 export function ThreadPanel(props: Props) {
   const { id, route, onRoute, onClose } = props;
-  const session = useSession();
-  const { chat, t, titleOf } = session;
+  const { chat, t, titleOf } = useSession();
   const { code, failed } = usePart('threads2');
   // eslint-disable-next-line react-hooks/exhaustive-deps -- Each thread has its own component, but `id` can be a new object.
   const thread = useMemo(() => code?.openThread(chat, id, route.rootSeq), [code]);
   useLayoutEffect(() => () => thread?.close(), [thread]);
   useChanges(chat);
   const { root, hasOlder } = thread?.view() ?? {};
-  const panel = useRef<HTMLElement>(null);
-  useLayoutEffect(() => {
-    if (!panel.current?.contains(session.root.activeElement)) panel.current?.focus();
-  }, [session.root]);
   // After a restore from a backup, another message can have the same number.
   const opener = chat.message(id, route.opener.seq);
   useLayoutEffect(() => {
     if (opener && opener.id !== route.opener.id) onClose();
   });
-  useLayer(true, onClose);
-  return (
-    <section
-      class="thread"
-      part="thread"
-      ref={panel}
-      tabIndex={-1}
-      aria-label={t('thread')}
-      onKeyDown={onEscape(onClose)}>
-      <header>
-        <div class="heading">
-          <h2>{t('thread')}</h2>
-          {root && hasOlder ? (
-            <button class="subtitle link" onClick={() => onRoute({ ...route, at: root.seq })}>
-              <Boundary of={root}>
-                <RootText root={root} />
-              </Boundary>
-            </button>
-          ) : (
-            <bdi class="subtitle">{titleOf(chat.summary(id))}</bdi>
-          )}
-        </div>
-        <IconButton icon="close" label={t('close')} onClick={onClose} />
-      </header>
-      {thread ? (
-        <Replies {...props} thread={thread} />
-      ) : failed ? (
-        <p class="hint" role="alert">
-          {t('partFailed')}
-        </p>
+  const heading = (
+    <div class="heading">
+      <h2>{t('thread')}</h2>
+      {root && hasOlder ? (
+        <button class="subtitle link" onClick={() => onRoute({ ...route, at: root.seq })}>
+          <Boundary of={root}>
+            <RootText root={root} />
+          </Boundary>
+        </button>
       ) : (
-        <Spinner />
+        <bdi class="subtitle">{titleOf(chat.summary(id))}</bdi>
       )}
-    </section>
+    </div>
+  );
+  return (
+    <Panel kind="thread" heading={heading} failed={failed} onClose={onClose}>
+      {thread && <Replies {...props} thread={thread} />}
+    </Panel>
   );
 }

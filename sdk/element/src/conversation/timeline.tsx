@@ -96,6 +96,7 @@ export function Timeline({ source, children, ...props }: Props) {
   const { messages, loaded, hasOlder, unread } = source;
   const place = usePlace(id, source);
   const { shown, failure = source.error, start, hasNewest } = place;
+  const isNotes = !!chat.summary(id).notesOf;
   useSending(source.sent, place.toNewest);
   return (
     <MessageList
@@ -119,8 +120,8 @@ export function Timeline({ source, children, ...props }: Props) {
           )}
           {(messages.length === 0 ? !!failure || (loaded && !hasOlder) : !!source.error) && (
             <div class="empty">
-              <Icon name={failure ? 'alert' : 'chat'} />
-              <p>{failure ? failureText(t, failure) : t('noMessages')}</p>
+              <Icon name={failure ? 'alert' : isNotes ? 'note' : 'chat'} />
+              <p>{failure ? failureText(t, failure) : t(isNotes ? 'noNotes' : 'noMessages')}</p>
             </div>
           )}
         </>

@@ -3,6 +3,8 @@ import { type Chat, ChatError, type ChatId, clearStorage, type Status } from '@j
 
 import { connect } from '../frame/connection';
 import type { ChatElement } from '../frame/element';
+import { labelsOf } from '../frame/settings';
+import { tabsOf } from '../frame/tabs';
 import { DevicePush } from './device_push';
 import type { FromPage } from './from_page';
 import { forgetLastUser, replaceLastUser } from './last_user';
@@ -95,12 +97,16 @@ export class EmbedPage {
       person,
       group,
       labels,
+      tabs: start.tabs,
       theme,
       without,
       formatting,
       texts,
       hidden: false,
     });
+    // An app has no console. The chat works without the tabs.
+    const { mistake } = tabsOf(element.tabs, labelsOf(element));
+    if (mistake) this.reject(mistake);
     element.lang = lang || navigator.language;
     translatePage(element.lang, texts);
     if (login?.uid === uid && login.deviceFlag === deviceFlag && login.chat.status !== 'other_user')

@@ -33,6 +33,8 @@ export interface Start {
   person: string;
   group: string;
   labels: string;
+  /** An array, or its JSON. The element checks it. */
+  tabs?: unknown;
   lang: string;
   theme: string;
   without: string;
@@ -93,6 +95,7 @@ function startIn(x: Fields): FromApp {
     person: textOf(x.person),
     group: textOf(x.group),
     labels: labels.join(' '),
+    ...(x.tabs !== undefined && { tabs: x.tabs }),
     lang: textOf(x.lang),
     theme: textOf(x.theme),
     without: textOf(x.without),

@@ -38,7 +38,8 @@ function Announcement({ message: x }: { message: ChatMessage }) {
     const words = x.stream
       ? oneLine(code?.withoutMarkdown(x.text, isCut(x)) ?? x.text, answerLengthMax)
       : (hostText ?? previewOf(t, x));
-    return `${nameOf(session, x.from)}: ${words}${note ? ` (${t(note)})` : ''}`;
+    const place = session.chat.summary(x.chat).notesOf ? `${t('note')}, ` : '';
+    return `${place}${nameOf(session, x.from)}: ${words}${note ? ` (${t(note)})` : ''}`;
     // eslint-disable-next-line react-hooks/exhaustive-deps -- The screen reader must say a message only once.
   }, [x, isReady]);
   return <>{text}</>;

@@ -5,6 +5,7 @@ import styles from 'jindou-styles';
 import { render } from 'preact';
 
 import { noteSpot } from '../conversation/opening';
+import { ownUnread } from '../conversation/source';
 import { findPartsAlsoAt, retryDownloads } from '../lazy';
 import { Store } from '../store';
 import { translator } from '../text/language';
@@ -15,21 +16,21 @@ import { connectHost, hasEnded } from './connection';
 import type { Details, JindouChatElement } from './host';
 import { smallScreen } from './launcher';
 import { ignoredChoice, mistakeIn, mistakePrinter, urlsIn, wordsIn } from './mistakes';
+import { keyOf, Navigation } from './navigation';
 import { startPush } from './notifications';
 import { adaptToDialogs } from './page_dialogs';
 import { PopupMemory } from './popup_memory';
 import { ElementWithProperties } from './properties';
-import type { Place, Route, Session, State } from './session';
+import type { Place, Session, State } from './session';
 import { labelMistake, labelsOf, trimming, unreadOf } from './settings';
 import { stateOf } from './state';
+import { tabsOf } from './tabs';
 
 /** A constructed sheet needs no exception in a Content-Security-Policy. */
 let sheet: CSSStyleSheet | undefined;
 
 /** A framework can set an attribute or `getToken` a moment after it has mounted the element. */
 const setupWaitMs = 2000;
-
-const keyOf = (chat?: ChatId) => chat && chatKey(chat);
 
 export class ChatElement extends ElementWithProperties implements JindouChatElement {
   readonly #place: Place;
@@ -40,8 +41,10 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   #former?: { chat: Chat; source: unknown };
   #setupTimer?: ReturnType<typeof setTimeout>;
   readonly #printMistake = mistakePrinter();
-  /** The only chat that is shown, if there is no list. */
-  #only?: ChatId;
+  readonly #navigation = new Navigation(
+    () => this.#state?.chat,
+    (chat) => this.#emit('open', { chat }),
+  );
   #t = translator('en');
   /** Is false until the first language has arrived, so that no English is seen before it. */
   #hasTexts = false;
@@ -70,7 +73,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     const root = this.attachShadow({ mode: 'open' });
     if (!sheet) (sheet = new CSSStyleSheet()).replaceSync(styles);
     root.adoptedStyleSheets = [sheet];
-    const route = new Store<Route>({});
+    const { route } = this.#navigation;
     const layers: Place['layers'] = new Store<readonly (() => void)[]>([]);
     for (const x of [route, layers]) x.subscribe(this.#reportSoon);
     const pageHasNoFocus = () => [null, document.body].includes(document.activeElement as never);
@@ -78,7 +81,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       root,
       route,
       layers,
-      openChat: (chat, at) => this.#open(chat, at),
+      openChat: (chat, at) => this.#navigation.open(chat, at),
       restart: () => this.reconnect(),
       mayFocus: () =>
         !!root.activeElement ||
@@ -216,7 +219,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
         ...this.#place,
         ...trimming(this, this.#state, this.#t, this.#printMistake),
         t: this.#t,
-        single: !!this.#only,
+        single: !!this.#navigation.only,
         active: this.#isFolded() ? false : this.active,
         renderMessage: this.renderMessage,
         chatStatus: this.chatStatus,
@@ -247,7 +250,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       void this.#state.chat.close();
       this.#former = { chat: this.#state.chat, source: before };
       this.#state = undefined;
-      this.#open(undefined);
+      this.#navigation.open(undefined);
     }
     const urls = urlsIn(this.server.trim());
     const connection =
@@ -279,6 +282,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     const mistake =
       this.isConnected &&
       (labelMistake(labelsOf(this)) ??
+        tabsOf(this.tabs, labelsOf(this)).mistake ??
         ignoredChoice(this.without, this.lostProperty()) ??
         (needsSource && mistakeIn(this.server.trim(), this.tokenUrl, this.getToken)));
     clearTimeout(this.#setupTimer);
@@ -291,32 +295,25 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
 
   #followChat(): void {
     const only = this.#wantedChat();
-    if (keyOf(only) === keyOf(this.#only)) return;
-    this.#only = only;
+    if (keyOf(only) === keyOf(this.#navigation.only)) return;
+    this.#navigation.only = only;
     this.#uncover();
-    this.#open(only);
-  }
-
-  #open(chat?: ChatId, at?: number): void {
-    const { route } = this.#place;
-    const before = route.value.chat;
-    const next = this.#only ?? chat;
-    if (keyOf(next) !== keyOf(chat) && keyOf(next) === keyOf(before)) return;
-    route.set({ chat: next, at });
-    if (keyOf(next) !== keyOf(before)) this.#emit('open', { chat: next });
+    // A notification can have opened its notes already.
+    if (!only || keyOf(only) !== keyOf(this.#place.route.value.chat)) this.#navigation.open(only);
   }
 
   /** Opens a chat for the host page or a notification, unless the element cannot show it. */
-  #show(chat?: ChatId): void {
-    if (keyOf(this.#wantedChat() ?? chat) === keyOf(chat)) {
+  #show(chat?: ChatId, at?: number): void {
+    const shown = this.#navigation.routeTo(chat).chat;
+    if (keyOf(this.#wantedChat() ?? shown) === keyOf(shown)) {
       if (this.popup && chat) this.expanded = true;
       this.#uncover();
       const client = this.#state?.chat;
       // New messages come before the place at which the user has left the chat.
-      if (chat && client && (client.status !== 'online' || client.summary(chat).unread > 0))
+      if (chat && client && (client.status !== 'online' || ownUnread(client.summary(chat)) > 0))
         noteSpot(client, chatKey(chat));
     }
-    this.#open(chat);
+    this.#navigation.open(chat, at);
   }
 
   /** Closes what would stay over the next chat. Panels and pickers follow the route themselves. */
@@ -341,15 +338,15 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     const { search } = this.#state;
     const { text, within } = search.value;
     const endSearch = () => search.set({ text: '' });
-    if (text && !within && !this.#only) views.push(endSearch);
-    if (route.value.chat && !this.#only) views.push(() => this.#open());
+    if (text && !within && !this.#navigation.only) views.push(endSearch);
+    if (route.value.chat && !this.#navigation.only) views.push(() => this.#navigation.open());
     if (within) views.push(endSearch);
     return [...views, ...layers.value];
   }
 
   #unread(): number {
     const session = this.#session();
-    return session && !hasEnded(session.chat) ? unreadOf(session, this.#only) : 0;
+    return session && !hasEnded(session.chat) ? unreadOf(session, this.#navigation.only) : 0;
   }
 
   /** On a phone, the pop-up would cover the page to which the user has gone. */
@@ -358,16 +355,19 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     const chat = this.#state?.chat;
     const isKnown = chat?.uid && !hasEnded(chat) && !smallScreen().matches;
     const earlier = this.#memory.follow(
-      isKnown ? JSON.stringify([this.server, chat.uid, keyOf(this.#only)]) : undefined,
+      isKnown ? JSON.stringify([this.server, chat.uid, keyOf(this.#navigation.only)]) : undefined,
       this.expanded ? { chat: this.#place.route.value.chat } : undefined,
     );
     if (!earlier) return;
     this.expanded = true;
-    this.#open(earlier.chat);
+    this.#navigation.open(earlier.chat);
   }
 
   #report(): void {
     const chat = this.#state?.chat;
+    const notes = this.#navigation.lateNotes();
+    if (notes) this.#show(notes.chat, notes.at);
+    const isSettled = this.#navigation.report();
     this.#rememberPopup();
     // Back must lead to the previous page, until the user has used a pop-up that opened by itself.
     const hasEntries = this.backButton && (this.#wasUsed || !this.#memory.hasOpened);
@@ -378,7 +378,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       if (this.#emitChange('unread', { count: this.#unread() }) && this.popup) this.changed();
     }
     this.#emitChange('toggle', { expanded: this.popup && this.expanded });
-    this.#emitChange('navigate', { canGoBack: this.#views().length > 0 });
+    if (isSettled) this.#emitChange('navigate', { canGoBack: this.#views().length > 0 });
   }
 
   #emitChange<T extends keyof Details>(name: T, detail: Details[T]): boolean {

@@ -49,6 +49,12 @@ export interface FoundPerson {
   name?: string;
 }
 
+/** A tab above the list. It shows the groups that have all of its labels, or else all chats. */
+export interface Tab {
+  title: string;
+  labels?: readonly string[];
+}
+
 /** An item that the product adds to a menu. If `run` fails, the user sees an error. */
 export interface HostAction {
   label: string;
@@ -130,6 +136,8 @@ export interface Attributes {
   group: string;
   /** Lists, searches and counts only the groups that have all these labels, separated by spaces. */
   labels: string;
+  /** Up to eight tabs, with their numbers of chats. The attribute has them as JSON. */
+  tabs: string | readonly Tab[];
   theme: 'light' | 'dark' | '';
   /** The service worker for Web Push. */
   pushWorker: string;
@@ -170,8 +178,11 @@ export interface JindouChatElement extends HTMLElement, Attributes, Properties {
   readonly unread: number;
   /** Is true if `back()` has something to close. */
   readonly canGoBack: boolean;
-  /** Opens a chat of the inbox, and the pop-up. Without `chat`, it returns to the list. */
-  open(chat?: ChatId): void;
+  /**
+   * Opens a chat of the inbox, and the pop-up. Without `chat`, it returns to the list.
+   * `notes`, or the id of notes, opens a ticket with its notes.
+   */
+  open(chat?: ChatId & { notes?: boolean }): void;
   /** Closes the topmost view. Returns false if none is open. */
   back(): boolean;
   /**

@@ -30,6 +30,7 @@ const texts = [
   'person',
   'group',
   'labels',
+  'tabs',
   'theme',
   'pushWorker',
   'pushPage',
@@ -65,6 +66,8 @@ export abstract class ElementWithProperties extends Base {
         },
         set(value?: string | string[] | null) {
           if (value === undefined || value === null) this.removeAttribute(attributeOf(name));
+          else if (name === 'tabs' && typeof value !== 'string')
+            this.setAttribute(name, JSON.stringify(value));
           // A label can have a comma, so a list must not become a text with commas.
           else this.setAttribute(attributeOf(name), [value].flat().join(' '));
         },

@@ -10,13 +10,15 @@ import type { Store } from '../store';
 import type { FoundNames } from '../text/found_names';
 import type { Translate } from '../text/language';
 import type { Connection } from './connection';
-import type { Feature, Hooks } from './host';
+import type { Feature, Hooks, Tab } from './host';
 
 /** The place in the element. */
 export interface Route {
   chat?: ChatId;
   /** The sequence number of a message to show. */
   at?: number;
+  /** Opens the notes of the chat, at this place. */
+  notes?: Route;
 }
 
 /** What the host page has chosen. It can change while the connection stays. */
@@ -38,6 +40,8 @@ export interface Settings extends Omit<Hooks, 'chatTitle' | 'chatFilter' | 'mess
   hasOwnTitles: boolean;
   /** The list, the search and the count have only the groups with all of these. */
   labels: readonly string[];
+  /** Each has the `labels` too, and limits only the list. */
+  tabs: readonly Required<Tab>[];
   /** Is true if the host page filters the chats. It may need their profiles for that. */
   hasOwnFilter: boolean;
   /** Is false for a chat that the host page keeps out of the list. */
@@ -67,6 +71,8 @@ export interface State extends Connection, Dialogs, Toasts {
   search: Store<{ text: string; within?: ChatId }>;
   /** Which chats the list shows. */
   filter: Store<ChatFilter>;
+  /** The index of the chosen tab. */
+  tab: Store<number>;
   /** The group whose members are on the screen. */
   shownGroup: Store<ChatId | undefined>;
   foundNames: FoundNames;

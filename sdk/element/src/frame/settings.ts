@@ -1,15 +1,17 @@
 // Turns the choices of the host page into the settings of a session.
 import { type ChatId, type ChatMessage, type ChatSummary, checkedLabels } from '@jindou/client';
 
+import { onlyObserves } from '../conversation/source';
 import type { Translate } from '../text/language';
 import { oneLine } from '../text/plain';
 import type { Attributes, Feature, Hooks } from './host';
 import { wordsIn } from './mistakes';
 import type { Session, State } from './session';
+import { tabsOf } from './tabs';
 
 type LabelChoices = Pick<Attributes, 'labels' | 'person' | 'group'>;
 
-type Choices = Hooks & LabelChoices & Pick<Attributes, 'without' | 'formatting'>;
+type Choices = Hooks & LabelChoices & Pick<Attributes, 'without' | 'formatting' | 'tabs'>;
 
 type Asked = 'chatTitle' | 'chatFilter' | 'messageText';
 
@@ -45,6 +47,7 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
   return {
     has,
     labels,
+    tabs: tabsOf(host.tabs, labels).tabs,
     hasOwnTitles: !!host.chatTitle,
     hasOwnFilter: !!host.chatFilter,
     formats: host.formatting && has('formatting'),
@@ -73,7 +76,8 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
 export function unreadOf(session: Session, only?: ChatId): number {
   const { chat, labels, hasOwnFilter, isListed } = session;
   const one = only && chat.summary(only);
-  if (one) return one.observer ? 0 : Math.max(one.unread, Number(one.markedUnread));
+  if (one && onlyObserves(one)) return one.notes?.unread ?? 0;
+  if (one) return Math.max(one.unread, Number(one.markedUnread));
   if (!hasOwnFilter) return chat.unread({ labels });
   return chat.chats({ labels }).reduce((sum, x) => sum + (isListed(x) ? x.badge : 0), 0);
 }

@@ -6,7 +6,7 @@ import { Attention } from '../conversation/attention';
 import { isCovered } from '../conversation/cover';
 import { useChanges, useStore } from '../store';
 import { isSystemLine } from '../text/system_lines';
-import { useNews } from './news';
+import { isMuted, useNews } from './news';
 import { useSession } from './session';
 
 /** Many messages at once make one sound. */
@@ -57,37 +57,44 @@ async function unlessRead(lock: string, reader: number, play: () => void) {
 const readingLock = (uid: string, id: ChatId) => `jindou reading ${uid} ${chatKey(id)}\n`;
 
 /**
- * Returns a function that says whether the user is looking at the open chat. A lock says that to
- * the other tabs in advance, because they can get a message first.
+ * Returns a function that says whether the user is looking at the open chat, or at its notes. Locks
+ * say that to the other tabs in advance, because they can get a message first.
  */
-function useLooking(reader: number): () => boolean {
+function useLooking(reader: number): (id: ChatId) => boolean {
   const { chat, root, route, layers, search, active } = useSession();
   const [, render] = useState({});
   const [attention] = useState(() => new Attention(() => render({})));
-  const [lock, setLock] = useState<string>();
+  /** The names of the locks, as JSON. */
+  const [names, setNames] = useState('[]');
   const open = useStore(route).chat;
   useChanges(chat);
   useChanges(layers);
   useChanges(search);
-  const isLooking = () =>
+  const listsOf = (id: ChatId) =>
+    open && chatKey(open) === chatKey(id) ? '.timeline:not(.notes *)' : '.notes .timeline';
+  const isLooking = (id: ChatId) =>
     active !== false &&
     attention.isPresent(!!active) &&
-    [...root.querySelectorAll('.timeline')].some((x) => !isCovered(x));
+    [...root.querySelectorAll(listsOf(id))].some((x) => !isCovered(x));
   // eslint-disable-next-line react-hooks/exhaustive-deps -- It measures the page after each render.
-  useEffect(() => setLock(open && isLooking() ? readingLock(chat.uid, open) + reader : undefined));
+  useEffect(() => {
+    const ids = open ? [open, chat.summary(open).notes?.chat ?? []].flat() : [];
+    setNames(JSON.stringify(ids.filter(isLooking).map((x) => readingLock(chat.uid, x) + reader)));
+  });
   useEffect(() => () => attention.stop(), [attention]);
   useEffect(() => {
-    if (!lock) return undefined;
+    if (names === '[]') return undefined;
     const ended = new AbortController();
     const { signal } = ended;
     const held = new Promise((done) => (signal.onabort = done));
-    locks()
-      ?.request(lock, { mode: 'shared' }, () => held)
-      .catch(() => undefined);
+    for (const name of JSON.parse(names) as string[])
+      locks()
+        ?.request(name, { mode: 'shared' }, () => held)
+        .catch(() => undefined);
     for (const name of ['blur', 'visibilitychange'])
       addEventListener(name, () => render({}), { signal });
     return () => ended.abort();
-  }, [lock]);
+  }, [names]);
   return isLooking;
 }
 
@@ -113,7 +120,7 @@ export function Sound({ isOn }: { isOn: boolean }) {
   }, [state, isOn]);
   useNews((message, isOpen) => {
     const name = `${chat.uid} ${message.id}`;
-    if (isSystemLine(chat, message) || chat.summary(message.chat).mute) return;
+    if (isSystemLine(chat, message) || isMuted(chat, message.chat)) return;
     function play() {
       const { audio } = state;
       if (Date.now() - state.playedAt < soundPauseMs || audio?.state !== 'running') return;
@@ -121,7 +128,7 @@ export function Sound({ isOn }: { isOn: boolean }) {
       state.playedAt = Date.now();
       claim(name, () => chime(audio));
     }
-    if (isOpen && isLooking()) claim(name);
+    if (isOpen && isLooking(message.chat)) claim(name);
     else if (isOn) void unlessRead(readingLock(chat.uid, message.chat), reader, play);
   });
   return null;

@@ -25,6 +25,7 @@ export const stateOf = (connection: Connection): State => ({
   lacksLabels: labelWatch(connection.chat),
   search: new Store({ text: '' }),
   filter: new Store<ChatFilter>('inbox'),
+  tab: new Store(0),
   shownGroup: new Store<ChatId | undefined>(undefined),
   foundNames: new FoundNames(),
   playback: new Playback((x) => connection.chat.fileUrl(x)),

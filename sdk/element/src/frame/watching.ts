@@ -11,8 +11,9 @@ const peersMax = 100;
 
 export function useWatching(open?: ChatId) {
   const session = useSession();
-  const { chat, can, single, shownGroup, filter } = session;
+  const { chat, can, single, shownGroup, filter, tab } = session;
   useStore(filter);
+  useStore(tab);
   const group = useStore(shownGroup);
   useEffect(() => {
     if (!can.profiles) return;

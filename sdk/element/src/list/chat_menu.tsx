@@ -2,6 +2,7 @@
 import { type ChatId, chatKey, type ChatSummary } from '@jindou/client';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
+import { onlyObserves } from '../conversation/source';
 import { type Session, useSession } from '../frame/session';
 import { keepArrows } from '../frame/shortcuts';
 import { Dialog } from '../parts/dialog';
@@ -35,6 +36,10 @@ function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] {
   const takesMarks = chat.features().inboxMarks && (id.type !== 1 || summary.time > 0);
   const isUnread = summary.unread > 0 || summary.markedUnread;
   const change = (x: Parameters<typeof chat.changeSettings>[1]) => chat.changeSettings(id, x);
+  function markRead() {
+    chat.markRead(id);
+    if (summary.notes) chat.markRead(summary.notes.chat);
+  }
   function putAway(work: Promise<unknown>) {
     if (route.value.chat && chatKey(route.value.chat) === summary.key) openChat();
     attempt(work);
@@ -42,7 +47,7 @@ function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] {
   const marks: (Choice | false)[] = [
     has('mark-unread') &&
       (isUnread
-        ? { label: 'markRead', icon: 'check', run: () => chat.markRead(id) }
+        ? { label: 'markRead', icon: 'check', run: markRead }
         : {
             label: 'markUnread',
             icon: 'unread',
@@ -63,7 +68,7 @@ function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] {
       icon: 'pin',
       run: () => attempt(change({ pinned: !pinned })),
     },
-    !summary.observer && {
+    !onlyObserves(summary) && {
       label: mute ? 'unmute' : 'mute',
       icon: 'mute',
       run: () => attempt(change({ mute: !mute })),

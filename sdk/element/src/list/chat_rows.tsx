@@ -1,6 +1,7 @@
 import { type ChatId, chatKey, type ChatSummary } from '@jindou/client';
 
 import { writingBarrier } from '../conversation/rights';
+import { onlyObserves, ownUnread } from '../conversation/source';
 import { LineWords } from '../conversation/system_line';
 import { Badge, MentionBadge } from '../frame/launcher';
 import { useSession } from '../frame/session';
@@ -64,7 +65,8 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
   const { chat, t, has, route, filter, openChat, titleOf, chatStatus } = useSession();
   const status = useCustomContent('row', chatStatus, summary);
   const name = titleOf(summary);
-  const { chat: id, unread, mentions, mute, observer, pinned, time } = summary;
+  const { chat: id, notes, mentions, mute, observer, pinned, time } = summary;
+  const unread = ownUnread(summary);
   const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
   return (
     <button
@@ -81,9 +83,8 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
       />
       <span class="line">
         <bdi class="name">{name}</bdi>
-        {mute && (
-          <Icon name={observer ? 'eye' : 'mute'} label={t(observer ? 'observed' : 'muted')} />
-        )}
+        {observer && <Icon name="eye" label={t('observed')} />}
+        {mute && !onlyObserves(summary) && <Icon name="mute" label={t('muted')} />}
         {pinned && <Icon name="pin" label={t('pinned')} />}
         {summary.archived && has('archive') && filter.value !== 'archived' && (
           <Icon name="archive" label={t('archivedChat')} />
@@ -94,7 +95,17 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
         <Boundary of={summary} fallback={<span class="preview broken">{t('broken')}</span>}>
           <Preview summary={summary} isOpen={isOpen} />
         </Boundary>
-        {mentions.length > 0 && <MentionBadge t={t} />}
+        {mentions.length + (notes?.mentions.length ?? 0) > 0 && <MentionBadge t={t} />}
+        {!!notes?.unread && (
+          <span
+            class={chat.summary(notes.chat).mute ? 'badge of-notes quiet' : 'badge of-notes'}
+            part="badge"
+            role="img"
+            aria-label={t('unreadNotes', notes.unread)}>
+            <Icon name="note" />
+            {t.number(notes.unread)}
+          </span>
+        )}
         <Badge count={unread} quiet={mute} t={t} />
         {summary.markedUnread && unread === 0 && (
           <span

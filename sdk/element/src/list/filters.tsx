@@ -3,7 +3,7 @@ import { MentionBadge } from '../frame/launcher';
 import { useSession } from '../frame/session';
 import { keepArrows } from '../frame/shortcuts';
 import { useStore } from '../store';
-import { filterOf, offeredFilters } from './shown_chats';
+import { filterOf, listLabels, offeredFilters } from './shown_chats';
 
 const titles = { inbox: 'allChats', unread: 'unreadChats', archived: 'archivedChats' } as const;
 
@@ -17,7 +17,7 @@ export function Filters() {
     return null;
   // A muted chat stays in the archive, whatever arrives.
   const hidesMention = chat
-    .chats({ filter: 'archived', labels })
+    .chats({ filter: 'archived', labels: listLabels(session) })
     .some((x) => x.mentions.length > 0 && isListed(x));
   return (
     <div

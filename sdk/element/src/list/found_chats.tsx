@@ -79,7 +79,7 @@ export function useFoundChats(text: string) {
           {t('moreResults')}
         </button>
       )}
-      {isSearching ? <Spinner /> : mustLoad && <MoreChats />}
+      {isSearching ? <Spinner /> : mustLoad && <MoreChats labels={labels} />}
     </>
   );
   return { foundIn, end };

@@ -1,4 +1,4 @@
-import type { ChatFilter } from '@jindou/client';
+import type { ChatSelection } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -6,8 +6,8 @@ import { useSession } from '../frame/session';
 const retryMs = 3000;
 
 /** Stands at the end of the list, and loads the next page of chats while it is in view. */
-export function MoreChats({ filter }: { filter?: ChatFilter }) {
-  const { chat, t, labels } = useSession();
+export function MoreChats({ filter, labels = [] }: ChatSelection) {
+  const { chat, t } = useSession();
   const mark = useRef<HTMLDivElement>(null);
   const [round, setRound] = useState(0);
   const online = chat.status === 'online';

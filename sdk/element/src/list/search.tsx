@@ -1,10 +1,12 @@
 import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 
+import { rowOf } from '../conversation/source';
 import { useSession } from '../frame/session';
 import { usePart } from '../lazy';
 import { Avatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
+import { Icon } from '../parts/icon';
 import { Spinner } from '../parts/spinner';
 import { excerptOf } from '../text/excerpts';
 import { failureText } from '../text/failures';
@@ -101,7 +103,7 @@ function useHits(words: string, within?: ChatId) {
   const { messages = [], total = 0, more = false, page = 0 } = found ?? {};
   const filters = hasOwnFilter && !within;
   const hits = messages.filter(
-    (x) => !isSystemLine(chat, x) && (!filters || isListed(chat.summary(x.chat))),
+    (x) => !isSystemLine(chat, x) && (!filters || isListed(rowOf(chat, x.chat))),
   );
   const isWaiting = isLoading || (filters && messages.some((x) => chat.isProfileLoading(x.chat)));
   const goesOn = !isWaiting && more && hits.length < goal.hits && page < goal.page;
@@ -138,7 +140,7 @@ function useTextOfHit(message: ChatMessage, words: string): string {
 function Hit({ message, words }: { message: ChatMessage; words: string }) {
   const session = useSession();
   const { chat, t, openChat, search, titleOf } = session;
-  const found = chat.summary(message.chat);
+  const found = rowOf(chat, message.chat);
   const summary = { ...found, name: titleOf(found) };
   const blocked = chat.isBlocked(message.from);
   const text = useTextOfHit(message, words);
@@ -148,9 +150,14 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
   }
   return (
     <button class="row hit" onClick={open}>
-      <Avatar id={message.chat.id} profile={summary} />
+      <Avatar id={found.chat.id} profile={summary} />
       <span class="line">
         <bdi class="name">{summary.name}</bdi>
+        {chat.summary(message.chat).notesOf && (
+          <span class="badge of-notes">
+            <Icon name="note" label={t('note')} />
+          </span>
+        )}
         <time>{shortTimeText(t, message.time)}</time>
       </span>
       <span class="preview">

@@ -18,9 +18,16 @@ export function filterOf(session: Session): ChatFilter | undefined {
   return chosen === 'inbox' && !has('archive') ? undefined : chosen;
 }
 
+export const tabOf = ({ tabs, tab }: Session): number => (tabs[tab.value] ? tab.value : 0);
+
+/** The labels of the list. The search and the unread count go beyond the chosen tab. */
+export const listLabels = (session: Session): readonly string[] =>
+  session.tabs[tabOf(session)]?.labels ?? session.labels;
+
 /** The open chat stays among the unread ones while the user reads it. */
 export function shownChats(session: Session): readonly ChatSummary[] {
-  const { chat, route, labels, isListed } = session;
+  const { chat, route, isListed } = session;
+  const labels = listLabels(session);
   const filter = filterOf(session);
   const shown = chat.chats({ filter, labels });
   if (filter !== 'unread' || !route.value.chat) return shown.filter(isListed);

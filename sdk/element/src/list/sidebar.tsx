@@ -10,17 +10,19 @@ import { isComposing, moveFocus } from '../frame/shortcuts';
 import { Avatar } from '../parts/avatar';
 import { IconButton } from '../parts/icon';
 import { Spinner } from '../parts/spinner';
-import { useStore } from '../store';
+import { useChanges, useStore } from '../store';
 import { ChatRows } from './chat_rows';
 import { Filters } from './filters';
 import { MoreChats } from './more_chats';
 import { SearchResults } from './search';
 import { SearchField } from './search_field';
-import { filterOf, shownChats } from './shown_chats';
+import { filterOf, listLabels, shownChats, tabOf } from './shown_chats';
+import { Tabs } from './tabs';
 
 function AllChats() {
   const session = useSession();
-  const { chat, t, dialog, labels, isListed, hasOwnFilter } = session;
+  const { chat, t, dialog, isListed, hasOwnFilter } = session;
+  const labels = listLabels(session);
   const lacksLabels = useStore(session.lacksLabels) && labels.length > 0;
   const filter = filterOf(session);
   const hasMore = chat.hasMoreChats({ filter, labels });
@@ -29,7 +31,7 @@ function AllChats() {
     return (
       <>
         <ChatRows chats={chats} />
-        {hasMore && <MoreChats filter={filter} />}
+        {hasMore && <MoreChats filter={filter} labels={labels} />}
       </>
     );
   if (chat.status !== 'online') return null;
@@ -76,11 +78,13 @@ function Account() {
 
 export function Sidebar() {
   const session = useSession();
-  const { chat, t, dialog, search, has, labels } = session;
+  const { chat, t, dialog, search, has, tabs } = session;
   const { privacy } = chat.features();
   const { text, within } = useStore(search);
   const filter = useStore(session.filter);
   const isSearching = !!text.trim() || !!within;
+  const hasTabs = tabs.length > 0 && !isSearching;
+  useChanges(session.tab);
   useLayoutEffect(() => () => search.set({ text: '' }), [search]);
   return (
     <nav
@@ -109,8 +113,16 @@ export function Sidebar() {
       </header>
       <slot class="bar" name="list-bar" />
       {has('search') && <SearchField />}
+      {hasTabs && <Tabs />}
       {!isSearching && <Filters />}
-      <div class="rows" key={[filter, ...labels].join(' ')}>
+      <div
+        class="rows"
+        key={[filter, ...listLabels(session)].join(' ')}
+        {...(hasTabs && {
+          id: 'rows',
+          role: 'tabpanel',
+          'aria-labelledby': `tab-${tabOf(session)}`,
+        })}>
         {isSearching ? <SearchResults /> : <AllChats />}
       </div>
       {has('account') && <Account />}

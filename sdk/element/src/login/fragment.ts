@@ -1,6 +1,6 @@
 // The user and the open chat are in the fragment of the URL, so links and the Back button work.
-import { type ChatId, person } from '@jindou/client';
-import { pushUser } from '@jindou/client/push';
+import { person } from '@jindou/client';
+import { type NotifiedChat, pushUser } from '@jindou/client/push';
 
 import { notifiedChat } from '../frame/notifications';
 import type { LoginRequest } from './plan';
@@ -9,16 +9,17 @@ import { urlOf } from './setup';
 export interface Fragment {
   /** Chooses among the logins of this browser, or fills in the login form. */
   user?: string;
-  chat?: ChatId;
+  chat?: NotifiedChat;
 }
 
 export function readFragment(): Fragment {
   const fields = new URLSearchParams(location.hash.slice(1));
   const [to, group] = [fields.get('to'), fields.get('group')];
   const type = Number(fields.get('type')) || 2;
+  const notes = fields.has('notes') && { notes: true };
   return {
     user: fields.get('user') ?? undefined,
-    chat: group ? { id: group, type } : to ? person(to) : notifiedChat(),
+    chat: group ? { id: group, type, ...notes } : to ? person(to) : notifiedChat(),
   };
 }
 
@@ -27,6 +28,7 @@ function textOf({ user, chat }: Fragment): string {
     ...(user !== undefined && { user }),
     ...(chat && { [chat.type === 1 ? 'to' : 'group']: chat.id }),
     ...(chat && chat.type > 2 && { type: String(chat.type) }),
+    ...(chat?.notes && { notes: '1' }),
   })}`;
 }
 

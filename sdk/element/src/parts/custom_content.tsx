@@ -32,7 +32,7 @@ function contentOf(result: Result, slot: string, host: Element): CustomContent {
  * shadow root, so that the styles of the host page apply. A hook that throws gets the default.
  */
 export function useCustomContent<T extends { key: string }>(
-  place: 'message' | 'thread' | 'row',
+  place: 'message' | 'thread' | 'note' | 'row',
   hook?: (subject: T, chat: Chat, options: RenderOptions) => Result,
   subject?: T,
 ): CustomContent | undefined {

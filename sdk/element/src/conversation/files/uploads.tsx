@@ -146,9 +146,14 @@ const uploadsOf = new WeakMap<Chat, Map<string, Uploads>>();
 
 /**
  * Also takes the files that the user pastes or drops. `offered` is false if files are off, and
- * `dragging` is true while the user holds files over the element. A thread has its own files.
+ * `dragging` is true while the user holds files over the element. A thread and notes have their
+ * own files.
  */
-export function useUploads(id: ChatId, thread?: string | number) {
+export function useUploads(
+  id: ChatId,
+  field: { current: HTMLElement | null },
+  thread?: string | number,
+) {
   const { chat, can, has, root, toast, showFailure } = useSession();
   const [dragging, setDragging] = useState(false);
   const all = uploadsOf.get(chat) ?? new Map<string, Uploads>();
@@ -167,8 +172,12 @@ export function useUploads(id: ChatId, thread?: string | number) {
       const isText = event.type === 'paste' && data?.types.includes('text/plain');
       if (!offered || isText || !data?.types.includes('Files')) return;
       event.preventDefault();
-      const isInThread = event.composedPath().some((x) => x === root.querySelector('.thread'));
-      const isOwn = isInThread === !!thread;
+      const isIn = (x?: Element | null) => !!x && event.composedPath().includes(x);
+      // While notes are open, only the field that the user has aimed at takes a file.
+      const isStrict = field.current?.closest('.thread') ?? root.querySelector('.notes');
+      const isOwn = isStrict
+        ? isIn(field.current?.closest('section'))
+        : !isIn(root.querySelector('.thread'));
       setDragging(isOwn && event.type === 'dragover');
       if (isOwn && event.type !== 'dragover') uploads.addTransfer(data);
     }

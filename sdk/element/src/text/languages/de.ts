@@ -166,6 +166,15 @@ export default {
   writeInThread: 'Im Thread antworten',
   rootMissing: 'Die erste Nachricht ist nicht verfügbar',
 
+  notes: 'Interne Notizen',
+  note: 'Interne Notiz',
+  notesHint: 'Nur das Team kann das lesen',
+  writeNote: 'Interne Notiz schreiben',
+  sendNote: 'Notiz hinzufügen',
+  noNotes: 'Noch keine Notizen',
+  unreadNotes: 'Ungelesene Notizen: {0}',
+  tabCounts: 'Chats: {0}, ungelesen: {1}',
+
   lineCreatedBy: '{0} hat die Gruppe erstellt',
   lineCreated: 'Die Gruppe wurde erstellt',
   lineRenamedBy: '{0} hat die Gruppe umbenannt',

@@ -186,6 +186,16 @@ export default {
   writeInThread: 'Reply in the thread',
   rootMissing: 'The first message is not available',
 
+  // The internal notes of a ticket, and the numbers of a tab
+  notes: 'Internal notes',
+  note: 'Internal note',
+  notesHint: 'Only the staff can read this',
+  writeNote: 'Write an internal note',
+  sendNote: 'Add the note',
+  noNotes: 'No notes yet',
+  unreadNotes: 'Unread notes: {0}',
+  tabCounts: 'Chats: {0}, unread: {1}',
+
   // System lines. {0} has made the change, and {1} are the users concerned.
   lineCreatedBy: '{0} created the group',
   lineCreated: 'The group was created',

@@ -165,6 +165,15 @@ export default {
   writeInThread: 'Responde en el hilo',
   rootMissing: 'El primer mensaje no está disponible',
 
+  notes: 'Notas internas',
+  note: 'Nota interna',
+  notesHint: 'Solo el equipo puede leer esto',
+  writeNote: 'Escribe una nota interna',
+  sendNote: 'Añadir la nota',
+  noNotes: 'Aún no hay notas',
+  unreadNotes: 'Notas sin leer: {0}',
+  tabCounts: 'Chats: {0}, no leídos: {1}',
+
   lineCreatedBy: '{0} creó el grupo',
   lineCreated: 'Se creó el grupo',
   lineRenamedBy: '{0} cambió el nombre del grupo',

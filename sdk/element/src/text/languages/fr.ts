@@ -166,6 +166,15 @@ export default {
   writeInThread: 'Répondre dans le fil',
   rootMissing: 'Le premier message n’est pas disponible',
 
+  notes: 'Notes internes',
+  note: 'Note interne',
+  notesHint: 'Seule l’équipe peut lire ceci',
+  writeNote: 'Écrire une note interne',
+  sendNote: 'Ajouter la note',
+  noNotes: 'Aucune note pour l’instant',
+  unreadNotes: 'Notes non lues\u00a0: {0}',
+  tabCounts: 'Discussions\u00a0: {0}, non lues\u00a0: {1}',
+
   lineCreatedBy: '{0} a créé le groupe',
   lineCreated: 'Le groupe a été créé',
   lineRenamedBy: '{0} a renommé le groupe',

@@ -163,6 +163,15 @@ export default {
   writeInThread: 'スレッドに返信',
   rootMissing: '最初のメッセージは表示できません',
 
+  notes: '内部メモ',
+  note: '内部メモ',
+  notesHint: 'スタッフだけが読めます',
+  writeNote: '内部メモを書く',
+  sendNote: 'メモを追加',
+  noNotes: 'メモはまだありません',
+  unreadNotes: '未読のメモ {0} 件',
+  tabCounts: 'チャット {0} 件、未読 {1} 件',
+
   lineCreatedBy: '{0}がグループを作成しました',
   lineCreated: 'グループが作成されました',
   lineRenamedBy: '{0}がグループ名を変更しました',

@@ -164,6 +164,15 @@ export default {
   writeInThread: '스레드에 답장',
   rootMissing: '첫 메시지를 볼 수 없습니다',
 
+  notes: '내부 메모',
+  note: '내부 메모',
+  notesHint: '직원만 읽을 수 있습니다',
+  writeNote: '내부 메모 작성',
+  sendNote: '메모 추가',
+  noNotes: '아직 메모가 없습니다',
+  unreadNotes: '읽지 않은 메모 {0}개',
+  tabCounts: '채팅 {0}개, 읽지 않음 {1}개',
+
   lineCreatedBy: '{0} 님이 그룹을 만들었습니다',
   lineCreated: '그룹이 만들어졌습니다',
   lineRenamedBy: '{0} 님이 그룹 이름을 변경했습니다',

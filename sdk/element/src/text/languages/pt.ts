@@ -163,6 +163,15 @@ export default {
   writeInThread: 'Responda no tópico',
   rootMissing: 'A primeira mensagem não está disponível',
 
+  notes: 'Notas internas',
+  note: 'Nota interna',
+  notesHint: 'Só a equipe pode ler isto',
+  writeNote: 'Escreva uma nota interna',
+  sendNote: 'Adicionar a nota',
+  noNotes: 'Ainda não há notas',
+  unreadNotes: 'Notas não lidas: {0}',
+  tabCounts: 'Conversas: {0}, não lidas: {1}',
+
   lineCreatedBy: '{0} criou o grupo',
   lineCreated: 'O grupo foi criado',
   lineRenamedBy: '{0} mudou o nome do grupo',

@@ -171,6 +171,15 @@ export default {
   writeInThread: '在话题中回复',
   rootMissing: '原消息不可用',
 
+  notes: '内部备注',
+  note: '内部备注',
+  notesHint: '仅工作人员可见',
+  writeNote: '写内部备注',
+  sendNote: '添加备注',
+  noNotes: '还没有备注',
+  unreadNotes: '{0} 条未读备注',
+  tabCounts: '{0} 个聊天，{1} 个未读',
+
   // System lines. {0} has made the change, and {1} are the users concerned.
   lineCreatedBy: '{0}创建了群聊',
   lineCreated: '群聊已创建',

@@ -163,6 +163,15 @@ export default {
   writeInThread: '在討論串中回覆',
   rootMissing: '無法顯示原始訊息',
 
+  notes: '內部備註',
+  note: '內部備註',
+  notesHint: '僅工作人員可見',
+  writeNote: '撰寫內部備註',
+  sendNote: '新增備註',
+  noNotes: '還沒有備註',
+  unreadNotes: '{0} 則未讀備註',
+  tabCounts: '{0} 個聊天，{1} 個未讀',
+
   lineCreatedBy: '{0}建立了群組',
   lineCreated: '群組已建立',
   lineRenamedBy: '{0}變更了群組名稱',

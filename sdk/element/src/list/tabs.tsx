@@ -1,0 +1,24 @@
+// The tabs above the list of chats.
+import { h } from 'preact';
+
+import { useDesk } from '../desk/use_desk';
+import { useSession } from '../frame/session';
+import { tabOf } from './shown_chats';
+
+export function Tabs() {
+  const session = useSession();
+  const { chat, t, tabs, tab, hasOwnFilter } = session;
+  const { code, failed } = useDesk(true);
+  // The node knows nothing of `chatFilter`, so its numbers would be too high.
+  const counts = hasOwnFilter ? undefined : chat.counts(tabs.map((x) => x.labels));
+  if (!code) return failed ? <p class="hint caption">{t('partFailed')}</p> : null;
+  const titles = tabs.map((x) => x.title);
+  return code.tabBar({
+    h,
+    t,
+    titles,
+    counts,
+    current: tabOf(session),
+    onChoice: (x) => tab.set(x),
+  });
+}
