@@ -15,7 +15,7 @@ namespace detail_flags = command::detail_flags;
 
 command::message_details press_details(const std::string& more,
                                        const std::string& number = "") {
-  const auto payload = R"({"type":1,"content":"","choice":"a",)"
+  const auto payload = R"({"type":1,"content":"L","choice":"a",)"
                        R"("reply":{"message_id":"7","message_seq":1)"
                        + more;
   command::append_message x;
@@ -46,17 +46,16 @@ TEST(message_details_test, finds_a_line_with_its_keys_in_any_order) {
 }
 
 TEST(message_details_test, reads_what_the_sender_of_a_press_saw) {
-  EXPECT_EQ(
-    press_details(
-      R"(,"payload":{"content":"Q"}},"content":"L","card_version":"3"})"),
-    (command::message_details{detail_flags::names_version, 3, quote_digest("L"),
-                              quote_digest("Q")}));
+  EXPECT_EQ(press_details(R"(,"payload":{"content":"Q"}},"card_version":"3"})"),
+            (command::message_details{detail_flags::names_version, 3,
+                                      quote_digest("L"), quote_digest("Q")}));
   EXPECT_EQ(press_details(R"(},"card_version":-1})").card_version, UINT32_MAX);
 }
 
 TEST(message_details_test, takes_the_version_from_the_number_of_an_old_client) {
   EXPECT_EQ(press_details("}}", "7-12-0123456abcdefg"),
-            (command::message_details{detail_flags::names_version, 12}));
+            (command::message_details{detail_flags::names_version, 12,
+                                      quote_digest("L")}));
   for (const auto* x : {"8-12-0123456abcdefg", "7-12-a", "7--0123456abcdefg"})
     EXPECT_EQ(press_details("}}", x).flags, 0) << x;
 }
