@@ -33,9 +33,8 @@ export class Desk {
   /** Returns the group of a buyer's ticket. Two users can have several, so it is not one-to-one. */
   async open(listing, buyer) {
     const group = `${listing.shop}:${listing.id}-${buyer}`;
-    const [agent] = staffOf(listing.shop);
     const found = await this.#chat.groups.get(group);
-    await this.#save(group, { listing: listing.id, buyer, agent, closed: false, ...found?.extra });
+    await this.#save(group, { listing: listing.id, buyer, closed: false, ...found?.extra });
     return group;
   }
 
@@ -83,10 +82,10 @@ export class Desk {
       { text: `€${offer.price}: ${isAccepted ? 'accepted' : 'declined'}`, buttons: [] });
   }
 
-  /** Changes `agent` or `closed` of a ticket. Returns false if the shop has no such ticket. */
+  /** Changes `agent` or `closed` of a ticket. Returns false if the shop has no such ticket or agent. */
   async change(shop, group, changes) {
     const old = await this.#ticketOf(shop, group);
-    if (!old)
+    if (!old || ('agent' in changes && !staffOf(shop).includes(changes.agent)))
       return false;
     const ticket = { ...old, ...changes };
     await this.#save(group, ticket);
@@ -95,32 +94,34 @@ export class Desk {
     return true;
   }
 
-  /** Erases the tickets and the staff of a shop. The buyers stay, because they have other shops. */
+  /** Erases the tickets, the notes and the staff of a shop. The buyers stay for the other shops. */
   async eraseShop(shop) {
     const { groups, users } = this.#chat;
-    // The users come first, because the node forgets a user who had nothing but these groups.
-    const uids = [];
-    for await (const uid of users.list(`${shop}:`))
-      uids.push(uid);
     for await (const group of groups.list(`${shop}:`))
       await groups.erase(group);
-    await Promise.all(uids.map((uid) => users.erase(uid)));
+    await Promise.all(staffOf(shop).map((uid) => users.erase(uid)));
   }
 
   async #ticketOf(shop, group) {
-    return group.startsWith(`${shop}:`) ? (await this.#chat.groups.get(group))?.extra : undefined;
+    const found = group.startsWith(`${shop}:`) && await this.#chat.groups.get(group);
+    return found && !found.notesOf && found.extra;
   }
 
   /** `extra` holds the ticket only because the example has no database. Each member can read it. */
   async #save(group, ticket) {
-    const { title, shop } = listingOf(ticket.listing);
+    const { listing, buyer, agent, closed } = ticket;
+    const { title, shop } = listingOf(listing);
+    const state = closed ? 'closed' : agent ? 'open' : 'waiting';
     await this.#chat.groups.set(group, {
-      name: `${title}: ${names.get(ticket.buyer)}`,
+      name: `${title}: ${names.get(buyer)}`,
       extra: ticket,
-      members: [ticket.buyer, ticket.agent],
+      members: agent ? [buyer, agent] : [buyer],
+      unread: Boolean(agent),
       observers: staffOf(shop),
-      labels: [ticket.closed ? 'closed' : 'open', `listing:${ticket.listing}`],
-      frozen: ticket.closed,
+      alertObservers: state === 'waiting',
+      notes: staffOf(shop),
+      labels: [state, `listing:${listing}`, `agent:${agent ?? 'none'}`],
+      frozen: closed,
     });
   }
 }

@@ -17,16 +17,27 @@ async function setUp(t) {
   return { chat, desk: new Desk(chat), rightOf };
 }
 
-it('lets the agent answer, and nobody write in a closed ticket', async (t) => {
-  const { desk, rightOf } = await setUp(t);
+it('alerts the staff and then only the agent, and lets nobody write in a closed ticket', async (t) => {
+  const { chat, desk, rightOf } = await setUp(t);
   const group = await desk.open(bike, 'alice');
   const rights = () => Promise.all(['alice', 'wheels:sam', 'wheels:kim'].map((x) => rightOf(x, group)));
-  assert.deepEqual(await rights(), ['allowed', 'allowed', 'observer']);
+  const badges = () => Promise.all(['wheels:sam', 'wheels:kim']
+    .map(async (uid) => (await chat.call('/conversation/unread', { uid })).chats));
+  await chat.send({ group, sender: 'alice', text: 'Is it available?' });
+  assert.deepEqual([await rights(), await badges()], [['allowed', 'observer', 'observer'], [1, 1]]);
 
-  assert.equal(await desk.change('lens', group, { agent: 'lens:joe' }), false);
+  // Sam has read the ticket, and still gets it unread.
+  await chat.call('/conversations/clearUnread', { uid: 'wheels:sam', channel_id: group, channel_type: 2 });
+  await desk.change('wheels', group, { agent: 'wheels:sam' });
+  assert.deepEqual([await rights(), await badges()], [['allowed', 'allowed', 'observer'], [1, 0]]);
+
+  const { notesGroup } = await chat.groups.get(group);
+  for (const [shop, id, agent] of [['lens', group, 'lens:joe'], ['wheels', group, 'bob'], ['wheels', notesGroup, 'wheels:kim']])
+    assert.equal(await desk.change(shop, id, { agent }), false);
   await desk.change('wheels', group, { agent: 'wheels:kim', closed: true });
   await desk.open(bike, 'alice');
-  assert.deepEqual(await rights(), ['frozen', 'observer', 'frozen']);
+  assert.deepEqual([await rights(), await badges()], [['frozen', 'observer', 'frozen'], [0, 1]]);
+  assert.equal(await rightOf('wheels:sam', notesGroup), 'allowed');
 });
 
 it('makes one order of an offer, and only for its buyer', async (t) => {
@@ -70,7 +81,9 @@ it('keeps the shops apart, and erases only the one that leaves', async (t) => {
     ['allowed', 'not_on_allow_list', 'not_on_allow_list']);
 
   const [gone, kept] = [await desk.order(bike, 'alice'), await desk.order(camera, 'alice')];
+  const { notesGroup } = await chat.groups.get(gone);
   await desk.eraseShop('wheels');
+  assert.equal(await chat.groups.get(notesGroup), undefined);
   assert.deepEqual([await chat.groups.get(gone), await rightOf('alice', kept)], [undefined, 'allowed']);
   assert.notEqual(await chat.users.erasureState('wheels:kim'), 'none');
 });

@@ -46,8 +46,8 @@ async function answerStaff(route, query, uid) {
   const group = query.get('group') ?? '';
   if (route === 'POST /api/offer')
     return await desk.offer(shop, group) ? [200, {}] : notFound;
-  const changes = new Map([['POST /api/take', { agent: uid }], ['POST /api/close', { closed: true }],
-    ['POST /api/reopen', { closed: false }]]).get(route);
+  const changes = new Map([['POST /api/assign', { agent: query.get('agent') }],
+    ['POST /api/close', { closed: true }], ['POST /api/reopen', { closed: false }]]).get(route);
   return changes && await desk.change(shop, group, changes) ? [200, {}] : notFound;
 }
 

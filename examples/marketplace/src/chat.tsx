@@ -14,6 +14,7 @@ interface ElementProps extends HTMLAttributes<HTMLElement> {
   'token-url': string;
   'group'?: string;
   'labels'?: string;
+  'tabs'?: readonly { title: string; labels: readonly string[] }[];
   'findPeople'?: (text: string) => readonly Person[];
   'renderMessage'?: (message: Message) => Node | undefined;
   'onjindou-unread'?: (event: CustomEvent<{ count: number }>) => void;
@@ -45,7 +46,7 @@ function renderMessage({ from, payload }: Message): Node | undefined {
 }
 
 /** Without `group` and `labels`, the element shows all chats of the user. */
-interface ChatProps extends Pick<ElementProps, 'server' | 'group' | 'labels' | 'findPeople'> {
+interface ChatProps extends Pick<ElementProps, 'server' | 'group' | 'labels' | 'tabs' | 'findPeople'> {
   readonly onUnread?: (count: number) => void;
   /** Gets the id of the open chat, if that is a group. */
   readonly onOpen?: (group?: string) => void;
