@@ -36,6 +36,8 @@ async function startMarketplace(t) {
   return { chat: node.chat, open };
 }
 
+const tabOf = (user, name) => user.page.getByRole('tab', { name });
+
 it('passes its own tests', async () => {
   const { stdout } = await promisify(execFile)('npm', ['test'],
     { cwd: example, env: { PATH: process.env.PATH, JINDOU_NODE: nodeProgram } }).catch((x) => assert.fail(x.stdout + x.stderr));
@@ -51,8 +53,10 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
 
   await listing.locator('textarea').fill('Hello! Is the bike still available?');
   await listing.locator('.send').click();
-  await sam.shows('output', '1 unread');
+  await tabOf(sam, 'Waiting Chats: 1, unread: 1').waitFor();
   await sam.openChat('City bike: Alice Liddell');
+  await sam.click('Take over');
+  await sam.page.locator('textarea:enabled').waitFor();
   await sam.say('Yes. You can pick it up on Saturday.');
   await becomes(texts, ['Hello! Is the bike still available?',
     'Yes. You can pick it up on Saturday.']);
@@ -79,17 +83,25 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   await alice.shows('.listing .conversation h2', 'Kick scooter');
   assert.deepEqual([await texts(), await listing.locator('.order').count()], [[], 0]);
 
-  // An observer filters the tickets, and takes one over. Closing it moves it to another list.
+  // An observer filters the tickets, writes a note, and takes the waiting one over.
   await chat.send({ group: 'wheels:scooter-alice', sender: 'alice', text: 'Does it fold?' });
   const kim = await open('?user=wheels:kim');
   const lists = (...names) => becomes(async () => (await kim.page.locator('.chats .row').allTextContents())
     .map((x) => /City bike|Kick scooter/.exec(x)?.[0]).sort(), names);
+  await lists('Kick scooter');
+  await tabOf(kim, 'All').click();
   await lists('City bike', 'Kick scooter');
   await kim.page.getByLabel('Listing', { exact: true }).selectOption('Kick scooter');
   await lists('Kick scooter');
   await kim.openChat('Kick scooter: Alice Liddell');
+  await kim.click('Internal notes');
+  await kim.page.fill('.notes textarea', 'We can go down to €50.');
+  await kim.click('Add the note');
+  await kim.shows('.notes [data-state=sent]', '€50');
   await kim.click('Take over');
-  await kim.say('Yes, it does.');
+  await tabOf(kim, 'Mine Chats: 1').click();
+  await kim.page.fill('.conversation textarea', 'Yes, it does.');
+  await kim.page.click('.conversation .send');
   await becomes(texts, ['Does it fold?', 'Yes, it does.']);
   await alice.shows('.listing .system-line', 'Kim Lee has taken over');
   await kim.click('Offer 10% off');
@@ -101,14 +113,19 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   await alice.lacks('.listing .card-buttons button', 'Decline');
   await alice.view('marketplace-offer');
   assert.equal((await fetch(new URL('/webhook?event=msg.notify', kim.page.url()), { method: 'POST', body: '[]' })).status, 401);
-  await kim.click('Close ticket');
+  assert.equal(await alice.page.locator('.notes-button').count(), 0);
+
+  // Handing a ticket over and closing it move it to other tabs.
+  await kim.click('Give to Sam Weller');
   await lists();
+  await becomes(async () => (await chat.call('/conversation/unread', { uid: 'wheels:sam', labels: ['listing:scooter'] })).chats, 1);
+  await kim.click('Close ticket');
   await listing.locator('textarea:enabled').waitFor({ state: 'detached' });
-  await kim.page.getByLabel('State', { exact: true }).selectOption('closed');
+  await tabOf(kim, 'Closed').click();
   await lists('Kick scooter');
 
   // Colleagues need no allow list.
-  await kim.page.getByLabel('State', { exact: true }).selectOption('All chats');
+  await tabOf(kim, 'All').click();
   await kim.page.getByLabel('Listing', { exact: true }).selectOption('All listings');
   await kim.click('New chat');
   await kim.page.getByLabel('Name or user ID').fill('sam');
