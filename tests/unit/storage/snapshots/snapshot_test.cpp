@@ -79,7 +79,6 @@ protected:
         keyed::silenced_member_row{group, "ben"},
         keyed::membership_row{group, "cat", 0, 1},
         keyed::acknowledged_row{"ben", group, 3, 4},
-        keyed::reaction_state_row{group, 1},
         keyed::reaction_row{group, 1, false, "ben", 1, "+", 1},
         keyed::reaction_feed_row{group, 1, 1, false, "ben"},
         keyed::reaction_count_row{group, 1, 1},
@@ -87,10 +86,9 @@ protected:
         keyed::mentioned_user_row{group, 1, "ben"},
         keyed::blocked_group_row{"cat", group}, keyed::privacy_row{"ben", true},
         keyed::new_contact_row{"ann", "ben", 1},
-        keyed::invitation_rule_row{"ben", true},
+        keyed::reaction_state_row{group, 1}, keyed::invitation_rule_row{"ben"},
         keyed::invitation_row{"ann", "ben", group, 1},
-        keyed::line_run_row{group, 1, 1}, keyed::pin_state_row{group, 1, 1},
-        keyed::pin_row{group, 1, 1, "ann"}, keyed::press_run_row{group, 1, 1},
+        keyed::pin_state_row{group, 1, 1}, keyed::pin_row{group, 1, 1, "ann"},
         keyed::kept_unread_row{group, "ben", 1}, keyed::erased_group_row{group},
         keyed::inbox_mark_row{"ben", group, 1, 1},
         keyed::draft_reply_row{"ben", group, 1},
@@ -107,13 +105,15 @@ protected:
   void add_ticket(const channel_key& group) {
     source.run(source.make(command::observers_add{group, {"dan"}}));
     source.run(source.make(command::labels_put{group, "open"}));
-    command::append_message x{.channel_type = group.type};
+    command::append_message x;
+    x.channel_type = group.type;
     x.channel_id = group.id;
     x.reply.parent_seq = source.run(source.make(x)).seq & UINT32_MAX;
     x.flags = command::append_flags::has_reply;
     const auto n = source.run(source.make(x)).seq;
     put(keyed::first_press_row{group, n, "ben"}, keyed::card_row{group, n},
         keyed::outdated_press_row{group, n, "ben"}, keyed::press_row{group, n},
+        keyed::line_run_row{group, n, n}, keyed::press_run_row{group, n, n},
         keyed::card_clue_row{group, n}, keyed::promotion_row{group, "ben", 1});
     source.run(source.make(command::members_assign{group, {"eve"}}));
   }
