@@ -107,15 +107,13 @@ result<applied> applying::run(byte_span rec) {
     return finish(x ? on(*x) : refuse(x.error()));
   }
   const auto x = decode_at_level(state_.mark(), head_, rec);
-  return finish(x ? run_command(*x) : refuse(x.error()));
-}
-
-result<void> applying::run_command(const command::any& x) {
-  if (const auto waits = names_group_in_erasure(state_, x); !waits || *waits)
-    return waits ? refuse(errc::group_erasing) : waits.error();
+  if (!x)
+    return finish(refuse(x.error()));
+  if (const auto waits = names_group_in_erasure(state_, *x); !waits || *waits)
+    return finish(waits ? refuse(errc::group_erasing) : waits.error());
   notes_rules notes{state_, head_, res_, *this};
-  if (auto ok = notes.prepare(x); !ok || res_.error != errc::none)
-    return ok;
+  if (auto ok = notes.prepare(*x); !ok || res_.error != errc::none)
+    return finish(ok);
   social_rules social{state_, head_, res_, *this};
   auto by_its_rules = [this, &social, &notes](const auto& cmd) {
     if constexpr (plain_rules::has<decltype(cmd)>)
@@ -133,9 +131,9 @@ result<void> applying::run_command(const command::any& x) {
     else
       return on(cmd);
   };
-  auto outcome = std::visit(by_its_rules, x);
+  auto outcome = std::visit(by_its_rules, *x);
   outcome = outcome ? social.review_roles() : outcome;
-  return outcome ? notes.follow(x) : outcome;
+  return finish(outcome ? notes.follow(*x) : outcome);
 }
 
 // -- the replica's own --------------------------------------------------------

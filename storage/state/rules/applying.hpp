@@ -34,7 +34,6 @@ private:
   // Each returns a fault of the store; what else goes wrong is in `res_`.
   using done = result<void>;
 
-  done run_command(const command::any& x);
   done on(const command::append_message& x);
   done on(const command::channel_put& x);
   done on(const command::channel_disband& x);

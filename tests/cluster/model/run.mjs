@@ -12,6 +12,7 @@ import { Driver } from './driver.mjs';
 import { groupDeck, GroupOperations } from './group_operations.mjs';
 import { InterruptedCalls } from './interrupted_calls.mjs';
 import { Channel, Model } from './model.mjs';
+import { TicketNotes } from './notes.mjs';
 import { deck, Operations } from './operations.mjs';
 import { markersIn, ownText } from './texts.mjs';
 import { compareThreads } from './threads.mjs';
@@ -94,6 +95,7 @@ export class Run {
     this.driver = new Driver(cluster, seed);
     this.abandoned = new AbandonedCalls(this);
     this.interrupted = new InterruptedCalls(this);
+    this.notes = new TicketNotes(this);
   }
 
   async restart(node) {
@@ -114,6 +116,7 @@ export class Run {
     for (const uid of ['ann', 'ben', 'cem'])
       await this.addUser(uid);
     await this.abandoned.setUp();
+    await this.notes.setUp();
   }
 
   /** Adds a user to the groups, and opens a chat with each earlier user. */
@@ -187,7 +190,7 @@ export class Run {
       }
     }));
     const start = this.done + dice.between(0.1, 0.6) * open.length * deck.length;
-    return this.withFailure(`round ${number}`, work, eventually(() =>
+    return this.withFailure(`round ${number}`, Promise.all([work, this.notes.round()]), eventually(() =>
       this.done >= start || this.driver.stopped, 'the operations', 120_000));
   }
 
@@ -224,7 +227,7 @@ export class Run {
     for (const from of [reader, uid].filter((x) => other.channel.readers.includes(x)))
       await other.postReply(from);
     const work = (async () => {
-      await Promise.all([this.eraseUser(uid), operations.erase()]);
+      await Promise.all([this.eraseUser(uid), operations.erase(), this.notes.erase()]);
       await operations.reuse(reader);
       this.cursors.set(group, [await this.cursorOf(group)]);
     })();
@@ -249,6 +252,7 @@ export class Run {
     for (const [channel, cursors] of this.cursors)
       cursors[1] = await this.cursorOf(channel);
     await this.abandoned.compare();
+    await this.notes.compare();
   }
 
   /** Checks that removed texts leave all files, and that nothing else does. */

@@ -4,6 +4,7 @@
 #include "actors/node_api/writes.hpp"
 #include "actors/sessions/presence/evictions.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/tables/feature_tables.hpp"
 #include "tests/support/call_runner.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
@@ -175,6 +176,33 @@ TEST_F(two_step_test, finishes_changes_of_the_observers) {
   finish();
   EXPECT_EQ(listed(), "ann0 ");
   EXPECT_EQ(all<storage::conversation_row>().size(), 1U);
+}
+
+TEST_F(two_step_test, finishes_changes_of_the_notes) {
+  const auto notes = notes_channel_of(team);
+  const auto having_notes = [&] {
+    std::string res;
+    for (const auto& x : all<storage::conversation_row>())
+      if (x.channel == notes)
+        res += x.uid + std::to_string(x.read_to) + ' ';
+    return res;
+  };
+  const auto after = [&](const attempt& call) {
+    interrupt(call);
+    finish();
+    return having_notes();
+  };
+  const std::string staff = R"("uids":["ann","cat","dan"])";
+  EXPECT_EQ(after(of_team("/channel/notes_set", staff)), "ann0 ");
+  send_to(notes);
+  EXPECT_EQ(after(add_cat), "ann0 cat1 ");
+  const std::string dan = R"("observers":["dan"])";
+  EXPECT_EQ(after(of_team("/channel/observer_add", dan)), "ann0 cat1 dan1 ");
+  EXPECT_EQ(after(of_team("/channel/observer_remove", dan)), "ann0 cat1 ");
+  EXPECT_EQ(after(remove_cat), "ann0 ");
+  EXPECT_EQ(after(of_team("/channel/notes_set", R"("uids":["cat"])")), "");
+  EXPECT_TRUE(add_cat());
+  EXPECT_EQ(having_notes(), "cat1 ");
 }
 
 TEST_F(two_step_test, finishes_changes_of_the_deny_list) {

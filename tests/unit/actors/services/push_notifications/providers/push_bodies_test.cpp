@@ -34,6 +34,13 @@ TEST(push_bodies_test, escapes_the_channel_in_the_link) {
     "https://a.example/?x#channel_id=a%26b%20%C3%A4&channel_type=2");
 }
 
+TEST(push_bodies_test, links_a_note_to_its_ticket) {
+  auto note = with_texts("T", "B");
+  note.data.emplace_back("notes_of", "t 1");
+  EXPECT_EQ(shown_in(web_push_text(note, "p"), "navigate"),
+            "p#channel_id=t%201&channel_type=2&notes=1");
+}
+
 TEST(push_bodies_test, cuts_the_body_between_characters) {
   for (const std::string part : {"a", "\"", "\x01", "\xf0\x9f\x98\x80"}) {
     const auto body = times(3'000, part);
