@@ -69,6 +69,8 @@ it('takes back the reading of an assigned chat, and reports the next one', async
   await read();
   assert.equal(await unreadAfter({ changes: ['members'] }), 1, 'it was unassigned in between');
   await read();
+  assert.equal(await unreadAfter({ changes: [], observer: 1, alerted: 1 }), 1, 'it was added as an observer');
+  await read();
 });
 
 it('keeps the counts current, also for chats that are not loaded', async (t) => {

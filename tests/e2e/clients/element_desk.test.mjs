@@ -166,6 +166,10 @@ test('a search, open() and a push lead to the ticket with its notes', async (t) 
   await page.locator('.row').click({ button: 'right' });
   await page.getByText('Mark as read').click();
   await becomes(() => page.evaluate('a.unread'), 0);
+
+  // An observer cannot mute the ticket, so the panel has its own button.
+  await pushed.click('Mute', '.notes');
+  await becomes(() => pushed.page.evaluate(`a.chat.summary(${id}).mute`), true);
   assert.deepEqual([...tab.problems, ...pushed.problems], []);
 });
 

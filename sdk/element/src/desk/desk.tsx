@@ -1,6 +1,7 @@
 /** @jsxRuntime classic */
 /** @jsx h */
 // The part with the views of a help desk. A part has no Preact, so each view gets `h`.
+/* eslint @typescript-eslint/no-unused-vars: ['error', { argsIgnorePattern: '^h$' }] */
 import type { ChatCount } from '@jindou/client';
 import type { FunctionComponent, h } from 'preact';
 
