@@ -87,6 +87,30 @@ describe('erasing groups', { concurrency: true }, () => {
     assert.match(JSON.stringify(await ask(node, 'recent actions')), /erase the group acme:ticket/);
   });
 
+  test('an erased user and an erased ticket leave nothing in its notes', async (t) => {
+    const node = await NodeProcess.startFor(t, ...quick);
+    const api = await Api.of(node);
+    const [leaver, member] = ['<secret-observer>', '<secret-member>'];
+    await api.ok('/channel', { ...ticket, subscribers: ['acme:ann', member] });
+    await api.ok('/channel/observer_add', { ...ticket, observers: [leaver] });
+    await api.ok('/channel/profile', { ...ticket, name: '<secret-name>' });
+    await api.ok('/channel/notes_set', { ...ticket, uids: ['acme:ann', member, leaver] });
+    const notes = group((await api.ok('/channel/get', { channels: [ticket] })).channels[0].notes_group);
+    await api.ok('/conversation/settings', { ...notes, uid: member, draft: '<secret-draft>' });
+    await say(api, notes, '<secret-text>');
+    await say(api, notes, '<secret-command>', { header: { sync_once: 1 } });
+    await say(api, notes, '<secret-own>', { from_uid: leaver });
+    assert.equal(secretsIn(node).length, 7);
+
+    await node.post('/user/erase', { uid: leaver });
+    await eventually(async () => (await api.ok('/user/erase_status', { uid: leaver })).state === 'done',
+      'the erasure', 60_000);
+    assert.deepEqual(secretsIn(node), ['command', 'draft', 'member', 'name', 'text'].map((x) => `<secret-${x}>`));
+    await api.ok('/channel/erase', ticket);
+    await reaches(api, ticket, 'done');
+    assert.deepEqual(secretsIn(node), []);
+  });
+
   test('an erased group leaves no note and no uid in any Raft group, and support does not find it', async (t) => {
     const node = await NodeProcess.startFor(t, '--retention.interval=100ms', '--storage.fold-age=1h', '--moderation.on', clientApiOn);
     const api = await Api.of(node);

@@ -6,8 +6,8 @@ import { after, before, it } from 'node:test';
 import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { say } from '../support/pushes.mjs';
-import { exportOf } from '../support/reminders.mjs';
+import { say, textPayload } from '../support/pushes.mjs';
+import { exportOf, reminderFor } from '../support/reminders.mjs';
 import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 
@@ -15,9 +15,11 @@ let node, back;
 
 before(async () => {
   back = await BackEnd.start({ after: () => {} });
+  back.answer = (x) => x.event === 'msg.veto' ? x.body.map(() => true) : 200;
   node = await NodeProcess.start(clientApiOn, '--cluster.groups=2', '--client-api.calls-per-second=0',
     '--client-api.history=since-join', '--search.on', '--moderation.on', '--storage.reserve-bytes=0', ...back.options,
-    '--webhook.focus-events=msg.notify,msg.offline,msg.push,msg.deleted,report.created');
+    '--webhook.focus-events=msg.notify,msg.offline,msg.push,msg.edited,msg.deleted,msg.unread,report.created',
+    '--webhook.unread-delay=1s', `--webhook.veto-addr=${back.url}`);
 });
 after(async () => {
   await node.discard();
@@ -134,6 +136,33 @@ it('names the ticket in webhooks and pushes', async () => {
   }
 });
 
+it('names the ticket in the veto, in an edit and in a reminder', async () => {
+  const { notes, mem, oli } = await ticket('later');
+  const device = await node.login(mem.uid);
+  assert.equal(await write(device, notes, 'draft'), 1);
+  const { message_id } = await say(node, mem.uid, notes, 'wrong');
+  await mem.ok('/message/update', { ...notes, message_id, payload: textPayload('right'), request_id: 'r',
+    expected_version: '0', expected_content_epoch: '0' });
+  const ticketsIn = (event) => back.taken(event).filter((x) => x.channel_id === notes.channel_id)
+    .map((x) => x.notes_of);
+  assert.deepEqual(ticketsIn('msg.veto'), ['later', 'later']);
+  assert.equal(await eventually(() => ticketsIn('msg.edited')[0], 'the edit'), 'later');
+  assert.deepEqual((await reminderFor(back, oli.uid)).chats.map((x) => [x.channel_id, x.notes_of]),
+    [[notes.channel_id, 'later']]);
+});
+
+it('imports messages only into notes that exist', async () => {
+  // The id is a stored format.
+  const notes = { channel_id: 'ticket____notes1147', channel_type: 2 };
+  const body = { channels: [{ ...notes,
+    messages: [{ message_seq: 1, message_id: '5', timestamp: 1, payload: textPayload('old') }] }] };
+  assert.match((await node.post('/import/messages', body)).body.msg, /^the id is reserved/);
+  const { cus, mem } = await ticket('ticket');
+  await node.must('/import/messages', body);
+  assert.deepEqual(await historyOf(mem, notes), ['old']);
+  assert.equal(await cus.outcome('/channel/messagesync', notes), '403 channel_not_accessible');
+});
+
 it('rejects other changes of the notes, and a wrong staff', async () => {
   const { g, notes, cus } = await ticket('reserved');
   const outcome = async (path, body) => {
@@ -163,6 +192,13 @@ it('erases the notes with their ticket', async () => {
   assert.equal(await write(device, notes, 'fresh'), 1);
   assert.deepEqual(await historyOf(mem, notes), ['fresh']);
   assert.deepEqual((await mem.ok('/message/search', { payload: { content: 'obsolete' } })).messages, []);
+});
+
+it('erases a group whose id leaves no room for notes', async () => {
+  const g = { channel_id: 'x'.repeat(1_017), channel_type: 2 };
+  await node.must('/channel/subscriber_add', { ...g, subscribers: ['ann'] });
+  await node.must('/channel/erase', g);
+  await eventually(async () => (await node.must('/channel/erase_status', g)).state !== 'hiding', 'a free id');
 });
 
 it('erases a user of the staff', async () => {
