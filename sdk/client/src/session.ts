@@ -258,6 +258,9 @@ export class Session implements Host {
     this.directory.met(message.from, message.chat);
     // Only the node knows whether this is a line of the back end, which need not be unread.
     if (hasStatus(message) && message.from && !this.account.features.lines) this.list.request();
+    // The SENDACK does not say whether a press is quiet, which leaves its chat in the archive.
+    if (sentHere && message.choice && this.list.of(message.chat).state.inbox.saved.archivedTo)
+      this.list.request();
     // A message with the flag syncOnce was passed on when it was pushed.
     if (message.flags.syncOnce || commandOf(message).kind === 'forged' || this.status === 'closed')
       return;

@@ -212,3 +212,48 @@ it('keeps nothing of notes that the user has lost', async (t) => {
   assert.deepEqual([chat.summary(group('t')).notes, ids(chat), chat.unread(), events, keys()],
     [undefined, ['t'], 0, ['removed'], []]);
 });
+
+for (const reloads of [false, true])
+  it(`drops the draft of deleted notes when they are lost${reloads ? ', also after a reload' : ''}`, async (t) => {
+    const node = deskOf(t);
+    addTicket(node, {}, { hidden: true });
+    const options = { keepChats: true, uid: 'me', storage: memory() };
+    let chat = await node.start(options);
+    chat.summary(group('t'));
+    await node.pass();
+    chat.setDraft(chat.summary(group('t')).notes.chat, 'secret draft');
+    node.routes['/conversation/settings'] = () => { throw new TypeError('no network'); };
+    await node.pass(3000);
+    const stored = () => [...options.storage.values.values()].join();
+    assert.match(stored(), /secret/);
+    if (reloads)
+      await Promise.all([chat.close(), node.pass(5000)]);
+    node.set('t', { notes_group: undefined });
+    node.remove('n');
+    if (reloads)
+      chat = await node.start(options);
+    await node.notify('conversationUpdate', 'n');
+    await node.pass(3000);
+    assert.doesNotMatch(stored(), /secret/);
+    assert.equal(chat.summary(group('t')).notes, undefined);
+  });
+
+it('counts again if a chat changes and changes back during the call', async (t) => {
+  const node = deskOf(t);
+  node.set('g', { labels: ['a'] });
+  const chat = await node.start();
+  const count = node.routes['/conversation/counts'];
+  let respond;
+  node.routes['/conversation/counts'] = () => new Promise((done) => { respond = done; });
+  chat.subscribe(() => chat.counts([['a']]));
+  chat.counts([['a']]);
+  await node.pass();
+  for (const labels of [['b'], ['a']]) {
+    node.set('g', { labels });
+    await node.notify('channelUpdate', 'g');
+  }
+  node.routes['/conversation/counts'] = count;
+  respond({ counts: [{ chats: 0, unread: 0 }] });
+  await node.pass(4000);
+  assert.equal(chat.counts([['a']])[0].chats, 1);
+});

@@ -279,10 +279,13 @@ it('counts a press in a large group only for the sender of the card', async (t) 
   await post({ ...team, from_uid: 'voter-a' }, card);
   await settleChats(node, chats);
   await voter.open(id);
+  await voter.changeSettings(id, { archived: true });
+  await settleChats(node, chats);
   press(voter, first(voter, id), 'yes');
   await becomes(() => other.heard.at(-1)?.choice, 'yes');
   await settleChats(node, chats);
-  assert.deepEqual([chats.map((x) => x.unread()), other.heard.at(-1).quiet], [[1, 1, 1], true]);
+  assert.equal(voter.summary(id).archived, true);
+  assert.deepEqual([chats.map((x) => x.summary(id).unread), other.heard.at(-1).quiet], [[1, 1, 1], true]);
   const late = await online(t, node.url, 'voter-d');
   await late.open(id);
   assert.deepEqual([late.unread(), late.timeline(id).messages.map((x) => x.quiet)], [1, [undefined, true]]);

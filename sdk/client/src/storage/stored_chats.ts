@@ -55,6 +55,9 @@ export class StoredChats {
     for (const x of saved.chats) {
       if (persistence.generations.accepts(x)) restoreChat(list.of(x.chat).state, x);
       else directory.forget(x.chat);
+      // Notes that the user has deleted are not in the copy.
+      const { notes } = list.of(x.chat).state.links;
+      if (notes) list.notes.link(x.chat.id, notes);
     }
     list.position = saved.position;
     // The cursor of an earlier version has passed marks, labels or notes that its copy lacks.

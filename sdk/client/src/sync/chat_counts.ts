@@ -13,6 +13,8 @@ interface Query {
   sets: (readonly string[])[];
   /** What the loaded chats were like when this query became due. */
   facts?: string;
+  /** Counts the changes of `facts`. During a call, they can change and then change back. */
+  round: number;
   counts?: ChatCount[];
 }
 
@@ -38,10 +40,10 @@ export class ChatCounts {
   constructor(api: ClientApi, host: Host) {
     this.job = new Job(host, pauseMs, async () => {
       for (const query of [...this.due]) {
-        const { facts, sets } = query;
+        const { round, sets } = query;
         const { counts, incomplete } = await api.call('/conversation/counts', { sets });
         query.counts = counts.map((x) => ({ ...x, incomplete: !!incomplete }));
-        if (query.facts === facts) this.due.delete(query);
+        if (query.round === round) this.due.delete(query);
       }
     });
   }
@@ -53,10 +55,11 @@ export class ChatCounts {
     const sets = given.map(checkedLabels);
     if (!chats || sets.length === 0) return chats && [];
     const key = JSON.stringify(sets);
-    const query = this.queries.get(key) ?? { sets };
+    const query = this.queries.get(key) ?? { sets, round: 0 };
     const facts = JSON.stringify([this.version, chats.map(factsOf).filter((x) => x)]);
     if (query.facts !== facts) {
       query.facts = facts;
+      query.round += 1;
       this.queries.set(key, query);
       this.due.add(query);
       this.job.request();

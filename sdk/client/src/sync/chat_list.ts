@@ -218,12 +218,14 @@ export class ChatList {
     const loader = this.find(chat);
     if (!loader) return;
     // A deleted chat can be open, and must be opened again after an erasure.
-    const wasShown = loader.state.listed || (why === 'erased' && loader.state.window.loaded);
+    // Deleted notes can have a draft, which must go when they are lost.
+    const { listed, links, window } = loader.state;
+    const wasShown = listed || (why === 'left' ? links.ticket : why === 'erased' && window.loaded);
     loader.state.unlist();
     this.drafted.delete(chatKey(chat));
     if (why !== 'deleted') {
       loader.stop();
-      delete this.notes.find(loader.state.links.ticket)?.links.notes;
+      delete this.notes.find(links.ticket)?.links.notes;
       const { state } = this.put(loader.state.afterLeaving());
       if (why === 'erased') Object.assign(state, { labels: [], generation: undefined });
       else if (this.observer.keepsUnsent)
