@@ -114,7 +114,9 @@ test('nothing crosses between the field for notes and the one for the customer',
   assert.deepEqual([await page.inputValue(customer), await page.locator('.conversation .message').count()], ['Dear Rita', 1]);
   await checkView(tab, 'desk-notes');
 
-  // The field for the customer goes and returns while the user writes a note.
+  // The field for the customer goes and returns while the user writes a note. It has a quote.
+  await page.locator('.conversation .message').press('r');
+  await becomes(focusIn(tab), 'Write a message');
   await page.fill(note, 'A secret');
   await settings(chat, { frozen: 1 });
   await tab.shows('.conversation .barrier', 'closed');
@@ -173,6 +175,36 @@ test('a search, open() and a push lead to the ticket with its notes', async (t) 
   assert.deepEqual([...tab.problems, ...pushed.problems], []);
 });
 
+test('the field for the customer takes no focus while the notes of a push load', async (t) => {
+  await ticket('f1', 'Fence', { members: ['kai'] });
+  const tab = await shop.open(t, 'kai', 'autofocus push-worker="/worker.js"');
+  const { page } = tab;
+  await tab.shows('.row', 'Fence');
+  let release;
+  const gate = new Promise((done) => { release = done; });
+  await page.route(/\/(channel\/get|conversation\/(sync|page))$/, (x) => gate.then(() => x.continue()));
+  await ticket('f2', 'Gate', { members: ['kai'] });
+  // The worker sends this after a click.
+  await page.evaluate(`navigator.serviceWorker.dispatchEvent(new MessageEvent('message',
+    { data: { jindouOpen: { uid: 'kai', chat: { id: 'f2', type: 2, notes: true } } } }))`);
+  await page.locator('.conversation textarea:enabled').waitFor();
+  await page.keyboard.type('secret');
+  assert.equal(await page.inputValue('.conversation textarea'), '');
+  release();
+  await becomes(focusIn(tab), 'Write an internal note');
+});
+
+test('notes that stay archived when their ticket returns have a quiet count', async (t) => {
+  const [chat, notes] = await ticket('a1', 'Attic', { members: ['lea', 'max'] });
+  await say('max', notes, 'Later');
+  const tab = await shop.open(t, 'lea');
+  await tab.shows('.row .of-notes:not(.quiet)', '1');
+  await tab.page.evaluate('a.chat.changeSettings({ id: "a1", type: 2 }, { archived: true })');
+  await say('rita', chat, 'Any news?');
+  await tab.shows('.row .of-notes.quiet', '1');
+  await becomes(() => tab.page.evaluate('a.unread'), 2);
+});
+
 test('a note rings and is announced as a note, unless its ticket is muted', async (t) => {
   const [chat, notes] = await ticket('m1', 'Garage', { members: ['ida', 'jon'] });
   await node.must('/conversation/settings', { ...chat, uid: 'ida', mute: 1 });
@@ -220,4 +252,24 @@ test('/embed has tabs and notes on a phone', async (t) => {
   await view.send({ type: 'back' });
   await view.next('unread', { count: 0 });
   assert.deepEqual(view.tab.problems, []);
+});
+
+test('in a closed service, the notes name and mention the staff of another tenant', async (t) => {
+  const closed = await ShopSite.start('--client-api.closed-on=true', '--client-api.tenant-separator=:');
+  t.after(() => closed.close());
+  const chat = await closed.group('acme:t1', 'rita');
+  const staff = ['acme:ann', 'ops:olaf'];
+  await closed.node.must('/channel/profile', { channel_id: 'ops:olaf', channel_type: 1, name: 'Olaf Berg' });
+  await closed.node.must('/channel/observer_add', { ...chat, observers: staff });
+  await closed.node.must('/channel/notes_set', { ...chat, uids: staff });
+  const { channels: [row] } = await closed.node.must('/channel/get', { channels: [chat] });
+  await closed.post('ops:olaf', { ...chat, channel_id: row.notes_group }, { type: 1, content: 'Call her' });
+  const tab = await closed.open(t, 'acme:ann', 'group="acme:t1"');
+  await tab.page.click('.notes-button');
+  await tab.shows('.notes .message', 'Olaf Berg');
+  await tab.page.locator('.notes textarea').pressSequentially('@Ola');
+  await becomes(textsOf(tab, '.notes .suggestions .name'), ['Olaf Berg']);
+  await tab.page.keyboard.type('\ndone\n');
+  await tab.shows('.notes [data-state=sent] .mention', 'Olaf Berg');
+  assert.deepEqual(tab.problems, []);
 });

@@ -113,9 +113,11 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
     const isElsewhere =
       (!focus.wasShown && !thread && !isNote && route.value.at) ||
       // The rest of a note must never end up in the field for the customer.
-      (!isNote && isOutside && root.querySelector('.notes')) ||
+      (!isNote && isOutside && root.querySelector('.notes, .awaits-panel')) ||
       (!opensChat && isOutside && root.activeElement?.matches(':not(.frame, .launcher)'));
-    focus.isDue = !!target || (hasKeyboard() && !isElsewhere && mayFocus());
+    // A reply that was chosen earlier is still the target when this field returns.
+    const isChosen = !!target && (isNote || !root.activeElement?.closest('.notes'));
+    focus.isDue = isChosen || (hasKeyboard() && !isElsewhere && mayFocus());
     focus.wasShown = true;
     // eslint-disable-next-line react-hooks/exhaustive-deps -- `opensChat` changes with the second render.
   }, [target, records, hasUser]);

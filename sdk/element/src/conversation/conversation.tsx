@@ -139,7 +139,10 @@ export function Conversation({ id }: { id: ChatId }) {
     closePanel(`${opener} .reply-count`, opener, '.message[tabindex="0"]');
   return (
     <>
-      <section class="conversation" part="conversation" aria-label={titleOf(summary)}>
+      <section
+        class={awaitsNotes ? 'conversation awaits-panel' : 'conversation'}
+        part="conversation"
+        aria-label={titleOf(summary)}>
         <header ref={header} part="header">
           {!single && (
             <IconButton icon="back" class="back" label={t('back')} onClick={() => openChat()} />

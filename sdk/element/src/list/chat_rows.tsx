@@ -98,7 +98,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
         {mentions.length + (notes?.mentions.length ?? 0) > 0 && <MentionBadge t={t} />}
         {!!notes?.unread && (
           <span
-            class={chat.summary(notes.chat).mute ? 'badge of-notes quiet' : 'badge of-notes'}
+            class={chat.summary(notes.chat).badge ? 'badge of-notes' : 'badge of-notes quiet'}
             part="badge"
             role="img"
             aria-label={t('unreadNotes', notes.unread)}>
