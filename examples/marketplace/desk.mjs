@@ -34,7 +34,8 @@ export class Desk {
   async open(listing, buyer) {
     const group = `${listing.shop}:${listing.id}-${buyer}`;
     const found = await this.#chat.groups.get(group);
-    await this.#save(group, { listing: listing.id, buyer, closed: false, ...found?.extra });
+    if (!found?.members.includes(buyer))
+      await this.#save(group, { listing: listing.id, buyer, closed: false });
     return group;
   }
 
@@ -66,6 +67,9 @@ export class Desk {
 
   /** Handles a message of the webhook, which can come more than once. */
   async receive(message) {
+    // A view of a listing makes a ticket too, so only its first message puts it into a tab.
+    if (message.group && message.seq === 1)
+      await this.change(shopOf(message.group), message.group, { asked: true });
     const choice = await this.#chat.choice(message);
     // The price comes from the stored card. The agent can press too, so `first` would be wrong.
     const offer = choice?.card.payload.offer;
@@ -82,7 +86,7 @@ export class Desk {
       { text: `€${offer.price}: ${isAccepted ? 'accepted' : 'declined'}`, buttons: [] });
   }
 
-  /** Changes `agent` or `closed` of a ticket. Returns false if the shop has no such ticket or agent. */
+  /** Changes fields of a ticket. Returns false if the shop has no such ticket or agent. */
   async change(shop, group, changes) {
     const old = await this.#ticketOf(shop, group);
     if (!old || ('agent' in changes && !staffOf(shop).includes(changes.agent)))
@@ -109,7 +113,7 @@ export class Desk {
 
   /** `extra` holds the ticket only because the example has no database. Each member can read it. */
   async #save(group, ticket) {
-    const { listing, buyer, agent, closed } = ticket;
+    const { listing, buyer, agent, asked, closed } = ticket;
     const { title, shop } = listingOf(listing);
     const state = closed ? 'closed' : agent ? 'open' : 'waiting';
     await this.#chat.groups.set(group, {
@@ -120,7 +124,7 @@ export class Desk {
       observers: staffOf(shop),
       alertObservers: state === 'waiting',
       notes: staffOf(shop),
-      labels: [state, `listing:${listing}`, `agent:${agent ?? 'none'}`],
+      labels: asked ? [state, `listing:${listing}`, `agent:${agent ?? 'none'}`] : [],
       frozen: closed,
     });
   }

@@ -28,7 +28,6 @@ declare module 'react' {
   }
 }
 
-const groupType = 2;
 const orderType = 1500;
 
 /** Draws an order. For every other message, the element uses its own view. */
@@ -46,14 +45,7 @@ function renderMessage({ from, payload }: Message): Node | undefined {
 }
 
 /** Without `group` and `labels`, the element shows all chats of the user. */
-interface ChatProps extends Pick<ElementProps, 'server' | 'group' | 'labels' | 'tabs' | 'findPeople'> {
-  readonly onUnread?: (count: number) => void;
-  /** Gets the id of the open chat, if that is a group. */
-  readonly onOpen?: (group?: string) => void;
-}
-
-export function Chat({ onUnread, onOpen, ...properties }: ChatProps): ReactElement {
+export function Chat(properties: Omit<ElementProps, 'token-url'>): ReactElement {
   return <jindou-chat {...properties} token-url={`/api/token?user=${encodeURIComponent(user)}`}
-    renderMessage={renderMessage} onjindou-unread={(event) => onUnread?.(event.detail.count)}
-    onjindou-open={({ detail: { chat } }) => onOpen?.(chat?.type === groupType ? chat.id : undefined)} />;
+    renderMessage={renderMessage} />;
 }

@@ -4,6 +4,7 @@ import { type ReactElement, useCallback, useState } from 'react';
 import { call, type Market, user } from './api';
 import { Chat } from './chat';
 
+const groupType = 2;
 const tabs = Object.entries({ Waiting: ['waiting'], Mine: ['open', `agent:${user}`], Closed: ['closed'], All: [] })
   .map(([title, labels]) => ({ title, labels }));
 
@@ -34,7 +35,8 @@ export function DeskPage({ market: { server, shop, listings, colleagues } }: { m
         {action('offer', 'Offer 10% off')}{action('close', 'Close ticket')}{action('reopen', 'Reopen')}
       </nav>
       {failure && <p role="alert">{failure.message}</p>}
-      <Chat server={server} tabs={tabs} labels={listing} findPeople={findPeople} onOpen={setGroup} />
+      <Chat server={server} tabs={tabs} labels={listing} findPeople={findPeople}
+        onjindou-open={({ detail: { chat } }) => setGroup(chat?.type === groupType ? chat.id : undefined)} />
       <button className="leave" onClick={leave}>Leave the marketplace</button>
     </main>
   );

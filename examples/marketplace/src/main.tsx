@@ -48,7 +48,7 @@ function BuyerPages({ market: { server, listings } }: { market: Market }): React
       {listing && <ListingPage key={listing.id} server={server} listing={listing} />}
       {/* The inbox stays in the page, so that it reports the unread count on every page. */}
       <div id="inbox-page" hidden={Boolean(listing)}>
-        <Chat server={server} onUnread={setUnread} />
+        <Chat server={server} onjindou-unread={(event) => setUnread(event.detail.count)} />
       </div>
     </main>
   );

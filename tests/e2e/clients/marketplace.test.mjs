@@ -84,8 +84,10 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   assert.deepEqual([await texts(), await listing.locator('.order').count()], [[], 0]);
 
   // An observer filters the tickets, writes a note, and takes the waiting one over.
-  await chat.send({ group: 'wheels:scooter-alice', sender: 'alice', text: 'Does it fold?' });
   const kim = await open('?user=wheels:kim');
+  await tabOf(kim, 'All Chats: 2').waitFor();
+  await tabOf(kim, 'Waiting Chats: 0').waitFor();
+  await chat.send({ group: 'wheels:scooter-alice', sender: 'alice', text: 'Does it fold?' });
   const lists = (...names) => becomes(async () => (await kim.page.locator('.chats .row').allTextContents())
     .map((x) => /City bike|Kick scooter/.exec(x)?.[0]).sort(), names);
   await lists('Kick scooter');
