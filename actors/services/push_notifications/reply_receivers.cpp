@@ -7,8 +7,6 @@
 
 namespace jindou::actors::device_push {
 
-namespace {
-
 void take_receivers(reply_receivers found, arrival& to) {
   if (found.is_quiet) {
     // The payload of a press can claim mentions too.
@@ -22,8 +20,6 @@ void take_receivers(reply_receivers found, arrival& to) {
     if (std::ranges::count(to.mentions, uid) == 0)
       to.mentions.push_back(std::move(uid));
 }
-
-} // namespace
 
 waiting<void> add_reply_receivers(node_call& call, std::span<arrival> all) {
   std::vector<arrival*> replies;

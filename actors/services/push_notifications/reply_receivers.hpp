@@ -2,10 +2,14 @@
 
 #include "actors/node_api/node_call.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
+#include "messages/threads/thread_queries.hpp"
 
 #include <span>
 
 namespace jindou::actors::device_push {
+
+/// Adds what the store has said about the reply of `to`.
+void take_receivers(reply_receivers found, arrival& to);
 
 /// Adds the author of each reply's root and the last writers of its thread to
 /// its `mentions`, and finds the quiet presses. If a read fails, the reply

@@ -21,7 +21,8 @@ waiting<std::string> cause_of_due_chat(const reminder_services& services,
     co_return reminder_time_cause;
   auto call = services.call();
   const check_terms terms{services.feeds.now_ms(),
-                          services.feeds.config->push.members_max};
+                          services.feeds.config->push.members_max,
+                          services.replies.get()};
   const auto found = co_await check_with_report(call, x, terms);
   if (!found)
     co_return reminder_time_cause;

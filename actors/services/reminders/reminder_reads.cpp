@@ -5,7 +5,6 @@
 #include "actors/node_api/unread.hpp"
 #include "actors/services/push_notifications/push_check.hpp"
 #include "actors/services/push_notifications/push_content.hpp"
-#include "actors/services/push_notifications/reply_receivers.hpp"
 #include "messages/log/state/stream_result.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/users/read_rule.hpp"
@@ -174,7 +173,7 @@ waiting<void> chat_checker::add_candidate(stored_message x,
           || !device_push::can_cause_push(of_.channel(), x.body)))
     co_return;
   auto found = device_push::arrival_of(of_.channel(), x);
-  co_await device_push::add_reply_receivers(call_, std::span(&found, 1));
+  co_await terms_.replies->complete(call_, found, terms_.now_ms);
   found.push.mentioned = std::ranges::count(found.mentions, uid_) != 0;
   if (noted != nullptr) {
     auto message = *found.push.message;

@@ -2,6 +2,7 @@
 
 #include "actors/node_api/node_call.hpp"
 #include "actors/services/reminders/chat_reminder.hpp"
+#include "actors/services/reminders/known_replies.hpp"
 #include "actors/services/reminders/reminder_body.hpp"
 
 namespace jindou::actors::reminders {
@@ -11,6 +12,8 @@ struct check_terms {
   std::int64_t now_ms = 0;
   /// The option `push.members-max`.
   std::size_t members_max = 0;
+  /// All checks of the service share them.
+  known_replies* replies = nullptr;
 };
 
 /// Applies the rules of push to the noted messages of a chat, and to its newest

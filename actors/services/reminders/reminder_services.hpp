@@ -2,8 +2,10 @@
 
 #include "actors/services/push_notifications/push_services.hpp"
 #include "actors/services/reminders/chat_reminder.hpp"
+#include "actors/services/reminders/known_replies.hpp"
 
 #include <atomic>
+#include <memory>
 
 namespace jindou::actors::reminders {
 
@@ -29,6 +31,7 @@ struct noted_range {
 /// Everything through which the reminders reach the node.
 struct reminder_services : device_push::push_services {
   std::shared_ptr<reminder_stats> totals;
+  std::shared_ptr<known_replies> replies = std::make_shared<known_replies>();
 
   reminder_time time() const {
     return {feeds.now_ms(), whole_ms(feeds.config->webhook.unread_delay)};

@@ -134,7 +134,8 @@ reminder_task::check(node_call& call, std::vector<chat_reminder> all) {
   std::vector<unread_chat> res;
   for (auto& x : all) {
     const check_terms terms{services_.feeds.now_ms(),
-                            services_.feeds.config->push.members_max};
+                            services_.feeds.config->push.members_max,
+                            services_.replies.get()};
     const auto read = x.request_id().empty() ? check_with_report : check_chat;
     if (auto found = co_await read(call, std::move(x), terms))
       res.push_back(*std::move(found));

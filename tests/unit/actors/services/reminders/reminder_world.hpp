@@ -69,6 +69,7 @@ protected:
   std::vector<json> attempts;
   std::size_t writes = 0;
   std::size_t queries = 0;
+  std::size_t reply_reads = 0;
   std::size_t failing_group_reads = 0;
   /// It runs once, before the next write of a row.
   std::function<void()> before_write;
@@ -169,6 +170,9 @@ private:
       answer(*page);
     } else if (const auto* events = std::get_if<fetch_streams>(x)) {
       events->answer->answer(std::vector(1, streams));
+    } else if (const auto* reply = std::get_if<fetch_reply_receivers>(x)) {
+      ++reply_reads;
+      reply->answer->answer(reply_receivers{{"writer"}});
     } else {
       feed_world::ask_applier(std::move(query));
     }
