@@ -4,6 +4,7 @@
 #include "storage/state/reads/readable_seqs.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace jindou::storage {
@@ -23,52 +24,62 @@ constexpr std::size_t revised_bytes_enough = 512 << 10;
 constexpr message_seq seqs_per_hint = 65'535;
 static_assert(log_hint(1) == log_hint(1 + seqs_per_hint));
 
-/// Collects the locations of the next messages in the log for the page request
-/// `x`, and advances the cursor `at` past them. Stops when the page is full or
-/// at the end of one position block (an index row that locates 64 log entries).
-/// It passes no entry after `last`, unless the block is damaged.
-result<void> pass_block(replica_store& of, log_cursor& at, log_page_request& x,
-                        record::log_index last) {
-  auto i = static_cast<unsigned>(at.passed % position_block::capacity);
-  auto block = of.log_block_of(at.passed + 1);
-  if (!block) {
-    if (!is_damage(block.error()))
-      return block.error();
-    at.passed += position_block::capacity - i;
-    ++x.page.damaged;
-    return {};
-  }
-  for (;
-       i < block->size() && x.rows.size() < x.messages_max && at.passed < last;
-       ++i) {
-    ++at.passed;
-    if (block->hint(i) != 0)
-      x.rows.push_back({at.group, at.passed, block->at(i), block->hint(i)});
-  }
-  return {};
-}
+/// The index up to which a page has the announcements of a group, once it has
+/// looked for them.
+using announced_to = std::optional<record::log_index>;
 
-/// Adds the next announcements after `at`, and returns the index up to which
-/// they are complete.
-result<record::log_index> add_announcements(state& of, const log_cursor& at,
-                                            log_page_request& x) {
+/// Adds the next announcements after `at`, unless `last` is known.
+result<void> add_announcements(state& of, const log_cursor& at,
+                               log_page_request& x, announced_to& last) {
   // One entry has fewer rows, so the page always makes progress.
   constexpr auto most = keyed::observer_row::observers_max + 1;
-  if (!x.with_announcements || !at.wanted || at.passed >= at.applied
+  if (last || !x.with_announcements
       || of.mark().feature_level < eighth_feature_level)
-    return at.applied;
+    return {};
   x.drop_announcements_after(at); // A blocked step can have added them.
   auto rows = of.rows().list(rows_with<keyed::announcement_row>().from(
                                at.passed + 1, std::string_view{}),
                              most);
   if (!rows)
     return rows.error();
-  const auto last
-    = rows->size() == most ? rows->back().position - 1 : at.applied;
+  last = rows->size() == most ? rows->back().position - 1 : at.applied;
   for (auto& one : *rows)
     x.page.announcements.push_back(
       {at.group, one.position, std::move(one.what)});
-  return last;
+  return {};
+}
+
+bool can_pass_more(const log_cursor& at, const log_page_request& x,
+                   const announced_to& last) {
+  return x.rows.size() < x.messages_max
+         && at.passed < last.value_or(at.applied);
+}
+
+/// Collects the locations of the next messages in the log for the page request
+/// `x`, and advances the cursor `at` past them. Stops when the page is full or
+/// at the end of one position block (an index row that locates 64 log entries).
+/// A message makes no announcement, so only other entries cost that scan.
+result<void> pass_block(replica_store& of, log_cursor& at, log_page_request& x,
+                        announced_to& last) {
+  auto i = static_cast<unsigned>(at.passed % position_block::capacity);
+  auto block = of.log_block_of(at.passed + 1);
+  if (!block) {
+    if (!is_damage(block.error()))
+      return block.error();
+    if (auto done = add_announcements(of, at, x, last); !done)
+      return done;
+    at.passed += position_block::capacity - i;
+    ++x.page.damaged;
+    return {};
+  }
+  for (; i < block->size() && can_pass_more(at, x, last); ++i) {
+    if (block->hint(i) != 0)
+      x.rows.push_back({at.group, at.passed + 1, block->at(i), block->hint(i)});
+    else if (auto done = add_announcements(of, at, x, last); !done)
+      return done;
+    ++at.passed;
+  }
+  return {};
 }
 
 result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
@@ -81,16 +92,13 @@ result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
   }
   at.applied = of.mark().applied;
   at.rep = of.mark().rep;
-  const auto last = add_announcements(of, at, x);
-  if (!last)
-    return last.error();
+  announced_to last;
   while (at.wanted && at.passed < at.applied) {
-    if (x.rows.size() >= x.messages_max || at.passed >= *last
-        || ++blocks > page_blocks_max) {
+    if (!can_pass_more(at, x, last) || ++blocks > page_blocks_max) {
       x.page.more = true;
       break;
     }
-    if (auto done = pass_block(of, at, x, *last); !done)
+    if (auto done = pass_block(of, at, x, last); !done)
       return done;
   }
   return {};

@@ -1,5 +1,6 @@
 #include "messages/log/queries/log_page.hpp"
 #include "messages/log/state/revision.hpp"
+#include "messages/tables/observer_row.hpp"
 #include "storage/log/reader_actor.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
@@ -20,8 +21,9 @@ protected:
   /// Reads the next page. Returns the channel id and sequence number of each
   /// message as text.
   std::string next(std::size_t most, std::size_t least = 1) {
-    page = *fetch<log_page>(
-      log_page_request{{page.cursors}, least, most, "position"});
+    log_page_request query{{page.cursors}, least, most, "position"};
+    query.with_announcements = true;
+    page = *fetch<log_page>(std::move(query));
     std::string res;
     for (auto& x : page.messages)
       res += x.channel.id + std::to_string(x.stored.seq) + ' ';
@@ -60,6 +62,33 @@ TEST_F(log_paging_test, has_what_was_stored_with_its_channel_and_seq) {
   EXPECT_EQ(page.cursors[0].passed, 8U);
   EXPECT_EQ(page.cursors[0].value, "7");
   EXPECT_TRUE(page.cursors[0].had_messages);
+}
+
+TEST_F(log_paging_test, has_each_announcement_once) {
+  const channel_key ticket{channel_type::group, "g"};
+  command::observers_add team{ticket, {}};
+  while (team.uids.size() < keyed::observer_row::observers_max)
+    team.uids.push_back("o" + std::to_string(team.uids.size()));
+  send(order_of({driver.maker(group).newest_level()}));
+  run({command::channel_put{ticket, command::channel_flags::exists},
+       message("g", "1"), team, command::alerts_put{ticket, true},
+       command::alerts_put{ticket, false}, command::alerts_put{ticket, true},
+       message("g", "2")});
+  EXPECT_EQ(next(9), "g1 ");
+  ASSERT_EQ(page.announcements.size(), team.uids.size());
+  const auto first = page.announcements.back().index;
+  EXPECT_EQ(next(9), "g2 ");
+  ASSERT_EQ(page.announcements.size(), team.uids.size());
+  EXPECT_EQ(page.announcements.front().index, first + 2);
+}
+
+TEST_F(log_paging_test, looks_for_no_announcement_among_messages) {
+  const auto first = store_three().front().index;
+  page.cursors[0].passed = first - 1;
+  auto db = storage::connection::open({.path = folder.path() + "/store.db"});
+  ASSERT_TRUE(db->run("DROP TABLE announcement"));
+  EXPECT_EQ(next(9), "g1 g2 g3 ");
+  EXPECT_TRUE(faults.empty());
 }
 
 TEST_F(log_paging_test, finds_seqs_after_their_hints_wrap_around) {
