@@ -32,7 +32,10 @@ public:
   /// Says whom a failed attempt concerns. `uid` is empty for all users.
   void add_failure(push_provider of, std::string_view uid, std::int64_t now_ms);
 
+  /// The metrics count an observer as `not_member`, which is a released label.
   void add(skip_cause x, std::uint64_t n = 1) {
+    if (x == skip_cause::observer)
+      x = skip_cause::not_member;
     skipped_[static_cast<std::size_t>(x)] += n;
   }
 

@@ -107,8 +107,10 @@ void add_push_gauges(metrics& to, const push_stats_ptr& of) {
   add_update_gauges(to, of);
   for (std::size_t i = 0; i < push_provider_names.size(); ++i)
     add_provider_gauges(to, of, i);
-  const auto& causes = device_push::skip_cause_names;
-  for (std::size_t i = 0; i < causes.size(); ++i)
+  constexpr auto causes = device_push::skip_cause_names;
+  // The last cause has no number of its own.
+  static_assert(causes.back() == "observer");
+  for (std::size_t i = 0; i + 1 < causes.size(); ++i)
     to.gauge("jindou_push_skipped_total",
              "Pushes that the node did not try. The label cause says why, such "
              "as no_device, read or muted. The causes overflow and unavailable "

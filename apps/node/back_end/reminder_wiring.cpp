@@ -18,9 +18,8 @@ reminder_wiring::reminder_wiring(metrics& stats, bool is_on)
                 "muted or already_reported.",
                 "cause=\"" + std::string{cause} + '"', std::move(read));
   };
-  for (const auto x :
-       {read, recalled, expired, not_member, banned, erased, blocked, muted,
-        overflow, unavailable, large_group, observer})
+  for (const auto x : {read, recalled, expired, not_member, banned, erased,
+                       blocked, muted, overflow, unavailable, large_group})
     add(
       actors::device_push::skip_cause_names[static_cast<std::size_t>(x)],
       [of = totals_, x] { return static_cast<double>(of->skipped.count(x)); });

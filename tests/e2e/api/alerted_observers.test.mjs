@@ -217,6 +217,16 @@ describe('one node', { concurrency: true }, () => {
   });
 });
 
+it('counts the skipped push and reminder of an observer as not_member', async (t) => {
+  const world = await Alerted.start(['--push.members-max=1']);
+  t.after(() => world.stop());
+  const { ann, oli } = await ticket(world);
+  await write(ann, 'cold', { mention: { uids: [oli.uid] } });
+  await world.settle();
+  for (const name of ['push', 'webhook_unread'])
+    assert.equal(await world.node.metric(`jindou_${name}_skipped_total{cause="not_member"}`), 1, name);
+});
+
 it('announces no message that since-join hides', async (t) => {
   const world = await Alerted.start(['--client-api.history=since-join']);
   t.after(() => world.stop());
