@@ -72,6 +72,32 @@ it('causes no storm in a group of 900', async () => {
   assert.deepEqual(writers, others.slice(2, 12));
 });
 
+it('keeps quiet presses out of the badges, also after erasures', async () => {
+  const { back, ann, ben } = await newGroup(world.node);
+  const cat = await back.add(), stranger = await back.stranger();
+  await back.ok('/channel/subscriber_add', { subscribers: Array.from({ length: 10 }, (_, i) => `voter${i}`) });
+  await world.register(ann.uid, cat.uid);
+  const card = await back.send(cardWith('yes', 'no'), { from_uid: ann.uid });
+  await world.settle();
+  await cat.ok('/conversations/clearUnread');
+  await ben.send(pressOf(card, 'yes'), { flags: 2 });
+  /** Returns the unread count of the vote, and the badge of a push from another chat. */
+  const countsOf = async (user) => {
+    await world.node.must('/message/send', { ...redDot, from_uid: stranger.uid, channel_id: user.uid, channel_type: 1,
+      payload: base64(JSON.stringify(text('Hello'))) });
+    await world.settle();
+    return [(await user.row()).unread, world.pushes(user.uid).at(-1).badge];
+  };
+  assert.deepEqual([await countsOf(ann), await countsOf(cat)], [[1, 2], [0, 1]]);
+  await world.node.erase(ben.uid);
+  assert.deepEqual([await countsOf(ann), await countsOf(cat)], [[0, 1], [0, 1]]);
+  await back.send(pressOf(card, 'no'), { ...redDot, from_uid: 'voter1' });
+  await world.node.erase(ann.uid);
+  assert.deepEqual(await countsOf(cat), [0, 1]);
+  await back.send(text('The vote has ended'), redDot);
+  assert.deepEqual(await countsOf(cat), [1, 2]);
+});
+
 it('lets a reply reach the muted writers of its thread, and a press none of them', async () => {
   const { back, ann, ben } = await newGroup(world.node);
   const [cat, dan] = [await back.add(), await back.add()];

@@ -147,6 +147,17 @@ TEST_F(conversation_endpoints_test, counts_all_sets_in_one_pass) {
   EXPECT_EQ(node.access_checks, 550U) << "only the matches cost further reads";
 }
 
+TEST_F(conversation_endpoints_test, counts_at_most_100_000_chats) {
+  node.conversations_are_sorted = true;
+  for (int i = 100'001; i <= 200'001; ++i)
+    node.conversations[command::conversation_kind::chat].push_back(
+      {{2, std::to_string(i)}});
+  node.labels[{2, "200000"}] = node.labels[{2, "200001"}] = "open";
+  EXPECT_EQ(
+    post("/conversation/counts", R"({"uid":"u","sets":[["open"]]})").body,
+    R"({"counts":[{"chats":1,"unread":0}],"incomplete":1})");
+}
+
 TEST_F(conversation_endpoints_test, lists_the_chats_with_the_newest_messages) {
   jindou::test::edit(options.config)->conversation.user_max_count = 3;
   for (int i = 2'000; i > 1'000; --i)

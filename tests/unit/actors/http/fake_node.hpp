@@ -94,6 +94,8 @@ public:
   std::map<channel_key, history> stored_in;
   /// Of everybody, by kind.
   std::map<std::uint8_t, std::vector<conversation_view>> conversations;
+  /// A test with very many saves the sorting for each page.
+  bool conversations_are_sorted = false;
   /// The channels that the users have left. They subscribe to all others.
   std::set<channel_key> left;
   /// The label lists of groups.
@@ -182,10 +184,17 @@ private:
     std::lock_guard guard{mx};
     if (fetch_error != errc::none)
       return x.answer->answer(fetch_error);
-    auto page = conversations[x.kind];
-    std::ranges::sort(page, {}, &conversation_view::channel);
-    std::erase_if(page, [&](auto& one) { return one.channel <= x.after; });
-    page.resize(std::min(page.size(), x.limit));
+    constexpr auto key = &conversation_view::channel;
+    const auto* all = &conversations[x.kind];
+    std::vector<conversation_view> sorted;
+    if (!conversations_are_sorted) {
+      sorted = *std::exchange(all, &sorted);
+      std::ranges::sort(sorted, {}, key);
+    }
+    const auto first = std::ranges::upper_bound(*all, x.after, {}, key);
+    std::vector<conversation_view> page;
+    for (auto i = first; i != all->end() && page.size() < x.limit; ++i)
+      page.push_back(*i);
     x.answer->answer(std::move(page));
   }
 
