@@ -31,6 +31,8 @@ pack() {
   if [ "$1" = python ]; then
     # Only the interpreter of the system finds Debian's package flit.
     "${JINDOU_PYTHON:-/usr/bin/python3}" -m flit_core.wheel --outdir "$to" sdk/python
+    # flit renames a temporary file, which only its owner can read.
+    chmod 644 "$to"/jindou-*.whl
   else
     scripts/build/npm-install.sh sdk
     (cd "sdk/$1" && npm pack --loglevel=warn --ignore-scripts=false --pack-destination "$to")

@@ -2,7 +2,7 @@
 // JINDOU_LIBRARIES names the folder of a finished release. Without it, the test packs the sources.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { existsSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, it } from 'node:test';
 import { promisify } from 'node:util';
@@ -77,6 +77,10 @@ it('the hosts for apps are beside the packages, and have the lines that the manu
     const [, ...quoted] = blocks.find(([x]) => x === language);
     assert.deepEqual(quoted.filter((x) => !read(libraries, name).includes(x)), []);
   }
+});
+
+it('every user can read the wheel', () => {
+  assert.equal(statSync(join(libraries, `jindou-${version}-py3-none-any.whl`)).mode & 0o444, 0o444);
 });
 
 it('the wheel installs with pip, and has its types and its licence', async (t) => {
