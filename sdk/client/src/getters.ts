@@ -145,7 +145,11 @@ export class Getters extends ModerationClient {
   }
 
   typing(chat: ChatId): readonly string[] {
-    return this.cached(`typing ${chatKey(chat)}`, () => this.stateOf(chat).typing.uids(Date.now()));
+    return this.cached(`typing ${chatKey(chat)}`, () =>
+      this.session.directory.knownProfile(chat).frozen
+        ? []
+        : this.stateOf(chat).typing.uids(Date.now()),
+    );
   }
 
   reactions({ chat, seq }: Pick<ChatMessage, 'chat' | 'seq'>): readonly Reaction[] {

@@ -76,7 +76,7 @@ export class Session implements Host {
           this.listeners.emit('reaction', { chat, seq });
         },
         onRow: (chat, changes) => this.onRow(chat, changes),
-        onRemoved: (chat, left) => this.onRemoved(chat, left),
+        onRemoved: (chat, left, observer) => this.onRemoved(chat, left, observer),
         onErased: (group) => this.persistence.generations.forget(group),
         checkUnlisted: () => this.persistence.generations.checkUnlisted(),
         onSynced: () => this.onSynced(),
@@ -218,14 +218,15 @@ export class Session implements Host {
     this.watcher.repeat();
   }
 
-  private onRemoved(chat: ChatId, left: boolean): void {
+  private onRemoved(chat: ChatId, left: boolean, observer: boolean): void {
     this.directory.left(chat);
     const isNotes = !!this.list.of(chat).state.links.ticket;
     // Internal notes must not stay on the device of a user who has lost them.
     if (left && isNotes) this.persistence.generations.forget(chat);
     this.listeners.emit('removed', chat);
-    if (left && !isNotes && !this.leaving.has(chatKey(chat)))
-      this.listeners.emit('excluded', { chat, name: this.directory.knownProfile(chat).name });
+    if (!left || isNotes || this.leaving.has(chatKey(chat))) return;
+    const { name } = this.directory.knownProfile(chat);
+    this.listeners.emit('excluded', { chat, name, observer });
   }
 
   private onSynced(): void {

@@ -42,9 +42,9 @@ export interface Events {
   /**
    * Follows `removed` if the user is no longer a member, and this client has not called `leave`.
    * The user was removed, or has left on another device. Notes cause no such event.
-   * `name` is the last known one.
+   * `name` is the last known one. `observer` is true if the user only observed the group.
    */
-  excluded: { readonly chat: ChatId; readonly name: string };
+  excluded: { readonly chat: ChatId; readonly name: string; readonly observer: boolean };
   status: Status;
   /** `logout` was called. It waits for each promise that a listener passes to this function. */
   logout: (work: Promise<unknown>) => void;

@@ -80,6 +80,33 @@ test('tabs count what waits, and an alerted observer hears of it', async (t) => 
   assert.deepEqual(tab.problems, []);
 });
 
+test('each user keeps the chosen tab across a reload, until the logout', async (t) => {
+  await ticket('r1', 'Stairs', { observers: ['ole'] });
+  const tab = await shop.open(t, 'ole', '', `a.tabs = ${JSON.stringify(tabs)};`);
+  const { page } = tab;
+  const stored = () => page.evaluate('Object.keys(sessionStorage).filter((x) => x.includes("ole")).length');
+  await page.getByTitle('Chats: 1, unread: 1').click();
+  await page.reload();
+  await becomes(textsOf(tab, '[aria-selected=true] .name'), ['All']);
+  await becomes(textsOf(tab, '.chats .name'), ['Stairs']);
+  assert.equal(await stored(), 1);
+  await page.evaluate('a.logOut()');
+  assert.equal(await stored(), 0);
+});
+
+test('an observer sees nobody type after a freeze, and is told of the erasure', async (t) => {
+  const [chat] = await ticket('e1', 'Cellar', { members: ['pia'], observers: ['quy'] });
+  const [tab, agent] = [await shop.open(t, 'quy'), await shop.open(t, 'pia', 'group="e1"')];
+  await tab.openChat('Cellar');
+  await agent.page.fill('.conversation textarea', 'One more');
+  await tab.shows('.subtitle', 'typing');
+  await settings(chat, { frozen: 1 });
+  await tab.page.locator('[part~=frozen-mark]').waitFor();
+  assert.equal(await tab.page.locator('.typing, .subtitle.active').count(), 0);
+  await node.must('/channel/erase', chat);
+  await tab.shows('.toast', 'You no longer observe Cellar.');
+});
+
 test('nothing crosses between the field for notes and the one for the customer', async (t) => {
   const [chat, notes] = await ticket('n1', 'Heating', { members: ['ben', 'cem'] });
   await say('cem', notes, 'She has not paid');
@@ -89,7 +116,7 @@ test('nothing crosses between the field for notes and the one for the customer',
   const [customer, note] = ['.conversation textarea', '.notes textarea'];
   await becomes(() => page.evaluate('a.unread'), 2);
   await tab.shows('.row .of-notes', '1');
-  assert.deepEqual(await textsOf(tab, '.chats .name')(), ['Heating']);
+  assert.deepEqual(await textsOf(tab, '.chats :is(.name, .preview)')(), ['Heating', 'Heating, please help']);
   await tab.openChat('Heating');
   await settleChats(node, [tab]);
   await becomes(() => page.evaluate('a.unread'), 1);

@@ -219,7 +219,7 @@ export class ChatList {
     if (!loader) return;
     // A deleted chat can be open, and must be opened again after an erasure.
     // Deleted notes can have a draft, which must go when they are lost.
-    const { listed, links, window } = loader.state;
+    const { listed, links, window, observed } = loader.state;
     const wasShown = listed || (why === 'left' ? links.ticket : why === 'erased' && window.loaded);
     loader.state.unlist();
     this.drafted.delete(chatKey(chat));
@@ -231,7 +231,7 @@ export class ChatList {
       else if (this.observer.keepsUnsent)
         loader.state.pending.forEach((x, key) => x.state === 'sent' || state.pending.set(key, x));
     }
-    if (wasShown) this.observer.onRemoved(chat, why === 'left');
+    if (wasShown) this.observer.onRemoved(chat, why === 'left', observed);
     this.host.changed();
   }
 

@@ -18,7 +18,7 @@ export interface ListObserver extends ChatObserver {
   /** The node has named a chat. `changes` says what has changed in it. */
   onRow(chat: ChatId, changes: readonly string[]): void;
   /** `left` is true if the user is no longer a member. */
-  onRemoved(chat: ChatId, left: boolean): void;
+  onRemoved(chat: ChatId, left: boolean, observer: boolean): void;
   /** Returns the draft that was typed on this device. */
   draft(chat: ChatId): string | undefined;
   /** Is true if unsent messages stay when the user is no longer a member. */

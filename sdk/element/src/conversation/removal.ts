@@ -10,7 +10,7 @@ export function useRemovalNotice() {
   const { chat, toast, titleOf, isListed } = useSession();
   useLayoutEffect(
     () =>
-      chat.on('excluded', ({ chat: id, name }) => {
+      chat.on('excluded', ({ chat: id, name, observer }) => {
         const summary = { ...chat.summary(id), name };
         const title = titleOf(summary);
         if (!isListed(summary)) return;
@@ -18,7 +18,8 @@ export function useRemovalNotice() {
           icon: 'leave',
           stays: true,
           leftChat: summary.key,
-          text: (t) => (title === id.id ? t('excludedUnnamed') : t('excluded', title)),
+          text: (t) =>
+            title === id.id ? t('excludedUnnamed') : t(observer ? 'unobserved' : 'excluded', title),
         });
       }),
     [chat, toast, titleOf, isListed],

@@ -8,6 +8,7 @@ import type { FunctionComponent, h } from 'preact';
 import type { Translate } from '../text/language';
 
 export { adoptStyles } from './styles';
+export { storedTab, storeTab } from './tab_memory';
 
 interface Kit {
   h: typeof h;
@@ -23,8 +24,9 @@ interface Tabs extends Kit {
 
 function numbers({ h, t }: Kit, { chats, unread, incomplete }: ChatCount) {
   const text = (x: number) => t.number(x) + (incomplete ? '+' : '');
+  const label = t('tabCounts', text(chats), text(unread));
   return (
-    <span class="numbers" role="img" aria-label={t('tabCounts', text(chats), text(unread))}>
+    <span class="numbers" role="img" aria-label={label} title={label}>
       <span class="total">{text(chats)}</span>
       {unread > 0 && (
         <span class="badge" part="badge">

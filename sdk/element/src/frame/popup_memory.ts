@@ -41,11 +41,11 @@ export class PopupMemory {
     return undefined;
   }
 
-  /** Removes the entries of all users, at a logout. */
+  /** Removes the entries of all users at a logout, also those of `tab_memory.ts`. */
   clear(): void {
     try {
       const all = this.storage();
-      for (const x of Object.keys(all)) if (x.startsWith(prefix)) all.removeItem(x);
+      for (const x of Object.keys(all)) if (/^jindou-(popup|tab) /.test(x)) all.removeItem(x);
     } catch {
       // See the constructor.
     }

@@ -41,7 +41,9 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
         {!isHiddenLine(session, last) && (hostTextOf(last) ?? <LineWords message={last} />)}
       </span>
     );
-  const sender = last.mine ? t('you') : summary.chat.type !== 1 && nameOf(session, last.from);
+  // Two badges leave too little room for both a name and the text.
+  const hasName = summary.chat.type !== 1 && !(summary.notes?.unread && ownUnread(summary));
+  const sender = last.mine ? t('you') : hasName && nameOf(session, last.from);
   return (
     <span class="preview">
       {last.state === 'failed' ? (

@@ -339,6 +339,7 @@ export default {
   userNamed: '{0} (مستخدم)',
   excluded: 'لم تعد عضوًا في {0}.',
   excludedUnnamed: 'لم تعد عضوًا في إحدى مجموعاتك.',
+  unobserved: 'لم تعد تراقب {0}.',
   contacts: 'أشخاص من دردشاتك',
   details: 'التفاصيل',
   yourProfile: 'ملفك الشخصي',

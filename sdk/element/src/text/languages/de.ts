@@ -313,6 +313,7 @@ export default {
   userNamed: '{0} (Benutzer)',
   excluded: 'Du bist nicht mehr Mitglied von {0}.',
   excludedUnnamed: 'Du bist in einer deiner Gruppen nicht mehr Mitglied.',
+  unobserved: 'Du beobachtest {0} nicht mehr.',
   contacts: 'Personen aus deinen Chats',
   details: 'Details',
   yourProfile: 'Dein Profil',

@@ -67,6 +67,7 @@ export default {
     'kein Profil. Wenn niemand diese ID hat, liest auch niemand Ihre Nachrichten.',
   excluded: 'Sie sind nicht mehr Mitglied von {0}.',
   excludedUnnamed: 'Sie sind in einer Ihrer Gruppen nicht mehr Mitglied.',
+  unobserved: 'Sie beobachten {0} nicht mehr.',
   contacts: 'Personen aus Ihren Chats',
   yourProfile: 'Ihr Profil',
   handOverQuestion: '{0} übernimmt die Gruppe, und Sie werden normales Mitglied.',

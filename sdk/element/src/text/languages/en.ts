@@ -341,6 +341,7 @@ export default {
   userNamed: '{0} (a user)',
   excluded: 'You are no longer a member of {0}.',
   excludedUnnamed: 'You are no longer a member of one of your groups.',
+  unobserved: 'You no longer observe {0}.',
   contacts: 'People from your chats',
   details: 'Details',
   yourProfile: 'Your profile',

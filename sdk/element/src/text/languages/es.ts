@@ -310,6 +310,7 @@ export default {
   userNamed: '{0} (usuario)',
   excluded: 'Ya no eres miembro de {0}.',
   excludedUnnamed: 'Ya no eres miembro de uno de tus grupos.',
+  unobserved: 'Ya no observas {0}.',
   contacts: 'Personas de tus chats',
   details: 'Detalles',
   yourProfile: 'Tu perfil',

@@ -312,6 +312,7 @@ export default {
   userNamed: '{0} (utilisateur)',
   excluded: 'Vous n’êtes plus membre de {0}.',
   excludedUnnamed: 'Vous n’êtes plus membre de l’un de vos groupes.',
+  unobserved: 'Vous n’observez plus {0}.',
   contacts: 'Personnes de vos discussions',
   details: 'Détails',
   yourProfile: 'Votre profil',

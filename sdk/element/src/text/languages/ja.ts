@@ -308,6 +308,7 @@ export default {
   userNamed: '{0}（ユーザー）',
   excluded: '「{0}」のメンバーではなくなりました。',
   excludedUnnamed: '参加していたグループの 1 つでメンバーではなくなりました。',
+  unobserved: '「{0}」のオブザーバーではなくなりました。',
   contacts: 'チャットしたことのある相手',
   details: '詳細',
   yourProfile: 'プロフィール',

@@ -307,6 +307,7 @@ export default {
   userNamed: '{0}(사용자)',
   excluded: '더 이상 {0}의 멤버가 아닙니다.',
   excludedUnnamed: '참여하던 그룹 중 하나에서 제외되었습니다.',
+  unobserved: '더 이상 {0}의 참관자가 아닙니다.',
   contacts: '채팅한 적 있는 사람',
   details: '상세 정보',
   yourProfile: '내 프로필',

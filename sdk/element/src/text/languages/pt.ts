@@ -307,6 +307,7 @@ export default {
   userNamed: '{0} (usuário)',
   excluded: 'Você não é mais membro de {0}.',
   excludedUnnamed: 'Você não é mais membro de um dos seus grupos.',
+  unobserved: 'Você não observa mais {0}.',
   contacts: 'Pessoas das suas conversas',
   details: 'Detalhes',
   yourProfile: 'Seu perfil',

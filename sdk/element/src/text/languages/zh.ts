@@ -318,6 +318,7 @@ export default {
   userNamed: '{0}（用户）',
   excluded: '你已不再是“{0}”的成员。',
   excludedUnnamed: '你已不再是某个群聊的成员。',
+  unobserved: '你已不再旁观“{0}”。',
   contacts: '聊天中的联系人',
   details: '详情',
   yourProfile: '我的资料',

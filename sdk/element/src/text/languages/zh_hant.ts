@@ -304,6 +304,7 @@ export default {
   userNamed: '{0}（使用者）',
   excluded: '你已不再是「{0}」的成員。',
   excludedUnnamed: '你已不再是某個群組的成員。',
+  unobserved: '你已不再旁觀「{0}」。',
   contacts: '聊天中的聯絡人',
   details: '詳細資料',
   yourProfile: '我的個人資料',
