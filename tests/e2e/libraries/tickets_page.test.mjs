@@ -1,7 +1,9 @@
 // Runs the code of the page about tickets with the packed libraries. Only addresses are replaced.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { it } from 'node:test';
 import { promisify } from 'node:util';
@@ -12,17 +14,20 @@ import { all, nodeProgram as program, python, pythonEnv, repository } from '../s
 import { packedLibraries } from '../support/packed_libraries.mjs';
 
 const block = (text) => codeBlock('docs/back-end/tickets.md', text);
-const functions = ['save_ticket', 'tabs_of', 'add_note', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
+const functions = ['save_ticket', 'return_ticket', 'tabs_of', 'add_note', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
 const flags = [...block('bin/jindou-node').match(/--client-api\S+/g), '--cluster.groups=2'];
 
 const run = async (file, args, options) => (await promisify(execFile)(file, args, { maxBuffer: Infinity, ...options })
   .catch((x) => assert.fail(x.message + x.stdout))).stdout;
 
-async function nodeFor(t) {
-  const node = await startNode({ program, flags });
+async function nodeFor(t, ...more) {
+  const node = await startNode({ program, flags: [...flags, ...more] });
   t.after(node.stop);
   return node;
 }
+
+const runWith = ({ managerUrl, managerToken }, code) => run(python, ['-c', `import jindou\n${functions}
+chat = jindou.Jindou("${managerUrl}", token="${managerToken}")\n${code}`], { env: pythonEnv });
 
 it('passes its test with the fixture of the installed wheel, and runs its JavaScript', async (t) => {
   const cwd = temporaryFolder(t);
@@ -64,10 +69,37 @@ it('takes a ticket through its states with plain HTTP calls', async (t) => {
     [[rita, omar], [mara], true, [0, 0, 1], []]]);
 });
 
+it('alerts the team again, also on the day of a reminder, but not for a greeting', async (t) => {
+  const reminded = [];
+  const backEnd = createServer(async (request, response) => {
+    reminded.push((await chat.webhooks.parse(request)).reminder.uid);
+    response.end();
+  });
+  await once(backEnd.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => backEnd.close());
+  const node = await nodeFor(t, `--webhook.http-addr=http://127.0.0.1:${backEnd.address().port}`,
+    '--webhook.focus-events=msg.unread', '--webhook.unread-delay=1s');
+  const { chat } = node;
+  const [group, mara, omar] = ['acme:t-1001', 'acme:mara', 'acme:omar'];
+  async function after(code) {
+    await runWith(node, code);
+    await node.waitForWebhooks({ reminders: true });
+    const { counts: [waiting] } = await chat.call('/conversation/counts', { uid: mara, sets: [['waiting']] });
+    return [waiting.chats, waiting.unread, reminded.splice(0).sort()];
+  }
+  assert.deepEqual(await after(`save_ticket(chat); chat.send_line(group="${group}", text="Hello")`), [1, 0, []]);
+  assert.deepEqual(await after(`chat.send(group="${group}", sender="acme.rita", text="It is cold")`), [1, 1, [mara, omar]]);
+  const own = { uid: mara, channel_id: group, channel_type: 2 };
+  await chat.call('/conversations/clearUnread', own);
+  await chat.call('/conversation/settings', { ...own, archived: 1 });
+  assert.deepEqual(await after('save_ticket(chat, closed=True); save_ticket(chat)'), [0, 0, []]);
+  assert.deepEqual(await after('save_ticket(chat, closed=True); return_ticket(chat)'), [1, 1, [mara, omar]]);
+});
+
 it('exports and erases one customer', async (t) => {
-  const { chat, managerUrl, managerToken } = await nodeFor(t);
-  const printedBy = (code) => run(python, ['-c', `import jindou\n${functions}
-chat = jindou.Jindou("${managerUrl}", token="${managerToken}")\n${code}`], { env: pythonEnv });
+  const node = await nodeFor(t);
+  const { chat } = node;
+  const printedBy = (code) => runWith(node, code);
   await printedBy('save_ticket(chat, agent="acme:omar", closed=True); add_note(chat, "acme:t-1001", "Call first")');
   const { notesGroup } = await chat.groups.get('acme:t-1001');
   const internal = await chat.send({ group: notesGroup, sender: 'acme:mara',
