@@ -59,11 +59,12 @@ describe('pushes and reminders', { concurrency: true }, () => {
     assert.deepEqual([ann.phone.pushes[0].data.mention, (await ann.row()).mentions ?? []], ['1', []]);
   });
 
-  it("reach only the root's author in a large group", async () => {
+  it("reach only the root's author and the writers in a large group", async () => {
     const { back, ann, ben, reply } = await newThread(0);
-    await back.ok('/channel/subscriber_add', { subscribers: ['cem', 'dan'] });
+    const [cem] = [await back.add(), await back.add()];
+    await addPhone(cem);
     await back.send(replyTo(reply, 'Answer'), redDot);
-    await expectNotified([ann, ['Answer']], [ben, []]);
+    await expectNotified([ann, ['Answer']], [ben, ['Answer']], [cem, []]);
   });
 
   it("do not follow a forged parent, a blocked sender or the author's own reply", async () => {
