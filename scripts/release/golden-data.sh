@@ -9,6 +9,6 @@ cd "$(dirname "$0")/../.."
 if [ -n "${OLD:-}" ]; then
   export JINDOU_BIN_DIR=$OLD
 else
-  scripts/build.sh release jindou-node
+  scripts/build.sh release jindou-node jindou-shell
 fi
 node tests/golden/make_data.mjs "tests/golden/data-v${1:?which format}"

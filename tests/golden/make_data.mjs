@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { BackEnd } from '../e2e/support/back_end.mjs';
 import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { readDesk, useDesk } from '../e2e/support/golden_desk.mjs';
 import { holdOptions, readHolds, useHolds } from '../e2e/support/golden_holds.mjs';
 import { inboxOptions, readInbox, useInbox } from '../e2e/support/golden_inbox.mjs';
 import { publicOptions, readPublic, usePublic } from '../e2e/support/golden_public.mjs';
@@ -66,15 +67,18 @@ await useInbox(node, 'ida');
 await node.stop();
 node.options.push(...tenantOptions);
 await node.run();
+await useDesk(node, 'cedar');
 await useTenant(node, 'acme');
 // These reads come from the node that wrote the data, so a start must not change them.
 const tenants = { stopped: { acme: await readTenant(node, 'acme') } };
+const desks = { stopped: { cedar: await readDesk(node, 'cedar') } };
 await node.stop();
 keep(node, 'stopped');
 
 const killed = await makeKilledStore(join(folder, 'stopped'), join(folder, 'killed'), plainOptions);
 answers.killed = killed.acks;
 tenants.killed = { ...tenants.stopped, birch: killed.birch };
+desks.killed = { ...desks.stopped, daisy: killed.daisy };
 
 const read = {};
 const social = {};
@@ -103,7 +107,9 @@ for (const x of cluster.nodes) {
 await usePublic(cluster.node(1), 'pia');
 await useHolds(cluster.node(1), 'hugo');
 await useInbox(cluster.node(1), 'ida');
+await useDesk(cluster.node(1), 'cedar');
 await useTenant(cluster.node(1), 'acme');
+desks.cluster = { cedar: await readDesk(cluster.node(2), 'cedar') };
 tenants.cluster = { acme: await readTenant(cluster.node(2), 'acme') };
 inbox.cluster = await readInbox(cluster.node(2), 'ida');
 holds.cluster = await readHolds(cluster.node(2), 'hugo');
@@ -118,6 +124,6 @@ await cluster.discard();
 providers.close();
 back.down();
 
-const text = JSON.stringify({ answers, read, social, moderated, holds, inbox, tenants }, undefined, 1);
+const text = JSON.stringify({ answers, read, social, moderated, holds, inbox, tenants, desks }, undefined, 1);
 writeFileSync(join(folder, 'read.json'), `${text.replace(/\n {4,}/g, ' ')}\n`);
 await node.discard();

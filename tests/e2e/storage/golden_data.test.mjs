@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { readDesk } from '../support/golden_desk.mjs';
 import { holdOptions, readHolds } from '../support/golden_holds.mjs';
 import { readInbox } from '../support/golden_inbox.mjs';
 import { readPublic } from '../support/golden_public.mjs';
@@ -29,7 +30,7 @@ function goldenOf(format) {
 
 /** Checks the kinds of data that only the later formats have. */
 async function assertLaterData(node, format, name) {
-  const { social, moderated, holds, inbox, tenants } = goldenOf(format);
+  const { social, moderated, holds, inbox, tenants, desks } = goldenOf(format);
   if (social)
     assert.deepEqual(await readSocial(node, 'olga'), social[name]);
   if (moderated)
@@ -40,6 +41,8 @@ async function assertLaterData(node, format, name) {
     assert.deepEqual(await readInbox(node, 'ida'), inbox[name]);
   for (const [tenant, expected] of Object.entries(tenants?.[name] ?? {}))
     assert.deepEqual(await readTenant(node, tenant), expected);
+  for (const [tenant, expected] of Object.entries(desks?.[name] ?? {}))
+    assert.deepEqual(await readDesk(node, tenant), expected);
 }
 
 function describeSingleNode(format, name) {
