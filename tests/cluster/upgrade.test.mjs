@@ -17,8 +17,8 @@ import { formatOf } from '../e2e/support/golden_stores.mjs';
 import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { binFolder, eventually } from '../e2e/support/node_process.mjs';
 import { PushProviders } from '../e2e/support/push_providers.mjs';
-import { cardWith, chatOptions, newPair, pressOf, replyTo, statusLine } from '../e2e/support/raw_chat.mjs';
-import { ask } from '../e2e/support/shell.mjs';
+import { cardWith, chatOptions, newGroup, newPair, pressOf, replyTo, statusLine } from '../e2e/support/raw_chat.mjs';
+import { ask, makeLeader } from '../e2e/support/shell.mjs';
 import { mayStop, membersAgree, order, replace, retry } from './operator.mjs';
 import { groupsWith, lengthenDataLogs, scenario } from './scenario.mjs';
 
@@ -453,6 +453,80 @@ if (old.level === 7)
     const { seq } = await press(ben, same, 1);
     for (const node of cluster.nodes)
       assert.equal((await back.at(node).choice(same, 'yes', ben)).first_seq, seq);
+  });
+
+/** Waits until the saved states of all members are at the same entries, and compares their digests. */
+async function expectEqualDigests({ nodes }) {
+  const cutsOf = (node) => JSON.parse(execFileSync('sqlite3', ['-readonly', '-json', '-cmd', '.timeout 5000',
+    join(node.dataFolder, 'store.db'),
+    "SELECT grp, applied, printf('%x', digest) AS digest FROM replica JOIN cut USING (rep) ORDER BY grp"]));
+  const { rows } = await ask(nodes[0], 'raft');
+  const [first, ...others] = await retry(() => {
+    const all = nodes.map(cutsOf);
+    for (const { group, commit } of rows) {
+      const applied = new Set(all.map((x) => x[group].applied));
+      assert.ok(applied.size === 1 && all[0][group].applied >= commit, `group ${group} stands at ${[...applied]}`);
+    }
+    return all;
+  });
+  others.forEach((x) => assert.deepEqual(x, first));
+}
+
+if (old.level === 7)
+  test('the team inbox and quiet presses begin when the upgrade is finalized', async (t) => {
+    const cluster = await Cluster.plan(chatOptions);
+    t.after(() => cluster.discard());
+    begin(cluster);
+    await cluster.run();
+    const [one, two, three] = cluster.nodes;
+    const upgrade = (node) => cluster.restart(Object.assign(node, { program: newer }).id);
+    await upgrade(one);
+    await upgrade(two);
+    const { back, ann, ben } = await retry(() => newGroup(one));
+    await back.ok('/channel/subscriber_add', { subscribers: Array.from({ length: 9 }, (_, i) => `voter${i}`) });
+    const [oli, mara] = [await back.add('observer'), await back.add('observer')];
+    const card = await back.send(cardWith('yes'), { from_uid: ann.uid });
+    const pressAt = (node) => ben.at(node).send({ ...pressOf(card, 'yes'), card_version: 0 }, { flags: 2 });
+    const newWrites = Object.entries({ '/channel/notes_set': { uids: [oli.uid, mara.uid] },
+      '/channel/settings': { alert_observers: 1 }, '/channel/subscriber_add': { subscribers: [mara.uid], unread: 1 } });
+    const expectRejections = async (node) => {
+      assert.equal((await node.must('/features', {})).team_inbox, 0);
+      for (const [path, fields] of newWrites)
+        assert.equal((await node.post(path, { ...back.chat, ...fields })).body.code, 'needs_upgrade', path);
+      await back.at(node).ok('/channel/settings', { alert_observers: 0 });
+      assert.deepEqual((await back.at(node).ok('/channel/observers')).observers, [oli.uid, mara.uid].sort());
+    };
+    for (const node of [one, two])
+      await expectRejections(node);
+    // Each release leads the Raft groups once, because the leader builds the record of a press.
+    for (const node of [one, three]) {
+      for (const group of [1, 2])
+        await makeLeader(node, group);
+      await pressAt(node);
+    }
+    for (const node of cluster.nodes)
+      assert.equal((await oli.at(node).row()).unread, 3);
+    await expectEqualDigests(cluster);
+
+    await upgrade(three);
+    await expectRejections(three);
+    await order(one, 'upgrade finalize');
+    for (const [i, node] of cluster.nodes.entries()) {
+      await retry(async () => assert.equal((await node.must('/features', {})).team_inbox, 1));
+      await back.at(node).ok(...newWrites[i]);
+    }
+    const { channels: [{ notes_group }] } = await one.must('/channel/get', { channels: [back.chat] });
+    await three.must('/message/send', { channel_id: notes_group, channel_type: 2, from_uid: mara.uid,
+      header: { red_dot: 1 }, payload: payloadOf('note') });
+    await pressAt(three);
+    for (const node of cluster.nodes) {
+      const rows = await Promise.all([oli, mara, ann].map((x) => x.at(node).row()));
+      assert.deepEqual(rows.map((x) => [x.unread, x.alerted]), [[3, 1], [3, undefined], [3, undefined]]);
+      assert.deepEqual((await node.history(oli.uid, notes_group, 2)).map((x) => x.notes_of), [back.chat.channel_id]);
+      for (const [path, fields] of newWrites)
+        await back.at(node).ok(path, fields);
+    }
+    await expectEqualDigests(cluster);
   });
 
 test('a send with once is stored once while nodes of both releases run', async (t) => {
