@@ -7,6 +7,7 @@ import { send, team, upload } from '../e2e/support/file_nodes.mjs';
 import { guardedFetch } from '../e2e/support/guarded_fetch.mjs';
 import { httpCall } from '../e2e/support/http_call.mjs';
 import { signJwt } from '../e2e/support/jwt.mjs';
+import { cardWith, pressOf } from '../e2e/support/raw_chat.mjs';
 import { run, toNode } from '../e2e/support/shell.mjs';
 
 const shellLines = ['overview', 'node', 'services --node all', 'chart', 'pools', 'ps', 'top channel',
@@ -72,6 +73,23 @@ export const activities = {
       await node.must('/message/event', { ...stream, event_id: randomUUID(), event_type: type,
         payload: { kind: 'text', delta: 'more' } });
     await node.must('/conversation/sync', { uid: 'ben', msg_count: 5 });
+  },
+  async teamInbox(node, product) {
+    const ticket = { channel_id: randomUUID(), channel_type: 2 };
+    const change = (call, body) => node.must(`/channel/${call}`, { ...ticket, ...body });
+    // With more than ten members, the press is quiet.
+    await change('subscriber_add', { subscribers: ['ann', ...Array.from({ length: 10 }, (_, i) => `voter${i}`)] });
+    await change('observer_add', { observers: ['ben', 'away'] });
+    await change('notes_set', { uids: ['ben', 'away'] });
+    const { data } = await say(node, 'ann', '', { ...ticket, payload: base64(JSON.stringify(cardWith('yes'))) });
+    await change('settings', { labels: ['waiting'], alert_observers: 1 });
+    await say(node, 'voter0', '',
+      { ...ticket, payload: base64(JSON.stringify(pressOf({ id: data.message_idstr, seq: 1 }, 'yes'))) });
+    const { channels } = await node.must('/channel/get', { channels: [ticket] });
+    await say(node, 'ben', 'a note', { channel_id: channels[0].notes_group });
+    await asUser(node, product, 'ben', '/conversation/counts', { sets: [['waiting'], []] });
+    await change('subscriber_add', { subscribers: ['away'], unread: 1 });
+    await change('settings', { alert_observers: 0 });
   },
   async reports(node) {
     const uid = randomUUID();

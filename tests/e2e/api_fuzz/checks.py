@@ -10,7 +10,8 @@ import schemathesis
 # These errors are found when a command is applied, so the rejected command is
 # already in the Raft log.
 REFUSED_BY_RULE = re.compile("stream closed|256 event keys|offset does not match"
-                             "|not a group from /channel/create|not in the user's list")
+                             "|not a group from /channel/create|not in the user's list"
+                             "|reserved for the notes of a ticket")
 
 # The command of these calls checks the state of the group and of its members,
 # because a check before the command could be out of date when it is applied.
