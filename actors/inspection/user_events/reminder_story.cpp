@@ -84,6 +84,25 @@ std::optional<reminder_answer> answer_in(const table& events,
   return res;
 }
 
+/// `row` is empty if the store has none.
+reminder_answer answer_in_row(const keyed::reminder_row& row, message_seq seq,
+                              message_seq read_to) {
+  const reminders::chat_reminder chat{row};
+  const auto is_covered = !row.uid.empty() && seq >= row.first_seq;
+  if (is_covered && seq == row.reported_seq)
+    return {"sent", "sent", std::to_string(row.reported_ms)};
+  if (seq <= read_to && !chat.knows(seq))
+    return {"skipped", "read"};
+  if (!is_covered || seq < row.reported_seq)
+    return {"unknown", "no_record"};
+  const auto at = std::to_string(row.due_ms);
+  if (seq <= row.request_seq)
+    return {"failed", "retried", at};
+  if (read_to < row.reported_seq && !(chat.yields_to(false) && chat.knows(seq)))
+    return {"skipped", std::string{reminders::withheld_cause}, at};
+  return {"waiting", "waiting", at};
+}
+
 /// The row outlives a restart, which the events do not.
 waiting<reminder_answer> stored_answer(shell_call& call, asked_message x) {
   using keyed::reminder_row;
@@ -98,25 +117,10 @@ waiting<reminder_answer> stored_answer(shell_call& call, asked_message x) {
   const auto row = rows->empty() ? reminder_row{}
                                  : keyed::take_row<reminder_row>(rows->front());
   const reminders::chat_reminder chat{row};
-  const auto read_to = facts->front().read_to;
   // A mention of all can be noted also in a large group.
   if (!cause.empty() && (cause != "large_group" || !chat.knows(x.seq)))
     co_return reminder_answer{"skipped", cause};
-  const auto is_covered = !rows->empty() && x.seq >= row.first_seq;
-  if (is_covered && x.seq == row.reported_seq)
-    co_return reminder_answer{"sent", "sent", std::to_string(row.reported_ms)};
-  if (x.seq <= read_to && !chat.knows(x.seq))
-    co_return reminder_answer{"skipped", "read"};
-  if (!is_covered || x.seq < row.reported_seq)
-    co_return reminder_answer{"unknown", "no_record"};
-  const auto at = std::to_string(row.due_ms);
-  if (x.seq <= row.request_seq)
-    co_return reminder_answer{"failed", "retried", at};
-  if (read_to < row.reported_seq
-      && !(chat.yields_to(false) && chat.knows(x.seq)))
-    co_return reminder_answer{"skipped", std::string{reminders::withheld_cause},
-                              at};
-  co_return reminder_answer{"waiting", "waiting", at};
+  co_return answer_in_row(row, x.seq, facts->front().read_to);
 }
 
 bool sends_reminders(const node_parts& of) {

@@ -117,7 +117,7 @@ result<message_seq> line_runs::count(message_seq after, message_seq last) {
   if (const auto any = can_exist(); !any || !*any)
     return any ? result<message_seq>{message_seq{0}} : any.error();
   expired_seqs expired{in_.rows(), of_};
-  const auto all = count_in_runs(
+  auto all = count_in_runs(
     in_.rows().list(rows_with<line_run_row>(of_.key).after(after),
                     counted_runs_max),
     expired, after, last);

@@ -224,6 +224,19 @@ private:
            && changes->value_or(keyed::channel_change_row{}).members != 0;
   }
 
+  /// Returns the read position of a new conversation.
+  result<message_seq> first_position(const keyed::join_row& join) {
+    const auto observer
+      = find_(channel_)->rows().find<keyed::observer_row>(x_.channel, x_.uid);
+    if (!observer)
+      return observer.error();
+    const auto gained = start_in_notes(*find_(channel_), x_.channel, x_.uid);
+    if (!gained)
+      return gained.error();
+    const auto& row = *observer;
+    return std::max(row ? row->after_seq : join.after_seq, *gained);
+  }
+
   result<void> open_conversation(std::vector<repair>& to) {
     const auto wanted = should_list();
     if (!wanted || !*wanted)
@@ -241,17 +254,10 @@ private:
       if (const auto lost = was_never_removed(join->has_value());
           !lost || !*lost)
         return lost ? result<void>{} : lost.error();
-    const auto observer
-      = find_(channel_)->rows().find<keyed::observer_row>(x_.channel, x_.uid);
-    if (!observer)
-      return observer.error();
-    const auto& row = *observer;
-    put.read_to
-      = row ? row->after_seq : join->value_or(keyed::join_row{}).after_seq;
-    const auto gained = start_in_notes(*find_(channel_), x_.channel, x_.uid);
-    if (!gained)
-      return gained.error();
-    put.read_to = std::max(put.read_to, *gained);
+    const auto start = first_position(join->value_or(keyed::join_row{}));
+    if (!start)
+      return start.error();
+    put.read_to = *start;
     const command::pending_put again{x_.channel, x_.uid,
                                      pending_check::unlisted};
     to.push_back({user_, {put, again}});

@@ -85,8 +85,7 @@ std::string features_json(const http_call& call) {
     .number("reactions", bit(social))
     .number("receipt_members_max", config->receipts.members_max)
     .number("rename", bit(social && config->client_api.rename_on))
-    .number("reports",
-            bit(config->moderation.on && level(fourth_feature_level)))
+    .number("reports", bit(privacy && config->moderation.on))
     .number("search", bit(config->search.on))
     .number("team_inbox", bit(level(eighth_feature_level)))
     .number("uploaded_logos_only", bit(config->moderation.strict_on))

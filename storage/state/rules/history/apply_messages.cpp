@@ -82,11 +82,25 @@ bool was_sent_alike(const command::append_message& x,
   return x.payload == y.payload;
 }
 
+/// Tells the channel actor if the channel's last message, `x`, is a quiet
+/// press.
+result<void> report_quiet_press(state& in, channel& of,
+                                const command::append_message& x,
+                                command::applied& to) {
+  if (x.reply.choice == 0)
+    return {};
+  const auto sender = line_runs{in, of.row}.card_sender_of(of.head.last_seq);
+  if (!sender)
+    return sender.error();
+  to.card_sender = *sender;
+  return {};
+}
+
 /// Stores the mentions, the thread and the files of the channel's last message,
 /// notes a system line or a card, and begins the message's streams.
 result<void> add_rows_of_message(state& in, const record::head& head,
-                                 channel& to,
-                                 const command::append_message& x) {
+                                 channel& to, const command::append_message& x,
+                                 command::applied& res) {
   const auto seq = to.head.last_seq;
   if (auto done = line_runs{in, to.row}.add(seq, x); !done)
     return done;
@@ -101,22 +115,9 @@ result<void> add_rows_of_message(state& in, const record::head& head,
     if (auto done = file_holds{in, head}.replace_uses(to.row, seq, x); !done)
       return done;
   if ((x.setting & wire::setting::stream) != 0)
-    return begin_stream(in, to.row.chan_no, seq, x);
-  return {};
-}
-
-/// Tells the channel actor if the channel's last message, `x`, is a quiet
-/// press.
-result<void> report_quiet_press(state& in, channel& of,
-                                const command::append_message& x,
-                                command::applied& to) {
-  if (x.reply.choice == 0)
-    return {};
-  const auto sender = line_runs{in, of.row}.card_sender_of(of.head.last_seq);
-  if (!sender)
-    return sender.error();
-  to.card_sender = *sender;
-  return {};
+    if (auto done = begin_stream(in, to.row.chan_no, seq, x); !done)
+      return done;
+  return report_quiet_press(in, to, x, res);
 }
 
 /// Returns why `x` cannot be stored in `to`, which is null for a new channel.
@@ -187,9 +188,7 @@ result<void> applying::on(const command::append_message& x) {
   store(*to, x, hash);
   if (stored_seq_ == 1)
     pending_.first_message(to->row.key);
-  if (auto done = add_rows_of_message(state_, head_, *to, x); !done)
-    return done;
-  return report_quiet_press(state_, *to, x, res_);
+  return add_rows_of_message(state_, head_, *to, x, res_);
 }
 
 result<bool> applying::is_duplicate(channel& to,

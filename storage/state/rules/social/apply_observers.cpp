@@ -1,6 +1,7 @@
 #include "storage/state/rules/social/apply_observers.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/tables/join_row.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
@@ -22,8 +23,10 @@ result<channel*> observer_rules::find_group(const channel_key& key) {
 
 result<void> observer_rules::on(const command::observers_add& x) {
   const auto found = find_group(x.channel);
-  if (!found || *found == nullptr)
-    return found ? refuse(errc::not_found) : found.error();
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return refuse(errc::not_found);
   auto& group = **found;
   const auto old = observers_of(state_, group.row);
   if (!old)
