@@ -131,7 +131,7 @@ const fieldsFor = (target, message_id, key) => ({
   request_id: 'r', expected_version: '0', expected_content_epoch: '0', emoji: '👍', reason: 'spam',
   msg_count: 10, limit: 10, read_seq: 1, unread: 1, last_message_seq: 1, mute: 1, seq: 0, extra_version: 0,
   size: 9, content_type: 'image/png', provider: 'apns', token: 'ab'.repeat(32), per_chat: 1,
-  keyword: mark,
+  keyword: mark, sets: [[]],
 });
 
 /** Calls every route with the fields that it takes. Returns the paths whose responses have the mark. */
