@@ -5,6 +5,7 @@
 #include "messages/log/commands/command.hpp"
 #include "messages/log/commands/command_traits.hpp"
 #include "messages/log/entries/record.hpp"
+#include "messages/users/erased_chat.hpp"
 #include "tests/simulation/report.hpp"
 #include "tests/support/newest_command.hpp"
 
@@ -20,7 +21,9 @@ namespace {
 /// The test hides the serial number of each channel change in the channel's
 /// flags, to tell later which change a replica has. This many low bits stay
 /// reserved for the real flags.
-constexpr unsigned flag_bits = 17;
+constexpr unsigned flag_bits = 20;
+static_assert(command::channel_flags::after_put(~0U, 0) >> flag_bits == 0,
+              "a flag that a put keeps would change the serial number");
 
 } // namespace
 
@@ -59,6 +62,8 @@ std::size_t ledger::send(node_id at, std::size_t message, byte_vector& block) {
 }
 
 std::size_t ledger::change(node_id at, bool effective, byte_vector& block) {
+  require(attempts_.size() >> (32 - flag_bits) == 0,
+          "the serial number of a change fits into the flags");
   auto flags = static_cast<std::uint32_t>(attempts_.size() << flag_bits);
   command::encode(command::channel_put{channel_, flags, !effective}, block);
   attempts_.push_back({at});
