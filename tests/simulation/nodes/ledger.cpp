@@ -62,9 +62,10 @@ std::size_t ledger::send(node_id at, std::size_t message, byte_vector& block) {
 }
 
 std::size_t ledger::change(node_id at, bool effective, byte_vector& block) {
-  require(attempts_.size() >> (32 - flag_bits) == 0,
+  require(changes_.size() >> (32 - flag_bits) == 0,
           "the serial number of a change fits into the flags");
-  auto flags = static_cast<std::uint32_t>(attempts_.size() << flag_bits);
+  auto flags = static_cast<std::uint32_t>(changes_.size() << flag_bits);
+  changes_.push_back(attempts_.size());
   command::encode(command::channel_put{channel_, flags, !effective}, block);
   attempts_.push_back({at});
   return attempts_.size() - 1;
@@ -140,7 +141,7 @@ void ledger::applied(byte_span record, const command::applied& result) {
   } else if (auto put = std::get_if<command::channel_put>(&*what)) {
     if (result.changed != 0)
       view_ = head.index;
-    carried_out(put->flags >> flag_bits, result).view = view_;
+    carried_out(changes_.at(put->flags >> flag_bits), result).view = view_;
   } else {
     revised(head.index, *what, result);
   }
@@ -205,8 +206,8 @@ storage::result<log_index> ledger::view_of(storage::state& x) const {
   auto found = x.channels().find(channel_.type, channel_.id);
   if (!found)
     return found.error();
-  return attempts_.at(*found == nullptr ? 0 : (*found)->row.flags >> flag_bits)
-    .view;
+  auto change = *found == nullptr ? 0 : (*found)->row.flags >> flag_bits;
+  return attempts_.at(changes_.at(change)).view;
 }
 
 storage::result<void> ledger::read(storage::state& x, message_seq first,

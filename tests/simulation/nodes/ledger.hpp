@@ -131,6 +131,9 @@ private:
   revision_model revisions_{time_, channel_};
   // Every proposed record (attempt), by its serial number. Number 0 is unused.
   std::vector<attempt_row> attempts_{1};
+  // The attempt of each channel change. Changes have their own serial numbers,
+  // because the flags have too few bits for those of all attempts.
+  std::vector<std::size_t> changes_{0};
   std::vector<message_row> messages_;
   // The stored messages, by sequence number.
   std::vector<stored_row> history_{1};
