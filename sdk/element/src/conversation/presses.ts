@@ -110,7 +110,7 @@ function fold(context: Context, messages: readonly ChatMessage[], all: Presses) 
   }
 }
 
-/** The node counts presses as replies, also those that are not loaded. So a card counts anew. */
+/** The node's count includes presses that are not loaded. So a card counts its loaded replies. */
 function count({ chat }: Context, messages: readonly ChatMessage[], all: Presses) {
   const replies = messages.filter((x) => x.threadRoot && !x.recalled);
   for (const root of messages) {
