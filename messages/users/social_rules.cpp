@@ -21,14 +21,6 @@ bool take_claim(const std::optional<std::string>& claim, std::string& last,
   return true;
 }
 
-/// Cuts a text between two UTF-8 characters.
-void shorten_name(std::string& x) {
-  auto size = std::min(x.size(), keyed::profile_row::name_bytes_max);
-  while (size > 0 && (static_cast<unsigned char>(x[size]) & 0xc0U) == 0x80)
-    --size;
-  x.resize(size);
-}
-
 using keyed::group_rule;
 using keyed::member_role;
 
@@ -66,6 +58,13 @@ bool is_role_retry(const command::role_put& x, const member_facts& by,
 }
 
 } // namespace
+
+void shorten_name(std::string& x) {
+  auto size = std::min(x.size(), keyed::profile_row::name_bytes_max);
+  while (size > 0 && (static_cast<unsigned char>(x[size]) & 0xc0U) == 0x80)
+    --size;
+  x.resize(size);
+}
 
 std::uint64_t members_max_of(const member_facts& x) {
   // The largest size that is measured. Replicas apply it, so it cannot change.

@@ -141,4 +141,7 @@ command::profile_put profile_from_claims(const std::string& uid,
 keyed::profile_row changed_profile(keyed::profile_row row,
                                    const command::profile_put& x);
 
+/// Cuts a name to the limit of a profile, between two UTF-8 characters.
+void shorten_name(std::string& x);
+
 } // namespace jindou

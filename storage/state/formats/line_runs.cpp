@@ -79,15 +79,15 @@ result<void> line_runs::add_press(message_seq seq, std::uint64_t card_sender) {
   return extend(seq);
 }
 
-result<std::uint64_t> line_runs::card_sender_of(message_seq seq) {
+result<press_run_row> line_runs::press_run_of(message_seq seq) {
   if (!can_have_presses())
-    return std::uint64_t{0};
+    return press_run_row{};
   const auto next
     = in_.rows().list(rows_with<press_run_row>(of_.key).from(seq), 1);
   if (!next)
     return next.error();
-  return next->empty() || next->front().first > seq ? 0
-                                                    : next->front().card_sender;
+  return next->empty() || next->front().first > seq ? press_run_row{}
+                                                    : next->front();
 }
 
 result<std::vector<press_run_row>>

@@ -26,8 +26,9 @@ public:
   /// Notes that the channel's last message, `seq`, is a quiet press.
   result<void> add_press(message_seq seq, std::uint64_t card_sender);
 
-  /// Returns the `sender_digest` of the card if `seq` is a quiet press, or 0.
-  result<std::uint64_t> card_sender_of(message_seq seq);
+  /// Returns the run of the quiet press `seq`. For another message, its
+  /// `card_sender` is 0.
+  result<keyed::press_run_row> press_run_of(message_seq seq);
 
   /// Counts the lines above `after` up to `last` that have not been deleted.
   /// Only the first few hundred runs count, because a chat with more has about

@@ -333,9 +333,9 @@ result<void> add_press(state& in, channel& of, const command::append_message& x,
 result<std::optional<std::string>>
 sender_of_pressed_card(state& in, channel& of, message_seq press) {
   using maybe_uid = std::optional<std::string>;
-  const auto digest = line_runs{in, of.row}.card_sender_of(press);
-  if (!digest || *digest == 0)
-    return digest ? result<maybe_uid>{maybe_uid{}} : digest.error();
+  const auto run = line_runs{in, of.row}.press_run_of(press);
+  if (!run || run->card_sender == 0)
+    return run ? result<maybe_uid>{maybe_uid{}} : run.error();
   const auto own = sender_and_parent(in, of, press);
   const auto card = own ? sender_and_parent(in, of, own->second) : own;
   if (!card)

@@ -1,5 +1,5 @@
-#include "messages/tables/line_run_row.hpp"
 #include "messages/threads/thread_tables.hpp"
+#include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/threads/card_rules.hpp"
 #include "storage/state/threads/thread_reads.hpp"
@@ -108,14 +108,11 @@ private:
 
   /// Otherwise the presses of a poll would hide all writers before them.
   result<void> skip_run_of(message_seq press) {
-    if (in_.mark().feature_level < eighth_feature_level)
-      return {};
-    const auto run = in_.rows().list(
-      rows_with<keyed::press_run_row>(of_.row.key).from(press), 1);
+    const auto run = line_runs{in_, of_.row}.press_run_of(press);
     if (!run)
       return run.error();
-    if (!run->empty() && run->front().first <= press)
-      end_ = run->front().first;
+    if (run->card_sender != 0)
+      end_ = run->first;
     return {};
   }
 

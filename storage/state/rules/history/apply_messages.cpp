@@ -89,10 +89,10 @@ result<void> report_quiet_press(state& in, channel& of,
                                 command::applied& to) {
   if (x.reply.choice == 0)
     return {};
-  const auto sender = line_runs{in, of.row}.card_sender_of(of.head.last_seq);
-  if (!sender)
-    return sender.error();
-  to.card_sender = *sender;
+  const auto run = line_runs{in, of.row}.press_run_of(of.head.last_seq);
+  if (!run)
+    return run.error();
+  to.card_sender = run->card_sender;
   return {};
 }
 

@@ -5,6 +5,7 @@
 #include "messages/log/commands/command_traits.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/users/erased_chat.hpp"
+#include "messages/users/social_rules.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
@@ -58,10 +59,7 @@ const channel_key* group_changed_by(const command::any& x) {
 /// The lock marks a push and the row of an older client, in every language.
 std::string name_of_notes(const channel_key& ticket, const std::string& name) {
   auto res = "\xf0\x9f\x94\x92 " + (name.empty() ? ticket.id : name);
-  auto size = std::min(res.size(), keyed::profile_row::name_bytes_max);
-  while ((static_cast<unsigned char>(res[size]) & 0xc0U) == 0x80)
-    --size;
-  res.resize(size);
+  shorten_name(res);
   return res;
 }
 
@@ -117,7 +115,8 @@ result<void> notes_rules::prepare_erasure(const channel_key& erased) {
     const channel_key ticket{erased.type, std::string{id}};
     state_.rows().drop<staff_row>(ticket);
     const auto done = follow_lists(ticket, erased);
-    return done ? mark_ticket(ticket, false) : done;
+    return done ? set_flag(ticket, command::channel_flags::has_notes, false)
+                : done;
   }
   if ((*flags & command::channel_flags::has_notes) == 0)
     return {};
@@ -169,7 +168,7 @@ result<void> notes_rules::create(const channel_key& ticket,
   row.created = row.updated = head_.time;
   state_.channels().touch(**found);
   report({notes});
-  const auto done = mark_ticket(ticket, true);
+  const auto done = set_flag(ticket, flags::has_notes, true);
   return done ? copy_description(ticket, notes) : done;
 }
 
@@ -297,14 +296,8 @@ result<void> notes_rules::copy_description(const channel_key& ticket,
              : tables.on(keyed::put_row(group_labels_row{notes, *labels}));
   if (!done || copied.changed == 0)
     return done;
-  const auto found = state_.channels().find(notes.type, notes.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
-  auto& flags = (*found)->row.flags;
-  flags &= ~command::channel_flags::labelled;
-  flags |= labels->empty() ? 0 : command::channel_flags::labelled;
-  state_.channels().touch(**found);
-  return marks_.profile(notes);
+  done = set_flag(notes, command::channel_flags::labelled, !labels->empty());
+  return done ? marks_.profile(notes) : done;
 }
 
 result<std::uint32_t> notes_rules::flags_of(const channel_key& x) {
@@ -314,14 +307,13 @@ result<std::uint32_t> notes_rules::flags_of(const channel_key& x) {
   return *found != nullptr ? (*found)->row.flags : 0;
 }
 
-result<void> notes_rules::mark_ticket(const channel_key& ticket,
-                                      bool has_notes) {
-  const auto found = state_.channels().find(ticket.type, ticket.id);
+result<void> notes_rules::set_flag(const channel_key& of, std::uint32_t flag,
+                                   bool on) {
+  const auto found = state_.channels().find(of.type, of.id);
   if (!found || *found == nullptr)
     return found ? result<void>{} : found.error();
   auto& flags = (*found)->row.flags;
-  flags &= ~command::channel_flags::has_notes;
-  flags |= has_notes ? command::channel_flags::has_notes : 0;
+  flags = on ? flags | flag : flags & ~flag;
   state_.channels().touch(**found);
   return {};
 }

@@ -37,7 +37,7 @@ private:
   using uid_list = std::vector<std::string>;
 
   result<std::uint32_t> flags_of(const channel_key& x);
-  result<void> mark_ticket(const channel_key& ticket, bool has_notes);
+  result<void> set_flag(const channel_key& of, std::uint32_t flag, bool on);
   result<void> create(const channel_key& ticket, const channel_key& notes);
   result<void> replace_staff(const channel_key& ticket, uid_list uids);
   result<uid_list> reading_staff(const channel_key& ticket);
