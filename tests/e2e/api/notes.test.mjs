@@ -127,6 +127,8 @@ it('names the ticket in webhooks and pushes', async () => {
   const message = await say(node, mem.uid, notes, 'rude');
   const push = await eventually(() => back.taken('msg.push').find((x) => x.token === oli.uid), 'the push');
   assert.deepEqual([push.title, push.data.channel_id, push.data.notes_of], ['🔒 hooks', notes.channel_id, 'hooks']);
+  // A recall cancels the webhooks of its message that are not sent yet.
+  await settle(node, { timersOf: ['webhooks'] });
   const { report_id } = await oli.ok('/report/create', { ...message, reason: 'spam' });
   const { resolved } = await node.must('/report/resolve', { report_ids: [report_id], actions: ['recall', 'disband'] });
   assert.deepEqual(resolved[0].actions, ['recall']);

@@ -6,20 +6,47 @@ import { Alerted } from '../support/alerted.mjs';
 import { base64 } from '../support/api.mjs';
 import { explained } from '../support/pushes.mjs';
 import { cardWith, newGroup, pressOf, replyTo, text } from '../support/raw_chat.mjs';
+import { reminderFor } from '../support/reminders.mjs';
+import { settle } from '../support/settle.mjs';
 
 const redDot = { header: { red_dot: 1 } };
 let world;
 before(async () => { world = await Alerted.start(); });
 after(() => world.stop());
 
-/** Runs `work`, and returns the sorted uids of the pushes and of the reminders that it causes. */
+/** Removes the requests of the back end, and returns the sorted uids of their pushes and reminders. */
+function takeNotified({ back }) {
+  const res = [back.taken('msg.push').filter((x) => !x.data.update).map((x) => x.token).sort(),
+    back.taken('msg.unread').map((x) => x.uid).filter((x) => !x.startsWith('marker')).sort()];
+  back.requests.splice(0);
+  return res;
+}
+
+/** Runs `work`, and returns the uids of the pushes and of the reminders that it causes. */
 async function notifiedBy(work) {
   await world.settle();
-  world.back.requests.splice(0);
+  takeNotified(world);
   await work();
   await world.settle();
-  return [world.back.taken('msg.push').filter((x) => !x.data.update).map((x) => x.token).sort(),
-    world.back.taken('msg.unread').map((x) => x.uid).sort()];
+  return takeNotified(world);
+}
+
+let markers = 0;
+
+/**
+ * The same for hundreds of chats in their day of silence. `settle` has no time to check them all, and then
+ * says that a reminder can still come. So this waits for the reminders of two later messages. After the
+ * first, all earlier messages are noted. After the second, their reminders are due.
+ */
+async function notifiedInCrowd(crowd, work) {
+  await work();
+  for (const uid of [`marker${++markers}`, `marker${++markers}`]) {
+    await crowd.node.must('/message/send', { ...redDot, from_uid: 'clock', channel_id: uid, channel_type: 1,
+      payload: base64(JSON.stringify(text('Tick'))) });
+    await reminderFor(crowd.back, uid);
+    await settle(crowd.node, { timersOf: ['push'] });
+  }
+  return takeNotified(crowd);
 }
 
 it('ends the silence after a reminder of the back end once, at the message of a user', async () => {
@@ -40,12 +67,15 @@ it('ends the silence after a reminder of the back end once, at the message of a 
   assert.deepEqual(world.reminders(ben.uid), [['Welcome'], ['We will answer soon', 'urgent', 'Noted']]);
 });
 
-it('causes no storm in a group of 900', async () => {
-  const { back, ann, ben } = await newGroup(world.node);
+it('causes no storm in a group of 900', async (t) => {
+  // The node keeps checking the silent chats, which would slow down the other tests.
+  const crowd = await Alerted.start();
+  t.after(() => crowd.stop());
+  const { back, ann, ben } = await newGroup(crowd.node);
   const others = Array.from({ length: 898 }, (_, i) => `member${String(i).padStart(3, '0')}`);
   await back.ok('/channel/subscriber_add', { subscribers: others });
-  await world.register(ann.uid, ben.uid, ...others);
-  const post = (from_uid, payload, more = redDot) => world.node.must('/message/send',
+  await crowd.register(ann.uid, ben.uid, ...others);
+  const post = (from_uid, payload, more = redDot) => crowd.node.must('/message/send',
     { ...back.chat, from_uid, keep_unread: 1, payload: base64(JSON.stringify(payload)), ...more });
   // These messages have no redDot, so they notify nobody.
   const card = await back.send(cardWith('yes', 'no'), { from_uid: ann.uid });
@@ -53,22 +83,22 @@ it('causes no storm in a group of 900', async () => {
     await post(uid, replyTo(card, 'I wonder'), {});
 
   let press;
-  const [pushes, reminders] = await notifiedBy(async () => {
+  const [pushes, reminders] = await notifiedInCrowd(crowd, async () => {
     for (let i = 0; i < others.length; i += 100)
       await Promise.all(others.slice(i, i + 100).map((uid) => post(uid, pressOf(card, 'yes'))));
     press = await ben.send(pressOf(card, 'no'), { flags: 2 });
   });
   assert.deepEqual([[...new Set(pushes)], [...new Set(reminders)]], [[ann.uid], [ann.uid]]);
   assert.ok(reminders.length <= 2);
-  await explained(world.node, { ...back.chat, message_id: press.id }, others[0], 'quiet_press');
+  await explained(crowd.node, { ...back.chat, message_id: press.id }, others[0], 'quiet_press');
 
-  const [rung, reminded] = await notifiedBy(() => post('bot', text('The vote ends soon')));
+  const [rung, reminded] = await notifiedInCrowd(crowd, () => post('bot', text('The vote ends soon')));
   assert.deepEqual([rung.length, new Set(rung).size, reminded.length], [900, 900, 899]);
-  assert.equal((await notifiedBy(() => ben.send(text('Hurry'), { flags: 2 })))[1].length, 898);
-  assert.deepEqual((await notifiedBy(() => ben.send(text('Hurry up'), { flags: 2 })))[1], []);
+  assert.equal((await notifiedInCrowd(crowd, () => ben.send(text('Hurry'), { flags: 2 })))[1].length, 898);
+  assert.deepEqual((await notifiedInCrowd(crowd, () => ben.send(text('Hurry up'), { flags: 2 })))[1], []);
 
   // In the silence, only a mention causes a reminder. Ann has had hers.
-  const [, writers] = await notifiedBy(() => ben.send(replyTo(card, 'Why?'), { flags: 2 }));
+  const [, writers] = await notifiedInCrowd(crowd, () => ben.send(replyTo(card, 'Why?'), { flags: 2 }));
   assert.deepEqual(writers, others.slice(2, 12));
 });
 
