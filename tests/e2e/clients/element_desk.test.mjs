@@ -107,6 +107,18 @@ test('an observer sees nobody type after a freeze, and is told of the erasure', 
   await tab.shows('.toast', 'You no longer observe Cellar.');
 });
 
+test('the mark of a frozen ticket leaves the room to its title while the notes are open', async (t) => {
+  const [chat] = await ticket('f1', 'Brakes', { members: ['uma'] });
+  await settings(chat, { frozen: 1 });
+  const tab = await shop.open(t, 'uma', 'style="width: 1100px; max-width: none"');
+  await tab.openChat('Brakes');
+  const hasText = async () => (await tab.page.locator('[part~=frozen-mark]').boundingBox())?.width > 30;
+  await becomes(hasText, true);
+  await tab.page.getByRole('button', { name: 'Internal notes' }).click();
+  await tab.page.locator('.notes').waitFor();
+  assert.deepEqual([await tab.page.locator('[part~=frozen-mark]').isVisible(), await hasText()], [true, false]);
+});
+
 test('nothing crosses between the field for notes and the one for the customer', async (t) => {
   const [chat, notes] = await ticket('n1', 'Heating', { members: ['ben', 'cem'] });
   await say('cem', notes, 'She has not paid');
