@@ -5,6 +5,7 @@ const pinsPage = (file, test, ...copy) => ({ file, test, copy,
 const cardField = '      "properties": {\n       "card": {';
 
 const pressShownTwice = "The test expects the user's own press as a bubble too, although its card shows it.";
+const lacksCounts = 'The test makes each call that the node describes, but has no request for /conversation/counts.';
 
 export const everywhere = [{
   // Later tests of the file need the chat that this test hands over.
@@ -23,6 +24,15 @@ export default [
     'sdk/client/src/openapi.ts', 'docs/reference/client-calls.md', 'actors/http/api/openapi.json'),
   pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
     'docs/reference/shell-commands.md'),
+  pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date', 'docs/reference/metrics.md'),
+  { file: 'operation/resources.test.mjs', test: 'a node follows its affinity and its memory limit',
+    reason: 'The test needs the default number of workers, which run.mjs replaces to vary the appliers.',
+    replace: [["'--node.memory-bytes-max=1G'", "'--node.memory-bytes-max=1G', '--scheduler.max-threads=0'"]] },
+  { file: 'api/fair_use.test.mjs', test: 'the benchmark abuse has every call of the client API',
+    reason: lacksCounts, copy: ['scripts/bench/abuse/calls.mjs'] },
+  { file: 'security/closed_service.test.mjs', reason: lacksCounts,
+    test: 'gives a user of another customer no name, through any call, notice or push',
+    replace: [['keyword: mark,\n});', 'keyword: mark, sets: [[]],\n});']] },
   { file: 'clients/element_cards.test.mjs', reason: pressShownTwice,
     test: 'a card takes one press of each user, on all devices, until the back end closes it',
     replace: [["[[refund.content, 'Keep'], 0]", '[[refund.content], 0]'], ["endsWith('Keep', ", 'endsWith(refund.content, '],
@@ -34,7 +44,7 @@ export default [
     test: 'a chatFilter that needs the profiles gets them before the element says that nothing is there',
     reason: 'The test expects "No chats yet" for a user who has chats, of which none matches the filter.',
     replace: [["'No chats yet'", "'No matching chats'"]] },
-  { file: 'messages/notifications.test.mjs', test: "reach only the root's author in a large group",
+  { file: 'messages/notifications.test.mjs', test: "pushes and reminders > reach only the root's author in a large group",
     reason: 'The test expects nothing for an earlier writer of the thread, whom a reply now reaches too.',
     replace: [["[ann, ['Answer']], [ben, []]", "[ann, ['Answer']], [ben, ['Answer']]"]] },
   { file: 'shell/busy.test.mjs', test: 'each I/O thread, the store and each service have a busy share',
