@@ -4,7 +4,7 @@ import { after, before, it } from 'node:test';
 
 import { Alerted } from '../support/alerted.mjs';
 import { base64 } from '../support/api.mjs';
-import { explained } from '../support/pushes.mjs';
+import { explained, say } from '../support/pushes.mjs';
 import { cardWith, newGroup, pressOf, replyTo, text } from '../support/raw_chat.mjs';
 import { reminderFor } from '../support/reminders.mjs';
 import { settle } from '../support/settle.mjs';
@@ -41,8 +41,7 @@ let markers = 0;
 async function notifiedInCrowd(crowd, work) {
   await work();
   for (const uid of [`marker${++markers}`, `marker${++markers}`]) {
-    await crowd.node.must('/message/send', { ...redDot, from_uid: 'clock', channel_id: uid, channel_type: 1,
-      payload: base64(JSON.stringify(text('Tick'))) });
+    await say(crowd.node, 'clock', { channel_id: uid, channel_type: 1 }, 'Tick');
     await reminderFor(crowd.back, uid);
     await settle(crowd.node, { timersOf: ['push'] });
   }
