@@ -181,21 +181,25 @@ export class Observer {
     });
   }
 
-  /**
-   * Records the reason code of SENDs that the server does not store. A cluster
-   * of v2 sometimes sends no SENDACK, so those SENDs are repeated.
-   */
-  async permissions(detail, filter = () => true) {
-    let open = this.pairs().filter(([, x]) => filter(x));
+  /** A cluster of v2 sometimes sends no SENDACK, so this repeats those SENDs. */
+  async sendUntilAnswered(pairs, flags, take) {
+    let open = pairs;
     for (let attempt = 0; attempt < 3 && open.length > 0; ++attempt) {
       const unanswered = [];
-      await this.sendAll(open, noPersist, (where, ack) => {
-        this.record('send', { ...where, detail }, ack?.reason);
+      await this.sendAll(open, flags, (where, ack) => {
+        take(where, ack);
         if (!ack)
           unanswered.push([where.uid, where.channel]);
       });
       open = unanswered;
     }
+  }
+
+  /** Records the reason code of SENDs that the server does not store. */
+  permissions(detail, filter = () => true) {
+    const pairs = this.pairs().filter(([, x]) => filter(x));
+    return this.sendUntilAnswered(pairs, noPersist, (where, ack) =>
+      this.record('send', { ...where, detail }, ack?.reason));
   }
 
   /** A ban hides the lists of a group, so this lifts the bans and retries. */
@@ -212,7 +216,7 @@ export class Observer {
     const pairs = [...this.world.channels.values()]
       .filter((x) => x.channel.channel_type === 2)
       .map((x) => ['system-kept', x.channel]);
-    return this.sendAll(pairs, 0, ({ channel }, ack) =>
+    return this.sendUntilAnswered(pairs, 0, ({ channel }, ack) =>
       this.record('next seq', { channel }, ack?.seq));
   }
 
