@@ -112,8 +112,7 @@ it('keeps quiet presses out of the badges, also after erasures', async () => {
   await ben.send(pressOf(card, 'yes'), { flags: 2 });
   /** Returns the unread count of the vote, and the badge of a push from another chat. */
   const countsOf = async (user) => {
-    await world.node.must('/message/send', { ...redDot, from_uid: stranger.uid, channel_id: user.uid, channel_type: 1,
-      payload: base64(JSON.stringify(text('Hello'))) });
+    await say(world.node, stranger.uid, { channel_id: user.uid, channel_type: 1 }, 'Hello');
     await world.settle();
     return [(await user.row()).unread, world.pushes(user.uid).at(-1).badge];
   };
