@@ -228,6 +228,8 @@ export class Run {
       await other.postReply(from);
     const work = (async () => {
       await Promise.all([this.eraseUser(uid), operations.erase(), this.notes.erase()]);
+      // The user's erasure can take reaction numbers before the group's erasure, and still end after it.
+      group.mayHaveSkipped = true;
       await operations.reuse(reader);
       this.cursors.set(group, [await this.cursorOf(group)]);
     })();
