@@ -42,7 +42,8 @@ constexpr feature_level sixth_feature_level = 6;
 /// observers, frozen groups and the erasure of groups.
 constexpr feature_level seventh_feature_level = 7;
 
-/// The level that all work after release 0.8.0 shares, until the next release.
+/// The level of release 0.9.0. It adds the notes of tickets, alerts for
+/// observers, and the versions of cards.
 constexpr feature_level eighth_feature_level = 8;
 
 /// The highest level that this program knows. A feature asks for its own level

@@ -84,11 +84,11 @@ function describeSingleNode(format, name) {
   });
 }
 
-for (const format of [3, 6, 8, 9, 10, 11, 12, 13])
+for (const format of [3, 6, 8, 9, 10, 11, 12, 13, 14])
   for (const name of ['stopped', 'killed'])
     describeSingleNode(format, name);
 
-for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5], [12, 6], [13, 7]])
+for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5], [12, 6], [13, 7], [14, 8]])
   test(`a cluster keeps store format ${format} until it is finalized`, async (t) => {
     const { golden, read, holds } = goldenOf(format);
     const cluster = await Cluster.plan(['--cluster.groups=2', ...holds ? holdOptions : []]);
