@@ -8,6 +8,7 @@ import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 import { checkEscape, checkScrolling, checkTabs, fillChat } from '../support/page_dialog.mjs';
+import { reopenDialog } from '../support/reopen_dialog.mjs';
 import { settleChats } from '../support/settle_chats.mjs';
 import { countTones, tonesOf } from '../support/sounds.mjs';
 
@@ -173,6 +174,18 @@ test('a view has the focus in the task that opens it', async (t) => {
   await page.fill('dialog .field input', 'ben');
   await page.keyboard.press('Enter');
   await page.waitForSelector('textarea:focus');
+});
+
+test('the late close event of a dialog does not close the next one', async (t) => {
+  const tab = await site.open(t, browser, { html: element('ann') });
+  const { page } = tab;
+  await tab.click('New chat');
+  for (const [opener, title] of [['[aria-label="New chat"]', 'New chat'], ['.self', 'Your profile']]) {
+    await page.locator(opener).evaluate(reopenDialog, await page.locator('dialog[open]').elementHandle());
+    assert.deepEqual(await page.locator('dialog[open] h2').allTextContents(), [title]);
+  }
+  await page.keyboard.press('Escape');
+  await tab.lacks('dialog');
 });
 
 test('a text field that appears later leaves the focus where the user writes', async (t) => {

@@ -32,8 +32,9 @@ export function DialogHost() {
       <Broken />
     </Dialog>
   );
+  // The key gives each dialog its own element, because the previous one can be closed already.
   return draw ? (
-    <Boundary of={draw} fallback={fallback}>
+    <Boundary key={draw} fallback={fallback}>
       {draw()}
     </Boundary>
   ) : null;
@@ -58,6 +59,8 @@ export function Dialog(props: Props) {
   const { title, action, danger, cautious, kind, onSubmit, onKeyDown, children } = props;
   const { t, dialog } = useSession();
   const element = useRef<HTMLDialogElement>(null);
+  // The browser fires `close` later, when the user can have opened the next dialog.
+  const [own] = useState(() => dialog.value);
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState('');
   const close = () => element.current?.close();
@@ -90,7 +93,7 @@ export function Dialog(props: Props) {
       part="dialog"
       onKeyDown={(e) => (e.key === 'Escape' ? onEscape(close) : onKeyDown)?.(e)}
       aria-labelledby="dialog-title"
-      onClose={() => dialog.set(undefined)}>
+      onClose={() => dialog.value === own && dialog.set(undefined)}>
       <form onSubmit={(e) => void submit(e)}>
         <header>
           <h2 id="dialog-title" dir="auto">
