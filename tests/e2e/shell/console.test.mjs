@@ -15,6 +15,7 @@ import {
 } from '../support/console.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { reopenDialog } from '../support/reopen_dialog.mjs';
 
 const markup = '<img src=x onerror="window.run=1">';
 const hostile = `--${markup} it's/2?a=%\u202e\u200b`;
@@ -197,6 +198,15 @@ test('a connection is kicked only after the confirmation', async () => {
   await cat.gone();
   await sees('#connections', 'The user is not connected');
   await sees('#tap tbody', 'Connection closed');
+});
+
+test('the late close event of a confirmation does not close the next one', async () => {
+  await page.goto(pageOf(node, 'actor', { name: 'user:bob', node: 2 }));
+  await button('Hold').click();
+  await button('Hold').evaluate(reopenDialog, await page.waitForSelector('dialog[open]'));
+  assert.equal(await page.locator('dialog[open]').count(), 1);
+  await page.keyboard.press('Escape');
+  await page.waitForSelector('dialog', { state: 'detached' });
 });
 
 test('an actor of another node can be held and released', async () => {

@@ -48,6 +48,8 @@ function Dialog({ change }: { change: Change }) {
   useLayoutEffect(() => dialog.current?.showModal(), []);
   const line = typeof change.line === 'string' ? change.line : change.line(values);
   const close = () => dialog.current?.close();
+  // The browser fires `close` later, when the operator can have proposed the next change.
+  const onClose = () => proposed.value === change && proposed.set(undefined);
 
   async function confirm(e: Event) {
     e.preventDefault();
@@ -72,7 +74,7 @@ function Dialog({ change }: { change: Change }) {
     <dialog
       ref={dialog}
       aria-labelledby="confirm-title"
-      onClose={() => proposed.set(undefined)}
+      onClose={onClose}
       onCancel={(e) => busy && e.preventDefault()}>
       <form onSubmit={(e) => void confirm(e)}>
         <h2 id="confirm-title">{t(change.label)}</h2>
@@ -135,5 +137,5 @@ export function Confirmation() {
       forget();
     };
   }, []);
-  return change ? <Dialog change={change} /> : null;
+  return change ? <Dialog key={change} change={change} /> : null;
 }

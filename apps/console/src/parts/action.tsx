@@ -30,6 +30,9 @@ export interface Change {
 /** The change that waits for its confirmation. */
 export const proposed = new Store<Change | undefined>(undefined);
 
+/** Opens the confirmation. The copy gives each click its own dialog. */
+export const propose = (change: Change) => proposed.set({ ...change });
+
 /** `blocked` says why the command cannot run now. */
 export function Action({
   small,
@@ -43,7 +46,7 @@ export function Action({
       class={`action ${change.danger ? 'danger' : ''} ${small ? 'small' : ''}`}
       disabled={!!why}
       title={why}
-      onClick={() => proposed.set(change)}>
+      onClick={() => propose(change)}>
       {t(change.label)}
     </button>
   );

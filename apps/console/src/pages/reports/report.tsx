@@ -7,7 +7,7 @@ import { currentSession, mayModerate, run } from '../../api/session';
 import type { Row, Table } from '../../api/table';
 import { href } from '../../frame/routes';
 import { toast } from '../../frame/toast';
-import { type Change, proposed } from '../../parts/action';
+import { type Change, propose } from '../../parts/action';
 import { Badge } from '../../parts/badge';
 import { ChannelLink, UserLink } from '../../parts/links';
 import { FailureText } from '../../parts/panel';
@@ -43,11 +43,7 @@ export const ReportedName = ({ channel, name }: { channel?: string; name?: strin
 
 /** A button for a command that `moderate.secret` allows too. */
 export const ModeratorAction = (change: Change) => (
-  <button
-    type="button"
-    class="small"
-    data-change={change.label}
-    onClick={() => proposed.set(change)}>
+  <button type="button" class="small" data-change={change.label} onClick={() => propose(change)}>
     {t(change.label)}
   </button>
 );

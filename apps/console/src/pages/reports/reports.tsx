@@ -7,7 +7,7 @@ import { mayModerate } from '../../api/session';
 import { numberIn, type Row, type Table } from '../../api/table';
 import { option } from '../../api/words';
 import { toast } from '../../frame/toast';
-import { type Change, proposed } from '../../parts/action';
+import { type Change, propose } from '../../parts/action';
 import { Choice, chosen } from '../../parts/choice';
 import { Heading } from '../../parts/heading';
 import { Card, Loaded } from '../../parts/panel';
@@ -83,7 +83,7 @@ function Decision({ rows }: { rows: Row[] }) {
         data-resolve
         disabled={actions.length === 0}
         title={actions.length === 0 ? t('chooseAction') : undefined}
-        onClick={() => proposed.set(resolution(rows, actions))}>
+        onClick={() => propose(resolution(rows, actions))}>
         {t('resolve')}
       </button>
       <button
@@ -91,7 +91,7 @@ function Decision({ rows }: { rows: Row[] }) {
         data-dismiss
         disabled={rows.length === 0}
         title={rows.length === 0 ? t('chooseReport') : undefined}
-        onClick={() => proposed.set(resolution(rows, []))}>
+        onClick={() => propose(resolution(rows, []))}>
         {t('dismiss')}
       </button>
     </footer>
