@@ -46,9 +46,12 @@ constexpr feature_level seventh_feature_level = 7;
 /// observers, and the versions of cards.
 constexpr feature_level eighth_feature_level = 8;
 
+/// The level that all work after release 0.9.0 shares, until the next release.
+constexpr feature_level ninth_feature_level = 9;
+
 /// The highest level that this program knows. A feature asks for its own level
 /// and never for this one, which rises after each release.
-constexpr feature_level newest_feature_level = eighth_feature_level;
+constexpr feature_level newest_feature_level = ninth_feature_level;
 
 /// Returns the sentences that tell an operator why the node stops at `level`,
 /// which is above `newest_feature_level`. There is no final full stop.

@@ -46,6 +46,8 @@ constexpr std::array all_migrations{
   migration{12},
   // Feature level 8. This step also runs while the node serves requests.
   migration{13},
+  // Feature level 9. This step also runs while the node serves requests.
+  migration{14},
 };
 
 static_assert(std::ssize(all_migrations) == version);
