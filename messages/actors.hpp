@@ -35,6 +35,9 @@ namespace atom {
 using idle = caf::atom_constant<caf::atom("idle")>;
 using tick = caf::atom_constant<caf::atom("tick")>;
 using flush = caf::atom_constant<caf::atom("flush")>;
+using unlocked = caf::atom_constant<caf::atom("unlocked")>;
+using drained = caf::atom_constant<caf::atom("drained")>;
+using slice = caf::atom_constant<caf::atom("slice")>;
 using status = caf::atom_constant<caf::atom("status")>;
 } // namespace atom
 
@@ -135,6 +138,12 @@ using applier_actor = caf::typed_actor<
   caf::reacts_to<read_pages_ptr>,
   // Switches a group to the replica that the log writer has installed.
   caf::reacts_to<snapshot_work_ptr>,
+  // Continues the entries and queries that waited for the lock of a replica.
+  caf::reacts_to<atom::unlocked>,
+  // Continues the entries that waited for lagging channel actors.
+  caf::reacts_to<atom::drained>,
+  // INTERNAL: runs the next slice of the waiting queries.
+  caf::reacts_to<atom::slice>,
   // INTERNAL: looks which replica is due for a cut or a fold.
   caf::reacts_to<atom::tick>>
   // Conforms to the STATUS protocol and is a `read_port`.

@@ -42,6 +42,9 @@ applier_actor::behavior_type applier_state::handlers() {
     [this](const look_up_ptr& x) { reads_.on_look_up(x); },
     [this](const fetch_entries_ptr& x) { reads_.on_fetch_entries(x); },
     [this](const snapshot_work_ptr& x) { on_installed(x); },
+    [this](atom::unlocked) { on_tick(); },
+    [this](atom::drained) { on_tick(); },
+    [this](atom::slice) { on_tick(); },
     [this](atom::tick) { on_tick(); },
     [this](atom::status) { return on_status(); },
   };

@@ -45,6 +45,9 @@ applier_actor::behavior_type fake_applier(applier_actor::pointer, heard* to) {
     [](const look_up_ptr&) {},
     [](const fetch_entries_ptr&) {},
     [](const log_page_request_ptr&) {},
+    [](atom::unlocked) {},
+    [](atom::drained) {},
+    [](atom::slice) {},
     [](atom::tick) {},
     [](atom::status) { return std::string{}; },
   };
