@@ -4,7 +4,7 @@ export { everywhere } from './differences-0.6.0.mjs';
 const newUid = '/features did not tell a client its uid, so logins with jwt.uid-claim failed.';
 const pinsFormat = (test) => ({ file: 'storage/golden_data.test.mjs', test,
   reason: 'The test pins the store format of its release.',
-  replace: [['const newestFormat = 10;', 'const newestFormat = 14;']] });
+  replace: [['const newestFormat = 10;', 'const newestFormat = 15;']] });
 const pinsPrivacy = (file, test) => ({ file, test,
   reason: 'The test pins the response of /user/privacy, which has the new field only_contacts_add.',
   replace: [0, 1].map((x) => [`), { hide_read_marks: ${x} }`, `), { hide_read_marks: ${x}, only_contacts_add: 0 }`]) });

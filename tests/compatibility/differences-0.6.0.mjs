@@ -7,7 +7,7 @@ const countsLines = (test, ...replace) => ({ file: 'api/group_lines.test.mjs', t
 export const everywhere = [{
   // As entries of the list, 16 tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
-  replace: [['const newestFormat = 11;', 'const newestFormat = 14;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
+  replace: [['const newestFormat = 11;', 'const newestFormat = 15;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
   reason: 'The tests compare /channel/get with a closed schema, which lacks the rights and the rules.',
   replace: [['"stick", "draft"],\n        "additionalProperties": false,', '"stick", "draft"],',
     'actors/http/api/openapi.json']] }, {

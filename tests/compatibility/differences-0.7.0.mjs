@@ -5,7 +5,7 @@ const pinsPage = (file, test, ...copy) => ({ file, test, copy,
 export const everywhere = [{
   // As entries of the list, 16 tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
-  replace: [['const newestFormat = 12;', 'const newestFormat = 14;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
+  replace: [['const newestFormat = 12;', 'const newestFormat = 15;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
   reason: 'The tests corrupt a page of 8 KiB, but a new single node has smaller ones.',
   replace: [['const pageBytes = 8192;', 'const pageBytes = 2048;', 'tests/e2e/storage/disk_faults.test.mjs'],
     ['at % 8192', 'at % bytes.readUInt16BE(16)', 'tests/e2e/support/verbs.mjs']] }, {

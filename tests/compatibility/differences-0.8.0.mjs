@@ -13,7 +13,7 @@ export const everywhere = [{
   replace: [["ann.endsWith('Talk to a person', note)", 'ann.endsWith(note)', 'tests/e2e/clients/support.test.mjs']] }, {
   // As entries of the list, 23 tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
-  replace: [['const newestFormat = 13;', 'const newestFormat = 14;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
+  replace: [['const newestFormat = 13;', 'const newestFormat = 15;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
   reason: 'The tests compare /message/choice with a closed schema, which lacks the verdict and the epoch.',
   replace: [[`      "additionalProperties": false,\n${cardField}`, cardField, 'actors/http/api/openapi.json']] }];
 
