@@ -34,6 +34,7 @@ find_package(nlohmann_json REQUIRED)
 find_package(yaml-cpp REQUIRED)
 find_package(Boost 1.81 REQUIRED)
 find_library(JINDOU_UTF8PROC utf8proc REQUIRED)
+find_library(JINDOU_ZSTD zstd REQUIRED)
 
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
 find_package(CURL 7.87 REQUIRED)
@@ -46,7 +47,7 @@ include(units) # which sources are compiled together
 # Who may use what: rooms include only messages, apps see all.
 jindou_room(messages MAY_USE CAF::core OpenSSL::SSL
                              nlohmann_json::nlohmann_json ${JINDOU_UTF8PROC})
-jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog)
+jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog ${JINDOU_ZSTD})
 jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)
 jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_asio
                            OpenSSL::SSL nlohmann_json::nlohmann_json

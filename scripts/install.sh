@@ -28,10 +28,10 @@ done
 build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
   libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libboost-dev
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
-  libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
+  libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev libzstd-dev curl"
 # For a system whose default Boost is too old, such as Debian 12.
 other_boost=libboost1.81-dev
-test_packages="clang-format-19 chromium-headless-shell sqlite3 pigz
+test_packages="clang-format-19 chromium-headless-shell sqlite3 pigz age zstd
   python3-grpcio python3-botocore python3-pip"
 # For the Python library: what it needs, builds it, and calls it in the tests.
 python_packages="python3-httpx python3-flask python3-pytest"
