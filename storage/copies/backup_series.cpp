@@ -145,8 +145,10 @@ backup_series::newest_first(std::int64_t now) const {
 /// Finds out which store has made a complete backup. A backup of this store
 /// stays one, because corruption can change the name of the store in it.
 void backup_series::inspect(entry& x) const {
-  if (auto manifest = read_manifest(x.path))
+  if (auto manifest = read_manifest(x.path)) {
     x.files = manifest->files;
+    x.log = manifest->log;
+  }
   auto lineage = lineage_of_copy(x.path);
   if (!lineage)
     x.damage = damage_text(lineage.error());
@@ -286,7 +288,7 @@ std::vector<backup_series::listed> backup_series::list() const {
   res.reserve(known_.size());
   for (const auto& x : known_)
     if (!x.is_ahead)
-      res.push_back({x.path, x.begun, x.state(), x.bytes});
+      res.push_back({x.path, x.begun, x.state(), x.bytes, x.log});
   return res;
 }
 

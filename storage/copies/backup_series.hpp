@@ -98,6 +98,7 @@ public:
     std::string_view state;
     /// The size of its copy of the store, without the files.
     std::uint64_t bytes = 0;
+    log_start log = {};
   };
 
   /// Returns the backups of the last scan, newest first.
@@ -133,6 +134,7 @@ private:
     std::int64_t verified = 0;
     std::uint64_t bytes = 0;
     listed_files files = {};
+    log_start log = {};
     /// Unlike `verified`, it does not expire.
     bool was_verified = false;
     /// See `backup_facts`.

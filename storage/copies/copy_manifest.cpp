@@ -1,6 +1,7 @@
 #include "storage/copies/copy_manifest.hpp"
 
 #include "messages/log/entries/record.hpp"
+#include "storage/backup_log/log_folder.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/plain_file.hpp"
 
@@ -76,6 +77,26 @@ result<listed_files> files_in_manifest(std::string_view text) {
                       *all[3] != 0, missing_in_manifest(text)};
 }
 
+std::string lines_of(const log_start& x) {
+  if (x.history.empty())
+    return {};
+  return "\nlog-history " + x.history + "\nlog-segment "
+         + std::to_string(x.segment);
+}
+
+log_start log_in_manifest(std::string_view text) {
+  constexpr std::string_view name = "\nlog-history ";
+  const auto at = text.find(name);
+  const auto segment = number_in(text, "log-segment");
+  if (at == std::string_view::npos || !segment)
+    return {};
+  const auto rest = text.substr(at + name.size());
+  const auto id = rest.substr(0, rest.find('\n'));
+  if (!backup_log::is_history_id(id))
+    return {};
+  return {std::string{id}, *segment};
+}
+
 result<copy_manifest> sum_up(plain_file& file, const chunk_fun& each) {
   copy_manifest res;
   for (byte_vector chunk(1 << 20);;) {
@@ -109,8 +130,9 @@ std::string date_of(const copy_manifest& x) {
 std::string render(const copy_manifest& x) {
   // The files precede `made`, so that a truncated manifest cannot hide them.
   return std::string{first_line} + "bytes " + std::to_string(x.bytes)
-         + "\ncrc32c " + std::to_string(x.crc) + lines_of(x.files) + "\nmade "
-         + std::to_string(x.made) + "\ndate " + date_of(x) + "\n";
+         + "\ncrc32c " + std::to_string(x.crc) + lines_of(x.files)
+         + lines_of(x.log) + "\nmade " + std::to_string(x.made) + "\ndate "
+         + date_of(x) + "\n";
 }
 
 result<copy_manifest> parse_manifest(std::string_view saved) {
@@ -131,7 +153,8 @@ result<copy_manifest> parse_manifest(std::string_view saved) {
   auto files = files_in_manifest(text);
   if (!files)
     return files.error();
-  return copy_manifest{*bytes, static_cast<std::uint32_t>(*crc), *made, *files};
+  return copy_manifest{*bytes, static_cast<std::uint32_t>(*crc), *made, *files,
+                       log_in_manifest(text)};
 }
 
 std::string copy_store_path(const std::string& dir) {
@@ -229,7 +252,8 @@ void drop_copied_files(const std::string& dir) {
 
 result<copy_manifest> seal_copy(const std::string& dir, std::uint64_t now_ms,
                                 const progress_fun& progress,
-                                const listed_files& files) {
+                                const listed_files& files,
+                                const log_start& log) {
   auto store = plain_file::open(copy_store_path(dir), plain_file::mode::read);
   if (!store)
     return store.error();
@@ -245,7 +269,7 @@ result<copy_manifest> seal_copy(const std::string& dir, std::uint64_t now_ms,
   });
   if (!summed)
     return summed;
-  copy_manifest res{summed->bytes, summed->crc, now_ms, files};
+  copy_manifest res{summed->bytes, summed->crc, now_ms, files, log};
   auto file
     = plain_file::open(copy_manifest_path(dir), plain_file::mode::create);
   if (!file)

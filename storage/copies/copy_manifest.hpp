@@ -49,6 +49,17 @@ struct listed_files {
   bool operator==(const listed_files&) const = default;
 };
 
+/// Where the backup log continues a scheduled backup (`storage/backup_log`).
+struct log_start {
+  /// Empty if no log continues the backup.
+  std::string history;
+  /// This segment and the later ones have all entries that the backup lacks.
+  /// They can also have some that it has. The segment may not exist yet.
+  std::uint64_t segment = 0;
+
+  bool operator==(const log_start&) const = default;
+};
+
 /// What a backup says of itself. It is written last: a directory without one
 /// holds no whole backup.
 struct copy_manifest {
@@ -57,6 +68,7 @@ struct copy_manifest {
   /// When it was finished, milliseconds since 1970.
   std::uint64_t made = 0;
   listed_files files = {};
+  log_start log = {};
 
   friend bool operator==(const copy_manifest&, const copy_manifest&) = default;
 };
@@ -112,6 +124,7 @@ void drop_copied_files(const std::string& dir);
 /// Errors: those of the disk; `fault::io` when `progress` gives it up.
 result<copy_manifest> seal_copy(const std::string& dir, std::uint64_t now_ms,
                                 const progress_fun& progress,
-                                const listed_files& files = {});
+                                const listed_files& files = {},
+                                const log_start& log = {});
 
 } // namespace jindou::storage

@@ -2,6 +2,7 @@
 
 #include "actors/inspection/history/backup_report.hpp"
 #include "apps/node/backup/backup_state.hpp"
+#include "apps/node/backup/log/log_progress.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "storage/copies/backup_series.hpp"
@@ -51,6 +52,14 @@ public:
     return *state_.load();
   }
 
+  log_progress log() const {
+    return *log_.load();
+  }
+
+  void publish(log_progress x) {
+    log_ = std::make_shared<const log_progress>(std::move(x));
+  }
+
   void publish(report x) {
     last_ = std::make_shared<const report>(std::move(x));
   }
@@ -75,6 +84,8 @@ private:
     std::make_shared<const report>()};
   std::atomic<std::shared_ptr<const backup_state>> state_{
     std::make_shared<const backup_state>()};
+  std::atomic<std::shared_ptr<const log_progress>> log_{
+    std::make_shared<const log_progress>()};
 };
 
 } // namespace jindou::app

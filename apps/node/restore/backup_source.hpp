@@ -1,0 +1,60 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+#include "storage/copies/copy_manifest.hpp"
+#include "storage/error.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace jindou::app {
+
+/// A time in which a restore can reach every moment: some bases, and the
+/// unbroken log after the first of them.
+/// Units: ms since 1970.
+struct restorable_span {
+  /// The name for `--history`. It is unique in its source.
+  std::string history;
+  /// The data directory that has written it. A restore makes a new one.
+  std::string data_uuid;
+  node_id node = 0;
+  /// When each base was finished, in ascending order. It is not empty.
+  std::vector<std::uint64_t> bases_ms;
+  /// The time of the last batch, or that of the last base if it is later.
+  std::uint64_t end_ms = 0;
+  /// True if the node is known to have committed entries that the span lacks.
+  bool ends_at_gap = false;
+};
+
+/// A base and the log after it, on the local disk.
+struct fetched_history {
+  /// A backup, as `storage::restore` reads it.
+  std::string base_dir;
+  /// The `backup_log::log_folder` with the history that the base names.
+  std::string log_dir;
+  /// A folder with secrets that are newer than the base, in the form of a
+  /// backup's secrets. Empty if there is none.
+  std::string secrets_dir = {};
+  /// A folder with the configuration files of the node. Empty if there is none.
+  std::string configuration_dir = {};
+};
+
+/// Where `--restore-from`, `--list-backups` and `--check-backup` read: a
+/// `backup.dir`, or an off-site copy. No function changes the source.
+class backup_source {
+public:
+  virtual ~backup_source() = default;
+
+  virtual storage::result<std::vector<restorable_span>> spans() = 0;
+
+  /// Provides the newest base of `span` that is not after `until_ms`, and its
+  /// log at least up to that time. It may fill the empty folder `work_dir`,
+  /// which the caller removes.
+  virtual storage::result<fetched_history>
+  fetch(const restorable_span& span, std::uint64_t until_ms,
+        const std::string& work_dir, const storage::progress_fun& progress)
+    = 0;
+};
+
+} // namespace jindou::app
