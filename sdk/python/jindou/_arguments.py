@@ -2,11 +2,13 @@
 
 `None` always means that the caller has omitted an argument.
 """
+import inspect
 import json
 import math
 import numbers
 import re
 from collections.abc import Iterable, Mapping
+from typing import Any
 
 from ._encoding import Json
 
@@ -72,10 +74,29 @@ def count_or(default: float, name: str, value: object) -> float:
     return int(number)
 
 
-def _names_in(kind: str, name: str, values: object) -> list[str]:
+def _items_of(name: str, values: object) -> list[object] | None:
+    """Returns None if `values` is not a list."""
     if isinstance(values, (str, bytes, bytearray)) or not isinstance(values, Iterable):
+        return None
+    # It would count as an empty list, so a retry or the next call of a loop would remove all users.
+    if inspect.isgenerator(values) and inspect.getgeneratorstate(values) == inspect.GEN_CLOSED:
+        raise ValueError(f"{name} is an iterator that was already used. Give a list")
+    return list(values)
+
+
+def read_once(**lists: Any) -> list[Any]:
+    """Returns the lists of one call. An iterator that is given for several of them fills each."""
+    items: dict[int, list[object] | None] = {}
+    for name, values in lists.items():
+        if id(values) not in items:
+            items[id(values)] = _items_of(name, values)
+    return [x if items[id(x)] is None else items[id(x)] for x in lists.values()]
+
+
+def _names_in(kind: str, name: str, values: object) -> list[str]:
+    if (items := _items_of(name, values)) is None:
         raise TypeError(f"{name} must be a list of {kind}s")
-    return list(dict.fromkeys(checked(f"each {kind} in {name}", x) for x in values))
+    return list(dict.fromkeys(checked(f"each {kind} in {name}", x) for x in items))
 
 
 def uids_in(name: str, values: object) -> list[str]:

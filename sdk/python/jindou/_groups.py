@@ -2,7 +2,7 @@ from collections.abc import AsyncIterator, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ._arguments import check_can_log_in, checked, labels_in, optional_flag, uids_in
+from ._arguments import check_can_log_in, checked, labels_in, optional_flag, read_once, uids_in
 from ._channels import group_channel
 from ._encoding import Json
 from ._errors import JindouError
@@ -231,6 +231,8 @@ class Groups(Subject[Mode]):
         the staff of a second group, which is hidden from all other users. With `unread`, the
         members that this call adds get the chat unread, with one push.
         """
+        members, admins, observers, labels, notes = read_once(
+            members=members, admins=admins, observers=observers, labels=labels, notes=notes)
         flags = {
             "read_only": read_only, "open": open, "admins_change_members": admins_change_members,
             "admins_change_profile": admins_change_profile, "members_leave": members_leave,

@@ -59,14 +59,40 @@ export function checkKeys(options: object, known: readonly string[]): void {
     throw new TypeError(`unknown option ${unknown}. It can be: ${known.join(', ')}`);
 }
 
+const usedIterators = new WeakSet<object>();
+
+/** Returns nothing if `values` is not a list. */
+function itemsOf(name: string, values: unknown): unknown[] | undefined {
+  const isList = typeof values === 'object' && values !== null && Symbol.iterator in values;
+  if (!isList || values instanceof String) return undefined;
+  const items = [...(values as Iterable<unknown>)];
+  // It would count as an empty list, so a retry or the next call of a loop would remove all users.
+  if (items.length === 0 && usedIterators.has(values))
+    throw new TypeError(`${name} is an iterator that was already used. Give a list`);
+  if ('next' in values) usedIterators.add(values);
+  return items;
+}
+
+/** Returns the lists of one call. An iterator that is given for several of them fills each. */
+export function readOnce<Name extends string>(
+  options: Partial<Record<Name, unknown>>,
+  names: Name[],
+): Record<Name, unknown> {
+  const items = new Map<unknown, unknown>();
+  const lists = names.map((name) => {
+    const values = options[name];
+    if (!items.has(values)) items.set(values, itemsOf(name, values) ?? values);
+    return [name, items.get(values)];
+  });
+  return Object.fromEntries(lists) as Record<Name, unknown>;
+}
+
 const namesIn =
   (kind: string) =>
   (name: string, values: unknown): string[] => {
-    const isList = typeof values === 'object' && values !== null && Symbol.iterator in values;
-    if (!isList || values instanceof String)
-      throw new TypeError(`${name} must be a list of ${kind}s`);
-    const all = [...new Set(values as Iterable<unknown>)];
-    return all.map((x) => checked(`each ${kind} in ${name}`, x));
+    const items = itemsOf(name, values);
+    if (!items) throw new TypeError(`${name} must be a list of ${kind}s`);
+    return [...new Set(items)].map((x) => checked(`each ${kind} in ${name}`, x));
   };
 
 export const uidsIn = namesIn('uid');

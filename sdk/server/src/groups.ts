@@ -1,5 +1,5 @@
 import { checkCanLogIn, checked, checkKeys, optionalFlag, optionalLabels } from './arguments.js';
-import { optionalUids, uidsIn } from './arguments.js';
+import { optionalUids, readOnce, uidsIn } from './arguments.js';
 import { type Channel, groupChannel } from './channels.js';
 import { type Json, toJson } from './encoding.js';
 import { JindouError } from './errors.js';
@@ -121,8 +121,10 @@ function wantedIn(options: GroupOptions): Wanted {
   const keys = ['members', 'admins', 'owner', 'observers', 'labels', 'frozen'];
   const inboxKeys = ['alertObservers', 'notes', 'unread'];
   checkKeys(options, [...profileKeys, ...keys, ...inboxKeys, ...Object.keys(settingNames)]);
-  const { members, admins, owner, observers, labels, frozen, alertObservers, unread } = options;
-  const notes = optionalUids('notes', options.notes);
+  const { owner, frozen, alertObservers, unread } = options;
+  const lists = readOnce(options, ['members', 'admins', 'observers', 'labels', 'notes']);
+  const { members, admins, observers, labels } = lists;
+  const notes = optionalUids('notes', lists.notes);
   if (notes && notes.length > staffMax) throw new TypeError(`notes has at most ${staffMax} uids`);
   const flags = Object.entries(settingNames).map(
     ([key, name]) => [name, optionalFlag(key, (options as Json)[key])] as const,

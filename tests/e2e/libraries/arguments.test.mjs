@@ -208,3 +208,18 @@ it('rejects what JSON would turn into an empty object, in JavaScript', async () 
     await isRejected(() => chat.groups.set('team', { members: value }));
   }
 });
+
+it('fills each list from one iterator, and empties none for a used one, in JavaScript', async () => {
+  const { groups } = await libraries[0].open(`http://${node.http}`, { token: node.token });
+  const team = ['ann', 'ben'].values();
+  await groups.set('iterators', { observers: team, notes: team, labels: team });
+  const group = await groups.get('iterators');
+  assert.deepEqual([group.observers, group.notes, group.labels], Array(3).fill(['ann', 'ben']));
+  await assert.rejects(groups.set('iterators', { notes: team }), /notes is an iterator that was already used/);
+  await assert.rejects(groups.add('iterators', team), /already used/);
+  assert.deepEqual(await groups.get('iterators'), group);
+  const heads = new Set(['cem', 'dan']).keys();
+  await groups.set('iterators', { members: heads, admins: heads, notes: [].values() });
+  const { admins, notes } = await groups.get('iterators');
+  assert.deepEqual([admins, notes], [['cem', 'dan'], []]);
+});

@@ -41,6 +41,21 @@ class PythonOnly(unittest.TestCase):
         self.assertEqual(streams_in("block"), [
             ("whole", "closed"), ("half", "error"), ("async", "error"), ("no block", "closed")])
 
+    def test_one_iterator_fills_each_list_and_a_used_one_empties_none(self):
+        for team in (iter("ab"), map(str, "ab"), (x for x in "ab")):
+            chat.groups.set("iterators", observers=[], notes=[], labels=[])
+            chat.groups.set("iterators", observers=team, notes=team, labels=team)
+            group = chat.groups.get("iterators")
+            self.assertEqual([group.observers, group.notes, group.labels], [["a", "b"]] * 3)
+        with self.assertRaisesRegex(ValueError, "notes is an iterator that was already used"):
+            chat.groups.set("iterators", notes=team)
+        self.assertRaisesRegex(ValueError, "already used", chat.groups.add, "iterators", team)
+        self.assertEqual(chat.groups.get("iterators"), group)
+        team = iter("cd")
+        chat.groups.set("iterators", members=team, admins=team, notes=(x for x in ""))
+        group = chat.groups.get("iterators")
+        self.assertEqual([group.admins, group.notes], [["c", "d"], []])
+
     def test_a_huge_number_or_a_deep_list_leaves_the_rest_of_a_payload(self):
         digits = "9" * 5000
         for value in (digits, "1e999", "[" * 5000 + '"]"' + "]" * 5000, '"' + '[\\"' * 200 + '"'):
