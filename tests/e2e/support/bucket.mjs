@@ -7,8 +7,8 @@ import { buffer } from 'node:stream/consumers';
 
 import { closeServer } from './close_server.mjs';
 
-const keyId = 'test-key';
-const secret = 'test/secret+of-the-bucket';
+export const keyId = 'test-key';
+export const secret = 'test/secret+of-the-bucket';
 
 /** Returns the options of a node for the bucket at `url`. */
 export const bucketOptions = (url, id = keyId, key = secret) => [`--files.bucket-url=${url}`,
@@ -22,7 +22,7 @@ const encoded = (text) => encodeURIComponent(text)
   .replace(/[!'()*]/g, (x) => `%${x.charCodeAt(0).toString(16).toUpperCase()}`);
 
 /** True if the request has a valid AWS Signature Version 4 in its query. */
-function isSigned({ method, headers }, { pathname, searchParams }) {
+export function isSigned({ method, headers }, { pathname, searchParams }) {
   const { 'X-Amz-Signature': signature, ...query } = Object.fromEntries(searchParams);
   const { 'X-Amz-Credential': credential = '', 'X-Amz-Date': time = '',
     'X-Amz-SignedHeaders': names = '', 'X-Amz-Expires': life } = query;
@@ -41,7 +41,7 @@ function isSigned({ method, headers }, { pathname, searchParams }) {
 const guards = { s3: ['if-none-match', 412], oss: ['x-oss-forbid-overwrite', 409],
   cos: ['x-cos-forbid-overwrite', 409], b2: [] };
 
-const reject = (res, status, code) =>
+export const reject = (res, status, code) =>
   res.writeHead(status).end(`<Error><Code>${code}</Code></Error>`);
 
 export class Bucket {
