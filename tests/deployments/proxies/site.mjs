@@ -67,14 +67,16 @@ export const proxies = {
   },
 };
 
-/** Sends the path as it is, from the address `from`. Resolves to the status. */
-export async function statusAt(port, path, { from, headers, body } = {}) {
+/** Sends the path as it is, from the address `from`. */
+export async function responseAt(port, path, { from, headers, body } = {}) {
   const request = https.request({ host: '127.0.0.1', port, path, servername: 'localhost', agent: false,
     localAddress: from, rejectUnauthorized: false, method: body ? 'POST' : 'GET',
     headers: { host: `localhost:${port}`, 'content-type': 'application/json', ...headers } });
   const [response] = await once(request.end(body && JSON.stringify(body)), 'response');
-  return response.resume().statusCode;
+  return response;
 }
+
+export const statusAt = async (...args) => (await responseAt(...args)).resume().statusCode;
 
 /** Starts a node behind the proxy `name`. `options` are further options of the node. */
 export async function startSite(t, name, on, options = [], backEnds = undefined) {
