@@ -48,13 +48,14 @@ class Sync:
 
         return lane, await lane.enter(timeout, turn, wait)
 
-    async def exchange(self, request: httpx.Request, seconds: float) -> httpx.Response:
+    async def exchange(self, request: httpx.Request, seconds: float,
+                       silence: float) -> httpx.Response:
         # A forked worker must not use the connections of its parent.
         pid = os.getpid()
         client = (self._clients.get(pid)
                   or self._clients.setdefault(pid, httpx.Client(**_client_options())))
         end = time.monotonic() + seconds
-        request.extensions = {"timeout": httpx.Timeout(seconds).as_dict()}
+        request.extensions = {"timeout": httpx.Timeout(silence).as_dict()}
         response = client.send(request, stream=True)
         try:
             parts = []
@@ -116,12 +117,13 @@ class Async:
 
         return lane, await lane.enter(timeout, turn, wait)
 
-    async def exchange(self, request: httpx.Request, seconds: float) -> httpx.Response:
+    async def exchange(self, request: httpx.Request, seconds: float,
+                       silence: float) -> httpx.Response:
         state = self._state()
         client = state.idle.pop() if state.idle else httpx.AsyncClient(**state.options)
         # This ends a wait for a connection first, after which it is certain that nothing was sent.
-        # The other limits end a request that has missed its cancellation.
-        request.extensions = {"timeout": httpx.Timeout(seconds, connect=seconds * 0.9).as_dict()}
+        # The other limits end a silence, and a request that has missed its cancellation.
+        request.extensions = {"timeout": httpx.Timeout(silence, connect=silence * 0.9).as_dict()}
         try:
             response = await asyncio.wait_for(client.send(request), seconds)
         except BaseException as error:

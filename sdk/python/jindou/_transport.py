@@ -1,6 +1,7 @@
 """Sends requests, and decides when a failed one is sent again."""
 from __future__ import annotations
 
+import math
 import random
 import re
 import time
@@ -24,8 +25,9 @@ Kind = Literal["read", "harmless", "repeatable", "single"]
 PAUSE_MIN = 0.1
 PAUSE_MAX = 2.0
 
-# A request that is safe to repeat gets this part of the timeout, so a frozen node leaves time.
-ATTEMPT_SHARE = 1 / 3
+# A request that is safe to repeat ends after a silence of this part of the timeout, so a frozen
+# node leaves time for another one.
+SILENCE_SHARE = 1 / 3
 
 # After these errors, no byte has left the process.
 UNSENT = (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout)
@@ -124,10 +126,13 @@ class Nodes:
             headers={"token": self._token, "accept": json, "content-type": json})
 
     async def attempt(self, request: httpx.Request, seconds: float,
-                      read: Callable[[httpx.Response], Any]) -> Any:
-        """Makes one request, and returns its value or a `Failure`."""
+                      read: Callable[[httpx.Response], Any], silence: float = math.inf) -> Any:
+        """Makes one request, which ends after `seconds` or after `silence` seconds without a byte.
+
+        Returns its value or a `Failure`.
+        """
         try:
-            return read(await self.mode.exchange(request, seconds))
+            return read(await self.mode.exchange(request, seconds, min(seconds, silence)))
         # These errors refer to the request with its token, so only their names are kept.
         except (httpx.RequestError, OSError, ValueError) as error:
             outcome: Outcome = "not_done" if isinstance(error, UNSENT) else "unknown"
@@ -177,9 +182,9 @@ class Call:
         return await self.request("repeatable", path, body)
 
     async def request(self, kind: Kind, path: str, body: object, span: float | None = None) -> Any:
-        """One attempt gets a part of `span`, which is the timeout by default."""
+        """An attempt can be silent for a part of `span`, which is the timeout by default."""
         nodes, content = self.nodes, None if body is None else to_json(body)
-        most = (span or self._timeout) * (1 if kind == "single" else ATTEMPT_SHARE)
+        silence = (span or self._timeout) * (1 if kind == "single" else SILENCE_SHARE)
 
         def read(response: httpx.Response) -> Any:
             self.content_epoch = response.headers.get("x-wk-content-epoch", self.content_epoch)
@@ -188,7 +193,7 @@ class Call:
         async def attempt(seconds: float) -> Any:
             at = nodes.current
             request = nodes.request(at, path, content)
-            result = await nodes.attempt(request, min(seconds, most), read)
+            result = await nodes.attempt(request, seconds, read, silence)
             if not isinstance(result, Failure):
                 return result
             if result.outcome != "final" and nodes.current == at:

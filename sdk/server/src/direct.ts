@@ -122,14 +122,21 @@ function headOf(url: URL, init: RequestInit, bodyBytes: number): Uint8Array {
 }
 
 /** Makes one request on a connection of its own. It follows no redirect. */
-export async function fetchDirectly(address: string, init: RequestInit): Promise<Response> {
+export async function fetchDirectly(
+  address: string,
+  init: RequestInit,
+  onProgress?: () => void,
+): Promise<Response> {
   const url = new URL(address);
   const body = new Uint8Array(await new Response(init.body).arrayBuffer());
   const head = headOf(url, init, body.length);
   const socket = await connect(url);
   const parts: Bytes[] = [];
   const failure = await new Promise<unknown>((resolve) => {
-    socket.on('data', (part) => parts.push(part as Bytes));
+    socket.on('data', (part) => {
+      parts.push(part as Bytes);
+      onProgress?.();
+    });
     for (const event of ['error', 'end', 'close'] as const) socket.on(event, resolve);
     init.signal?.addEventListener('abort', resolve);
     if (init.signal?.aborted) resolve(undefined);

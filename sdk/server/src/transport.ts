@@ -20,8 +20,11 @@ type Attempt = { value: unknown } | { error: JindouError; waitMs: number };
 const pauseMsMin = 100;
 const pauseMsMax = 2000;
 
-/** A request that is safe to repeat gets this part of the timeout, so a frozen node leaves time. */
-const attemptShare = 1 / 3;
+/**
+ * A request that is safe to repeat ends after a silence of this part of the timeout, so a frozen
+ * node leaves time for another one.
+ */
+const silenceShare = 1 / 3;
 
 /** After these errors of Node.js and Bun, no byte has left the process. */
 const unsent = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|ConnectionRefused)$/;
@@ -91,6 +94,19 @@ function failureOf(thrown: unknown): Attempt {
   const isUnsent = unsent.test(name) || syscall === 'connect' || message?.includes(' (Connect): ');
   const outcome = isUnsent ? 'not_done' : 'unknown';
   return { error: new JindouError(`no response (${name})`, outcome, 'no_response'), waitMs: 0 };
+}
+
+/** Calls `onProgress` at the start, and after each part. Not every `fetch` has such a stream. */
+async function textOf(response: Response, onProgress: () => void): Promise<string> {
+  onProgress();
+  const reader = response.body?.getReader?.();
+  if (!reader) return response.text();
+  const decoder = new TextDecoder();
+  for (let text = ''; ; onProgress()) {
+    const { done, value } = await reader.read();
+    text += decoder.decode(value, { stream: !done });
+    if (done) return text;
+  }
 }
 
 function addressOf(url: unknown): string {
@@ -163,10 +179,28 @@ export class Nodes {
     return this.run((call) => call.write(path, body));
   }
 
-  /** Makes one request. `read` returns the value of a response, or throws if it is incomplete. */
-  async attempt(url: string, init: RequestInit, ms: number, read: Reader): Promise<Attempt> {
+  /**
+   * Makes one request, which ends after `ms` or after a silence of `silenceMs`. `read` returns the
+   * value of a response, or throws if it is incomplete.
+   */
+  async attempt(
+    url: string,
+    init: RequestInit,
+    ms: number,
+    read: Reader,
+    silenceMs = ms,
+  ): Promise<Attempt> {
     const abort = new AbortController();
-    const timer = setTimeout(() => abort.abort(), ms);
+    const end = performance.now() + ms;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const restart = () => {
+      clearTimeout(timer);
+      timer = setTimeout(
+        () => abort.abort(),
+        Math.max(Math.min(silenceMs, end - performance.now()), 1),
+      );
+    };
+    restart();
     try {
       // A redirect would take the token to another host.
       const options = {
@@ -175,8 +209,10 @@ export class Nodes {
         redirect: 'manual',
         signal: abort.signal,
       } as const;
-      const response = await (this.#fetch ?? (mayUseProxy() ? fetchDirectly : fetch))(url, options);
-      const text = await response.text();
+      const response = await (!this.#fetch && mayUseProxy()
+        ? fetchDirectly(url, options, restart)
+        : (this.#fetch ?? fetch)(url, options));
+      const text = await textOf(response, restart);
       return read(response, text) ?? rejectionOf(response, text);
     } catch (error) {
       return failureOf(abort.signal.aborted ? { code: 'timeout' } : error);
@@ -221,7 +257,7 @@ export class Call {
     return this.request('repeatable', path, body);
   }
 
-  /** A string as `body` is JSON already. One attempt gets a part of `spanMs`. */
+  /** A string as `body` is JSON already. An attempt can be silent for a part of `spanMs`. */
   async request<T>(
     kind: Kind,
     path: string,
@@ -231,7 +267,7 @@ export class Call {
     const { nodes } = this;
     const text = typeof body === 'object' ? toJson(body) : body;
     const init = { method: text ? 'POST' : 'GET', headers: nodes.headers, body: text };
-    const msMax = kind === 'single' ? Infinity : spanMs * attemptShare;
+    const silenceMs = kind === 'single' ? Infinity : spanMs * silenceShare;
     const read: Reader = (response, content) => {
       this.contentEpoch = response.headers.get('x-wk-content-epoch') ?? this.contentEpoch;
       return readJson(response, content);
@@ -239,7 +275,7 @@ export class Call {
     return (await this.#retry(kind, path.split('?')[0] ?? '', async (ms) => {
       const at = nodes.current;
       const url = `${nodes.urls[at]}${path}`;
-      const result = await nodes.attempt(url, init, Math.min(ms, msMax), read);
+      const result = await nodes.attempt(url, init, ms, read, silenceMs);
       if ('value' in result) return result;
       if (result.error.outcome !== 'final' && nodes.current === at)
         nodes.current = (at + 1) % nodes.urls.length;

@@ -127,7 +127,7 @@ for (const library of libraries) describe(library.name, () => {
     await assert.rejects(chat.groups.set(group, { name: 'Half', members: ['ann'] }), { outcome: 'unknown' });
   });
 
-  // One attempt gets a third of the timeout.
+  // An attempt ends after a silence of a third of the timeout.
   it('leaves a frozen node for the next one', (t) => retryIfLate(500, async () => {
     const { proxy, group, stored } = await setUp(t, ({ path }) => path === send ? 'hang' : undefined);
     const chat = await open([proxy.url, `http://${node.http}`], { timeoutMs: 1500 });
