@@ -1,24 +1,25 @@
 // Calls the client API, with a fresh token, on a node that responds.
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import { ChatError } from './chat_error.js';
-import { backoff, retryAfterMs } from './logic/backoff.js';
+import { backoff } from './logic/backoff.js';
 import { Identity, uidClaimsOf } from './logic/identity.js';
-import { objectIn, textOr } from './logic/payloads.js';
-import { lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
+import { textOr } from './logic/payloads.js';
+import { hasExpired, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
 import { WriteOrder } from './logic/write_order.js';
 import {
   mayBeOnline,
   notTheApi,
+  refusal,
   tokenFailure,
   tokenIn,
   uidUnknown,
   unreachable,
 } from './setup_errors.js';
+import { followBody, limitSilence, responseWaitMs } from './silence.js';
 import type { Options } from './types.js';
 
 export { ChatError };
 
-const responseWaitMs = 10_000;
 const attemptsMax = 4;
 /** A call fails at once if the node asks it to wait longer than this. */
 const retryWaitMaxMs = 30_000;
@@ -51,17 +52,23 @@ export class ClientApi {
   readonly deviceFlag: number;
   /** The content epoch, which changes when the node is restored from a backup. */
   epoch?: string;
+  /** The node's time minus that of this device, as of the last login. */
+  clockOffsetMs?: number;
+  /** Is true if the node has rejected a token before its expiry, until it accepts one. */
+  revoked = false;
+  /** Says whether the socket works, which shows that the network does. */
+  isConnected?: () => boolean;
   onNewEpoch?: () => void;
   onOtherUser?: () => void;
   /** Is called when `identity` knows more. Without it, the node is not asked for the uid. */
   onIdentity?: () => void;
-  private readonly addresses: readonly string[];
+  readonly addresses: readonly string[];
   private readonly tokens = new Tokens((rejected) => this.fetchToken(rejected), Date.now);
   readonly writes = new WriteOrder(
     () => (globalThis.performance ?? Date).now(),
     (ms) => this.sleep(ms),
   );
-  /** The functions that end the running requests and waits, with the code of their failure. */
+  /** The functions that end the running requests and waits, each with its kind. */
   private readonly aborts = new Map<() => void, string>();
   private closed = false;
   private userChanged = false;
@@ -70,6 +77,8 @@ export class ClientApi {
   private features?: { row: CallResponse<'/features'>; time: number };
   /** Is true after a node has executed a call. Later failures are not due to the set-up. */
   private reached = false;
+  /** Is true if `fetch` has returned the last response without a stream. */
+  private hidesProgress = false;
   private readonly waiting: (() => void)[] = [];
   private running = 0;
   private current = 0;
@@ -116,6 +125,7 @@ export class ClientApi {
 
   rejectToken(token: string): void {
     this.tokens.reject(token);
+    this.revoked ||= !hasExpired(token, Date.now() + (this.clockOffsetMs ?? 0));
     if (this.identity.contradicts(uidClaimsOf(token))) this.endForOtherUser();
   }
 
@@ -162,7 +172,10 @@ export class ClientApi {
       .catch(() => undefined);
   }
 
-  /** Ends the requests that wait on a dead network. Their calls try again. */
+  /**
+   * Ends the requests that wait on a dead network. Their calls try again. A response that has begun
+   * goes on, because it can be what has delayed the socket.
+   */
   abortRequests(): void {
     this.aborts.forEach((code, abort) => code === 'network' && abort());
   }
@@ -177,9 +190,10 @@ export class ClientApi {
   async post(path: string, body: object, token: string): Promise<unknown> {
     const { address } = this;
     const request = { method: 'POST', headers: this.headers(token), body: JSON.stringify(body) };
-    const { response, text } = await this.timed('network', async (signal) => {
+    const { response, text } = await this.timed('network', async (signal, onProgress) => {
       const send = this.options.fetch ?? fetch;
       const response = await send(urlOf(address, path), { ...request, signal });
+      this.hidesProgress = !followBody(response, onProgress);
       return { response, text: await response.text() };
     }).catch(async (error: ChatError) => {
       this.avoid(address);
@@ -188,10 +202,11 @@ export class ClientApi {
     if (response.status === 401) this.rejectToken(token);
     if (response.status >= 500) this.avoid(address);
     this.noteEpoch(response.headers.get('X-WK-Content-Epoch'));
-    if (!response.ok) throw this.refusal(address, path, response, text);
+    if (!response.ok) throw refusal(path, response, text, this.reached ? undefined : address);
     try {
       const result: unknown = JSON.parse(text);
       this.reached = true;
+      this.revoked = false;
       return result;
     } catch {
       const advice = this.reached ? '' : `. ${notTheApi(address)}`;
@@ -253,12 +268,15 @@ export class ClientApi {
     }
   }
 
-  /** Runs `work` until it ends, its time is over, or the client is closed. */
-  private timed<Result>(code: string, work: (signal?: AbortSignal) => Promise<Result>) {
+  /** Runs `work` until it ends, it makes no progress in time, or the client is closed. */
+  private timed<Result>(
+    code: string,
+    work: (signal: AbortSignal | undefined, onProgress: () => void) => Promise<Result>,
+  ) {
     return new Promise<Result>((done, reject) => {
       const control = globalThis.AbortController ? new AbortController() : undefined;
       const end = () => {
-        clearTimeout(timer);
+        silence.stop();
         this.aborts.delete(abort);
       };
       const fail = (error: unknown) =>
@@ -274,10 +292,18 @@ export class ClientApi {
         fail(new Error('no response in time'));
         control?.abort();
       };
-      const timer = setTimeout(abort, responseWaitMs);
+      const silence = limitSilence(
+        abort,
+        () => code === 'network' && this.hidesProgress && this.isConnected?.(),
+      );
+      const onProgress = () => {
+        if (!this.aborts.has(abort)) return;
+        this.aborts.set(abort, 'arriving');
+        silence.restart();
+      };
       this.aborts.set(abort, code);
       if (this.closed) abort();
-      else void work(control?.signal).finally(end).then(done, fail);
+      else void work(control?.signal, onProgress).finally(end).then(done, fail);
     });
   }
 
@@ -345,26 +371,6 @@ export class ClientApi {
           () => true,
           () => false,
         ),
-    );
-  }
-
-  private refusal(address: string, path: string, response: Response, text: string): ChatError {
-    const { status, headers } = response;
-    const { code, msg } = objectIn(text) ?? {};
-    const foreign =
-      !this.reached &&
-      (status === 404 || status === 405 || (!code && status < 500 && status !== 429));
-    const advice = foreign
-      ? `. ${notTheApi(address)}`
-      : status === 401
-        ? '. The node has rejected the token'
-        : '';
-    return new ChatError(
-      status,
-      textOr(code, 'unknown'),
-      `${path}: ${textOr(msg, `status ${status}`)}${advice}`,
-      retryAfterMs(headers.get('Retry-After'), Date.now()),
-      !!advice,
     );
   }
 

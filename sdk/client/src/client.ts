@@ -326,10 +326,8 @@ export class Client extends InboxClient implements Chat {
     return this.session.persistence.close();
   }
 
-  async logout(): Promise<readonly ChatMessage[]> {
-    const others: unknown[] = [];
-    this.session.listeners.emit('logout', (work) => others.push(work));
-    return (await Promise.all([this.session.persistence.logout(), ...others]))[0];
+  logout(): Promise<readonly ChatMessage[]> {
+    return this.session.persistence.logout();
   }
 
   private payloadOf(content: string | object, options: SendOptions): Payload {

@@ -256,6 +256,8 @@ export interface Timeline {
   readonly hasOlder: boolean;
   /** Is true after `open` with a sequence number, until `loadNewer` reaches the end. */
   readonly hasNewer: boolean;
+  /** When the client found that a restore of the node has undone loaded messages or changes. */
+  readonly undoneAt?: number;
 }
 
 export type Role = 'member' | 'owner' | 'admin';
@@ -278,3 +280,6 @@ export interface Member {
  */
 export type Status =
   'connecting' | 'online' | 'offline' | 'rejected' | 'banned' | 'kicked' | 'other_user' | 'closed';
+
+/** How the node has ended a session. `rejected` is for a token that had not expired. */
+export type SessionEnd = 'kicked' | 'banned' | 'rejected';

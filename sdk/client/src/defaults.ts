@@ -1,5 +1,8 @@
 import { indexedDbStorage } from './storage/indexed_db.js';
-import type { Options } from './types.js';
+import type { ChatStorage, Options } from './types.js';
+
+export const defaultStorage = (address: string | readonly string[]): ChatStorage | undefined =>
+  globalThis.indexedDB && indexedDbStorage(`jindou ${[address].flat().sort()[0]}`);
 
 /**
  * Returns the options of an application with the defaults of `@jindou/client`. The adapter does
@@ -8,9 +11,7 @@ import type { Options } from './types.js';
 export function withDefaults(options: Options, address: string | readonly string[]): Options {
   return {
     ...options,
-    storage:
-      options.storage ??
-      (globalThis.indexedDB && indexedDbStorage(`jindou ${[address].flat().sort()[0]}`)),
+    storage: options.storage ?? defaultStorage(address),
     paging: options.paging ?? true,
     cleanPictures: options.cleanPictures ?? true,
   };

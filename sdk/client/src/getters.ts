@@ -25,6 +25,7 @@ import type {
   Reaction,
   Receipt,
   Role,
+  SessionEnd,
   Status,
   Timeline,
 } from './types.js';
@@ -42,6 +43,14 @@ export class Getters extends ModerationClient {
 
   get status(): Status {
     return this.session.status;
+  }
+
+  get sessionEnd(): SessionEnd | undefined {
+    return this.session.end;
+  }
+
+  get socketRefused(): boolean {
+    return this.session.connection.isRefused;
   }
 
   subscribe = (listener: () => void): (() => void) =>
@@ -140,8 +149,8 @@ export class Getters extends ModerationClient {
   }
 
   changeableUntil({ time }: Pick<ChatMessage, 'time'>): number {
-    const { editAgeMs, clockOffsetMs = 0 } = this.session.account;
-    return time + editAgeMs - clockOffsetMs;
+    const { account, api } = this.session;
+    return time + account.editAgeMs - (api.clockOffsetMs ?? 0);
   }
 
   typing(chat: ChatId): readonly string[] {

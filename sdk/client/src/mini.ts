@@ -1,5 +1,6 @@
 // The entry `@jindou/client/mini`, for WeChat mini-programs and uni-app.
 import type { ChatStorage } from './option_types.js';
+import { responseWaitMs, unseenTransferMs } from './silence.js';
 import type { Options, SocketClass } from './types.js';
 
 export * from './cards.js';
@@ -34,8 +35,12 @@ export interface MiniPlatform {
   removeStorageSync(key: string): void;
 }
 
-/** The client waits this long for a call. Without `AbortController`, only this ends the request. */
-const callMs = 10_000;
+/**
+ * Without `AbortController`, only this time ends a request. WeChat allows only ten requests, so the
+ * small ones that an offline client repeats must end soon.
+ */
+const callMs = (url: string) =>
+  /\/(route|features)$/.test(url) ? responseWaitMs : unseenTransferMs;
 
 /** The default of a minute is too short for a large file on a slow network. */
 const uploadMs = 600_000;
@@ -66,7 +71,7 @@ async function request(platform: MiniPlatform, url: string, init: RequestInit): 
       header: Object.fromEntries(headers),
       data,
       dataType: 'text',
-      timeout: typeof data === 'string' ? callMs : uploadMs,
+      timeout: typeof data === 'string' ? callMs(url) : uploadMs,
       success: (x) => done(responseOf(x.statusCode, x.header, x.data)),
       fail: (x) => fail(new Error(x.errMsg)),
     });

@@ -1,4 +1,5 @@
 import type { ClientApi } from './api.js';
+import type { SessionEnd } from './data_types.js';
 import type { Command, Link } from './link/link.js';
 import type { Ack, Outgoing } from './link/outgoing.js';
 import { Listeners } from './listeners.js';
@@ -9,7 +10,7 @@ import { chatKey, chatOf, groupType, type Named, person, personType } from './lo
 import type { ReceiptRow } from './logic/marks.js';
 import { type Envelope, hasStatus, messageOf } from './logic/messages.js';
 import { commandOf, type Notice } from './logic/notices.js';
-import { commandType, textOr, utf8 } from './logic/payloads.js';
+import { textOr } from './logic/payloads.js';
 import { takeReactions } from './logic/reaction_notices.js';
 import { knowsReading, takeReading } from './logic/reading_notices.js';
 import { typingMs } from './logic/typing.js';
@@ -28,6 +29,7 @@ import type { ChatId, ChatMessage, Options, Payload, Presence, Status } from './
 /** Connects the parts of the client, and passes each frame and notice to its chat. */
 export class Session implements Host {
   status: Status = 'connecting';
+  end?: SessionEnd;
   /** The status is `closed` earlier, while the last messages are sent. */
   stopped = false;
   readonly listeners = new Listeners();
@@ -91,14 +93,7 @@ export class Session implements Host {
       onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),
     });
     this.files = new Files(api, this);
-    const command: Command = (cmd, param) =>
-      this.sender.resultOf(
-        this.sender.send(
-          person('____system'),
-          utf8(JSON.stringify({ type: commandType, cmd, param })),
-          false,
-        ),
-      );
+    const command: Command = (cmd, param) => this.sender.command(cmd, param);
     this.marks = new MarkReporter(
       api,
       this,
@@ -117,6 +112,7 @@ export class Session implements Host {
         guard(() => this.mirror?.showProfile(person(uid)));
       },
     });
+    api.isConnected = () => this.connected();
     api.onNewEpoch = () => this.list.request();
     api.onIdentity = () => this.persistence.identify();
     api.onOtherUser = () => this.connection.stop('other_user');
@@ -186,13 +182,16 @@ export class Session implements Host {
     this.files.stop();
     this.watcher.stop();
     this.sender.stop();
-    this.persistence.files.stop();
-    this.persistence.outbox?.stop();
+    this.persistence.stop();
     this.link.close?.();
   }
 
   enter(status: Status): void {
+    if (status === 'online') this.end = undefined;
+    else if (status === 'kicked' || status === 'banned') this.end = status;
+    else if (this.api.revoked) this.end ??= 'rejected';
     this.persistence.enter(status);
+    this.changed();
     this.show(status);
   }
 
@@ -223,6 +222,7 @@ export class Session implements Host {
     const isNotes = !!this.list.of(chat).state.links.ticket;
     // Internal notes must not stay on the device of a user who has lost them.
     if (left && isNotes) this.persistence.generations.forget(chat);
+    this.cache.clear();
     this.listeners.emit('removed', chat);
     if (!left || isNotes || this.leaving.has(chatKey(chat))) return;
     const { name } = this.directory.knownProfile(chat);

@@ -1,5 +1,7 @@
 // The errors that name a likely mistake in the set-up. None of them contains a token.
 import { ChatError } from './chat_error.js';
+import { retryAfterMs } from './logic/backoff.js';
+import { objectIn, textOr } from './logic/payloads.js';
 
 const jwtForm = /^[\w=-]+\.[\w=-]+\.[\w=-]*$/;
 
@@ -43,6 +45,26 @@ export const uidUnknown = (): ChatError =>
 export const notTheApi = (address: string): string =>
   `${address} does not answer as the client ` +
   'API of jindou. Check that the URL leads to client-api.addr, and has no further path';
+
+/** Returns the error of a response. `untried` is its address, until a node has executed a call. */
+export function refusal(path: string, response: Response, text: string, untried?: string) {
+  const { status, headers } = response;
+  const { code, msg } = objectIn(text) ?? {};
+  const foreign = status === 404 || status === 405 || (!code && status < 500 && status !== 429);
+  const advice =
+    foreign && untried !== undefined
+      ? `. ${notTheApi(untried)}`
+      : status === 401
+        ? '. The node has rejected the token'
+        : '';
+  return new ChatError(
+    status,
+    textOr(code, 'unknown'),
+    `${path}: ${textOr(msg, `status ${status}`)}${advice}`,
+    retryAfterMs(headers.get('Retry-After'), Date.now()),
+    !!advice,
+  );
+}
 
 /** `answers` finds out whether a server responds, even if the page may not read the response. */
 export async function unreachable(

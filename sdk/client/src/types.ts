@@ -15,6 +15,7 @@ import type {
   Receipt,
   Role,
   SendOptions,
+  SessionEnd,
   Settings,
   Status,
   Timeline,
@@ -46,7 +47,10 @@ export interface Events {
    */
   excluded: { readonly chat: ChatId; readonly name: string; readonly observer: boolean };
   status: Status;
-  /** `logout` was called. It waits for each promise that a listener passes to this function. */
+  /**
+   * `logout` was called, also in another tab. It waits for each promise that a listener passes to
+   * this function.
+   */
   logout: (work: Promise<unknown>) => void;
   /** Work in the background has failed. The client retries it by itself. */
   error: unknown;
@@ -61,6 +65,13 @@ export interface Chat
   /** Is empty until the first token has arrived, and can change once when the node names it. */
   readonly uid: string;
   readonly status: Status;
+  /**
+   * Is set when the node has ended the session, until a login succeeds. Hide the chats meanwhile,
+   * and take no text. An outage and an expired token do not set it.
+   */
+  readonly sessionEnd?: SessionEnd;
+  /** Is true while HTTP works but the WebSocket does not. It is always false with `socketUrl`. */
+  readonly socketRefused: boolean;
 
   /**
    * Calls `listener` after any change of what the getters return. The result ends that.
@@ -175,6 +186,6 @@ export interface Chat
    * unsent ones. `connectChat` can be called again at once, also for another user.
    */
   close(): Promise<readonly ChatMessage[]>;
-  /** Closes the chat, and removes all of this user from the storage. */
+  /** Closes and empties this user's chats in all tabs, and removes the user's stored data. */
   logout(): Promise<readonly ChatMessage[]>;
 }

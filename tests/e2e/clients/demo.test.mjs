@@ -144,6 +144,8 @@ test('a message shows that it waits or has failed', async (t) => {
   await tab.shows('[data-state=failed]', 'You cannot write in this chat');
   away = true;
   await link.close();
+  await tab.shows('.connection', 'its WebSocket is refused');
+  await tab.page.route('**/*', (x) => away ? x.abort() : x.continue());
   await tab.shows('.connection', 'You are offline');
   await tab.say('from the tunnel');
   await tab.shows('[data-state=sending]', 'from the tunnel');

@@ -85,6 +85,8 @@ test('a user reports and blocks, the sender recalls, and a moderator reads and b
   await moderator.page.click('dialog[open] button[type=submit]');
   await card.waitFor({ state: 'detached' });
   await bob.is('banned');
+  await bob.view('banned');
+  await bob.page.locator('[slot=account] button').last().waitFor();
   assert.deepEqual(moderator.problems, []);
 
   await alice.click('Blocked users and groups');

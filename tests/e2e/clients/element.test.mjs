@@ -164,7 +164,7 @@ test('the connection follows mounting and attributes, and a logout ends it', asy
   await sleep(1010 - Date.now() % 1000);
   site.aliases.set('fay', 'eva');
   await node.must('/user/device_quit', { uid: 'fay', device_flag: -1 });
-  await tab.shows('.connection', 'You were logged out');
+  await tab.shows('.ended', 'You were logged out');
   await tab.click('Reconnect');
   await tab.shows('[data-status=other_user]', 'Another user');
   assert.equal(await tab.page.locator('.row').count(), 0);

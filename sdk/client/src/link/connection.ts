@@ -12,6 +12,9 @@ const loginWaitMs = 10_000;
 /** After this many rejected tokens in a row, another attempt would not help. */
 const rejectionsMax = 3;
 
+/** A single failed socket can be due to a restart of the node just after its HTTP response. */
+const refusalsMin = 2;
+
 /** A connection that ends earlier counts as a failure, so that the delays keep growing. */
 const stableMs = 5000;
 
@@ -39,11 +42,15 @@ export abstract class Connection {
   private paused = false;
   private failures = 0;
   private rejections = 0;
+  /** Counts the attempts in a row in which `/route` has worked, but not the socket. */
+  private refusals = 0;
   private upSince = 0;
   private address = '';
   private token = '';
   /** The address of the socket, until the node has answered the login. */
   private url?: string;
+  /** Is true from the attempt to open a socket until the node has answered the login. */
+  private awaitsSocket = false;
   private timer?: ReturnType<typeof setTimeout>;
   private probe?: ReturnType<typeof setTimeout>;
   private readonly unwatch = watchNetwork(() => this.wanted && this.check());
@@ -60,6 +67,10 @@ export abstract class Connection {
   protected abstract closeSocket(): void;
   /** Sends a PING. The PONG must cause a call of `heard`. */
   protected abstract ping(): void;
+
+  get isRefused(): boolean {
+    return this.wanted && this.refusals >= refusalsMin;
+  }
 
   start(): void {
     this.failures = 0;
@@ -84,6 +95,7 @@ export abstract class Connection {
   /** Ends a connection that does not work, and tries again soon, but not within `pauseMs`. */
   lost(pauseMs = 0): void {
     if (!this.wanted) return;
+    this.refusals = this.awaitsSocket && !this.socketUrl ? this.refusals + 1 : 0;
     if (this.up && Date.now() - this.upSince > stableMs) this.failures = 0;
     if (!this.up) this.api.avoid(this.address);
     const { url } = this;
@@ -126,12 +138,15 @@ export abstract class Connection {
   protected loggedIn(): void {
     clearTimeout(this.timer);
     Object.assign(this, { up: true, wasUp: true, upSince: Date.now(), rejections: 0 });
+    this.awaitsSocket = false;
+    this.refusals = 0;
     this.observer.onLogin();
   }
 
   /** The node has rejected the login, or has sent a DISCONNECT (`kicked`). */
   protected refused(reason: number | undefined, kicked: boolean): void {
     this.url = undefined;
+    this.awaitsSocket = false;
     if (reason === ban) {
       this.stop('banned');
     } else if (reason === authFail) {
@@ -151,7 +166,7 @@ export abstract class Connection {
   }
 
   private hangUp(): void {
-    this.up = false;
+    this.up = this.awaitsSocket = false;
     this.url = undefined;
     this.paused = false;
     this.attempt += 1;
@@ -161,6 +176,7 @@ export abstract class Connection {
   }
 
   private openAt(url: string, token: string): void {
+    this.awaitsSocket = true;
     try {
       this.url = url;
       this.open(url, token);

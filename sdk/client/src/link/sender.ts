@@ -1,5 +1,6 @@
-import { chatKey, randomId } from '../logic/ids.js';
+import { chatKey, person, randomId } from '../logic/ids.js';
 import { ackWaitMs, noFile, Outbox, rateLimit, systemError, undecided } from '../logic/outbox.js';
+import { commandType, utf8 } from '../logic/payloads.js';
 import { soon } from '../soon.js';
 import type { ChatId } from '../types.js';
 import type { Connection } from './connection.js';
@@ -50,8 +51,10 @@ export class Sender {
     return message;
   }
 
-  /** Returns the result of a message that was just sent, and is not stored. */
-  resultOf({ clientSeq }: Outgoing): Promise<Ack> {
+  /** Sends a command to the node itself, and returns its result. */
+  command(cmd: string, param: object): Promise<Ack> {
+    const bytes = utf8(JSON.stringify({ type: commandType, cmd, param }));
+    const { clientSeq } = this.send(person('____system'), bytes, false);
     return new Promise((resolve) => {
       const done = (ack: Ack) => {
         clearTimeout(timer);

@@ -61,6 +61,9 @@ export class ChatState {
   paused = false;
   /** Is true if the window was dropped while it was in use, and must be loaded again. */
   mustReopen = false;
+  /** Messages from before a restore of the node, until they are read again. */
+  samples: ChatMessage[] = [];
+  undoneAt?: number;
   /** The newest stored message, for the preview. */
   newest?: ChatMessage;
   /** Is set while the chat is removed from the list: the messages up to here were dropped. */
@@ -101,16 +104,13 @@ export class ChatState {
   }
 
   timeline(): Timeline {
-    const { window, hasNewer } = this;
+    const { window, hasNewer, undoneAt } = this;
     const stored = window.messages().filter((x) => !x.flags.command);
     const unsent = [...this.pending.values()].filter((x) => !stored.some((y) => y.key === x.key));
     const messages = [...stored, ...(hasNewer ? [] : unsent)];
-    return {
-      messages: messages.map((x) => window.withCurrentQuote(x)),
-      loaded: window.loaded,
-      hasOlder: window.hasOlder,
-      hasNewer,
-    };
+    const { loaded, hasOlder } = window;
+    const quoted = messages.map((x) => window.withCurrentQuote(x));
+    return { messages: quoted, loaded, hasOlder, hasNewer, ...(undoneAt && { undoneAt }) };
   }
 
   /** Converts a row, and takes its thread. It is `inOrder` if the chat's loader has read it. */
@@ -289,6 +289,7 @@ export class ChatState {
     const next = new ChatState(this.chat, this.observer);
     next.sequencer.floor = this.sequencer.released ?? this.sequencer.floor;
     next.labels = this.labels;
+    next.undoneAt = this.undoneAt;
     next.links.ticket = this.links.ticket;
     next.generation = this.generation;
     next.unlist();

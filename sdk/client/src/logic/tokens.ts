@@ -17,6 +17,13 @@ export function lifeOf(token: string, now: number): number {
   return left > 0 ? Math.min(whole, left) : whole;
 }
 
+/** The node's time is known only up to the delay of the network. */
+const clockErrorMs = 10_000;
+
+/** Returns true if its expiry can be the reason why the node has rejected a token. */
+export const hasExpired = (token: string, nodeTime: number): boolean =>
+  Number(claimsOf(token).exp) * 1000 < nodeTime + clockErrorMs;
+
 /** A token is renewed after this part of its life. */
 export const renewalPoint = 0.8;
 

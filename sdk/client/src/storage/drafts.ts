@@ -23,7 +23,7 @@ interface Draft extends OwnDraft, DraftDetails, Stamp {
   chat: ChatId;
   /** Without it, the draft is still due. `device` is for one that the node must not get. */
   keeper?: 'node' | 'device';
-  /** The content epoch of `replySeq`. A restore from a backup uses that number again. */
+  /** The content epoch of `replySeq` and `keeper`. A restore from a backup outdates both. */
   epoch?: string;
 }
 
@@ -97,15 +97,24 @@ export class Drafts {
     this.all.forEach((x, key) => this.restored.has(x) && this.all.delete(key));
   }
 
+  /** Removes all drafts, but only from the memory. */
+  clear(): void {
+    this.all.clear();
+  }
+
   beforeSync(): void {
     this.settled = [...this.all.values()].filter((x) => x.keeper === 'node');
   }
 
   /** Follows the changes of other devices, and repeats the reports that have failed. */
   afterSync(): void {
-    for (const x of this.all.values())
-      if (x.replySeq && x.epoch && x.epoch !== this.session.api.epoch)
-        this.put(Object.assign(x, { replySeq: undefined }));
+    const { epoch } = this.session.api;
+    for (const x of this.all.values()) {
+      // After a restore, the node can lack a draft that it had taken.
+      const keeper = x.text && x.keeper === 'node' ? undefined : x.keeper;
+      if (x.epoch && epoch && x.epoch !== epoch)
+        this.put({ ...x, replySeq: undefined, epoch, keeper });
+    }
     for (const x of this.settled) {
       const isEmpty = !x.text && !x.replySeq;
       if (this.isCurrent(x) && (isEmpty || this.isReplaced(x))) this.drop(x.chat);
@@ -180,7 +189,7 @@ export class Drafts {
     if (this.isCurrent(draft))
       this.put(
         taken || !text
-          ? { ...draft, seen: undefined, keeper: 'node' }
+          ? { ...draft, seen: undefined, keeper: 'node', epoch: draft.epoch ?? api.epoch }
           : { ...draft, keeper: 'device' },
       );
     list.request();

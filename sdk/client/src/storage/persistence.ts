@@ -4,6 +4,7 @@ import { soon } from '../soon.js';
 import type { ChatMessage, Status } from '../types.js';
 import { Drafts } from './drafts.js';
 import { Generations } from './generations.js';
+import { announceLogout, followLogouts } from './logouts.js';
 import { UserStorage, within } from './storage.js';
 import type { StorageHost } from './storage_host.js';
 import { StoredChats } from './stored_chats.js';
@@ -39,6 +40,7 @@ export class Persistence {
   private closing?: Promise<readonly ChatMessage[]>;
   /** While `close` waits, this ends the wait. */
   private drained?: () => void;
+  private unfollow?: () => void;
 
   constructor(private readonly session: StorageHost<Persistence>) {
     const { storage, keepChats } = session.options;
@@ -48,6 +50,15 @@ export class Persistence {
     this.waiting = new Waiting(session);
     this.files = new WaitingFiles(session);
     this.generations = new Generations(session);
+    const { api } = session;
+    session.listeners.guard(() => {
+      this.unfollow = followLogouts(
+        api.addresses,
+        storage,
+        () => api.uid,
+        () => void this.logoutHere().catch(console.error),
+      );
+    });
     if (!storage) {
       this.earlier = {};
       return;
@@ -56,7 +67,7 @@ export class Persistence {
     if (keepChats) this.chats = new StoredChats(session, this.storage);
     soon(() => {
       this.check();
-      session.api.token(false).catch(() => undefined);
+      api.token(false).catch(() => undefined);
       this.identifying = this.storage.soon(this.storage.readUidClaims()).then((names) => {
         this.earlier = { names };
         this.identify();
@@ -131,10 +142,37 @@ export class Persistence {
     return this.closing;
   }
 
-  async logout(): Promise<readonly ChatMessage[]> {
-    const closing = this.close();
-    await this.storage.clear();
-    return closing;
+  /** The other tabs get the logout first, so that they store nothing after the removal. */
+  logout(): Promise<readonly ChatMessage[]> {
+    const { api, options, listeners } = this.session;
+    this.ignoreLogouts();
+    listeners.guard(() => announceLogout(api.addresses, options.storage, api.uid));
+    return this.logoutHere();
+  }
+
+  stop(): void {
+    this.files.stop();
+    this.outbox?.stop();
+    this.ignoreLogouts();
+  }
+
+  private ignoreLogouts(): void {
+    this.unfollow?.();
+    this.unfollow = undefined;
+  }
+
+  private async logoutHere(): Promise<readonly ChatMessage[]> {
+    const { session } = this;
+    const others: unknown[] = [];
+    session.listeners.emit('logout', (work) => others.push(work));
+    // An interface that ignores the status must show nothing either.
+    const closing = this.close().finally(() => {
+      session.list.clear();
+      this.drafts.clear();
+      this.threadDrafts.all.clear();
+      session.changed();
+    });
+    return (await Promise.all([closing, this.storage.clear(), ...others]))[0];
   }
 
   /** Runs for a guessed uid, and again when the node has named the uid. */

@@ -77,8 +77,6 @@ export class Account {
   receiptMembersMax = Infinity;
   /** For how long the sender can edit or recall a message. */
   editAgeMs = Infinity;
-  /** The node's time minus that of this device, as of the last login. */
-  clockOffsetMs?: number;
   readonly blocks = new Blocks();
   private readonly outdated = new Set<Part>();
 
@@ -90,7 +88,8 @@ export class Account {
 
   /** Returns the time that the node gives to a message that it stores now, if that is known. */
   stamp(): { time?: number } {
-    return this.clockOffsetMs === undefined ? {} : { time: Date.now() + this.clockOffsetMs };
+    const { clockOffsetMs } = this.api;
+    return clockOffsetMs === undefined ? {} : { time: Date.now() + clockOffsetMs };
   }
 
   /** Makes the next `refresh` load these parts, and drop their responses that are under way. */

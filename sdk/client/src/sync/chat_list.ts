@@ -10,6 +10,7 @@ import {
   type Selection,
   selectionKey,
 } from '../logic/labels.js';
+import { afterRestore } from '../logic/restore.js';
 import { UnloadedChats } from '../logic/unloaded_chats.js';
 import type { ChatId } from '../types.js';
 import { ChatCounts } from './chat_counts.js';
@@ -221,6 +222,8 @@ export class ChatList {
     // Deleted notes can have a draft, which must go when they are lost.
     const { listed, links, window, observed } = loader.state;
     const wasShown = listed || (why === 'left' ? links.ticket : why === 'erased' && window.loaded);
+    // The whole chat is newer than the backup.
+    if (loader.state.samples.splice(0).length > 0) loader.state.undoneAt = Date.now();
     loader.state.unlist();
     this.drafted.delete(chatKey(chat));
     if (why !== 'deleted') {
@@ -242,6 +245,11 @@ export class ChatList {
     this.counts.job.stop();
     this.all().forEach((x) => x.stop());
     this.waiting.splice(0).forEach((x) => x.fail(new ChatError(0, 'closed', 'the chat is closed')));
+  }
+
+  clear(): void {
+    this.byKey.clear();
+    this.pages.end();
   }
 
   private async syncWhile(isWaiting: () => boolean): Promise<void> {
@@ -384,15 +392,9 @@ export class ChatList {
     }
   }
 
-  /** After a restore, sequence numbers and versions are used again for other messages. */
   private forgetMessages(): void {
     this.first = true;
-    for (const old of this.all()) {
-      old.stop();
-      const { chat, pending, listed, links, window, mustReopen } = old.state;
-      const unsent = new Map([...pending].filter(([, x]) => x.state !== 'sent'));
-      const loader = this.put(new ChatState(chat, this.observer, unsent));
-      Object.assign(loader.state, { listed, links, mustReopen: mustReopen || window.loaded });
-    }
+    this.all().forEach((x) => x.stop());
+    this.all().forEach((x) => this.put(afterRestore(x.state)));
   }
 }

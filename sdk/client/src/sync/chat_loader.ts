@@ -3,7 +3,8 @@ import type { CallResponse } from '../calls.js';
 import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
-import { differs, hasButtons, recalled } from '../logic/messages.js';
+import { differs, hasButtons, messageOfRow, recalled } from '../logic/messages.js';
+import { isUndone } from '../logic/restore.js';
 import type { ChatMessage } from '../types.js';
 import { FeedbackLoader } from './feedback_loader.js';
 import { type Host, Job } from './job.js';
@@ -263,9 +264,18 @@ export class ChatLoader {
 
   private async reopen(): Promise<void> {
     this.state.mustReopen = false;
-    await this.open().catch((error: unknown) => {
+    await Promise.all([this.open(), this.compareSamples()]).catch((error: unknown) => {
       this.state.mustReopen ||= error instanceof ChatError && error.temporary;
       throw error;
     });
+  }
+
+  private async compareSamples(): Promise<void> {
+    const { state } = this;
+    const samples = state.samples.filter((x) => x.seq > state.hiddenTo);
+    const rows = samples.length > 0 ? await this.rowsOf(samples.map((x) => x.seq)) : [];
+    const found = rows.map((x) => messageOfRow(state.chat, x, ''));
+    if (isUndone(samples, found)) state.undoneAt = Date.now();
+    state.samples = [];
   }
 }

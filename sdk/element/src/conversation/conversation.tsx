@@ -18,6 +18,7 @@ import { sourceOf } from './source';
 import type { Target } from './target';
 import { ThreadPanel, type ThreadRoute } from './thread';
 import { Timeline } from './timeline';
+import { UndoneNotice } from './undone_notice';
 
 const pollMs = 2000;
 
@@ -188,6 +189,7 @@ export function Conversation({ id }: { id: ChatId }) {
         <Boundary of={summary}>
           <PinBar id={id} />
         </Boundary>
+        <UndoneNotice id={id} />
         <VoiceOutput />
         <Timeline
           id={id}

@@ -13,6 +13,7 @@ import { Panel } from './panel';
 import { onlyObserves, sourceOf } from './source';
 import type { Target } from './target';
 import { Timeline } from './timeline';
+import { UndoneNotice } from './undone_notice';
 
 type Notes = NonNullable<ChatSummary['notes']>;
 
@@ -67,6 +68,7 @@ function NoteList({ id, route, onRoute }: Props) {
   );
   return (
     <SessionContext.Provider value={inner}>
+      <UndoneNotice id={id} />
       <Timeline id={id} source={sourceOf(session.chat, id, route)} onTarget={setTarget} />
       <ComposerOrBarrier id={id} target={target} onTarget={setTarget} />
     </SessionContext.Provider>

@@ -1,7 +1,7 @@
 // Carries out the messages of the app, and reports the events of the element to it.
 import { type Chat, ChatError, type ChatId, clearStorage, type Status } from '@jindou/client';
 
-import { connect } from '../frame/connection';
+import { connect, isFinal } from '../frame/connection';
 import type { ChatElement } from '../frame/element';
 import { labelsOf } from '../frame/settings';
 import { tabsOf } from '../frame/tabs';
@@ -109,8 +109,7 @@ export class EmbedPage {
     if (mistake) this.reject(mistake);
     element.lang = lang || navigator.language;
     translatePage(element.lang, texts);
-    if (login?.uid === uid && login.deviceFlag === deviceFlag && login.chat.status !== 'other_user')
-      return;
+    if (login?.uid === uid && login.deviceFlag === deviceFlag && !isFinal(login.chat)) return;
     element.connector = () => {
       const connection = connect([this.api], ({ rejected }) => this.tokens.ask(uid, rejected), {
         uid,

@@ -11,9 +11,9 @@ import { DialogHost } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { Toast } from '../parts/toast';
 import { useChanges, useStore } from '../store';
-import type { Translate } from '../text/language';
+import type { Label, Translate } from '../text/language';
 import { Announcer } from './announcer';
-import { hasEnded } from './connection';
+import { hasEnded, isFinal } from './connection';
 import { ConnectionBar } from './connection_bar';
 import { Launcher, type Popup, useTopLayer } from './launcher';
 import { offersNewChat, type Session, SessionContext, useSession } from './session';
@@ -57,22 +57,24 @@ function BrokenChat() {
   );
 }
 
+/** After a logout it has no button, because the page can still have a valid token. */
 function Ended() {
-  const {
-    chat: { status },
-    t,
-    restart,
-  } = useSession();
+  const { chat, t, has, single, restart, isGuest } = useSession();
+  const { status } = chat;
+  const sessionEnd = isFinal(chat) ? undefined : chat.sessionEnd;
+  const label = useStore(isGuest) && sessionEnd ? 'closed' : (sessionEnd ?? status);
   return (
     <div class="messenger ended" data-status={status}>
       <div class="empty" role="status">
         <Icon name="lock" />
-        <p>{t(status)}</p>
-        {status === 'other_user' && (
-          <button class="button primary" onClick={restart}>
+        <p>{t(label as Label)}</p>
+        {status !== 'closed' && (
+          <button class="button primary" onClick={sessionEnd ? () => chat.reconnect() : restart}>
             {t('reconnect')}
           </button>
         )}
+        {/* The page can have its own logout there. */}
+        {sessionEnd && !single && has('account') && <slot name="account" />}
       </div>
     </div>
   );
@@ -86,13 +88,16 @@ function Messenger() {
   useRemovalNotice();
   useShortcuts();
   useWatching(open);
+  const undoneAt = open && chat.timeline(open).undoneAt;
   useLayoutEffect(
     () =>
       chat.on('removed', (x) => {
-        if (route.value.chat && chatKey(route.value.chat) === chatKey(x))
-          openChat(single ? x : undefined); // The only chat stays, and is loaded again.
+        if (!route.value.chat || chatKey(route.value.chat) !== chatKey(x)) return;
+        // A chat that a restore has just removed stays, so that it can say that.
+        const isUndone = chat.timeline(x).undoneAt !== undoneAt;
+        openChat(single || isUndone ? x : undefined); // A chat that stays is loaded again.
       }),
-    [chat, openChat, route, single],
+    [chat, openChat, route, single, undoneAt],
   );
   if (hasEnded(chat)) return <Ended />;
   return (

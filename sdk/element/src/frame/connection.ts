@@ -51,8 +51,11 @@ export function connect(urls: string[], getToken: TokenSource, options?: Options
   return { chat, can };
 }
 
-/** Is true if the user is gone, so that the screen must no longer show the chats. */
-export const hasEnded = ({ status }: Chat) => status === 'closed' || status === 'other_user';
+/** Is true if this client can never log in again. */
+export const isFinal = ({ status }: Chat) => status === 'closed' || status === 'other_user';
+
+/** Is true while the user may be gone, so that the screen must not show the chats. */
+export const hasEnded = (chat: Chat) => isFinal(chat) || !!chat.sessionEnd;
 
 /** `getToken` returns null for a visitor, which is no mistake. */
 const nobody = 'nobody is logged in';
@@ -74,7 +77,7 @@ export function connectHost(
       const { kind, message } = error as TokenFailure;
       failure = message;
       isGuest.set(!!kind.visitor);
-      if (kind.mistake && !hasEnded(connection.chat)) print(message);
+      if (kind.mistake && !isFinal(connection.chat)) print(message);
       throw error;
     }
   }

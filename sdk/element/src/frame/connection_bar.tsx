@@ -21,7 +21,8 @@ export function ConnectionBar() {
 
   const waits = status === 'connecting' || status === 'offline';
   // Without a user, no message can wait.
-  const label = loggedOut ? 'closed' : status === 'offline' && !chat.uid ? 'unavailable' : status;
+  const cause = status === 'offline' && !chat.uid ? 'unavailable' : status;
+  const label = loggedOut ? 'closed' : chat.socketRefused ? 'socketRefused' : cause;
   if (online || (waits && !lasts)) return null;
   return (
     <div class={waits ? 'connection' : 'connection stopped'} role="status">

@@ -53,6 +53,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   #scheduled = false;
   #restarts = false;
   #wasUsed = false;
+  /** The chats were hidden. The user can still be typing for a field that has not returned. */
+  #wasInterrupted = false;
   readonly #memory = new PopupMemory(() => sessionStorage);
   /** The last value that each event has reported. */
   readonly #reported: Partial<Record<keyof Details, string>> = {
@@ -86,16 +88,14 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       mayFocus: () =>
         !!root.activeElement ||
         ((this.#wasUsed || (this.hasAttribute('autofocus') && !this.#memory.hasOpened)) &&
+          !this.#wasInterrupted &&
           pageHasNoFocus()),
     };
-    for (const name of ['pointerdown', 'keydown'])
-      root.addEventListener(
-        name,
-        () => {
-          this.#wasUsed = true;
-        },
-        true,
-      );
+    const onUse = () => {
+      this.#wasUsed = true;
+      this.#wasInterrupted = false;
+    };
+    for (const name of ['pointerdown', 'keydown']) root.addEventListener(name, onUse, true);
   }
 
   get chat(): Chat | undefined {
@@ -365,6 +365,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
 
   #report(): void {
     const chat = this.#state?.chat;
+    if (chat?.sessionEnd) this.#wasInterrupted = true;
     const notes = this.#navigation.lateNotes();
     if (notes) this.#show(notes.chat, notes.at);
     const isSettled = this.#navigation.report();

@@ -186,8 +186,8 @@ export interface JindouChatElement extends HTMLElement, Attributes, Properties {
   /** Closes the topmost view. Returns false if none is open. */
   back(): boolean;
   /**
-   * Disconnects, and removes what the browser has stored for the user. An element that has never
-   * known its user removes the data of all users of its server.
+   * Disconnects the user in all tabs, and removes what the browser has stored for that user. An
+   * element that has never known its user does that for all users of its server.
    */
   logOut(): Promise<void>;
   /** Starts again with a new token, which can belong to another user. */

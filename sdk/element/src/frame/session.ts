@@ -75,6 +75,8 @@ export interface State extends Connection, Dialogs, Toasts {
   tab: Store<number>;
   /** The group whose members are on the screen. */
   shownGroup: Store<ChatId | undefined>;
+  /** Names each `UndoneNotice` that the user has closed. */
+  closedNotices: Store<readonly string[]>;
   foundNames: FoundNames;
   playback: Playback;
   push?: WebPush;

@@ -27,6 +27,7 @@ export const stateOf = (connection: Connection): State => ({
   filter: new Store<ChatFilter>('inbox'),
   tab: new Store(0),
   shownGroup: new Store<ChatId | undefined>(undefined),
+  closedNotices: new Store<readonly string[]>([]),
   foundNames: new FoundNames(),
   playback: new Playback((x) => connection.chat.fileUrl(x)),
 });

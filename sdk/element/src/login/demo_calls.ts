@@ -2,6 +2,8 @@
 // They need no client API, but they have no profiles, members or settings.
 import { ChatError } from '@jindou/client';
 
+import { objectIn } from '../../../client/src/logic/payloads';
+import { followBody, limitSilence } from '../../../client/src/silence';
 import { type Setup, urlOf } from './setup';
 
 interface Named {
@@ -40,6 +42,27 @@ const keyOf = (x: Named) => `${x.channel_type}:${x.channel_id}`;
 
 const namedIn = ({ channel_id, channel_type }: Named): Named => ({ channel_id, channel_type });
 
+async function fetchText(url: URL, request: RequestInit) {
+  const control = new AbortController();
+  const silence = limitSilence(() => control.abort());
+  try {
+    const response = await fetch(url, { ...request, signal: control.signal });
+    followBody(response, silence.restart);
+    return { response, text: await response.text() };
+  } finally {
+    silence.stop();
+  }
+}
+
+/** It has no stream, so the client knows that it cannot see the progress of a call. */
+const responseOf = (status: number, body: unknown) =>
+  ({
+    status,
+    ok: status === 200,
+    headers: new Headers(),
+    text: () => Promise.resolve(JSON.stringify(body)),
+  }) as Response;
+
 export class DemoCalls {
   private readonly feeds = new Map<string, Feed>();
   private epoch = '0';
@@ -61,11 +84,11 @@ export class DemoCalls {
   readonly fetch = async (path: string, request: RequestInit): Promise<Response> => {
     try {
       const body = await this.serve(path, JSON.parse(request.body as string) as Request);
-      return new Response(JSON.stringify(body));
+      return responseOf(200, body);
     } catch (error) {
       if (!(error instanceof ChatError)) throw error;
       const { code, message: msg, status } = error;
-      return new Response(JSON.stringify({ code, msg }), { status });
+      return responseOf(status, { code, msg });
     }
   };
 
@@ -80,7 +103,8 @@ export class DemoCalls {
   private serve(path: string, x: Request): Promise<unknown> | object {
     switch (path) {
       case '/route':
-        return this.setup;
+        // The client takes this response as a proof that HTTP works.
+        return this.call('setup');
       case '/conversation/sync':
         return this.conversations();
       case '/channel/messagesync':
@@ -165,14 +189,13 @@ export class DemoCalls {
     const { uid } = this;
     const url = new URL(urlOf(path));
     url.searchParams.set('uid', uid);
-    const response = await fetch(url, {
+    const { response, text } = await fetchText(url, {
       headers: { token: encodeURIComponent(this.token) },
-      signal: AbortSignal.timeout(10_000),
       ...(body && { method: 'POST', body: JSON.stringify({ ...body, uid, login_uid: uid }) }),
     });
     this.epoch = response.headers.get('X-WK-Content-Epoch') ?? this.epoch;
-    if (response.ok) return (await response.json()) as Result;
-    const { code, msg } = (await response.json().catch(() => ({}))) as Record<string, string>;
+    if (response.ok) return JSON.parse(text) as Result;
+    const { code, msg } = (objectIn(text) ?? {}) as Record<string, string>;
     throw new ChatError(response.status, code ?? 'unknown', msg ?? '');
   }
 }

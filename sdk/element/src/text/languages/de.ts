@@ -58,6 +58,12 @@ export default {
   closed: 'Du bist abgemeldet.',
   notLoggedIn: 'Du bist nicht angemeldet. Melde dich an, um eine Nachricht zu schreiben.',
   unavailable: 'Der Chat ist gerade nicht verfügbar.',
+  socketRefused:
+    'Der Server antwortet, aber sein WebSocket wird abgelehnt. ' +
+    'Vielleicht blockiert ihn eine Firewall oder ein Proxy.',
+  undone:
+    'Der Server wurde aus einer Sicherung wiederhergestellt. ' +
+    'In diesem Chat wurden die letzten Nachrichten oder Änderungen rückgängig gemacht.',
   reconnect: 'Neu verbinden',
 
   chats: 'Chats',

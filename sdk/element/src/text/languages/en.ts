@@ -67,6 +67,10 @@ export default {
   closed: 'You are logged out.',
   notLoggedIn: 'You are not logged in. Log in to write a message.',
   unavailable: 'The chat is not available at the moment.',
+  socketRefused:
+    'The server responds, but its WebSocket is refused. A firewall or proxy may block it.',
+  undone:
+    'The server was restored from a backup. Recent messages or changes in this chat were undone.',
   reconnect: 'Reconnect',
 
   // The list of chats, and search

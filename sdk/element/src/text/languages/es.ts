@@ -57,6 +57,12 @@ export default {
   closed: 'Cerraste la sesión.',
   notLoggedIn: 'No has iniciado sesión. Iníciala para escribir un mensaje.',
   unavailable: 'El chat no está disponible en este momento.',
+  socketRefused:
+    'El servidor responde, pero se rechaza su WebSocket. ' +
+    'Puede que un cortafuegos o un proxy lo bloquee.',
+  undone:
+    'El servidor se restauró desde una copia de seguridad. ' +
+    'Se deshicieron mensajes o cambios recientes de este chat.',
   reconnect: 'Volver a conectar',
 
   chats: 'Chats',

@@ -58,6 +58,12 @@ export default {
   closed: 'Votre session est fermée.',
   notLoggedIn: 'Aucune session n’est ouverte. Connectez-vous pour écrire un message.',
   unavailable: 'Le chat n’est pas disponible pour le moment.',
+  socketRefused:
+    'Le serveur répond, mais son WebSocket est refusé. ' +
+    'Un pare-feu ou un proxy le bloque peut-être.',
+  undone:
+    'Le serveur a été restauré à partir d’une sauvegarde. ' +
+    'Des modifications ou des messages récents de cette discussion ont été annulés.',
   reconnect: 'Se reconnecter',
 
   chats: 'Discussions',

@@ -55,6 +55,9 @@ export default {
   closed: '로그아웃되었습니다.',
   notLoggedIn: '로그인되어 있지 않습니다. 메시지를 보내려면 로그인하세요.',
   unavailable: '지금은 채팅을 사용할 수 없습니다.',
+  socketRefused:
+    '서버는 응답하지만 WebSocket 연결이 거부되었습니다. 방화벽이나 프록시가 차단하고 있을 수 있습니다.',
+  undone: '서버가 백업에서 복원되었습니다. 이 채팅의 최근 메시지나 변경 사항이 취소되었습니다.',
   reconnect: '다시 연결',
 
   chats: '채팅',

@@ -55,6 +55,12 @@ export default {
   closed: 'Você saiu da conta.',
   notLoggedIn: 'Você não entrou na conta. Entre para escrever uma mensagem.',
   unavailable: 'O chat não está disponível no momento.',
+  socketRefused:
+    'O servidor responde, mas o WebSocket é recusado. ' +
+    'Um firewall ou proxy pode estar bloqueando a conexão.',
+  undone:
+    'O servidor foi restaurado de um backup. ' +
+    'Mensagens ou alterações recentes desta conversa foram desfeitas.',
   reconnect: 'Reconectar',
 
   chats: 'Conversas',

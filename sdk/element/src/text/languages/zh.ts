@@ -59,6 +59,8 @@ export default {
   closed: '你已退出登录。',
   notLoggedIn: '你尚未登录。登录后才能发送消息。',
   unavailable: '聊天暂时不可用。',
+  socketRefused: '服务器有响应，但 WebSocket 连接被拒绝。可能是防火墙或代理拦截了它。',
+  undone: '服务器已从备份恢复。此聊天中最近的消息或更改已被撤销。',
   reconnect: '重新连接',
 
   // The list of chats, and search

@@ -55,6 +55,8 @@ export default {
   closed: '你已登出。',
   notLoggedIn: '你尚未登入。登入後才能傳送訊息。',
   unavailable: '聊天暫時無法使用。',
+  socketRefused: '伺服器有回應，但 WebSocket 連線遭到拒絕。可能是防火牆或代理伺服器封鎖了連線。',
+  undone: '伺服器已從備份還原。此聊天中最近的訊息或變更已被撤銷。',
   reconnect: '重新連線',
 
   chats: '聊天',
