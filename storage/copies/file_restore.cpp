@@ -62,6 +62,11 @@ public:
     return true;
   }
 
+  /// True if the current batch has a copy of this file.
+  bool has(const std::string& key) const {
+    return std::ranges::find(keys_, key) != keys_.end();
+  }
+
   result<restored_files> finish() {
     auto done = move_in();
     if (done)
@@ -158,31 +163,47 @@ result<void> restore_held_file(const held_file& x, saved_copies& from,
 
 } // namespace
 
+result<restored_files> restore_offered_files(
+  const std::string& files_dir,
+  const std::function<result<void>(const file_taker&)>& offer) {
+  if (auto done = make_folder(files_dir); !done)
+    return done.error();
+  incoming_files incoming{files_dir, "restored", nullptr};
+  const auto done = offer([&](const std::string& source, const listed_file& x) {
+    if (incoming.has(x.key))
+      return result<bool>{true};
+    if (has_checksum(files_dir + '/' + x.key, x.sum)) {
+      ++incoming.counts.kept;
+      return result<bool>{true};
+    }
+    auto added = incoming.add(source, x);
+    incoming.counts.corrupt += added && !*added ? 1 : 0;
+    return added;
+  });
+  return done ? incoming.finish() : done.error();
+}
+
 result<restored_files> restore_files(const std::string& backup_dir,
                                      const listed_files& all,
                                      const std::string& files_dir,
                                      const progress_fun& progress) {
-  if (auto done = make_folder(files_dir); !done)
-    return done.error();
-  incoming_files incoming{files_dir, "restored", nullptr};
   stored_holds holds{backup_dir};
   std::uint64_t bytes = 0;
-  const auto restore_one = [&](const listed_file& x) -> result<void> {
-    bytes += x.sum.bytes;
-    const auto path = files_dir + '/' + x.key;
-    if (has_checksum(path, x.sum) || is_better_than_backup(path, x, holds)) {
-      ++incoming.counts.kept;
-    } else {
-      auto added = incoming.add(copy_files_path(backup_dir) + '/' + x.key, x);
-      if (!added)
-        return added.error();
-      incoming.counts.corrupt += *added ? 0 : 1;
-    }
-    return progress(bytes, all.bytes) ? result<void>{} : cancelled_work();
-  };
-  if (auto done = each_listed_file(backup_dir, all, restore_one); !done)
-    return done.error();
-  return incoming.finish();
+  std::uint64_t better = 0;
+  auto res = restore_offered_files(files_dir, [&](const file_taker& take) {
+    return each_listed_file(backup_dir, all, [&](const listed_file& x) {
+      bytes += x.sum.bytes;
+      if (is_better_than_backup(files_dir + '/' + x.key, x, holds))
+        ++better;
+      else if (auto done = take(copy_files_path(backup_dir) + '/' + x.key, x);
+               !done)
+        return result<void>{done.error()};
+      return progress(bytes, all.bytes) ? result<void>{} : cancelled_work();
+    });
+  });
+  if (res)
+    res->kept += better;
+  return res;
 }
 
 result<restored_files> restore_held_files(saved_copies& from, live_holds& holds,

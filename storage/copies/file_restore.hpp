@@ -1,11 +1,13 @@
 #pragma once
 
 #include "storage/copies/copy_manifest.hpp"
+#include "storage/copies/file_list.hpp"
 #include "storage/copies/live_holds.hpp"
 #include "storage/copies/saved_copies.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 namespace jindou::storage {
@@ -30,6 +32,16 @@ result<restored_files> restore_files(const std::string& backup_dir,
                                      const listed_files& all,
                                      const std::string& files_dir,
                                      const progress_fun& progress);
+
+/// Takes the path of a file's copy. Returns false if that copy is needed, but
+/// missing or corrupt.
+using file_taker
+  = std::function<result<bool>(const std::string&, const listed_file&)>;
+
+/// The same for the files that `offer` passes to its argument.
+result<restored_files> restore_offered_files(
+  const std::string& files_dir,
+  const std::function<result<void>(const file_taker&)>& offer);
 
 /// The same for the files with a live hold, from the first backup that has a
 /// sound copy. A node may serve from `files_dir` meanwhile.

@@ -1,5 +1,6 @@
 #include "storage/copies/restore.hpp"
 
+#include "storage/backup_log/replayed_files.hpp"
 #include "storage/copies/awaited_uploads.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/log/row_writer.hpp"
@@ -12,6 +13,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <unistd.h>
+#include <utility>
 
 namespace jindou::storage {
 
@@ -123,51 +125,127 @@ result<void> finish(data_folder& folder, const std::string& data_dir) {
   return sync_folder(data_dir);
 }
 
-struct restore_folders {
-  std::string backup;
-  std::string data;
-  std::string files;
-};
+/// One restore, up to the draft of its store at `restoring_path`.
+struct restore_steps {
+  const restore_source& from;
+  const restore_target& to;
+  const files_target& files;
+  const progress_fun& progress;
+  const std::string& data_dir;
+  copy_manifest manifest;
+  restored_store res = {};
 
-result<restored_store> fill(data_folder& folder, const restore_folders& dirs,
-                            const progress_fun& progress,
-                            const restore_target& to) {
-  auto manifest = read_manifest(dirs.backup);
-  if (!manifest)
-    return manifest.error();
-  auto path = folder.restoring_path();
-  auto done
-    = copy_store(copy_store_path(dirs.backup), path, *manifest, progress);
-  if (!done)
-    return done.error();
-  auto uuid = adopt(path, to);
-  if (!uuid)
-    return uuid.error();
-  auto files
-    = dirs.files.empty() || manifest->files.count == 0
-        ? result<restored_files>{restored_files{}}
-        : restore_files(dirs.backup, manifest->files, dirs.files, progress);
-  if (!files)
-    return files.error();
-  done = copy_awaited_uploads(copy_awaited_uploads_path(dirs.backup),
-                              awaited_uploads_path(dirs.data));
-  if (!done)
-    return done.error();
-  auto differing = restore_secrets(dirs.backup, dirs.data);
-  if (!differing)
-    return differing.error();
-  if (done = finish(folder, dirs.data); !done)
-    return done.error();
-  return restored_store{*uuid, manifest->bytes, *differing, *files};
-}
+  result<void> take_identity(const std::string& path) {
+    auto uuid = adopt(path, to);
+    if (!uuid)
+      return uuid.error();
+    res.data_uuid = *std::move(uuid);
+    return {};
+  }
+
+  result<void> from_backup(const data_folder& folder) {
+    const auto& dir = from.backup_dir;
+    const auto path = folder.restoring_path();
+    auto done = copy_store(copy_store_path(dir), path, manifest, progress);
+    if (done)
+      done = take_identity(path);
+    if (!done)
+      return done;
+    res.bytes = manifest.bytes;
+    if (!files.dir.empty() && manifest.files.count != 0) {
+      auto copied = restore_files(dir, manifest.files, files.dir, progress);
+      if (!copied)
+        return copied.error();
+      res.files = *copied;
+    }
+    return copy_awaited_uploads(copy_awaited_uploads_path(dir),
+                                awaited_uploads_path(data_dir));
+  }
+
+  /// The replay needs a data directory of its own.
+  result<void> from_backup_and_log(const data_folder& folder) {
+    const auto dir = folder.restore_work_path() + "/replay";
+    const auto path = copy_store_path(dir);
+    auto done = make_folder(dir);
+    if (done)
+      done = copy_store(copy_store_path(from.backup_dir), path, manifest,
+                        progress);
+    if (!done)
+      return done;
+    auto replayed = backup_log::replay(dir, manifest, *from.log, progress);
+    if (!replayed)
+      return replayed.error();
+    res.replayed = *std::move(replayed);
+    done = take_identity(path);
+    if (done)
+      done = add_replayed_files({from.backup_dir, manifest, *from.log, dir});
+    if (!done)
+      return done;
+    std::error_code unknown;
+    res.bytes = fs::file_size(path, unknown);
+    if (std::rename(path.c_str(), folder.restoring_path().c_str()) != 0)
+      return system_error(errno, "rename " + path);
+    return {};
+  }
+
+  result<void> add_replayed_files(const backup_log::replayed_backup& x) {
+    if (files.is_bucket) {
+      const auto deleted = backup_log::count_deleted_files(x);
+      if (!deleted)
+        return deleted.error();
+      res.files.corrupt = *deleted;
+    }
+    const auto journal = awaited_uploads_path(data_dir);
+    if (files.dir.empty())
+      return copy_awaited_uploads(copy_awaited_uploads_path(x.base_dir),
+                                  journal);
+    auto copied = backup_log::restore_replayed_files(x, files.dir, progress);
+    if (!copied)
+      return copied.error();
+    res.files = copied->counts;
+    res.unconfirmed_files = copied->unconfirmed;
+    return write_awaited_uploads(journal, copied->awaited);
+  }
+
+  /// `restore_secrets` overwrites nothing, so the newer secrets come first.
+  result<void> add_secrets() {
+    const auto& newer = from.secrets_dir;
+    if (!newer.empty()) {
+      auto differing = restore_secrets(newer, data_dir);
+      if (!differing)
+        return differing.error();
+      res.differing_secrets = *std::move(differing);
+    }
+    const auto differing = restore_secrets(from.backup_dir, data_dir);
+    if (!differing)
+      return differing.error();
+    for (const fs::path x : *differing)
+      if (std::error_code ignored;
+          newer.empty()
+          || !fs::exists(newer / x.lexically_relative(data_dir), ignored))
+        res.differing_secrets.push_back(x);
+    return {};
+  }
+};
 
 } // namespace
 
-result<restored_store> restore(const std::string& backup_dir,
-                               const std::string& data_dir,
-                               const progress_fun& progress,
-                               const restore_target& to,
-                               const std::string& files_dir) {
+store_restore::store_restore(data_folder folder, std::string dir)
+    : folder_(std::move(folder)), dir_(std::move(dir)) {
+  // nop
+}
+
+store_restore::store_restore(store_restore&& x) noexcept
+    : folder_(std::move(x.folder_)), dir_(std::exchange(x.dir_, {})) {
+  // nop
+}
+
+store_restore::~store_restore() {
+  if (!dir_.empty())
+    static_cast<void>(folder_.remove_drafts()); // A start tries again.
+}
+
+result<store_restore> store_restore::begin(const std::string& data_dir) {
   auto folder = data_folder::open(data_dir);
   if (!folder)
     return folder.error();
@@ -176,13 +254,47 @@ result<restored_store> restore(const std::string& backup_dir,
                  data_dir
                    + " holds a store already. A restore never overwrites a "
                      "store, so move store.db* away first"};
-  auto path = folder->restoring_path();
-  if (auto done = begin(path, data_dir); !done)
+  if (auto done = storage::begin(folder->restoring_path(), data_dir); !done)
     return done.error();
-  auto res = fill(*folder, {backup_dir, data_dir, files_dir}, progress, to);
-  if (!res)
-    static_cast<void>(folder->remove_drafts()); // A start tries again.
+  return store_restore{*std::move(folder), data_dir};
+}
+
+result<std::string> store_restore::download_folder() const {
+  auto res = folder_.restore_work_path() + "/download";
+  if (auto done = make_folder(res); !done)
+    return done.error();
   return res;
+}
+
+result<restored_store> store_restore::run(const restore_source& from,
+                                          const restore_target& to,
+                                          const files_target& files,
+                                          const progress_fun& progress) {
+  const auto manifest = read_manifest(from.backup_dir);
+  if (!manifest)
+    return manifest.error();
+  restore_steps steps{from, to, files, progress, dir_, *manifest};
+  auto done = from.log && !manifest->log.history.empty()
+                ? steps.from_backup_and_log(folder_)
+                : steps.from_backup(folder_);
+  if (done)
+    done = steps.add_secrets();
+  if (done)
+    done = finish(folder_, dir_);
+  if (!done)
+    return done.error();
+  return std::move(steps.res);
+}
+
+result<restored_store> restore(const std::string& backup_dir,
+                               const std::string& data_dir,
+                               const progress_fun& progress,
+                               const restore_target& to,
+                               const std::string& files_dir) {
+  auto job = store_restore::begin(data_dir);
+  if (!job)
+    return job.error();
+  return job->run({backup_dir}, to, {files_dir}, progress);
 }
 
 } // namespace jindou::storage

@@ -1,9 +1,12 @@
 #pragma once
 
+#include "storage/backup_log/replay.hpp"
 #include "storage/copies/copy_identity.hpp"
 #include "storage/copies/copy_manifest.hpp"
 #include "storage/copies/file_restore.hpp"
+#include "storage/start/data_folder.hpp"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,16 +19,65 @@ struct restored_store {
   /// The secret files that were already there and differ from the backup.
   std::vector<std::string> differing_secrets = {};
   restored_files files = {};
+  /// See `replayed_files::unconfirmed`.
+  std::uint64_t unconfirmed_files = 0;
+  std::optional<backup_log::replay_report> replayed = {};
+};
+
+/// What a restore reads.
+struct restore_source {
+  std::string backup_dir;
+  /// With a value, the log that the backup names continues it.
+  std::optional<backup_log::replay_order> log = {};
+  /// A folder with secrets that win over those of the backup, or "".
+  std::string secrets_dir = {};
+};
+
+/// Where the users' files of a restored store lie.
+struct files_target {
+  /// A restore adds the files to this folder, unless it is empty.
+  std::string dir = {};
+  /// A replay then counts the files that the node has deleted there since.
+  bool is_bucket = false;
 };
 
 /// Makes the store of a data directory from a backup: the same messages, a new
 /// identity. Secrets that lie there stay, those that are missing come from the
 /// backup. The store gets its name last; until then, and when it fails, a file
 /// says that there is to be one: starts refuse, another restore takes over.
-/// The users' files are added to `files_dir`, unless that is empty.
-/// Errors: `fault::corrupt` for a backup that is not whole, `foreign` for a
-///         directory with a store, `newer_schema`, `locked`, `full`,
-///         `membership` and those of the disk.
+class store_restore {
+public:
+  /// Locks the directory.
+  /// Errors: `fault::foreign` for a directory with a store, `locked`, and those
+  /// of the disk.
+  static result<store_restore> begin(const std::string& data_dir);
+
+  store_restore(store_restore&& x) noexcept;
+  store_restore& operator=(store_restore&&) = delete;
+
+  /// Removes the drafts, and the `download_folder`. After a kill, the next
+  /// process that locks the directory does that.
+  ~store_restore();
+
+  /// Creates an empty folder in the data directory.
+  result<std::string> download_folder() const;
+
+  /// Errors: `fault::corrupt` for a backup that is not whole, `newer_schema`,
+  /// `full`, `membership`, those of `replay` and those of the disk.
+  result<restored_store> run(const restore_source& from,
+                             const restore_target& to,
+                             const files_target& files,
+                             const progress_fun& progress);
+
+private:
+  store_restore(data_folder folder, std::string dir);
+
+  data_folder folder_;
+  /// It is empty after a move.
+  std::string dir_;
+};
+
+/// Restores one backup without its log. See `store_restore`.
 result<restored_store> restore(const std::string& backup_dir,
                                const std::string& data_dir,
                                const progress_fun& progress,

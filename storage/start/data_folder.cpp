@@ -6,6 +6,7 @@
 #include <array>
 #include <cerrno>
 #include <fcntl.h>
+#include <filesystem>
 #include <string_view>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -187,6 +188,9 @@ result<void> data_folder::remove_drafts() const {
   for (const auto& x : names)
     if (::unlink(x.c_str()) != 0 && errno != ENOENT)
       return system_error(errno, "remove " + x);
+  std::error_code code;
+  if (std::filesystem::remove_all(restore_work_path(), code); code)
+    return system_error(code.value(), "remove " + restore_work_path());
   // The empty file still keeps a node from starting with a new store.
   if (::truncate(restoring.c_str(), 0) != 0 && errno != ENOENT)
     return system_error(errno, "truncate " + restoring);
@@ -207,6 +211,10 @@ std::string data_folder::store_path() const {
 
 std::string data_folder::restoring_path() const {
   return path_ + "/store.restoring";
+}
+
+std::string data_folder::restore_work_path() const {
+  return path_ + "/restore.work";
 }
 
 std::string data_folder::shrinking_path() const {

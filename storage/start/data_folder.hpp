@@ -65,6 +65,9 @@ public:
   /// when one was interrupted.
   std::string restoring_path() const;
 
+  /// The folder in which a restore keeps its downloads and replays the log.
+  std::string restore_work_path() const;
+
   /// Where a shrink builds the store.
   std::string shrinking_path() const;
 
