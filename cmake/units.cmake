@@ -21,7 +21,8 @@ set(jindou_units
     "actors/inspection/commands actors/inspection/files actors/inspection/social
      actors/inspection/stored actors/inspection/stored_messages"
     "apps/node/backup apps/node/commands apps/node/files apps/node/move apps/node/repair
-     apps/node/retention apps/node/search apps/node/users")
+     apps/node/retention apps/node/search apps/node/users"
+    "apps/node/restore")
 
 # The preset `asan` is built once for CI, which is quicker with a few very large batches.
 option(JINDOU_UNITS_BY_FOLDER "Group the sources of a unity build by their folders" ON)

@@ -12,6 +12,9 @@
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
+#include "apps/node/restore/check_backup.hpp"
+#include "apps/node/restore/list_backups.hpp"
+#include "apps/node/restore/restore_from.hpp"
 #include "apps/node/signal_watch.hpp"
 #include "apps/node/start/service_notice.hpp"
 #include "apps/node/start/start_advice.hpp"
@@ -152,6 +155,10 @@ std::optional<int> maintain(const configs::options& chosen) {
     auto why = restore_rejection(chosen);
     return why.empty() ? restore_from(chosen) : reject(why);
   }
+  if (chosen.maintenance.list_backups)
+    return list_backups(chosen);
+  if (chosen.maintenance.check_backup)
+    return check_backup(chosen);
   if (!chosen.maintenance.restore_files.empty())
     return restore_missing_files(chosen);
   if (chosen.maintenance.shrink)

@@ -2,7 +2,9 @@
 
 #include "configs/src/input/sources.hpp"
 #include "configs/src/input/strict_load.hpp"
+#include "configs/src/input/verbs.hpp"
 #include "configs/src/logging/log_format.hpp"
+#include "configs/src/parsers/moment.hpp"
 #include "configs/src/parsers/scalar.hpp"
 #include "configs/src/table/manual.hpp"
 #include "configs/src/table/option_table.hpp"
@@ -30,30 +32,6 @@ std::string unknown_argument(std::string_view name) {
   return text;
 }
 
-constexpr std::pair<const char*, std::string maintenance_options::*>
-  verbs_with_directory[]{{"backup-to", &maintenance_options::backup_to},
-                         {"restore-from", &maintenance_options::restore_from},
-                         {"restore-files", &maintenance_options::restore_files},
-                         {"check-store", &maintenance_options::check_store},
-                         {"export", &maintenance_options::export_from}};
-
-/// Returns the arguments that ask for something else than to serve.
-std::vector<std::string> verbs_of(const maintenance_options& x) {
-  std::vector<std::string> res;
-  for (auto [verb, place] : verbs_with_directory)
-    if (!(x.*place).empty())
-      res.push_back(std::string{"--"} + verb);
-  if (!x.compare_stores.empty())
-    res.emplace_back("--compare-stores");
-  if (x.shrink)
-    res.emplace_back("--shrink");
-  if (x.check_bucket)
-    res.emplace_back("--check-bucket");
-  if (x.check_files)
-    res.emplace_back("--check-files");
-  return res;
-}
-
 /// What the arguments ask for, before anything is read.
 struct request {
   sources from;
@@ -73,9 +51,9 @@ public:
   std::optional<ending> take(std::string_view argument) {
     if (!pending_.empty())
       return take_value(std::exchange(pending_, {}), std::string{argument});
-    if (takes_stores_ && !argument.starts_with('-'))
-      return take_store(std::string{argument});
-    takes_stores_ = false;
+    if (const auto verb = std::exchange(open_verb_, {});
+        !verb.empty() && !argument.starts_with('-'))
+      return take_value(verb, std::string{argument});
     if (argument.size() < 3 || argument.substr(0, 2) != "--")
       return take_short(argument);
     auto equals = argument.find('=');
@@ -94,18 +72,8 @@ public:
         && (asked.from.file || !verbs_of(asked.maintenance).empty()))
       return wrong_usage(
         "--from-wk-yaml can be combined only with --SECTION.KEY=VALUE");
-    if (asked.maintenance.alone && asked.maintenance.restore_from.empty())
-      return wrong_usage("--alone requires --restore-from");
-    if (asked.maintenance.accept_incomplete && !asked.maintenance.alone)
-      return wrong_usage("--accept-incomplete requires --alone");
-    if (asked.maintenance.without_files
-        && asked.maintenance.restore_from.empty())
-      return wrong_usage("--without-files requires --restore-from");
-    if (has_channel_ && asked.maintenance.export_from.empty())
-      return wrong_usage("--channel requires --export");
-    if (auto all = verbs_of(asked.maintenance); all.size() > 1)
-      return wrong_usage(all[0] + " and " + all[1]
-                         + " cannot be used together");
+    if (auto why = misfit_of_verbs(asked.maintenance); !why.empty())
+      return wrong_usage(why);
     return std::nullopt;
   }
 
@@ -119,12 +87,8 @@ private:
 
   /// Where the file or directory of a verb goes, if it is one.
   std::string* path_of(std::string_view name) {
-    if (name == "from-wk-yaml")
-      return &asked.wk_yaml;
-    for (auto [verb, place] : verbs_with_directory)
-      if (name == verb)
-        return &(asked.maintenance.*place);
-    return nullptr;
+    return name == "from-wk-yaml" ? &asked.wk_yaml
+                                  : text_of_verb(asked.maintenance, name);
   }
 
   /// Takes one of the directories that follow `--compare-stores`.
@@ -132,7 +96,7 @@ private:
     if (dir.empty() || dir.starts_with("--"))
       return needs_value("compare-stores");
     asked.maintenance.compare_stores.push_back(std::move(dir));
-    takes_stores_ = true;
+    open_verb_ = "compare-stores";
     return std::nullopt;
   }
 
@@ -142,7 +106,14 @@ private:
       return wrong_usage("--channel needs TYPE/ID or ID/TYPE, such as 2/g1, "
                          "g1/2 or 1/ann@ben");
     asked.maintenance.channel = *std::move(key);
-    has_channel_ = true;
+    return std::nullopt;
+  }
+
+  std::optional<ending> take_moment(std::string_view text) {
+    const auto ms = parse_moment(text);
+    if (!ms)
+      return wrong_usage("--restore-until: " + ms.error());
+    asked.maintenance.restore_until_ms = *ms;
     return std::nullopt;
   }
 
@@ -211,20 +182,13 @@ private:
       asked.dump = true;
     else if (name == "throw-away")
       asked.throw_away = true;
-    else if (name == "shrink")
-      asked.maintenance.shrink = true;
-    else if (name == "check-bucket")
-      asked.maintenance.check_bucket = true;
-    else if (name == "check-files")
-      asked.maintenance.check_files = true;
-    else if (name == "without-files")
-      asked.maintenance.without_files = true;
-    else if (name == "alone")
-      asked.maintenance.alone = true;
-    else if (name == "accept-incomplete")
-      asked.maintenance.accept_incomplete = true;
+    else if (auto* is_given = switch_of_verb(asked.maintenance, name))
+      *is_given = true;
+    else if (source_of_verb(asked.maintenance, name) != nullptr)
+      return take_value(open_verb_ = name, "");
     else if (path_of(name) != nullptr || name == "channel"
-             || name == "compare-stores" || is_v2_string(name))
+             || name == "compare-stores" || name == "restore-until"
+             || is_v2_string(name))
       pending_ = name; // a blank instead of '=' will do
     else
       return take_switch(name);
@@ -256,6 +220,12 @@ private:
       return take_channel(text);
     if (name == "compare-stores")
       return take_store(std::move(text));
+    if (name == "restore-until")
+      return take_moment(text);
+    if (auto* source = source_of_verb(asked.maintenance, name)) {
+      *source = std::move(text);
+      return std::nullopt;
+    }
     if (auto place = path_of(name)) {
       if (text.empty() || text.starts_with("--"))
         return needs_value(name);
@@ -272,8 +242,8 @@ private:
     return std::nullopt;
   }
 
-  bool has_channel_ = false;
-  bool takes_stores_ = false;
+  /// It takes the next argument, unless that is a flag.
+  std::string open_verb_;
   std::string pending_;
 };
 

@@ -5,6 +5,8 @@
 #include "messages/options.hpp"
 
 #include <array>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,6 +20,12 @@ using option_sections::duration;
 struct maintenance_options {
   std::string backup_to;
   std::string restore_from;
+  /// An empty text stands for `backup.url`, or else `backup.dir`.
+  std::optional<std::string> list_backups;
+  std::optional<std::string> check_backup;
+  /// Without it, a restore takes the newest moment. Units: ms since 1970.
+  std::optional<std::uint64_t> restore_until_ms;
+  std::string history;
   /// What is restored becomes a new cluster of one.
   bool alone = false;
   bool accept_incomplete = false;

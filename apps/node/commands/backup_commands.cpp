@@ -3,14 +3,12 @@
 #include "actors/basics/http_client/transfer.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
+#include "apps/node/commands/command_output.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/files/file_status.hpp"
-#include "messages/peers/peer_address.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
-#include "storage/copies/restore.hpp"
 #include "storage/copies/shrink.hpp"
 
 #include <charconv>
@@ -19,7 +17,6 @@
 #include <filesystem>
 #include <map>
 #include <thread>
-#include <unistd.h>
 
 namespace jindou::app {
 
@@ -29,37 +26,6 @@ using namespace std::chrono_literals;
 namespace outbound = actors::outbound;
 
 constexpr std::int64_t answer_ms_max = 10'000;
-
-int complain(const std::string& text) {
-  std::fprintf(stderr, "jindou-node: %s\n", text.c_str());
-  return configs::exit_failed;
-}
-
-/// Shows progress on a terminal. Elsewhere nobody watches, and cron mails it.
-class progress_line {
-public:
-  void show(const char* what, std::uint64_t done, std::uint64_t total) {
-    auto percent = total == 0 ? 0 : done * 100 / total;
-    if (!terminal_ || (what == last_what_ && percent == last_))
-      return;
-    last_what_ = what;
-    last_ = percent;
-    std::fprintf(stderr, "\r%s %llu of %llu MiB (%llu %%)   ", what,
-                 static_cast<unsigned long long>(done >> 20),
-                 static_cast<unsigned long long>(total >> 20),
-                 static_cast<unsigned long long>(percent));
-  }
-
-  void end() const {
-    if (terminal_)
-      std::fputs("\n", stderr);
-  }
-
-private:
-  bool terminal_ = isatty(STDERR_FILENO) == 1;
-  std::string last_what_;
-  std::uint64_t last_ = 0;
-};
 
 /// Why a backup cannot be made, in words.
 struct refusal {
@@ -240,55 +206,6 @@ int follow(const configs::options& chosen, const std::string& token,
   }
 }
 
-/// Returns the files that a restore must bring back. The restore itself reports
-/// a backup whose manifest cannot be read.
-storage::listed_files files_to_restore(const configs::options& chosen) {
-  const auto manifest = storage::read_manifest(chosen.maintenance.restore_from);
-  if (!manifest || chosen.maintenance.without_files)
-    return {};
-  return manifest->files;
-}
-
-/// Returns the exit code.
-int report_restored_files(const storage::listed_files& wanted,
-                          const storage::restored_files& x,
-                          const std::string& dir) {
-  if (wanted.count != 0)
-    std::printf("added %llu files to %s, which already had %llu\n",
-                static_cast<unsigned long long>(x.added), dir.c_str(),
-                static_cast<unsigned long long>(x.kept));
-  if (x.replaced != 0)
-    std::printf("replaced %llu damaged files\n",
-                static_cast<unsigned long long>(x.replaced));
-  if (x.corrupt != 0)
-    complain("the store is restored, but not " + std::to_string(x.corrupt)
-             + " files that are corrupt in the backup. --check-store lists "
-               "them");
-  if (wanted.is_partial || wanted.missing.lost != 0)
-    complain("the store is restored, but the backup lacks files. "
-             "--check-files lists those that are missing now");
-  return x.corrupt != 0 || wanted.is_partial ? configs::exit_damaged
-                                             : configs::exit_ok;
-}
-
-void warn_of_secrets(const configs::options& chosen,
-                     const storage::restored_store& done) {
-  for (const auto& x : done.differing_secrets)
-    complain("kept " + x
-             + ", which differs from the backup. If other programs use the "
-               "secret of the backup, copy it over this file");
-  const auto& signing = chosen.webhook.secret_file;
-  if (!signing.empty() && access(signing.c_str(), F_OK) != 0)
-    complain(signing
-             + " is missing. Put the webhook secret there, or the node creates "
-               "a new one that your back end does not know");
-  const auto& web_key = chosen.push.web_key_file;
-  if (!web_key.empty() && access(web_key.c_str(), F_OK) != 0)
-    complain(web_key
-             + " is missing. Put the Web Push key there, or the node creates a "
-               "new one, and each browser must subscribe again");
-}
-
 } // namespace
 
 int backup_to(const configs::options& chosen) {
@@ -309,45 +226,6 @@ int backup_to(const configs::options& chosen) {
   if (!begun)
     return complain(begun.error().text);
   return follow(chosen, *token, dir);
-}
-
-int restore_from(const configs::options& chosen) {
-  const auto files = files_to_restore(chosen);
-  if (files.count != 0 && file_store_of(chosen.files) != file_store::disk) {
-    complain("the backup has " + std::to_string(files.count)
-             + " files, but this node does not keep files on its disk. Set "
-               "files.dir and no files.bucket-url, or add --without-files");
-    return configs::exit_config;
-  }
-  const auto files_dir = files.count == 0 ? "" : files_folder_of(chosen);
-  progress_line line;
-  auto& dir = chosen.node.data_dir;
-  auto show = [&](std::uint64_t x, std::uint64_t all) {
-    line.show("copying", x, all);
-    return true;
-  };
-  storage::restore_target to{
-    chosen.node.id, chosen.cluster.id, peer::configured_ids(chosen),
-    chosen.maintenance.alone, chosen.maintenance.accept_incomplete};
-  // A JWT has whole seconds. So the restore revokes all of the current second,
-  // and ends after it. Tokens from after the restore then work at once.
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const auto next_second = std::chrono::floor<std::chrono::seconds>(now) + 1s;
-  const auto end = std::chrono::steady_clock::now() + (next_second - now);
-  to.revokes_before_s = next_second.count();
-  auto done = storage::restore(chosen.maintenance.restore_from, dir, show, to,
-                               files_dir);
-  line.end();
-  if (!done) {
-    complain(words_of(done.error()));
-    return store_fault(dir, done.error()).code;
-  }
-  std::this_thread::sleep_until(end);
-  std::printf("restored %llu bytes into %s as %s\n",
-              static_cast<unsigned long long>(done->bytes), dir.c_str(),
-              done->data_uuid.c_str());
-  warn_of_secrets(chosen, *done);
-  return report_restored_files(files, done->files, files_dir);
 }
 
 int shrink_store(const configs::options& chosen) {

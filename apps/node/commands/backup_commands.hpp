@@ -8,10 +8,6 @@ namespace jindou::app {
 /// Returns the exit code.
 int backup_to(const configs::options& chosen);
 
-/// Makes the data directory from a backup (`--restore-from`). Returns the exit
-/// code.
-int restore_from(const configs::options& chosen);
-
 /// Gives free pages back (`--shrink`). Returns the exit code.
 int shrink_store(const configs::options& chosen);
 

@@ -31,7 +31,8 @@ struct restorable_span {
 struct fetched_history {
   /// A backup, as `storage::restore` reads it.
   std::string base_dir;
-  /// The `backup_log::log_folder` with the history that the base names.
+  /// The `backup_log::log_folder` with the history that the base names. Empty
+  /// if no log continues the base.
   std::string log_dir;
   /// A folder with secrets that are newer than the base, in the form of a
   /// backup's secrets. Empty if there is none.
@@ -49,12 +50,18 @@ public:
   virtual storage::result<std::vector<restorable_span>> spans() = 0;
 
   /// Provides the newest base of `span` that is not after `until_ms`, and its
-  /// log at least up to that time. It may fill the empty folder `work_dir`,
+  /// log. The restore lists the erasures in the log after that time, so the log
+  /// should reach the end of the span. It may fill the empty folder `work_dir`,
   /// which the caller removes.
   virtual storage::result<fetched_history>
   fetch(const restorable_span& span, std::uint64_t until_ms,
         const std::string& work_dir, const storage::progress_fun& progress)
     = 0;
+
+  /// Describes the corrupt parts that the other functions have left out.
+  virtual std::vector<std::string> damage() const {
+    return {};
+  }
 };
 
 } // namespace jindou::app

@@ -6,17 +6,10 @@
 #include "configs/src/command_line.hpp"
 #include "messages/wire/json_text.hpp"
 
-#include <array>
-#include <cerrno>
-#include <csignal>
 #include <cstdio>
-#include <cstdlib>
-#include <fcntl.h>
 #include <filesystem>
 #include <netinet/in.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
-#include <sys/wait.h>
 #include <system_error>
 #include <unistd.h>
 
@@ -39,28 +32,6 @@ std::uint16_t bind_to_free_port(int socket) {
   return is_bound ? ntohs(own.sin_port) : 0;
 }
 
-std::string unused_temporary_path() {
-  constexpr std::size_t random_digits = 16;
-  std::error_code unusable;
-  const auto folder = std::filesystem::temp_directory_path(unusable);
-  return std::filesystem::absolute(unusable ? "/tmp" : folder, unusable)
-         / ("jindou-" + random_secret().substr(0, random_digits));
-}
-
-/// The body of the remover. A signal for the node's process group, or for every
-/// process of that name, must not end it early.
-[[noreturn]] void remove_after_node(int from_node, const std::string& folder) {
-  setsid();
-  for (const auto one : {SIGTERM, SIGINT, SIGHUP})
-    std::signal(one, SIG_IGN);
-  char unused = 0;
-  while (read(from_node, &unused, 1) < 0 && errno == EINTR)
-    continue;
-  std::error_code ignored;
-  std::filesystem::remove_all(folder, ignored);
-  std::_Exit(0);
-}
-
 /// Returns "" if the options turn this secret off.
 std::string secret_or_empty(const std::string& path,
                             decltype(secret_of)* read = read_secret) {
@@ -77,11 +48,8 @@ throw_away_node::throw_away_node() : parent_(getppid()) {
 }
 
 throw_away_node::~throw_away_node() {
-  for (const auto one : {port_holder_, to_remover_})
-    if (one >= 0)
-      close(one);
-  while (remover_ > 0 && waitpid(remover_, nullptr, 0) < 0 && errno == EINTR)
-    continue;
+  if (port_holder_ >= 0)
+    close(port_holder_);
 }
 
 const configs::throw_away_place& throw_away_node::place() {
@@ -93,27 +61,12 @@ const configs::throw_away_place& throw_away_node::place() {
 }
 
 result<void, std::string> throw_away_node::create(const std::string& data_dir) {
-  if (mkdir(data_dir.c_str(), S_IRWXU) != 0)
-    return errno == EEXIST
-             ? "node.data-dir must not exist with --throw-away, because the "
-               "node removes it: "
-                 + data_dir
-             : "cannot create " + data_dir + ": "
-                 + std::generic_category().message(errno);
-  std::array ends{-1, -1};
-  if (pipe2(ends.data(), O_CLOEXEC) == 0)
-    remover_ = fork();
-  if (remover_ == 0) {
-    close(ends[1]);
-    remove_after_node(ends[0], data_dir);
-  }
-  const auto failure = errno;
-  close(ends[0]);
-  to_remover_ = ends[1];
-  if (remover_ > 0)
-    return {};
-  rmdir(data_dir.c_str());
-  return "cannot start a process: " + std::generic_category().message(failure);
+  if (std::error_code code;
+      std::filesystem::exists(std::filesystem::symlink_status(data_dir, code)))
+    return "node.data-dir must not exist with --throw-away, because the node "
+           "removes it: "
+           + data_dir;
+  return folder_.create(data_dir);
 }
 
 bool throw_away_node::is_orphan() const {

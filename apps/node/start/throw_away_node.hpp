@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/node/start/banner.hpp"
+#include "apps/node/start/temporary_folder.hpp"
 #include "configs/src/defaults/throw_away.hpp"
 
 #include <optional>
@@ -24,10 +25,7 @@ public:
   /// Chooses the place at its first call. The port is 0 if none is free.
   const configs::throw_away_place& place();
 
-  /// Creates the data directory, and starts a process that removes it when this
-  /// one ends, also after a crash or SIGKILL.
-  /// Shape: this process has one thread.
-  /// Errors: a sentence, for example if the directory exists.
+  /// Creates the data directory. See `temporary_folder::create`.
   result<void, std::string> create(const std::string& data_dir);
 
   /// True if the parent process has ended. The end of the thread that has
@@ -40,9 +38,7 @@ private:
   /// It is bound but does not listen. So the node can use its port, and the
   /// system gives that port to no other program.
   int port_holder_ = -1;
-  pid_t remover_ = -1;
-  /// The remover waits for the end of this pipe.
-  int to_remover_ = -1;
+  temporary_folder folder_;
 };
 
 /// Prints the line of JSON with the addresses and secrets of a started node. It

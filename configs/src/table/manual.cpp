@@ -83,9 +83,23 @@ commands (each one exits instead of running a node):
                        into a configuration file for jindou, and print it.
   --backup-to DIR      Ask the running node to back up its store and files.dir
                        into DIR. DIR must be empty or must not exist.
-  --restore-from DIR   Restore the backup in DIR into node.data-dir, and add
-                       its files to files.dir.
-  --without-files      With --restore-from: do not restore the files.
+  --restore-from SOURCE
+                       Restore a store into node.data-dir, and add its files to
+                       files.dir. SOURCE is one backup, a backup.dir or a
+                       backup.url. The last two give their newest moment.
+  --restore-until TIME With --restore-from or --check-backup: restore this
+                       moment, such as "2027-03-01 14:02" in the local time
+                       zone, or 2027-03-01T13:02:30Z.
+  --history ID         With --restore-from or --check-backup: use this history
+                       of SOURCE. --list-backups shows the ids.
+  --list-backups [SOURCE]
+                       List the moments that SOURCE can restore. The default is
+                       backup.url, or else backup.dir.
+  --check-backup [SOURCE]
+                       Restore SOURCE into a temporary folder in $TMPDIR, check
+                       the result, and remove it. The node may run.
+  --without-files      With --restore-from or --check-backup: do not restore
+                       the files.
   --alone              With --restore-from: restore the backup of a cluster
                        member as a single node.
   --accept-incomplete  With --alone: restore the backup although its member had
@@ -116,6 +130,7 @@ examples:
   jindou-node --log.level=debug --log.format=json --demo.on
   jindou-node --config-file=/etc/jindou/node.conf --backup-to=/srv/monday
   jindou-node --node.data-dir=/srv/jindou-new --restore-from=/srv/monday
+  jindou-node --restore-from=/srv/backups --restore-until="2027-03-01 14:02"
 
 exit codes:
   0      The node stopped on request, or the command succeeded.
@@ -124,8 +139,9 @@ exit codes:
   2      The arguments are wrong.
   65     --backup-to made a backup that may be corrupt or incomplete,
          --restore-from or --restore-files did not restore all files,
-         --check-store or --export found corruption, --check-files found a
-         missing or damaged file, or --compare-stores found no complete store.
+         --check-store, --check-backup, --list-backups or --export found
+         corruption, --check-files found a missing or damaged file, or
+         --compare-stores found no complete store.
   74     The disk failed, or the store or a backup is corrupt.
   78     The configuration is wrong, or the bootstrap node of a cluster has
          lost its data.

@@ -1,0 +1,79 @@
+#include "apps/node/restore/backup_catalog.hpp"
+
+#include "apps/node/commands/command_output.hpp"
+#include "apps/node/restore/open_source.hpp"
+#include "apps/node/start/store_fault.hpp"
+#include "messages/basics/visible_text.hpp"
+
+#include <chrono>
+#include <cstdio>
+#include <utility>
+
+namespace jindou::app {
+
+backup_catalog::backup_catalog(std::unique_ptr<backup_source> source,
+                               span_choice spans)
+    : source_(std::move(source)), spans_(std::move(spans)) {
+  // nop
+}
+
+result<backup_catalog, start_error>
+backup_catalog::open(const configs::options& chosen,
+                     const std::string& address) {
+  auto source = open_backup_source(chosen, address);
+  if (!source)
+    return source.error();
+  auto all = (*source)->spans();
+  backup_catalog res{
+    *std::move(source),
+    span_choice{all ? std::move(*all) : std::vector<restorable_span>{}}};
+  res.report_damage();
+  if (!all)
+    return restore_fault(all.error());
+  return res;
+}
+
+int backup_catalog::reject(const std::string& why) const {
+  const auto code = complain(why);
+  std::fputs(spans_.table().c_str(), stderr);
+  return code;
+}
+
+storage::result<fetched_history>
+backup_catalog::fetch(const chosen_moment& x, const storage::store_restore& job,
+                      const storage::progress_fun& progress) {
+  const auto folder = job.download_folder();
+  if (!folder)
+    return folder.error();
+  auto res = source_->fetch(x.span, x.until_ms, *folder, progress);
+  report_damage();
+  return res;
+}
+
+bool backup_catalog::report_damage() {
+  for (const auto all = source_->damage(); reported_ < all.size(); ++reported_)
+    complain("left out, because it is corrupt: " + visible(all[reported_]));
+  return reported_ != 0;
+}
+
+wanted_moment wanted_moment_of(const configs::options& chosen) {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return {chosen.maintenance.restore_until_ms, chosen.maintenance.history,
+          static_cast<std::uint64_t>(now / std::chrono::milliseconds{1})};
+}
+
+storage::restore_source restore_source_of(const fetched_history& x,
+                                          const chosen_moment& moment,
+                                          const configs::options& chosen) {
+  storage::restore_source res{.backup_dir = x.base_dir,
+                              .secrets_dir = x.secrets_dir};
+  if (!x.log_dir.empty())
+    res.log = {x.log_dir, moment.until_ms, window_of(chosen)};
+  return res;
+}
+
+start_error restore_fault(const storage::error& x) {
+  return {store_fault("", x).code, visible(words_of(x))};
+}
+
+} // namespace jindou::app

@@ -1,0 +1,22 @@
+#include "apps/node/restore/open_source.hpp"
+
+#include "apps/node/restore/local_source.hpp"
+#include "configs/src/command_line.hpp"
+
+#include <utility>
+
+namespace jindou::app {
+
+result<std::unique_ptr<backup_source>, start_error>
+open_backup_source(const configs::options& chosen, std::string address) {
+  if (address.empty())
+    address = chosen.backup.url.empty() ? chosen.backup.dir : chosen.backup.url;
+  if (address.empty())
+    return start_error{configs::exit_config,
+                       "name the place of the backups, or pass the options of "
+                       "the node, which have backup.url or backup.dir"};
+  return std::unique_ptr<backup_source>{
+    std::make_unique<local_source>(std::move(address))};
+}
+
+} // namespace jindou::app

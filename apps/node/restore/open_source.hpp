@@ -1,0 +1,17 @@
+#pragma once
+
+#include "apps/node/restore/backup_source.hpp"
+#include "apps/node/start/start_error.hpp"
+#include "configs/src/options.hpp"
+
+#include <memory>
+#include <string>
+
+namespace jindou::app {
+
+/// Returns the source at the address that a command names. An empty address
+/// stands for `backup.url`, or else `backup.dir`.
+result<std::unique_ptr<backup_source>, start_error>
+open_backup_source(const configs::options& chosen, std::string address);
+
+} // namespace jindou::app

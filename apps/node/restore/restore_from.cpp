@@ -1,0 +1,239 @@
+#include "apps/node/restore/restore_from.hpp"
+
+#include "apps/node/commands/command_output.hpp"
+#include "apps/node/restore/backup_catalog.hpp"
+#include "apps/node/restore/local_source.hpp"
+#include "apps/node/restore/restore_report.hpp"
+#include "messages/files/file_status.hpp"
+#include "messages/peers/peer_address.hpp"
+
+#include <spdlog/fmt/fmt.h>
+#include <spdlog/spdlog.h>
+
+#include <chrono>
+#include <cstdio>
+#include <filesystem>
+#include <optional>
+#include <thread>
+#include <unistd.h>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+int complain_of_restore(const storage::error& x) {
+  const auto why = restore_fault(x);
+  return complain(why.text, why.code);
+}
+
+/// Returns the files that a restore must bring back. The restore itself reports
+/// a backup whose manifest cannot be read.
+storage::listed_files files_to_restore(const configs::options& chosen,
+                                       const std::string& backup_dir) {
+  const auto manifest = storage::read_manifest(backup_dir);
+  if (!manifest || chosen.maintenance.without_files)
+    return {};
+  return manifest->files;
+}
+
+/// Returns nothing if the node can keep these files, or else the exit code.
+std::optional<int> reject_files(const configs::options& chosen,
+                                const std::string& backup_dir) {
+  const auto count = files_to_restore(chosen, backup_dir).count;
+  if (count == 0 || file_store_of(chosen.files) == file_store::disk)
+    return std::nullopt;
+  return complain("the backup has " + std::to_string(count)
+                    + " files, but this node does not keep files on its disk. "
+                      "Set files.dir and no files.bucket-url, or add "
+                      "--without-files",
+                  configs::exit_config);
+}
+
+storage::files_target files_target_of(const configs::options& chosen) {
+  const auto where = file_store_of(chosen.files);
+  if (chosen.maintenance.without_files || where == file_store::none)
+    return {};
+  if (where == file_store::disk)
+    return {files_folder_of(chosen)};
+  return {.is_bucket = true};
+}
+
+void print_added_files(const storage::restored_files& x,
+                       const std::string& dir) {
+  if (x.added + x.kept + x.replaced + x.corrupt != 0 && !dir.empty())
+    say("added {} files to {}, which already had {}\n", x.added, dir, x.kept);
+  if (x.replaced != 0)
+    say("replaced {} damaged files\n", x.replaced);
+}
+
+/// Returns the exit code.
+int report_files_of_backup(const storage::listed_files& wanted,
+                           const storage::restored_files& x) {
+  if (x.corrupt != 0)
+    complain("the store is restored, but not " + std::to_string(x.corrupt)
+             + " files that are corrupt in the backup. --check-store lists "
+               "them");
+  if (wanted.is_partial || wanted.missing.lost != 0)
+    complain("the store is restored, but the backup lacks files. "
+             "--check-files lists those that are missing now");
+  return x.corrupt != 0 || wanted.is_partial ? configs::exit_damaged
+                                             : configs::exit_ok;
+}
+
+/// Returns the exit code.
+int report_files_of_moment(const storage::restored_store& x, bool is_bucket) {
+  if (x.unconfirmed_files != 0)
+    complain(std::to_string(x.unconfirmed_files)
+             + " files in use were perhaps never uploaded, because the log "
+               "does not have their arrival");
+  if (x.files.corrupt == 0)
+    return configs::exit_ok;
+  return complain(
+    fmt::format("the store is restored, but the restore cannot bring back {} "
+                "files, because {}. --check-files lists them",
+                x.files.corrupt,
+                is_bucket ? "the node has deleted them from the bucket since"
+                          : "the backup has no sound copy"),
+    configs::exit_damaged);
+}
+
+void warn_of_secrets(const configs::options& chosen,
+                     const storage::restored_store& done) {
+  for (const auto& x : done.differing_secrets)
+    complain("kept " + x
+             + ", which differs from the backup. If other programs use the "
+               "secret of the backup, copy it over this file");
+  const auto& signing = chosen.webhook.secret_file;
+  if (!signing.empty() && access(signing.c_str(), F_OK) != 0)
+    complain(signing
+             + " is missing. Put the webhook secret there, or the node creates "
+               "a new one that your back end does not know");
+  const auto& web_key = chosen.push.web_key_file;
+  if (!web_key.empty() && access(web_key.c_str(), F_OK) != 0)
+    complain(web_key
+             + " is missing. Put the Web Push key there, or the node creates a "
+               "new one, and each browser must subscribe again");
+}
+
+/// Copies the downloaded configuration to a name that is still free.
+void keep_configuration(const std::string& from, const std::string& data_dir) {
+  namespace fs = std::filesystem;
+  const auto first = fs::path{data_dir} / "restored-configuration";
+  auto to = first.string();
+  std::error_code code;
+  for (auto n = 2; fs::exists(fs::symlink_status(to, code)); ++n)
+    to = fmt::format("{}-{}", first.string(), n);
+  fs::copy(from, to, fs::copy_options::recursive, code);
+  if (code)
+    complain("cannot write the saved configuration to " + to + ": "
+             + code.message());
+  else
+    say("the saved configuration is in {}. The node does not read it "
+        "there\n",
+        to);
+}
+
+class restore_command {
+public:
+  restore_command(const configs::options& chosen, storage::store_restore job)
+      : chosen_(chosen), files_(files_target_of(chosen)), job_(std::move(job)) {
+    // nop
+  }
+
+  /// These two return the exit code.
+  int from_one_backup() {
+    const auto& dir = chosen_.maintenance.restore_from;
+    const auto done = run({dir});
+    return done ? report_files(dir, *done) : complain_of_restore(done.error());
+  }
+
+  int from_moment() {
+    auto catalog
+      = backup_catalog::open(chosen_, chosen_.maintenance.restore_from);
+    if (!catalog)
+      return complain(catalog.error().text, catalog.error().code);
+    const auto wanted = wanted_moment_of(chosen_);
+    const auto moment = catalog->spans().choose(wanted);
+    if (!moment)
+      return catalog->reject(moment.error());
+    const auto found = catalog->fetch(*moment, job_, progress("reading"));
+    line_.end();
+    if (!found)
+      return complain_of_restore(found.error());
+    if (const auto code = reject_files(chosen_, found->base_dir))
+      return *code;
+    const auto done = run(restore_source_of(*found, *moment, chosen_));
+    if (!done)
+      return complain_of_restore(done.error());
+    say("{}{}{}", reached_text(*moment, *done), shortfall_text(*moment, wanted),
+        done->replayed ? undone_text(*moment, *done->replayed) : "");
+    if (!found->configuration_dir.empty())
+      keep_configuration(found->configuration_dir, chosen_.node.data_dir);
+    return report_files(found->base_dir, *done);
+  }
+
+private:
+  storage::progress_fun progress(const char* what) {
+    return [this, what](std::uint64_t done, std::uint64_t total) {
+      line_.show(what, done, total);
+      return true;
+    };
+  }
+
+  storage::result<storage::restored_store>
+  run(const storage::restore_source& from) {
+    using namespace std::chrono_literals;
+    storage::restore_target to{
+      chosen_.node.id, chosen_.cluster.id, peer::configured_ids(chosen_),
+      chosen_.maintenance.alone, chosen_.maintenance.accept_incomplete};
+    // A JWT has whole seconds. So the restore revokes all of the current
+    // second, and ends after it. Tokens from after the restore then work at
+    // once.
+    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    const auto next_second = std::chrono::floor<std::chrono::seconds>(now) + 1s;
+    const auto end = std::chrono::steady_clock::now() + (next_second - now);
+    to.revokes_before_s = next_second.count();
+    auto res = job_.run(from, to, files_, progress("copying"));
+    line_.end();
+    if (!res)
+      return res;
+    std::this_thread::sleep_until(end);
+    say("restored {} bytes into {} as {}\n", res->bytes, chosen_.node.data_dir,
+        res->data_uuid);
+    return res;
+  }
+
+  int report_files(const std::string& backup_dir,
+                   const storage::restored_store& done) const {
+    warn_of_secrets(chosen_, done);
+    print_added_files(done.files, files_.dir);
+    return done.replayed ? report_files_of_moment(done, files_.is_bucket)
+                         : report_files_of_backup(
+                             files_to_restore(chosen_, backup_dir), done.files);
+  }
+
+  const configs::options& chosen_;
+  storage::files_target files_;
+  storage::store_restore job_;
+  progress_line line_;
+};
+
+} // namespace
+
+int restore_from(const configs::options& chosen) {
+  // A replay migrates its store, which is no reason for a warning.
+  spdlog::set_level(spdlog::level::err);
+  const auto& asked = chosen.maintenance;
+  const auto is_plain = is_one_backup(asked.restore_from)
+                        && !asked.restore_until_ms && asked.history.empty();
+  if (const auto code = reject_files(chosen, asked.restore_from))
+    return *code;
+  auto job = storage::store_restore::begin(chosen.node.data_dir);
+  if (!job)
+    return complain_of_restore(job.error());
+  restore_command command{chosen, *std::move(job)};
+  return is_plain ? command.from_one_backup() : command.from_moment();
+}
+
+} // namespace jindou::app

@@ -1,0 +1,74 @@
+#include "apps/node/restore/restore_report.hpp"
+
+#include "configs/src/parsers/moment.hpp"
+#include "messages/basics/visible_text.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <array>
+
+namespace jindou::app {
+
+namespace {
+
+std::string undone_line(const storage::backup_log::later_change& x) {
+  constexpr std::array<const char*, storage::backup_log::change_kinds> words{
+    "erased", "erased", "banned", "muted", "froze", "disbanded"};
+  const auto subject = x.subject.type == channel_type::person
+                         ? "user "
+                         : fmt::format("channel {}/", unsigned{x.subject.type});
+  return fmt::format(
+    "  {}  {} {}{}\n", configs::moment_text(x.time_ms / 1'000 * 1'000),
+    words[static_cast<std::size_t>(x.kind)], subject, visible(x.subject.id));
+}
+
+} // namespace
+
+std::string reached_text(const chosen_moment& x,
+                         const storage::restored_store& done) {
+  const auto res
+    = fmt::format("reached {} in history {}\n",
+                  configs::moment_text(x.until_ms), visible(x.span.history));
+  if (!done.replayed)
+    return res + "no log continues this backup\n";
+  const auto& counts = done.replayed->counts;
+  return res
+         + fmt::format("applied {} log entries, and compared {} digests. No "
+                       "digest covers the last {} entries\n",
+                       counts.entries, counts.digests, counts.unproved);
+}
+
+std::string shortfall_text(const chosen_moment& x,
+                           const wanted_moment& wanted) {
+  if (x.precedes_gap)
+    return "a gap follows this moment, so later changes of the node can be "
+           "missing\n";
+  if (wanted.until_ms.value_or(0) > x.until_ms)
+    return "the history ends at this moment. The node was idle or stopped "
+           "afterwards, or its later changes have not reached the backup\n";
+  return "";
+}
+
+std::string undone_text(const chosen_moment& x,
+                        const storage::backup_log::replay_report& done) {
+  if (x.until_ms >= x.span.end_ms)
+    return "";
+  const auto end
+    = configs::moment_text(std::max(done.read_until_ms, x.until_ms));
+  const auto all = done.later.listed();
+  auto res = all.empty()
+               ? "the log has no later erasure or ban up to " + end + '\n'
+               : "these changes up to " + end
+                   + " are undone. Repeat those that were intended:\n";
+  for (const auto& one : all)
+    res += undone_line(one);
+  if (const auto n = done.later.unlisted(); n != 0)
+    res += fmt::format("  and {} more\n", n);
+  if (const auto n = done.later.deletions(); n != 0)
+    res += fmt::format(
+      "{} later recalls and deletions of messages are undone\n", n);
+  return res;
+}
+
+} // namespace jindou::app

@@ -1,0 +1,56 @@
+#pragma once
+
+#include "apps/node/restore/backup_source.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace jindou::app {
+
+/// What the operator asks for. Units: ms since 1970.
+struct wanted_moment {
+  /// Without a value, the newest moment.
+  std::optional<std::uint64_t> until_ms;
+  /// Empty if the operator names none.
+  std::string history = {};
+  std::uint64_t now_ms = 0;
+};
+
+struct chosen_moment {
+  restorable_span span;
+  /// The wanted time, or the end of the span if that is earlier.
+  std::uint64_t until_ms = 0;
+  /// True if it is the end of a span after which the node has written more.
+  bool precedes_gap = false;
+};
+
+/// Decides which span a restore reads. Pure.
+///
+/// An idle node writes nothing. So a span without a gap may still be the
+/// service, even if a rehearsal or a copy has written a later one.
+class span_choice {
+public:
+  explicit span_choice(std::vector<restorable_span> all);
+
+  /// Returns the moment in each history that can be meant. There is at least
+  /// one.
+  /// Errors: a sentence, for example for a time in a gap.
+  result<std::vector<chosen_moment>, std::string>
+  candidates(const wanted_moment& x) const;
+
+  /// Errors: likewise, and also if there are several candidates.
+  result<chosen_moment, std::string> choose(const wanted_moment& x) const;
+
+  /// Returns a table with one line for each span, the oldest first.
+  std::string table() const;
+
+private:
+  bool is_replaced(const restorable_span& x, std::uint64_t at_ms) const;
+  bool is_followed_by_gap(const restorable_span& x) const;
+
+  std::vector<restorable_span> all_;
+};
+
+} // namespace jindou::app
