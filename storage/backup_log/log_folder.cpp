@@ -85,6 +85,16 @@ result<void> history_folder::remove_before(std::uint64_t number) const {
   return {};
 }
 
+std::uint64_t history_folder::segment_bytes() const {
+  std::uint64_t res = 0;
+  for (const auto number : segments()) {
+    std::error_code gone;
+    const auto size = std::filesystem::file_size(segment_path(number), gone);
+    res += gone ? 0 : size;
+  }
+  return res;
+}
+
 std::uint64_t history_folder::bytes() const {
   std::uint64_t res = 0;
   std::error_code code;

@@ -42,6 +42,9 @@ public:
   /// Deletes the segments before `number`, with their files.
   result<void> remove_before(std::uint64_t number) const;
 
+  /// Returns the size of the segments, without their files.
+  std::uint64_t segment_bytes() const;
+
   /// Returns the size of all segments and files.
   std::uint64_t bytes() const;
 

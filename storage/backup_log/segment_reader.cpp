@@ -82,8 +82,10 @@ result<std::optional<byte_vector>> segment_reader::next_body() {
     return body.error();
   if (body->size() < head.body_bytes)
     return at_end;
-  if (!body->empty() && record::crc32c(*body) == head.crc)
+  if (!body->empty() && record::crc32c(*body) == head.crc) {
+    whole_bytes_ += frame_head_bytes + body->size();
     return std::optional{*std::move(body)};
+  }
   const auto is_last = has_only_zeros_left();
   if (!is_last)
     return is_last.error();

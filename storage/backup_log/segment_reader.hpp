@@ -32,6 +32,11 @@ public:
     return last_;
   }
 
+  /// The size of the segment up to the end of these batches.
+  std::uint64_t whole_bytes() const {
+    return whole_bytes_;
+  }
+
 private:
   segment_reader(std::string path, plain_file file);
 
@@ -44,6 +49,7 @@ private:
   plain_file file_;
   segment_header header_;
   group_indexes last_;
+  std::uint64_t whole_bytes_ = segment_magic.size();
 };
 
 } // namespace jindou::storage::backup_log

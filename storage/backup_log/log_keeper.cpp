@@ -1,0 +1,212 @@
+#include "storage/backup_log/log_keeper.hpp"
+
+#include "storage/backup_log/entry_order.hpp"
+#include "storage/log.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace jindou::storage::backup_log {
+
+namespace {
+
+/// A start reads the last segment, and the off-site copy has an object for
+/// each.
+constexpr std::uint64_t segment_ms_max = 3'600'000;
+constexpr std::uint64_t segment_bytes_max = 64 << 20;
+
+constexpr std::uint64_t digest_interval_ms = 60'000;
+
+/// The times of a history cannot go back. A smaller correction of the clock
+/// only gives some entries the same time.
+constexpr std::uint64_t clock_step_back_ms_max = 60'000;
+
+/// A file can have waited for its copy since long before the last batch.
+constexpr std::uint64_t unsaved_file_age_ms_max = 600'000;
+
+/// True if another attempt cannot succeed either.
+bool ends_history(const error& x) {
+  using enum fault;
+  return x.what == not_found || x.what == corrupt || x.what == foreign
+         || x.what == locked || x.what == newer_schema;
+}
+
+void log_new_history(std::string_view why) {
+  log().info("[backup-log-new-history] the backup log cannot continue its "
+             "history, because {}. The node begins a new history, and makes a "
+             "backup for it.",
+             why);
+}
+
+} // namespace
+
+log_keeper::log_keeper(parts x)
+    : parts_(std::move(x)), digested_(parts_.started_with.size()) {
+  // nop
+}
+
+result<void> log_keeper::write(const request& x) {
+  // The state checkpoints come first. So each entry that they cover has entered
+  // the queue, unless it is from a snapshot or from before the start.
+  auto replicas = read_replicas();
+  auto taken = parts_.queue->take();
+  auto done = replicas ? result<void>{} : replicas.error();
+  if (done) {
+    work all{x, *std::move(replicas), group_indexes(digested_.size()),
+             std::move(taken.runs)};
+    for (const auto& one : all.replicas)
+      if (one.state.group < all.applied.size())
+        all.applied[one.state.group] = one.state.index;
+    done = write(all);
+  }
+  if (!done)
+    writer_.reset();
+  parts_.queue->settle(taken.up_to);
+  return done;
+}
+
+void log_keeper::skip() {
+  writer_.reset();
+  parts_.queue->settle(parts_.queue->take().up_to);
+}
+
+result<std::vector<replica_checkpoint>> log_keeper::read_replicas() {
+  if (!db_) {
+    auto db = connection::open({.path = parts_.note.data_dir + "/store.db",
+                                .read_only = true,
+                                .cache_kib = 256});
+    if (!db)
+      return db.error();
+    db_.emplace(*std::move(db));
+  }
+  return read_checkpoints(*db_);
+}
+
+result<void> log_keeper::write(work& x) {
+  const auto now_ms = x.asked.now_ms;
+  const auto newest = newest_indexes(x.applied, x.runs);
+  const auto is_resumed = !writer_ || !writer_->is_in_place();
+  if (auto done = is_resumed ? resume(now_ms) : result<void>{}; !done)
+    return done;
+  if (!writer_)
+    return begin_history(newest, now_ms);
+  auto runs
+    = continuation(writer_->last(), std::move(x.runs), x.applied, now_ms);
+  const auto is_whole = runs ? fill_holes(*db_, x.replicas, *runs) : false;
+  if (!is_whole)
+    return is_whole.error();
+  const auto is_clock_back
+    = now_ms + clock_step_back_ms_max < writer_->last_ms();
+  if (!*is_whole || is_clock_back) {
+    auto done = end_at_gap(is_clock_back ? "the clock was set back"
+                                         : "the store lacks the next entries");
+    return done ? begin_history(newest, now_ms) : done;
+  }
+  // A member's groups catch up one by one, so only their arrival is one moment.
+  return append(x, is_resumed && parts_.is_single_node ? dated_back(*runs)
+                                                       : *std::move(runs));
+}
+
+/// Leaves `writer_` empty if there is no history to continue.
+result<void> log_keeper::resume(std::uint64_t now_ms) {
+  writer_.reset();
+  const auto id = parts_.note.read();
+  if (!id)
+    return id.error();
+  if (id->empty())
+    return {};
+  auto found
+    = history_writer::resume({parts_.log_folder, *id}, parts_.data_uuid);
+  if (!found && !ends_history(found.error()))
+    return found.error();
+  if (!found) {
+    const auto& why = found.error();
+    log_new_history(why.what == fault::foreign || why.what == fault::locked
+                      ? why.context
+                      : "it is missing or unreadable (" + why.context + ')');
+    return {};
+  }
+  if (is_starting_
+      && !std::ranges::equal(found->last(), parts_.started_with,
+                             std::less_equal{})) {
+    log_new_history("the store is older than its last entries");
+    return {};
+  }
+  if (std::exchange(is_starting_, false))
+    remove_staged_files(found->folder());
+  if (!found->has_stopped())
+    unsaved_since_ms_
+      = found->last_ms() - std::min(found->last_ms(), unsaved_file_age_ms_max);
+  writer_.emplace(*std::move(found));
+  // With the time of the last batch, the entries that follow can keep theirs.
+  return writer_->next_segment(std::min(now_ms, writer_->last_ms()));
+}
+
+result<void> log_keeper::begin_history(group_indexes last,
+                                       std::uint64_t now_ms) {
+  writer_.reset();
+  digested_ = last;
+  auto begun = history_writer::begin(parts_.log_folder, parts_.data_uuid,
+                                     std::move(last), now_ms);
+  if (!begun)
+    return begun.error();
+  if (auto done = parts_.note.write(begun->folder().id()); !done)
+    return done;
+  is_starting_ = false;
+  writer_.emplace(*std::move(begun));
+  return {};
+}
+
+result<void> log_keeper::end_at_gap(const char* why) {
+  log().warn(
+    "[backup-log-gap] the backup log has a gap, because {}. No restore "
+    "can reach the moments from its last entry to the next backup, "
+    "which the node makes now.",
+    why);
+  const batch last{.time_ms = writer_->last_ms(), .end = batch_end::gap};
+  return writer_->append({&last, 1});
+}
+
+result<void> log_keeper::append(const work& x, std::vector<entry_run> runs) {
+  const auto& asked = x.asked;
+  auto digests = due_digests(x);
+  const auto has_content = !runs.empty() || !digests.empty()
+                           || !asked.files.empty() || asked.is_last;
+  auto all = batches_of(std::move(runs), writer_->last_ms(), asked.now_ms);
+  const auto is_full
+    = writer_->bytes() >= segment_bytes_max
+      || asked.now_ms >= writer_->segment().begun_ms + segment_ms_max;
+  if (has_content) {
+    auto files = place_files(
+      asked.files, writer_->folder().files_folder(writer_->segment().number));
+    if (!files)
+      return files.error();
+    all.back().files = *std::move(files);
+    all.back().digests = std::move(digests);
+    all.back().end = asked.is_last ? batch_end::stop : batch_end::none;
+    if (auto done = writer_->append(all); !done)
+      return done;
+  }
+  // An idle node begins no segment by age, so its off-site copy stays idle too.
+  if (asked.ends_segment || (has_content && is_full && !asked.is_last))
+    return writer_->next_segment(writer_->last_ms());
+  return {};
+}
+
+std::vector<state_digest> log_keeper::due_digests(const work& x) {
+  const auto& asked = x.asked;
+  const auto is_recent = asked.now_ms >= digested_ms_
+                         && asked.now_ms < digested_ms_ + digest_interval_ms;
+  std::vector<state_digest> res;
+  if (is_recent && !asked.ends_segment && !asked.is_last)
+    return res;
+  for (const auto& [state, rep] : x.replicas)
+    if (state.group < digested_.size()
+        && std::exchange(digested_[state.group], state.index) != state.index)
+      res.push_back(state);
+  digested_ms_ = res.empty() ? digested_ms_ : asked.now_ms;
+  return res;
+}
+
+} // namespace jindou::storage::backup_log

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "storage/backup_log/log_format.hpp"
+#include "storage/sqlite.hpp"
+
+#include <vector>
+
+/// What the backup log reads from the store of a running node.
+namespace jindou::storage::backup_log {
+
+struct replica_checkpoint {
+  state_digest state;
+  record::rep_t rep = 0;
+};
+
+/// Returns the last state checkpoints of the replicas that are in service.
+result<std::vector<replica_checkpoint>> read_checkpoints(connection& db);
+
+/// Replaces the holes of `runs` (`entry_order.hpp`) with rows of the table
+/// `log`. Returns false if a row is erased or corrupt, if it lies too far back,
+/// or if the rows together are too large.
+result<bool> fill_holes(connection& db,
+                        const std::vector<replica_checkpoint>& replicas,
+                        std::vector<entry_run>& runs);
+
+} // namespace jindou::storage::backup_log
