@@ -10,6 +10,7 @@
 #include "storage/log/row_writer.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/schema/page_size.hpp"
+#include "storage/start/copied_directory.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/first_rows.hpp"
@@ -301,9 +302,10 @@ result<void> read_store(connection& db, const store_options& x,
     return done;
   if (auto done = check_members(x, report); !done)
     return done;
-  if (auto done = count_boot(db, report); !done)
-    return done;
-  return tx->commit();
+  auto done = count_boot(db, report);
+  if (done && !x.dir.empty()) // A restore has no data directory yet.
+    done = note_location(db, x.dir, report.data_uuid);
+  return done ? tx->commit() : done;
 }
 
 result<connection> start_store(data_folder& folder, const store_options& x,
