@@ -87,6 +87,11 @@ bool backup_series::entry::is_unverified() const {
   return whole && made_by != owner::foreign && verified == 0;
 }
 
+bool backup_series::entry::is_interrupted_before(const entry& newest) const {
+  return is_earlier_store
+         || (!log.history.empty() && log.history != newest.log.history);
+}
+
 std::string_view backup_series::entry::state() const {
   if (!whole)
     return "unfinished";
@@ -154,6 +159,7 @@ void backup_series::inspect(entry& x) const {
     x.damage = damage_text(lineage.error());
   else if (x.made_by != owner::own)
     x.made_by = store_.owns(*lineage, x.begun) ? owner::own : owner::foreign;
+  x.is_earlier_store = lineage && lineage->data_uuid != store_.data_uuid;
   if (is_absent(copy_store_path(x.path)))
     x.made_by = owner::own; // It holds no data that a removal could lose.
 }
@@ -288,8 +294,25 @@ std::vector<backup_series::listed> backup_series::list() const {
   res.reserve(known_.size());
   for (const auto& x : known_)
     if (!x.is_ahead)
-      res.push_back({x.path, x.begun, x.state(), x.bytes, x.log});
+      res.push_back(
+        {x.path, x.begun, x.state(), x.bytes, x.log, x.is_earlier_store});
   return res;
+}
+
+std::vector<log_start> backup_series::log_starts() const {
+  std::vector<log_start> res;
+  for (const auto& x : known_)
+    if (x.whole)
+      res.push_back(x.log);
+  return res;
+}
+
+bool backup_series::has_base_for(const std::string& history) const {
+  return std::ranges::any_of(known_, [&history](const entry& x) {
+    return x.whole && !x.is_ahead && x.made_by == owner::own && x.damage.empty()
+           && !x.is_earlier_store
+           && (history.empty() || x.log.history == history);
+  });
 }
 
 std::vector<backup_facts> backup_series::facts() const {
@@ -321,7 +344,7 @@ result<void> backup_series::mark_suspect(const std::string& path) {
   return sync_folder(std::filesystem::path{path}.parent_path());
 }
 
-result<void> backup_series::prune(std::size_t keep) {
+result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
   result<void> res;
   // If the newest reliable backup belongs to another store, that store may be
   // writing an unfinished backup right now. In that case, only backups that are
@@ -336,13 +359,19 @@ result<void> backup_series::prune(std::size_t keep) {
   // or suspect, and all including the corrupt ones.
   std::array<std::size_t, 3> newer{};
   auto has_complete = false;
+  const auto found = std::ranges::find_if(known_, &entry::is_good);
+  const auto newest = found == known_.end() ? entry{} : *found;
   auto stays = [&](const entry& x) {
     if (is_protected(x))
       return true;
     auto rank = x.rank();
     auto is_last_complete
       = x.is_complete() && !std::exchange(has_complete, true);
-    if (!x.whole || (newer[rank] >= keep && !is_last_complete))
+    const auto has_usual_time = x.is_good() && x.begun > usual_since
+                                && x.is_interrupted_before(newest)
+                                && newer[rank] / 2 < keep;
+    if (!x.whole
+        || (newer[rank] >= keep && !is_last_complete && !has_usual_time))
       return false;
     std::for_each(newer.begin() + rank, newer.end(), [](auto& n) { ++n; });
     return true;

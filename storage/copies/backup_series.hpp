@@ -99,7 +99,17 @@ public:
     /// The size of its copy of the store, without the files.
     std::uint64_t bytes = 0;
     log_start log = {};
+    /// True if it is from before a restore or the replacement of a member.
+    bool is_earlier_store = false;
   };
+
+  /// Returns where the backup log continues each complete backup, whichever
+  /// store has made it.
+  std::vector<log_start> log_starts() const;
+
+  /// True if this data directory has a complete backup that is not corrupt.
+  /// Unless `history` is empty, that history must continue the backup.
+  bool has_base_for(const std::string& history) const;
 
   /// Returns the backups of the last scan, newest first.
   std::vector<listed> list() const;
@@ -117,8 +127,10 @@ public:
   /// Removes unfinished backups. If all backups are verified, it also removes
   /// each one for which `keep` newer ones exist that are at least as reliable.
   /// It never removes a backup that is too corrupt to name its store, or the
-  /// newest good one that has all files.
-  result<void> prune(std::size_t keep);
+  /// newest good one that has all files. A restore and a gap cause additional
+  /// backups, so up to `keep` good ones from before these stay too, if they
+  /// began after `usual_since`.
+  result<void> prune(std::size_t keep, std::int64_t usual_since = INT64_MAX);
 
 private:
   enum class owner : std::uint8_t { own, foreign, unknown };
@@ -135,6 +147,7 @@ private:
     std::uint64_t bytes = 0;
     listed_files files = {};
     log_start log = {};
+    bool is_earlier_store = false;
     /// Unlike `verified`, it does not expire.
     bool was_verified = false;
     /// See `backup_facts`.
@@ -145,6 +158,7 @@ private:
     bool is_good() const;
     bool is_complete() const;
     bool is_unverified() const;
+    bool is_interrupted_before(const entry& newest) const;
     std::string_view state() const;
   };
 

@@ -67,10 +67,10 @@ result<erasure_step> eraser::step(std::size_t bytes) {
   auto held = transaction::begin(db_, transaction::kind::read);
   if (!held)
     return held.error();
-  if (auto done = loading_ ? load() : result<void>{}; !done)
-    return done.error();
-  if (loading_)
-    return res;
+  if (loading_) {
+    const auto loaded = load();
+    return loaded ? result<erasure_step>{res} : loaded.error();
+  }
   result<void> done;
   if (!events_.empty())
     clear_events(bytes, res);

@@ -48,6 +48,11 @@ public:
     return loading_ || !keys_.empty();
   }
 
+  /// True until the sweep knows all its rows. No step deletes one meanwhile.
+  bool is_loading() const {
+    return loading_;
+  }
+
   /// Returns the next deletions, up to an estimated cost of `bytes`. The
   /// affected pages have just been read, so the log writer does not wait for
   /// disk reads.

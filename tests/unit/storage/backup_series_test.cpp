@@ -18,7 +18,8 @@ protected:
   static constexpr std::int64_t now = 100;
 
   /// Makes a backup whose store holds only its identity and some padding.
-  void make(std::int64_t begun, const listed_files& files = {}) const {
+  void make(std::int64_t begun, const listed_files& files = {},
+            const log_start& log = {}) const {
     auto dir = path(begun);
     ASSERT_TRUE(make_copy_folder(dir));
     auto db = connection::open({.path = copy_store_path(dir), .create = true});
@@ -26,7 +27,7 @@ protected:
                         "CREATE TABLE store_meta(name, value);"
                         "INSERT INTO store_meta VALUES ('data_uuid', 'own');"
                         "CREATE TABLE log AS SELECT zeroblob(20000)"));
-    ASSERT_TRUE(seal_copy(dir, 1, go_on, files));
+    ASSERT_TRUE(seal_copy(dir, 1, go_on, files, log));
   }
 
   void spoil(std::int64_t begun, std::streamoff offset) const {
@@ -38,11 +39,11 @@ protected:
   }
 
   /// Returns the start times of the backups that remain, as digits.
-  std::string rotate(std::size_t keep) {
+  std::string rotate(std::size_t keep, std::int64_t usual_since = now) {
     series.scan(now);
     while (series.has_unverified())
       series.verify_next(now, go_on);
-    EXPECT_TRUE(series.prune(keep));
+    EXPECT_TRUE(series.prune(keep, usual_since));
     std::string res;
     for (int i = 1; i < 10; ++i)
       res += std::filesystem::exists(path(i)) ? std::to_string(i) : "";
@@ -65,6 +66,29 @@ TEST_F(backup_series_test, keeps_the_last_backup_that_has_all_files) {
   make(6);
   EXPECT_EQ(rotate(2), "56");
   EXPECT_FALSE(series.look().files.is_partial);
+}
+
+TEST_F(backup_series_test, keeps_an_earlier_history_for_its_usual_time) {
+  const log_start earlier{"0000000000000001", 1};
+  const log_start present{"0000000000000002", 1};
+  for (const int i : {1, 2, 3, 4})
+    make(i, {}, earlier);
+  EXPECT_EQ(rotate(2, 0), "34");
+  EXPECT_FALSE(series.has_base_for(present.history));
+  for (const int i : {5, 6, 7})
+    make(i, {}, present);
+  EXPECT_EQ(rotate(2, 0), "3467");
+  EXPECT_TRUE(series.has_base_for(present.history));
+  EXPECT_EQ(rotate(2, 3), "467");
+  EXPECT_EQ(rotate(2, 4), "67");
+}
+
+TEST_F(backup_series_test, takes_no_backup_from_before_a_restore_as_its_base) {
+  make(1);
+  series = {folder.path(), 1, {"restored", "own", 5'000}};
+  EXPECT_EQ(rotate(1), "1");
+  EXPECT_TRUE(series.list().front().is_earlier_store);
+  EXPECT_FALSE(series.has_base_for(""));
 }
 
 TEST_F(backup_series_test, makes_a_backup_of_the_future_spare_after_a_new_one) {
