@@ -230,6 +230,8 @@ void raft_host_state::dispatch() {
   for (auto& order : out.apply) {
     JINDOU_ASSERT(order->group < options_.appliers.size());
     const auto& to = options_.appliers[order->group];
+    if (options_.committed)
+      options_.committed(*order);
     self_->send(to, apply_order_ptr{std::move(order)});
   }
   for (const auto& x : out.answers)

@@ -56,6 +56,9 @@ struct raft_host_options {
   std::function<disk_state()> disk = [] { return disk_state::ample; };
   std::function<bool(group_id)> damaged = [](group_id) { return false; };
   std::shared_ptr<host_port> port = std::make_shared<host_port>();
+  /// Sees all committed entries before their applier does. It may be null, and
+  /// must not block.
+  std::function<void(const apply_order&)> committed;
   /// The rest is needed by members of a cluster only.
   member_options cluster;
   peer::sender send;

@@ -28,6 +28,7 @@ enum class node_part : std::uint8_t {
 /// In the order of `service_table`.
 enum class service_id : std::uint8_t {
   admin_actions,
+  backup_log,
   backups,
   retention,
   message_repair,
@@ -60,6 +61,10 @@ inline bool with_client_api(const option_values& x) {
 
 inline bool in_cluster(const option_values& x) {
   return !peer::configured_ids(x).empty();
+}
+
+inline bool with_backup_log(const option_values& x) {
+  return !x.backup.dir.empty() && x.backup.log_on;
 }
 
 inline bool with_search(const option_values& x) {
@@ -96,6 +101,13 @@ constexpr auto service_table = std::to_array<service_row>({
    .name = "admin-actions",
    .purpose = "Saves the list of admin actions",
    .needs = node_part::store},
+  {.id = service_id::backup_log,
+   .name = "backup-log",
+   .purpose = "Saves the log and the new files between two backups",
+   .runs_if = runs::with_backup_log,
+   .needs = node_part::store,
+   // One job can copy a file of 5 GiB.
+   .step_time_max = std::chrono::minutes{30}},
   {.id = service_id::backups,
    .name = "backups",
    .purpose = "Makes, checks and removes backups",

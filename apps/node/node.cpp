@@ -51,7 +51,7 @@ node::impl::build(const std::function<void()>& before_serving) {
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
     return ok;
-  if (auto ok = add_retention(*services_); !ok)
+  if (auto ok = add_retention(*services_, backup_entries()); !ok)
     return ok;
   if (auto ok = start_services(*services_, actors::node_part::store); !ok)
     return ok;
@@ -119,15 +119,17 @@ void node::impl::look_at_resources() {
 
 result<void, start_error> node::impl::open_store() {
   system_ = std::make_unique<caf::actor_system>(caf_config_);
-  auto replicas = local_replicas::open(*system_, config_, stats_,
-                                       {peers_, change_router_, memory_});
+  auto replicas = local_replicas::open(
+    *system_, config_, stats_,
+    {peers_, change_router_, memory_, open_backup_inlet()});
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
   port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this);
   services_
     = std::make_unique<actors::service_host>(*system_, *port_, config_, stats_);
-  open_backups();
+  if (auto ok = open_backups(); !ok)
+    return ok;
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,
     [book = replicas_->damaged_messages(), of = replicas_->shared_health(),

@@ -28,6 +28,7 @@ enum class deletion_pause : std::uint8_t {
   no_delete_url,
   /// Until the shell's `files resume`.
   by_operator,
+  /// Also on a copy of a data directory.
   after_restore,
 };
 
@@ -45,6 +46,12 @@ struct file_status {
   /// How long the oldest of them has waited.
   std::atomic<std::uint64_t> deletion_waited_s{0};
   std::atomic<deletion_pause> pause{deletion_pause::none};
+
+  // -- from the start ---------------------------------------------------------
+
+  /// When a start has last found that the store is a copy, or 0.
+  /// Units: ms since 1970.
+  std::atomic<std::uint64_t> copied_ms{0};
 
   // -- from backups -----------------------------------------------------------
 

@@ -28,8 +28,9 @@ std::vector<alert> file_alerts(const file_status& x) {
                                x.lost_files.load())});
   // Each of these three names another cause, so only one of them applies.
   if (pause == deletion_pause::after_restore)
-    res.push_back({alert_rows::file_deletion_paused.name, "files",
-                   "no file is deleted, because the store was restored"});
+    res.push_back(
+      {alert_rows::file_deletion_paused.name, "files",
+       "no file is deleted, because the store was restored or copied"});
   else if (pause == deletion_pause::no_delete_url && waiting > 0)
     res.push_back({alert_rows::file_deletion_off.name, "files",
                    fmt::format("waiting deletions: {}. The files stay in the "

@@ -44,7 +44,8 @@ waiting<table> show_file_holds(shell_call& call) {
 }
 
 waiting<table> show_file_store(shell_call& call) {
-  const auto pause = co_await read_deletion_pause(call, call.of.config);
+  const auto pause = co_await read_deletion_pause(call, call.of.config,
+                                                  call.of.files->copied_ms);
   if (!pause)
     co_return failed_read(pause.error());
   auto res = file_store_table(*call.of.config, *call.of.files, *pause);
@@ -53,7 +54,11 @@ waiting<table> show_file_store(shell_call& call) {
 }
 
 waiting<table> switch_file_deletion(shell_call& call, bool pauses) {
-  if (const auto done = co_await store_deletion_pause(call, pauses); !done)
+  // The clock can have been ahead when the node found that it is a copy.
+  const auto now_ms = std::max<std::uint64_t>(call.of.port->cluster_ms(),
+                                              call.of.files->copied_ms);
+  if (const auto done = co_await store_deletion_pause(call, pauses, now_ms);
+      !done)
     co_return ended(outcome::failed, "the change may not have taken effect ("
                                        + std::string{to_string(done.error())}
                                        + "). Run the command again.");

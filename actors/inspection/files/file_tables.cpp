@@ -155,9 +155,9 @@ std::string deletion_pause_note(deletion_pause x) {
   case deletion_pause::by_operator:
     return "The deletion of files is paused until `files resume`.";
   case deletion_pause::after_restore:
-    return "The deletion of files is paused, because the store was restored. "
-           "Run `files resume` only if no other running service uses the same "
-           "files.";
+    return "The deletion of files is paused, because the store was restored "
+           "or copied. Run `files resume` only if no other running service "
+           "uses the same files or off-site backups.";
   case deletion_pause::none:
     break;
   }

@@ -3,6 +3,7 @@
 #include "messages/log/commands/command.hpp"
 #include "messages/log/state/content_epoch.hpp"
 
+#include <charconv>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -16,6 +17,9 @@ namespace {
 /// A restore changes the epoch, and so pauses the deletion.
 constexpr std::string_view deletion_switch_name = "file_deletion";
 constexpr std::string_view paused_deletion = "paused";
+
+/// Its value is the latest time of a copy that a resumption has covered.
+constexpr std::string_view resumed_copy_name = "resumed_copy";
 
 std::string value_named(const control_values& all, std::string_view name) {
   const auto found = all.find(std::string{name});
@@ -31,40 +35,57 @@ bool has_files_elsewhere(const option_values& x) {
 
 } // namespace
 
+bool awaits_resume_of_copy(const control_values& values,
+                           std::uint64_t copied_ms) {
+  const auto text = value_named(values, resumed_copy_name);
+  std::uint64_t resumed_ms = 0;
+  std::from_chars(text.data(), text.data() + text.size(), resumed_ms);
+  return resumed_ms < copied_ms;
+}
+
 deletion_pause pause_by(const control_values& values,
-                        const option_values& config) {
+                        const option_values& config, std::uint64_t copied_ms) {
   const auto stored = value_named(values, deletion_switch_name);
   const auto epoch = value_named(values, content_epoch_name);
   if (stored == paused_deletion)
     return deletion_pause::by_operator;
+  const auto is_copy = awaits_resume_of_copy(values, copied_ms);
+  if (is_copy && !config.backup.url.empty())
+    return deletion_pause::after_restore;
   if (file_store_of(config.files) == file_store::bucket
       && config.files.delete_url.empty())
     return deletion_pause::no_delete_url;
-  return !epoch.empty() && stored != epoch && has_files_elsewhere(config)
+  const auto is_restored = !epoch.empty() && stored != epoch;
+  return (is_restored || is_copy) && has_files_elsewhere(config)
            ? deletion_pause::after_restore
            : deletion_pause::none;
 }
 
 waiting<result<deletion_pause>> read_deletion_pause(node_call& call,
-                                                    shared_options config) {
+                                                    shared_options config,
+                                                    std::uint64_t copied_ms) {
   const fetch_control query;
   const auto values = co_await call.read(query);
   if (!values)
     co_return values.error();
-  co_return pause_by(*values, *config);
+  co_return pause_by(*values, *config, copied_ms);
 }
 
-waiting<result<void>> store_deletion_pause(node_call& call, bool pauses) {
+waiting<result<void>> store_deletion_pause(node_call& call, bool pauses,
+                                           std::uint64_t now_ms) {
   const fetch_control query;
   const auto values = co_await call.read(query);
   if (!values || call.stale())
     co_return values ? errc::unavailable : values.error();
-  std::vector<command::any> one;
-  one.emplace_back(
+  std::vector<command::any> all;
+  all.emplace_back(
     command::control_put{std::string{deletion_switch_name},
                          pauses ? std::string{paused_deletion}
                                 : value_named(*values, content_epoch_name)});
-  co_return first_error(co_await call.propose(data_owner::cluster(), one));
+  if (!pauses)
+    all.emplace_back(command::control_put{std::string{resumed_copy_name},
+                                          std::to_string(now_ms)});
+  co_return first_error(co_await call.propose(data_owner::cluster(), all));
 }
 
 } // namespace jindou::actors

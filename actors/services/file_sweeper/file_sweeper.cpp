@@ -39,6 +39,8 @@ waiting<void> file_sweeper::run() {
     turn_failed_ = false;
     if (file_store_of(options_.config->files) != file_store::none)
       co_await turn();
+    else if (options_.status->copied_ms != 0)
+      co_await read_pause(); // It also applies to off-site backups.
     co_await look_for_uploads(false);
     if (!turn_failed_)
       context_.note_success();
@@ -109,7 +111,8 @@ waiting<void> file_sweeper::read_pause() const {
   auto call = context_.call();
   const fetch_control query{};
   if (const auto values = co_await call.read_local(query))
-    options_.status->pause = pause_by(*values, *options_.config);
+    options_.status->pause
+      = pause_by(*values, *options_.config, options_.status->copied_ms);
 }
 
 /// Returns false if no file with a managed key was ever uploaded.
@@ -207,7 +210,8 @@ waiting<void> file_sweeper::delete_files(holds dead) {
 
 waiting<bool> file_sweeper::is_paused() const {
   auto call = context_.call();
-  const auto pause = co_await read_deletion_pause(call, options_.config);
+  const auto pause = co_await read_deletion_pause(call, options_.config,
+                                                  options_.status->copied_ms);
   co_return !pause || *pause != deletion_pause::none;
 }
 

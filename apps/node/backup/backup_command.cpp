@@ -28,8 +28,10 @@ void backup_command::start_if_due(
   const auto newest = std::ranges::find_if(all, [](const auto& x) {
     return x.state == "good" || x.state == "partial" || x.state == "unverified";
   });
+  // A backup from before a restore has the state that the restore has undone.
   if (given.command.empty() || newest == all.end()
-      || newest->state == "unverified" || !plan_.due(newest->begun, now))
+      || newest->state == "unverified" || newest->is_earlier_store
+      || !plan_.due(newest->begun, now))
     return;
   child_command command{
     given.command, newest->path,

@@ -126,7 +126,7 @@ storage::result<void> backup_job::make() {
     [this](std::uint64_t done, std::uint64_t total) {
       return show_and_go_on(backup_state::step::checking, done, total);
     },
-    *files);
+    *files, log_);
   if (!sealed)
     return sealed.error();
   spdlog::info("[backup-done] backup of {} bytes and {} files in {}",

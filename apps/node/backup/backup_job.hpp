@@ -3,6 +3,7 @@
 #include "apps/node/backup/backup_space.hpp"
 #include "apps/node/backup/backup_status.hpp"
 #include "apps/node/backup/file_backups.hpp"
+#include "apps/node/backup/log/log_inlet.hpp"
 #include "messages/options.hpp"
 #include "storage/copies/copy_queue.hpp"
 
@@ -13,6 +14,7 @@
 #include <memory>
 #include <stop_token>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace jindou::app {
@@ -33,6 +35,8 @@ struct backup_parts {
   /// On a cluster member, it says whether the node has erased what was removed
   /// before a time in ms since 1970. It blocks.
   std::function<bool(std::int64_t)> is_erased = {};
+  /// Null without a backup log.
+  std::shared_ptr<log_inlet> log = nullptr;
 };
 
 /// The disk work of one backup. It publishes the state of the backup from its
@@ -50,6 +54,11 @@ public:
   }
 
   void note_behind();
+
+  /// Shape: the segment was the newest at some time before `run`.
+  void continue_with(storage::log_start x) {
+    log_ = std::move(x);
+  }
 
   /// Creates the directory, and checks its free space. It blocks. If it returns
   /// false, the backup has failed.
@@ -76,6 +85,7 @@ private:
   /// The bytes that stay free on the disk of the backup.
   std::uint64_t target_free_min_;
   backup_state state_;
+  storage::log_start log_;
   std::stop_token stop_;
 };
 

@@ -9,6 +9,9 @@ namespace {
 
 constexpr std::int64_t backup_retry_s = 3'600;
 
+/// A disk that causes a gap again and again must not cause a backup each time.
+constexpr std::int64_t extra_backup_pause_s = 600;
+
 /// A small correction of the clock causes no further backup.
 constexpr std::int64_t backup_clock_error_s_max = 60;
 
@@ -48,6 +51,11 @@ bool backup_plan::due(std::int64_t now) const {
           || whole_ > now + backup_clock_error_s_max)
          && !is_recent(failed_, std::min(backup_retry_s, times_.interval_s),
                        now);
+}
+
+bool backup_plan::allows_extra(std::int64_t now) const {
+  return !is_recent(failed_, backup_retry_s, now)
+         && !is_recent(extra_, extra_backup_pause_s, now);
 }
 
 void backup_plan::made(std::int64_t begun, std::string warning) {

@@ -32,6 +32,15 @@ public:
 
   bool due(std::int64_t now) const;
 
+  /// True if a backup may begin outside the schedule, because a restore or a
+  /// gap has left the log without one. A failure and such a backup delay the
+  /// next.
+  bool allows_extra(std::int64_t now) const;
+
+  void note_extra(std::int64_t now) {
+    extra_ = now;
+  }
+
   /// True if the last complete backup started at `begun`.
   bool is_newest(std::int64_t begun) const {
     return begun == whole_;
@@ -59,6 +68,7 @@ private:
   // this plan was created.
   std::int64_t good_;
   std::int64_t failed_ = 0;
+  std::int64_t extra_ = 0;
   std::string fault_;
   // The last loss of an older backup, and its time.
   std::string loss_;

@@ -17,6 +17,9 @@ namespace {
 constexpr std::chrono::seconds erasure_wait_max{60};
 constexpr std::chrono::milliseconds erasure_check_interval{100};
 
+constexpr std::chrono::seconds segment_wait_max{10};
+constexpr std::chrono::milliseconds segment_check_interval{20};
+
 } // namespace
 
 backup_runner::backup_runner(actors::service_context& context,
@@ -62,6 +65,8 @@ actors::waiting<void> backup_runner::run(std::shared_ptr<backup_job> job,
       co_await await_erasure();
     else
       job->note_behind();
+    if (then && parts_.log)
+      job->continue_with(co_await begin_segment());
     auto make = [job](std::stop_token stop) { job->run(std::move(stop)); };
     co_await context_.run_blocking(std::move(make));
   }
@@ -79,6 +84,17 @@ actors::waiting<bool> backup_runner::catch_up() const {
   const auto groups = actors::all_groups(call);
   const auto done = co_await call.catch_up(groups);
   co_return static_cast<bool>(done);
+}
+
+/// With a new segment, the earlier log goes together with the earlier backups.
+/// If the wait ends first, the present segment also continues this backup.
+actors::waiting<storage::log_start> backup_runner::begin_segment() const {
+  const auto asked = ++parts_.log->segments_asked;
+  const auto deadline = context_.now() + segment_wait_max;
+  while (parts_.log->segments_begun < asked && context_.now() < deadline)
+    co_await context_.sleep_for(segment_check_interval);
+  auto now = parts_.status->log();
+  co_return storage::log_start{std::move(now.history), now.segment};
 }
 
 /// A member that was absent still has text that the others have erased. Its

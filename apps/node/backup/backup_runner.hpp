@@ -34,6 +34,7 @@ private:
   actors::waiting<void> run(std::shared_ptr<backup_job> job, end_handler then);
   actors::waiting<bool> catch_up() const;
   actors::waiting<void> await_erasure() const;
+  actors::waiting<storage::log_start> begin_segment() const;
 
   actors::service_context& context_;
   backup_parts parts_;

@@ -44,6 +44,7 @@ backup_scheduler::backup_scheduler(actors::service_context& context,
       files_(parts.files),
       space_(parts.space),
       schedule_(std::move(schedule)),
+      log_(std::make_shared<log_pruner>(config_, status_)),
       series_(std::make_shared<storage::backup_series>(
         config_->backup.dir, config_->node.id, schedule_.store)),
       times_{*configs::time_of_day::parse(config_->backup.time),
@@ -122,7 +123,11 @@ backup_scheduler::step(std::int64_t now) {
   if (!under_way_ && files_->is_check_due(series_->look(), now))
     co_await check_files(now);
   // No message says that the node has begun to serve.
-  if (scans && !serves && plan_->due(now))
+  // No message says either that the log has begun its history.
+  if (scans
+      && ((!serves && plan_->due(now)) || log_->is_starting()
+          || (!under_way_ && !command_.is_running() && !runner_.is_busy()
+              && is_extra_backup_due(now))))
     co_return 250ms;
   co_return std::min(10'000ms, times_.interval_s * 250ms);
 }
@@ -130,7 +135,7 @@ backup_scheduler::step(std::int64_t now) {
 actors::waiting<backup_scheduler::survey>
 backup_scheduler::look_at_disks(bool scans, std::int64_t now) const {
   return context_.run_blocking(
-    [scans, now, series = series_, files = files_, space = space_,
+    [scans, now, series = series_, files = files_, space = space_, log = log_,
      read = command_.read_backup(), dir = config_->node.data_dir,
      origin = schedule_.cluster_origin(),
      before = status_->last().size](const std::stop_token&) {
@@ -138,6 +143,7 @@ backup_scheduler::look_at_disks(bool scans, std::int64_t now) const {
       if (scans) {
         series->join_cluster(origin);
         space->update(*series, read, [&] { res.losses = series->scan(now); });
+        log->prune(*series);
       }
       const auto size = storage::size_of_store(dir);
       res.size = size ? *size : before;
@@ -157,7 +163,9 @@ actors::waiting<void> backup_scheduler::start_due_work(std::int64_t now) {
   if (prune_due_ || command_.is_running())
     co_return;
   command_.start_if_due(series_->list(), now);
-  if (command_.is_running() || !plan_->due(now) || runner_.is_busy())
+  const auto is_extra = !plan_->due(now) && is_extra_backup_due(now);
+  if (command_.is_running() || !(plan_->due(now) || is_extra)
+      || runner_.is_busy())
     co_return;
   // The new backup may need the space of those that a verification makes spare.
   if (space_->awaits_verification() && series_->has_unverified())
@@ -169,6 +177,13 @@ actors::waiting<void> backup_scheduler::start_due_work(std::int64_t now) {
   // that the new backup needs. Complete ones stay until the new one has ended.
   co_await prune(std::numeric_limits<std::size_t>::max());
   begin_backup(now);
+  if (is_extra && under_way_)
+    plan_->note_extra(now);
+}
+
+bool backup_scheduler::is_extra_backup_due(std::int64_t now) const {
+  return plan_->allows_extra(now)
+         && !series_->has_base_for(status_->log().history);
 }
 
 /// Verifies one backup per call, so that each result is published at once and
@@ -204,11 +219,17 @@ actors::waiting<void> backup_scheduler::check_files(std::int64_t now) const {
 }
 
 actors::waiting<void> backup_scheduler::prune(std::size_t keep) const {
-  return context_.run_blocking([series = series_, space = space_,
-                                read = command_.read_backup(),
-                                keep](const std::stop_token&) {
-    space->update(*series, read,
-                  [&] { warn_unless_removed(series->prune(keep)); });
+  const auto usual_since
+    = backup_clock_s()
+      - (static_cast<std::int64_t>(config_->backup.keep) * times_.interval_s);
+  return context_.run_blocking([series = series_, space = space_, log = log_,
+                                read = command_.read_backup(), keep,
+                                usual_since](const std::stop_token&) {
+    if (log->shares_folder())
+      return;
+    space->update(*series, read, [&] {
+      warn_unless_removed(series->prune(keep, usual_since));
+    });
   });
 }
 
@@ -248,6 +269,8 @@ void backup_scheduler::publish(const survey& disks, std::int64_t now) const {
     next.backup_fault = found.corrupt.front() + " is corrupt";
   if (next.backup_fault.empty())
     next.backup_fault = disks.files_fault;
+  if (next.backup_fault.empty())
+    next.backup_fault = status_->log().fault;
   next.files = found.files.count;
   next.backups_good = found.good_count;
   next.backups_corrupt = found.corrupt.size();

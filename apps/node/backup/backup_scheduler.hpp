@@ -5,6 +5,7 @@
 #include "apps/node/backup/backup_command.hpp"
 #include "apps/node/backup/backup_plan.hpp"
 #include "apps/node/backup/backup_runner.hpp"
+#include "apps/node/backup/log/log_pruner.hpp"
 #include "storage/copies/backup_series.hpp"
 
 #include <chrono>
@@ -57,6 +58,7 @@ private:
   actors::waiting<void> verify_and_prune(std::int64_t now);
   actors::waiting<void> check_files(std::int64_t now) const;
   actors::waiting<void> prune(std::size_t keep) const;
+  bool is_extra_backup_due(std::int64_t now) const;
   void note(const storage::backup_series::loss& x, std::int64_t now);
   void publish(const survey& disks, std::int64_t now) const;
   void begin_backup(std::int64_t now);
@@ -68,6 +70,7 @@ private:
   std::shared_ptr<file_backups> files_;
   std::shared_ptr<backup_space> space_;
   schedule_parts schedule_;
+  std::shared_ptr<log_pruner> log_;
   /// Only `run` uses it, and the one job for which `run` is waiting.
   std::shared_ptr<storage::backup_series> series_;
   backup_times times_;

@@ -27,8 +27,13 @@ public:
   /// The sweeper deletes nothing from the disk while this object exists.
   class sweeper_pause {
   public:
-    explicit sweeper_pause(const file_backups& of) : status_(*of.status_) {
+    explicit sweeper_pause(file_status& of) : status_(of) {
       ++status_.running_backups;
+    }
+
+    explicit sweeper_pause(const file_backups& of)
+        : sweeper_pause(*of.status_) {
+      // nop
     }
 
     sweeper_pause(const sweeper_pause&) = delete;

@@ -2,6 +2,7 @@
 
 #include "apps/node/backup/backup_space.hpp"
 #include "apps/node/backup/file_backups.hpp"
+#include "apps/node/backup/log/log_inlet.hpp"
 #include "apps/node/files/file_lookup.hpp"
 #include "apps/node/files/file_remover.hpp"
 
@@ -59,13 +60,19 @@ result<void, std::string> node_files::remove(const std::string& key) {
 actors::http::disk_files::parts
 node_files::for_disk(std::shared_ptr<file_status> status,
                      std::size_t transfers_max,
-                     const std::shared_ptr<backup_space>& space) const {
+                     const std::shared_ptr<backup_space>& space,
+                     std::shared_ptr<log_inlet> backup_log) const {
   actors::http::disk_files::parts x{.config = config_,
                                     .status = std::move(status),
                                     .now_ms
                                     = [this] { return node_.external_ms(); },
                                     .transfers_max = transfers_max};
-  x.note_stored = std::bind_front(&upload_notes::forget, notes_);
+  x.note_stored
+    = [notes = notes_, log = std::move(backup_log)](const std::string& key) {
+        notes->forget(key);
+        if (log)
+          log->add_file(key);
+      };
   if (!share_file_system(files_folder_of(*config_), config_->node.data_dir))
     return x;
   x.spare_backup_bytes = std::bind_front(&backup_space::spare_bytes, space);

@@ -15,6 +15,7 @@
 namespace jindou::app {
 
 class backup_space;
+class log_inlet;
 
 /// Connects the disk or the bucket to the notes on uploads and to the backups.
 /// It must outlive the functions that it returns. Any thread may use it.
@@ -35,7 +36,8 @@ public:
 
   actors::http::disk_files::parts
   for_disk(std::shared_ptr<file_status> status, std::size_t transfers_max,
-           const std::shared_ptr<backup_space>& space) const;
+           const std::shared_ptr<backup_space>& space,
+           std::shared_ptr<log_inlet> backup_log) const;
 
 private:
   result<void, std::string> remove(const std::string& key);

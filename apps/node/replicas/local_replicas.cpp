@@ -75,6 +75,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   x->peers_ = std::move(others.peers);
   x->listener_ = std::move(others.listener);
   x->memory_ = std::move(others.memory);
+  x->committed_ = std::move(others.committed);
   x->node_ = report->node_id;
   x->boot_ = report->boot_id;
   x->ids_ = std::make_shared<id_generator>(x->node_, newest_log_time(*report));
@@ -128,6 +129,8 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
   auto found = std::exchange(report_, nullptr);
   founds_ = found->created && !found->replicas.front().members().all.empty();
   first_handshake_ = handshake_of(*found);
+  for (const auto& x : found->replicas)
+    started_with_.push_back(x.last());
   return peers_ ? result<void, start_error>{} : settle(config);
 }
 
@@ -182,6 +185,7 @@ void local_replicas::introduce(caf::actor_system& system,
     hosting.appliers.push_back(appliers_->of_group(i));
   hosting.limits.appliers = appliers_->all().size();
   hosting.ids = ids_;
+  hosting.committed = committed_;
   hosting.restart_above = [to = requests_](auto x) { to->restart_above = x; };
   hosting.removed = [to = requests_] { to->removed = true; };
   if (snapshot_reader_)

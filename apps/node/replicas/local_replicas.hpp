@@ -46,6 +46,8 @@ struct replica_neighbours {
   std::shared_ptr<cluster::link::transport_port> peers = nullptr;
   std::shared_ptr<applied_listener> listener = nullptr;
   memory_gate_ptr memory = std::make_shared<memory_gate>();
+  /// See `raft_host_options::committed`.
+  std::function<void(const apply_order&)> committed = nullptr;
 };
 
 /// The replicas of this node: store, log writer, readers, appliers
@@ -124,6 +126,11 @@ public:
     return lineage_;
   }
 
+  /// The last log index of each group when the store was opened.
+  const std::vector<raft::log_index>& started_with() const {
+    return started_with_;
+  }
+
   const storage::store_health& health() const {
     return *health_;
   }
@@ -185,6 +192,8 @@ private:
   std::shared_ptr<cluster::link::transport_port> peers_;
   std::shared_ptr<applied_listener> listener_;
   memory_gate_ptr memory_;
+  std::function<void(const apply_order&)> committed_;
+  std::vector<raft::log_index> started_with_;
   std::shared_ptr<cluster::host_port> host_port_;
   std::shared_ptr<age_clock> ages_;
   std::shared_ptr<host_requests> requests_ = std::make_shared<host_requests>();

@@ -19,6 +19,10 @@ namespace {
 constexpr erasure_runner::clock::duration observation_interval_max
   = std::chrono::seconds{1};
 
+/// A slow disk of `backup.dir` delays a sweep by at most this time.
+constexpr std::chrono::seconds backup_log_wait_max{5};
+constexpr std::chrono::milliseconds backup_log_check_interval{50};
+
 } // namespace
 
 erasure_runner::erasure_runner(actors::service_context& context,
@@ -91,6 +95,19 @@ void erasure_runner::send(storage::cut_work work) {
                  cut_work_ptr{sent});
 }
 
+/// After a crash, the backup log reads its missing entries from the rows that
+/// the sweep deletes. They were all committed before the sweep had found them.
+bool erasure_runner::waits_for_backup_log(clock::time_point now) {
+  const auto& entries = options_.backup_entries;
+  if (!entries || eraser_.is_loading())
+    return false;
+  if (backup_ticket_ == 0) {
+    backup_ticket_ = entries->hurry();
+    backup_deadline_ = now + backup_log_wait_max;
+  }
+  return !entries->is_settled(backup_ticket_) && now < backup_deadline_;
+}
+
 /// Runs one erasure step, and returns when the next step is due.
 erasure_runner::clock::time_point erasure_runner::step(clock::time_point now) {
   storage::cut_work work;
@@ -98,6 +115,7 @@ erasure_runner::clock::time_point erasure_runner::step(clock::time_point now) {
     sweeps_to_ms_ = horizon_.listed_to_ms();
     horizon_.begin_sweep();
     eraser_.begin();
+    backup_ticket_ = 0;
   } else if (!eraser_.busy()) {
     // The log writer publishes the time after a WAL checkpoint.
     work.what = storage::state_change::kind::swept;
@@ -105,6 +123,8 @@ erasure_runner::clock::time_point erasure_runner::step(clock::time_point now) {
     sweeps_to_ms_.reset();
     send(std::move(work));
     return now + pause_;
+  } else if (waits_for_backup_log(now)) {
+    return now + backup_log_check_interval;
   }
   const auto& chosen = options_.config->retention;
   auto urgent = horizon_.is_urgent() && chosen.delete_rate > chosen.rate;

@@ -31,6 +31,7 @@ public:
 
 private:
   clock::time_point step(clock::time_point now);
+  bool waits_for_backup_log(clock::time_point now);
   void observe();
   std::int64_t caught_up_to_ms();
   actors::waiting<void> pass_barrier(std::int64_t now_ms);
@@ -51,6 +52,10 @@ private:
   /// The time before which the current sweep erases all removals, or 0 if there
   /// is no such time. Empty between sweeps. Units: ms since 1970.
   std::optional<std::int64_t> sweeps_to_ms_;
+  /// What the backup log must have before the sweep deletes its first row, and
+  /// the end of the wait for that. The ticket is 0 until the rows are known.
+  storage::backup_log::entry_queue::ticket backup_ticket_ = 0;
+  clock::time_point backup_deadline_;
 };
 
 } // namespace jindou::app

@@ -5,6 +5,7 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/tables/push_tables.hpp"
+#include "storage/backup_log/entry_queue.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/error.hpp"
 #include "storage/retention/stored_history.hpp"
@@ -35,6 +36,8 @@ struct retention_options {
   std::shared_ptr<age_clock> ages;
   /// The push providers that are on.
   std::vector<push_provider> providers;
+  /// The entries that the backup log still lacks. Null without that log.
+  std::shared_ptr<storage::backup_log::entry_queue> backup_entries = nullptr;
   /// The erasure step that the log writer is writing to disk. The pointer
   /// expires when the step is durable, and only then can the next step start.
   std::shared_ptr<std::weak_ptr<storage::cut_work>> writing

@@ -13,7 +13,9 @@
 
 namespace jindou::app {
 
-result<void, start_error> node_core::add_retention(actors::service_host& to) {
+result<void, start_error> node_core::add_retention(
+  actors::service_host& to,
+  std::shared_ptr<storage::backup_log::entry_queue> backup_entries) {
   const auto store
     = open_for_service<storage::stored_history>(config_->node.data_dir);
   if (!store)
@@ -24,7 +26,7 @@ result<void, start_error> node_core::add_retention(actors::service_host& to) {
       config_, stats_, *store, peers_ ? replicas_->host() : nullptr,
       replicas_->shared_health_to_update(), replicas_->damaged_messages(),
       replicas_->writer(), store_failed, replicas_->ages(),
-      push_providers_in(*config_)});
+      push_providers_in(*config_), std::move(backup_entries)});
   return {};
 }
 

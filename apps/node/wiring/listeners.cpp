@@ -326,9 +326,10 @@ auto open_moderators(actors::http::http_options x, std::size_t connections) {
 
 /// The client API opens first, because the chat page needs its port.
 result<void, start_error> node::impl::open_listeners() {
-  const auto disk = open_disk_files(
-    user_files_->for_disk(file_status_, files_.transfers, backup_space_),
-    *port_, replicas_->host()->snapshot()->members.size());
+  const auto disk
+    = open_disk_files(user_files_->for_disk(file_status_, files_.transfers,
+                                            backup_space_, log_inlet_),
+                      *port_, replicas_->host()->snapshot()->members.size());
   if (!disk)
     return disk.error();
   disk_files_ = *disk;

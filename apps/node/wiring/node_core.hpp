@@ -14,6 +14,7 @@
 #include "messages/files/file_status.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "storage/backup_log/entry_queue.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -53,7 +54,10 @@ protected:
   void add_message_repair(actors::service_host& to);
 
   /// These add the services that delete data. They need `replicas_`.
-  result<void, start_error> add_retention(actors::service_host& to);
+  result<void, start_error>
+  add_retention(actors::service_host& to,
+                std::shared_ptr<storage::backup_log::entry_queue> backup_entries
+                = nullptr);
   result<void, start_error>
   add_erasure(actors::service_host& to,
               std::shared_ptr<actors::admin_actions> actions);

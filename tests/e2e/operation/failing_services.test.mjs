@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
 import { BackEnd, say } from '../support/back_end.mjs';
+import { basesIn, loggedBytes } from '../support/backup_log.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { send, team, upload } from '../support/file_nodes.mjs';
@@ -75,6 +76,18 @@ const cases = {
     await ask(node, 'ban mallory');
     const file = join(node.dataFolder, 'admin-actions');
     await eventually(() => existsSync(file) && readFileSync(file).includes('ban mallory'), 'the file');
+  },
+
+  async 'backup-log'(t, fail) {
+    const folder = mkdtempSync(join(tmpdir(), 'jindou-backups-'));
+    const node = await startNode(t, `--backup.dir=${folder}`, '--backup.free-bytes-min=0');
+    t.after(() => rmSync(folder, { recursive: true }));
+    await eventually(() => basesIn(folder).length > 0, 'the first backup');
+    await say(node, 'before');
+    fail(node);
+    await node.says(/\[service-failed\]/);
+    await say(node, 'after');
+    await eventually(() => /before[^]*after/.test(loggedBytes(folder)), 'both messages');
   },
 
   async backups(t, fail) {

@@ -27,6 +27,16 @@ TEST_F(backup_plan_test, is_due_once_a_day_from_its_time_on) {
   EXPECT_TRUE(plan.due(today + 48 * hour));
 }
 
+TEST_F(backup_plan_test, pauses_between_backups_outside_the_schedule) {
+  EXPECT_TRUE(plan.allows_extra(today + 1));
+  plan.note_extra(today + 1);
+  EXPECT_FALSE(plan.allows_extra(today + 600));
+  EXPECT_TRUE(plan.allows_extra(today + 601));
+  plan.failed(today + hour, "no space");
+  EXPECT_FALSE(plan.allows_extra(today + (2 * hour) - 1));
+  EXPECT_TRUE(plan.allows_extra(today + (2 * hour)));
+}
+
 TEST_F(backup_plan_test, is_due_after_each_interval_and_at_its_time) {
   backup_plan often{{at, 7 * hour}, today, today, today};
   for (const auto next : {7, 14, 21, 24, 31}) {

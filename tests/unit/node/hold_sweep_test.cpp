@@ -319,4 +319,17 @@ TEST(deletion_pause_test, pauses_after_a_restore_unless_the_files_are_its_own) {
     none);
 }
 
+TEST(deletion_pause_test, pauses_on_a_copy_until_a_later_resumption) {
+  using enum deletion_pause;
+  option_values x;
+  x.files.dir = "files";
+  EXPECT_EQ(actors::pause_by({}, x, 50), none);
+  x.backup.url = "/mnt/off-site";
+  EXPECT_EQ(actors::pause_by({}, x, 50), after_restore);
+  x.backup.url = "";
+  x.files.dir = "/srv/files";
+  EXPECT_EQ(actors::pause_by({{"resumed_copy", "49"}}, x, 50), after_restore);
+  EXPECT_EQ(actors::pause_by({{"resumed_copy", "50"}}, x, 50), none);
+}
+
 } // namespace jindou::test

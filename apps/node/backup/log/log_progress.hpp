@@ -5,8 +5,8 @@
 
 namespace jindou::app {
 
-/// How far the backup log is durable. Its service publishes this every two
-/// seconds, also on an idle node.
+/// How far the backup log is durable. Its service publishes this several times
+/// a second, also on an idle node.
 struct log_progress {
   /// The history that the node is writing. Empty while it writes none.
   std::string history;
