@@ -46,6 +46,8 @@ scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --out
 bundle typed=src/text/typed.ts emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts \
   pictures=src/parts/pictures.ts link_previews=src/text/link_previews.ts desk=src/desk/desk.tsx \
   presses=src/conversation/presses.ts cards=../client/src/cards.ts threads{,2}=../client/src/threads.ts \
+  viewer=src/conversation/files/viewer.tsx voice=src/conversation/files/voice_player.tsx \
+  contrast=src/frame/contrast.ts \
   --format=esm --outdir="$to/client/jindou-chat"
 bundle uploads=../client/src/sync/send_file.ts --inject:tools/same-errors.mjs \
   --format=esm --outdir="$to/client/jindou-chat"

@@ -23,6 +23,9 @@ interface Parts {
   presses: typeof import('./conversation/presses');
   threads2: typeof import('@jindou/client/threads');
   desk: typeof import('./desk/desk');
+  viewer: typeof import('./conversation/files/viewer');
+  voice: typeof import('./conversation/files/voice_player');
+  contrast: typeof import('./frame/contrast');
   uploads: typeof import('../../client/src/sync/send_file');
 }
 
@@ -97,6 +100,9 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
       presses: () => import('./conversation/presses'),
       threads2: () => import('@jindou/client/threads'),
       desk: () => import('./desk/desk'),
+      viewer: () => import('./conversation/files/viewer'),
+      voice: () => import('./conversation/files/voice_player'),
+      contrast: () => import('./frame/contrast'),
       uploads: () => import('../../client/src/sync/send_file'),
     };
     return importBundled(name, attempt, imports[name]);
@@ -132,6 +138,8 @@ export function part<T extends Name>(name: T): Parts[T] | undefined {
   else if (last.state === 'due') load(name, last.count + 1);
   return loaded[name];
 }
+
+export const isLoaded = (name: Name) => name in loaded;
 
 /** Waits for a part that an action needs now. Returns nothing if the download fails. */
 export function awaitedPart<T extends Name>(name: T): Promise<Parts[T] | undefined> {

@@ -1,25 +1,9 @@
 // Values that several components share.
 import { useLayoutEffect, useReducer } from 'preact/hooks';
 
-interface Source {
-  subscribe(listener: () => void): () => void;
-}
+import { type Source, Store } from './plain_store';
 
-export class Store<T> implements Source {
-  private readonly listeners = new Set<() => void>();
-
-  constructor(public value: T) {}
-
-  set(value: T) {
-    this.value = value;
-    this.listeners.forEach((listener) => listener());
-  }
-
-  subscribe(listener: () => void): () => void {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
-  }
-}
+export { Store };
 
 /** Renders the component again whenever `source` changes. */
 export function useChanges(source: Source) {

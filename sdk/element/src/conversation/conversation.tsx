@@ -11,7 +11,7 @@ import { membersText } from '../text/previews';
 import { presenceText } from '../text/times';
 import { ComposerOrBarrier } from './composer';
 import { Details } from './details';
-import { VoiceOutput } from './files/voice_player';
+import { VoiceOutput } from './files/lazy_views';
 import { NotesButton, NotesPanel } from './notes';
 import { PinBar } from './pins';
 import { sourceOf } from './source';

@@ -1,5 +1,7 @@
 // The styles of tabs and notes. Most pages have neither, so the first load lacks them.
-const styles = `
+import { adopterOf } from '../parts/sheet';
+
+export const adoptStyles = adopterOf(`
 .tabs {
   display: flex;
   flex: none;
@@ -82,12 +84,4 @@ const styles = `
 .notes .entry:focus-within { box-shadow: 0 0 0 4px var(--line); }
 .notes .entry .send { border-radius: 6px; }
 .notes .note-label { padding: 2px 2px 6px; color: var(--accent); }
-`;
-
-let sheet: CSSStyleSheet | undefined;
-
-export function adoptStyles(root: ShadowRoot): void {
-  if (!sheet) (sheet = new CSSStyleSheet()).replaceSync(styles);
-  if (!root.adoptedStyleSheets.includes(sheet))
-    root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
-}
+`);

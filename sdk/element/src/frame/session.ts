@@ -4,7 +4,6 @@ import type { WebPush } from '@jindou/client/push';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
-import type { Playback } from '../conversation/files/playback';
 import type { Dialogs, Toasts } from '../parts/overlays';
 import type { Store } from '../store';
 import type { FoundNames } from '../text/found_names';
@@ -78,7 +77,6 @@ export interface State extends Connection, Dialogs, Toasts {
   /** Names each `UndoneNotice` that the user has closed. */
   closedNotices: Store<readonly string[]>;
   foundNames: FoundNames;
-  playback: Playback;
   push?: WebPush;
 }
 

@@ -1,7 +1,6 @@
 // Creates the state of a connection. Dialogs and toasts import `session.ts`, so this is not there.
 import { type Chat, ChatError, type ChatFilter, type ChatId } from '@jindou/client';
 
-import { Playback } from '../conversation/files/playback';
 import { createDialogs } from '../parts/dialog';
 import { createToasts } from '../parts/toast';
 import { Store } from '../store';
@@ -29,5 +28,4 @@ export const stateOf = (connection: Connection): State => ({
   shownGroup: new Store<ChatId | undefined>(undefined),
   closedNotices: new Store<readonly string[]>([]),
   foundNames: new FoundNames(),
-  playback: new Playback((x) => connection.chat.fileUrl(x)),
 });

@@ -3,14 +3,14 @@ import type { Attachment as File, ChatMessage, Upload } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../../frame/session';
+import { part } from '../../lazy';
 import { Icon } from '../../parts/icon';
 import { useChanges } from '../../store';
 import { fileTitle, isVoice, sizeText } from '../../text/previews';
 import { frameOf } from './frame';
+import { Viewer, VoicePlayer } from './lazy_views';
 import { PicturePreview } from './picture_preview';
 import { Player } from './player';
-import { Viewer } from './viewer';
-import { VoicePlayer } from './voice_player';
 
 /** A node with too many transfers rejects a download. The picture loads again after each pause. */
 const retryPausesMs = [1000, 3000, 8000];
@@ -47,6 +47,7 @@ function useRetries(url?: string) {
 export function Attachment({ message, file, url }: Props) {
   const { t, dialog } = useSession();
   const { attempt, broken, onError } = useRetries(url);
+  if (file.picture) part('viewer'); // A click then opens it at once.
   if (!file.picture || url === '' || broken)
     return <Unshown message={message} file={file} url={url} />;
   return (
@@ -74,7 +75,7 @@ function Unshown({ message, file, url: preview }: Props) {
       </span>
     );
   }
-  if (isVoice(message) && has('voice-player')) return <VoicePlayer message={message} />;
+  if (isVoice(message) && has('voice-player')) return <VoicePlayer message={message} file={file} />;
   if (file.media) return <Player key={file.key} message={message} file={file} />;
   const size = sizeText(t, chat.fileSize(message));
   if (file.picture && preview === '') {

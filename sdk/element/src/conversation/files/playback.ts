@@ -2,7 +2,7 @@
 // so the sound and its place cannot belong to a message's row.
 import { chatKey, type ChatMessage } from '@jindou/client';
 
-import { Store } from '../../store';
+import { Store } from '../../plain_store';
 
 const speeds = [1, 1.5, 2];
 
@@ -22,11 +22,6 @@ export interface Place {
 
 /** An edit can replace the file. The key of an own message changes when it is loaded again. */
 const idOf = (x: ChatMessage) => `${chatKey(x.chat)} ${x.seq || x.key} ${x.file?.key}`;
-
-/** Only one sound or video of an element plays at a time. */
-export function pauseMedia(root: ShadowRoot, except?: EventTarget | null): void {
-  root.querySelectorAll<HTMLMediaElement>('audio, video').forEach((x) => x === except || x.pause());
-}
 
 /** `value` is the message that is loaded. The open chat supplies the `audio` element. */
 export class Playback extends Store<ChatMessage | undefined> {

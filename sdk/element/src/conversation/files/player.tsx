@@ -10,7 +10,7 @@ import { dotted } from '../../text/names';
 import { fileTitle, isVoice, sizeText } from '../../text/previews';
 import { localDuration } from '../../text/times';
 import { type Sides, videoFrameOf } from './frame';
-import { pauseMedia } from './playback';
+import { pauseMedia } from './pausing';
 import { Unplayable } from './saving';
 
 interface Props {

@@ -1,13 +1,14 @@
-// Shows a picture on the whole screen. Only this view loads the original.
+/** @jsxRuntime classic */
+/** @jsx h */
+// The part that shows a picture on the whole screen. Only this view loads the original.
+/* eslint @typescript-eslint/no-unused-vars: ['error', { varsIgnorePattern: '^h$' }] */
 import type { ChatMessage } from '@jindou/client';
-import { useRef, useState } from 'preact/hooks';
+import type { h } from 'preact';
 
-import { useSession } from '../../frame/session';
-import { Dialog } from '../../parts/dialog';
-import { IconButton } from '../../parts/icon';
-import { useChanges } from '../../store';
-import { oneLine } from '../../text/plain';
+import type { Kit } from './kit';
 import { followed, type Point, type Sizes, wholeView, zoomed } from './zoom';
+
+export { adoptStyles } from './viewer_styles';
 
 const buttonFactor = 1.6;
 const doubleClickFactor = 2.5;
@@ -22,7 +23,7 @@ const arrows: Record<string, Point | undefined> = {
 
 const centre = { x: 0, y: 0 };
 
-function useZoom() {
+function useZoom({ useRef, useState }: Kit) {
   const stage = useRef<HTMLDivElement>(null);
   const fingers = useRef(new Map<number, Point>()).current;
   const [view, setView] = useState(wholeView);
@@ -69,11 +70,11 @@ function useZoom() {
   return { view, zoom, stageProps };
 }
 
-export function Viewer({ message: first }: { message: ChatMessage }) {
-  const { chat, t } = useSession();
+export function Viewer({ message: first, ...kit }: Kit & { message: ChatMessage }) {
+  const { chat, t, h, useChanges, useState, oneLine, Dialog, IconButton } = kit;
   useChanges(chat);
   const [chosen, choose] = useState(first);
-  const { view, zoom, stageProps } = useZoom();
+  const { view, zoom, stageProps } = useZoom(kit);
   const { messages } = chat.timeline(first.chat);
   const listed = messages.find((x) => x.key === chosen.key);
   // A thread can show a picture that the timeline has not loaded.

@@ -8,7 +8,7 @@ import { onEscape } from '../../parts/escape';
 import { IconButton } from '../../parts/icon';
 import type { Label } from '../../text/language';
 import { localDuration } from '../../text/times';
-import { pauseMedia } from './playback';
+import { pauseMedia } from './pausing';
 import type { Recorder, Recording } from './recorder';
 
 const tickMs = 100;

@@ -1,14 +1,15 @@
-// The controls of a voice message. They load nothing before a click.
-import type { ChatMessage } from '@jindou/client';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+/** @jsxRuntime classic */
+/** @jsx h */
+// The part with the controls of a voice message. They load no sound before a click.
+/* eslint @typescript-eslint/no-unused-vars: ['error', { varsIgnorePattern: '^h$' }] */
+import type { Chat, ChatMessage } from '@jindou/client';
+import type { h } from 'preact';
 
-import { useSession } from '../../frame/session';
-import { Icon, IconButton } from '../../parts/icon';
-import { useChanges, useStore } from '../../store';
-import type { Translate } from '../../text/language';
-import { localDuration } from '../../text/times';
-import { pauseMedia } from './playback';
-import { Unplayable } from './saving';
+import type { Kit } from './kit';
+import { pauseMedia } from './pausing';
+import { Playback } from './playback';
+
+export { adoptStyles } from './voice_styles';
 
 /** An arrow key moves by this many seconds, or by a tenth of a short message. */
 const keySeconds = 5;
@@ -20,18 +21,29 @@ const directions: Record<string, number | undefined> = {
   ArrowDown: -1,
 };
 
-interface Props {
+interface Props extends Kit {
   message: ChatMessage;
 }
 
-const lengthText = (seconds: number, t: Translate) => localDuration(Math.round(seconds), t);
+const playbacks = new WeakMap<Chat, Playback>();
 
-function PlayButton({ message }: Props) {
-  const { chat, t, playback } = useSession();
+/** It lasts as long as the connection. */
+function playbackOf(chat: Chat): Playback {
+  const playback = playbacks.get(chat) ?? new Playback((x) => chat.fileUrl(x));
+  playbacks.set(chat, playback);
+  return playback;
+}
+
+const lengthText = (seconds: number, { t, localDuration }: Kit) =>
+  localDuration(Math.round(seconds), t);
+
+function PlayButton(props: Props) {
+  const { message, chat, t, h, localDuration, Icon } = props;
+  const playback = playbackOf(chat);
   const { seconds, length } = playback.placeOf(message);
   const action = playback.isPlaying(message) ? 'pause' : 'play';
   const hasBegun = seconds > 0 || playback.isLoaded(message);
-  const times = [hasBegun && localDuration(seconds, t), length > 0 && lengthText(length, t)];
+  const times = [hasBegun && localDuration(seconds, t), length > 0 && lengthText(length, props)];
   return (
     <button class="play" disabled={!chat.fileUrl(message)} onClick={() => playback.toggle(message)}>
       <span class="play-icon">
@@ -48,8 +60,9 @@ function PlayButton({ message }: Props) {
   );
 }
 
-function SpeedButton() {
-  const { t, playback } = useSession();
+function SpeedButton(props: Props) {
+  const { chat, t, h } = props;
+  const playback = playbackOf(chat);
   return (
     <button
       class="speed"
@@ -60,8 +73,9 @@ function SpeedButton() {
   );
 }
 
-function SeekBar({ message }: Props) {
-  const { t, playback } = useSession();
+function SeekBar(props: Props) {
+  const { message, chat, t, h, localDuration } = props;
+  const playback = playbackOf(chat);
   const { seconds, length } = playback.placeOf(message);
   function onKeyDown(event: KeyboardEvent) {
     const direction = directions[event.key];
@@ -81,15 +95,16 @@ function SeekBar({ message }: Props) {
       value={seconds}
       disabled={!length}
       aria-label={t('voicePosition')}
-      aria-valuetext={t('timeOfLength', localDuration(seconds, t), lengthText(length, t))}
+      aria-valuetext={t('timeOfLength', localDuration(seconds, t), lengthText(length, props))}
       onKeyDown={onKeyDown}
       onInput={(e) => playback.seek(message, e.currentTarget.valueAsNumber)}
     />
   );
 }
 
-export function VoicePlayer({ message }: Props) {
-  const { chat, t, playback } = useSession();
+export function VoicePlayer(props: Props) {
+  const { message, chat, t, h, useChanges, useEffect, useLayoutEffect, useRef, Unplayable } = props;
+  const playback = playbackOf(chat);
   const box = useRef<HTMLDivElement>(null);
   useChanges(chat);
   useChanges(playback);
@@ -117,17 +132,18 @@ export function VoicePlayer({ message }: Props) {
   return (
     <div class="player audio" part="player">
       <div class="voice" ref={box} role="group" aria-label={t('voiceMessage')}>
-        <PlayButton message={message} />
-        <SpeedButton />
-        <SeekBar message={message} />
+        <PlayButton {...props} />
+        <SpeedButton {...props} />
+        <SeekBar {...props} />
       </div>
       {hasFailed && <Unplayable message={message} why="cannotPlay" />}
     </div>
   );
 }
 
-function NowPlaying({ message }: Props) {
-  const { t, root, playback } = useSession();
+function NowPlaying(props: Props) {
+  const { chat, t, root, h, useLayoutEffect, useRef, IconButton } = props;
+  const playback = playbackOf(chat);
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const x = box.current;
@@ -138,18 +154,20 @@ function NowPlaying({ message }: Props) {
   }, [root]);
   return (
     <div ref={box} class="now-playing" part="player" role="group" aria-label={t('voiceMessage')}>
-      <PlayButton message={message} />
-      <SpeedButton />
+      <PlayButton {...props} />
+      <SpeedButton {...props} />
       <IconButton icon="close" label={t('stopVoice')} onClick={() => playback.stop()} />
     </div>
   );
 }
 
 /** Holds the sound of the open chat, and has its controls while the message is off the screen. */
-export function VoiceOutput() {
-  const { chat, root, has, playback } = useSession();
+export function VoiceOutput(kit: Kit) {
+  const { chat, root, h, useChanges, useLayoutEffect, useRef } = kit;
+  const playback = playbackOf(chat);
   const audio = useRef<HTMLAudioElement>(null);
-  const message = useStore(playback);
+  const message = playback.value;
+  useChanges(playback);
   useChanges(chat);
   useLayoutEffect(() => {
     playback.use(audio.current as HTMLAudioElement);
@@ -162,13 +180,13 @@ export function VoiceOutput() {
     const now = seq
       ? chat.message(id, seq)
       : (chat.timeline(id).messages.find((x) => x.key === key) ?? null);
-    if (!has('voice-player') || chat.fileUrl(message) === '') playback.stop();
+    if (chat.fileUrl(message) === '') playback.stop();
     else if (now !== undefined) playback.follow(now);
   });
   return (
     <div class="player voice-output">
       <audio ref={audio} preload="none" onPlay={(e) => pauseMedia(root, e.target)} />
-      {message && !playback.isInSight && <NowPlaying message={message} />}
+      {message && !playback.isInSight && <NowPlaying {...kit} message={message} />}
     </div>
   );
 }

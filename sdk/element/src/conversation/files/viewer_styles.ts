@@ -1,4 +1,7 @@
-/* A picture on the whole screen. It is dark in both themes. */
+// A picture on the whole screen. It is dark in both themes.
+import { adopterOf } from '../../parts/sheet';
+
+export const adoptStyles = adopterOf(`
 dialog.viewer {
   --text: #fff;
   --muted: #d5dae6;
@@ -43,5 +46,13 @@ dialog.viewer {
 .zoomed .viewed { cursor: grab; }
 .viewed-caption { overflow: hidden; padding: 10px 18px 0; font-size: 14px; text-align: center; }
 
-.viewer-tools { display: flex; gap: 4px; align-items: center; justify-content: center; padding: 8px; }
+.viewer-tools {
+  display: flex;
+  gap: 4px;
+  align-items: center;
+  justify-content: center;
+  padding: 8px;
+}
+
 .viewer-tools .link { padding: 10px; font-size: 14px; text-decoration: none; }
+`);
