@@ -135,8 +135,8 @@ test('a refused WebSocket is named, and only a logout meanwhile hides the chats'
   await tab.page.unroute('**/token?*');
   await tab.page.evaluate('a.chat.reconnect()');
   await tab.shows('[data-state=sent]', 'Is anybody there?');
-  // The user can still be typing a note.
-  assert.equal(await tab.page.locator('textarea:focus').count(), 0);
+  // It is the field that was in use. element_keys.test.mjs has the case of a note.
+  await tab.page.waitForSelector('textarea:focus');
 });
 
 test('an open chat whose messages a restore has undone says so', async (t) => {

@@ -5,6 +5,7 @@ import { ForwardDialog, isForwardable } from '../dialogs/forward';
 import { report } from '../dialogs/report';
 import { type Session, useSession } from '../frame/session';
 import { letterOf } from '../frame/shortcuts';
+import { copying } from '../parts/clipboard';
 import { hostChoices } from '../parts/host_actions';
 import { IconButton } from '../parts/icon';
 import { type Choice, MenuButton } from '../parts/menu';
@@ -103,19 +104,11 @@ export function removingActionsOf(session: Session, rights: Rights): Action[] {
 }
 
 function sharingActionsOf(session: Session, message: ChatMessage): (Action | false)[] {
-  const { chat, has, single, dialog, attempt, showSuccess } = session;
-  // A page without HTTPS has no clipboard.
-  const clipboard = navigator.clipboard as Clipboard | undefined;
+  const { chat, has, single, dialog } = session;
+  const copy = copying(session, () => readable(message.text));
   return [
-    !!clipboard &&
-      message.text !== '' && {
-        label: 'copy',
-        icon: 'copy',
-        keys: ['c'],
-        inMenu: true,
-        run: () =>
-          attempt(clipboard.writeText(readable(message.text)).then(() => showSuccess('copied'))),
-      },
+    !!copy &&
+      message.text !== '' && { label: 'copy', icon: 'copy', keys: ['c'], inMenu: true, run: copy },
     has('forward') &&
       !single &&
       isForwardable(chat, message) && {

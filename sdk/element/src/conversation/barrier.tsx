@@ -3,6 +3,7 @@ import type { ChatId } from '@jindou/client';
 import type { Thread } from '@jindou/client/threads';
 
 import { useSession } from '../frame/session';
+import { copying } from '../parts/clipboard';
 import { IconButton } from '../parts/icon';
 import type { Label } from '../text/language';
 import { barrierText } from './rights';
@@ -10,10 +11,10 @@ import { useWriting } from './writing';
 
 /** The draft returns to the text field when the user can write again. */
 function KeptDraft({ id, thread }: { id: ChatId; thread?: Thread }) {
-  const { t, root, attempt, showSuccess } = useSession();
+  const session = useSession();
+  const { t, root } = session;
   const { text, dir, clear } = useWriting(id, undefined, thread);
-  // A page without HTTPS has no clipboard.
-  const clipboard = navigator.clipboard as Clipboard | undefined;
+  const copy = copying(session, () => text);
   function discard() {
     root.querySelector<HTMLElement>('.frame')?.focus(); // The button is about to disappear.
     clear();
@@ -24,13 +25,7 @@ function KeptDraft({ id, thread }: { id: ChatId; thread?: Thread }) {
       <p dir={dir ?? 'auto'} tabIndex={0}>
         {text}
       </p>
-      {clipboard && (
-        <IconButton
-          icon="copy"
-          label={t('copy')}
-          onClick={() => attempt(clipboard.writeText(text).then(() => showSuccess('copied')))}
-        />
-      )}
+      {copy && <IconButton icon="copy" label={t('copy')} onClick={copy} />}
       <IconButton icon="trash" label={t('discard')} onClick={discard} />
     </div>
   ) : null;

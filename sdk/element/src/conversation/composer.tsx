@@ -1,4 +1,4 @@
-import type { ChatId, ChatMessage } from '@jindou/client';
+import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
 import type { Thread } from '@jindou/client/threads';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
@@ -58,7 +58,7 @@ function TargetBar({ target, onCancel }: { target: Target; onCancel: () => void 
   const { t } = useSession();
   return (
     <div class="target">
-      <Icon name={target.kind} />
+      <Icon name={target.kind === 'edit' ? 'edit' : 'reply'} />
       <div>
         <Boundary of={target.message} fallback={<Broken />}>
           <TargetText {...target} />
@@ -70,7 +70,8 @@ function TargetBar({ target, onCancel }: { target: Target; onCancel: () => void 
 }
 
 function Composer({ id, opensChat, thread, target, onTarget }: Props) {
-  const { chat, can, t, has, root, route, dialog, mayFocus, showFailure } = useSession();
+  const { chat, can, t, has, root, route, dialog, mayFocus, fieldGuard, showFailure } =
+    useSession();
   const field = useRef<HTMLTextAreaElement>(null);
   const view = thread?.view();
   const writing = useWriting(id, target, thread);
@@ -125,8 +126,17 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
   useLayoutEffect(() => {
     if (!focus.isDue || dialog.value) return;
     focus.isDue = false;
-    field.current?.focus({ preventScroll: true });
+    if (fieldGuard.allows(field.current)) field.current?.focus({ preventScroll: true });
+    // From there, Tab leads into the field.
+    else if (!root.activeElement?.matches(':not(.frame, .thread)'))
+      field.current?.form?.focus({ preventScroll: true });
   });
+  useLayoutEffect(() => {
+    if (target?.kind !== 'resume') return;
+    writing.resume(target.message);
+    onTarget();
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- It runs once for each choice.
+  }, [target]);
   useEffect(() => {
     if (editing?.recalled) onTarget();
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the recall ends the edit.
@@ -236,6 +246,8 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
     <form
       class="composer"
       part="composer"
+      ref={(x) => fieldGuard.addForm(x, `${chat.uid} ${chatKey(id)}`)}
+      tabIndex={-1}
       onSubmit={submit}
       onKeyDown={onEscape(shown && endTarget)}>
       {dragging && <DropSign />}

@@ -1,7 +1,7 @@
 // Shows the payload of a message. Its text only ever becomes text nodes.
 import { type ChatMessage, previewText } from '@jindou/client';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useContext, useEffect, useMemo, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { usePart } from '../lazy';
@@ -17,6 +17,7 @@ import type { typedParts } from '../text/typed';
 import { Attachment, WaitingFile } from './files/attachment';
 import { focusMessage } from './focus';
 import { LinkCard } from './link_card';
+import { PrintContext } from './printing';
 import { drawn, type Marking } from './rich_text';
 
 /** One click unfolds this many characters, in steps between which the page reacts to the user. */
@@ -101,8 +102,9 @@ const markdownText = (message: ChatMessage, trees: Tree[]) => (
 function Text({ message: x }: { message: ChatMessage }) {
   const { t, linkPreview } = useSession();
   const [wanted, want] = useState(0);
-  const [reached, reach] = useState(0);
-  const unfolded = wanted > 0;
+  const [laidOut, reach] = useState(0);
+  const reached = useContext(PrintContext) ? Math.max(laidOut, unfoldLength) : laidOut;
+  const unfolded = reached > 0;
   // Until the parser has arrived, the text is shown as it was written.
   const format = formatOf(x);
   const { code } = usePart('markdown', format === 'markdown');

@@ -47,6 +47,8 @@ interface Props extends Counts, Rights {
   replyCount?: number;
   /** Is set in the panel of a thread. */
   rootSeq?: number;
+  /** The start of the message's day. It changes with the time zone, like the time that is shown. */
+  day: number;
   t: Translate;
   onTarget: (x: Target) => void;
 }
@@ -184,7 +186,7 @@ function render(session: Session, props: Props, { custom, stream, picking, pick 
           {t('stopAnswer')}
         </button>
       )}
-      {x.state !== 'sent' && <Unsent message={x} />}
+      {x.state !== 'sent' && <Unsent message={x} onTarget={props.onTarget} />}
     </article>
   );
 }

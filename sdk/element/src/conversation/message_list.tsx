@@ -1,17 +1,19 @@
 // The scrolling list of messages, for a chat and for one of its threads.
 import type { Chat, ChatId, ChatMessage } from '@jindou/client';
 import type { ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { moveFocus } from '../frame/shortcuts';
 import { rowsOf } from '../parts/boundary';
 import { nameOf } from '../text/names';
 import { isHiddenLine, isSystemLine } from '../text/system_lines';
-import { dayOf, dayText } from '../text/times';
+import { dateText, dayOf, dayText } from '../text/times';
 import { useFocusKeeping } from './focus';
 import { BrokenMessage, Message } from './message';
 import { mayPin, pinsOf } from './pins';
 import { usePresses } from './press_lines';
+import { PrintContext } from './printing';
 import { countsOf } from './receipts';
 import { may, mayBar, mayChange, maySilenceSender, useTimeLimits, writingBarrier } from './rights';
 import type { useScrolling } from './scrolling';
@@ -54,6 +56,7 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
   const session = useSession();
   const { chat, can, t, has } = session;
   const { box, start, end } = place;
+  const prints = useContext(PrintContext);
   const focusHandlers = useFocusKeeping(box);
   const tapHandlers = useTaps();
   const rendered = messages.slice(start, end);
@@ -87,7 +90,7 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
     <>
       {dayOf(x.time) !== dayOf(before?.time ?? 0) && (
         <p class="day" part="day">
-          {dayText(t, x.time)}
+          {(prints ? dateText : dayText)(t, x.time)}
         </p>
       )}
       {x === thread?.first && (
@@ -115,6 +118,7 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
           followsCard={press?.follows}
           answer={presses?.answers.get(x.key)}
           replyCount={presses?.counts.get(x.key) ?? x.replyCount}
+          day={dayOf(x.time)}
           t={t}
           name={nameOf(session, x.from)}
           role={x.from && has('admin-badges') ? chat.roleOf(id, x.from) : 'member'}

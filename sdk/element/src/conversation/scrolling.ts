@@ -28,6 +28,8 @@ interface Options {
   hasNewest: boolean;
   /** The sequence number of the first unread message. Following the end stops there. */
   unreadSeq?: number;
+  /** A printout has another layout, which must neither move the list nor load messages. */
+  prints: boolean;
   onStopAtUnread?: () => void;
   onScreen: (x: Screen) => void;
 }
@@ -125,7 +127,7 @@ export function useScrolling(options: Options) {
   function restore() {
     const x = box.current;
     const wasHidden = place.hidden;
-    place.hidden = !x?.clientHeight;
+    place.hidden = place.options.prints || !x?.clientHeight;
     if (!x || place.hidden) return;
     // A browser can forget the position while another pane covers this one.
     if (wasHidden) x.scrollTop = place.top;
@@ -147,7 +149,7 @@ export function useScrolling(options: Options) {
 
   function onScroll() {
     const x = box.current;
-    if (!x?.clientHeight || x.scrollTop === place.top) return;
+    if (place.options.prints || !x?.clientHeight || x.scrollTop === place.top) return;
     place.follows = isAtEnd(x);
     note(x);
   }

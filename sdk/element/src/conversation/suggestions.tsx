@@ -65,6 +65,12 @@ export function useSuggestions(
   const active = Math.min(position, rows.length - 1);
   useLayoutEffect(() => setPosition(0), [query]);
   useLayoutEffect(() => closeAt(undefined), [text]);
+  // In a low window, the list scrolls.
+  useLayoutEffect(() => {
+    field.current?.form
+      ?.querySelector(`#suggestion-${active}`)
+      ?.scrollIntoView({ block: 'nearest' });
+  }, [active, field]);
 
   const followCaret = () => setCaret(field.current?.selectionStart);
 

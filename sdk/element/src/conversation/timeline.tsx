@@ -7,8 +7,10 @@ import { useSession } from '../frame/session';
 import { Icon, IconButton } from '../parts/icon';
 import { Spinner } from '../parts/spinner';
 import { failureText } from '../text/failures';
+import type { Label } from '../text/language';
 import { type ListProps, MessageList } from './message_list';
 import { noteSpot, useOpening, usePaging } from './opening';
+import { PrintContext, usePrinting } from './printing';
 import { useReading } from './reading';
 import { type Screen, useScrolling, useSending, useSlice } from './scrolling';
 import type { Range } from './slice';
@@ -49,8 +51,10 @@ function usePlace(id: ChatId, source: Source) {
     render(undefined);
   }
 
+  const prints: boolean = usePrinting(() => box.current);
   const scrolling = useScrolling({
     hasNewest,
+    prints,
     unreadSeq: firstUnread?.seq,
     onScreen,
     onStopAtUnread,
@@ -79,9 +83,10 @@ function usePlace(id: ChatId, source: Source) {
     messages,
     thread: source.thread,
     at: shown?.at,
-    isPlaced: () => !!shown && !isLoading && !scrolling.isMoving(),
+    isPlaced: () => !!shown && !isLoading && !prints && !scrolling.isMoving(),
   });
-  return { ...opening, ...scrolling, start, end, hasNewest, lastOnScreen, line: view.line };
+  const slice = prints ? { start: 0, end: messages.length } : { start, end };
+  return { ...opening, ...scrolling, ...slice, prints, hasNewest, lastOnScreen, line: view.line };
 }
 
 interface Props extends ListProps {
@@ -95,44 +100,48 @@ export function Timeline({ source, children, ...props }: Props) {
   const { chat, t, isGuest } = useSession();
   const { messages, loaded, hasOlder, unread } = source;
   const place = usePlace(id, source);
-  const { shown, failure = source.error, start, hasNewest } = place;
+  const { shown, failure = source.error, start, hasNewest, prints } = place;
   const isNotes = !!chat.summary(id).notesOf;
   useSending(source.sent, place.toNewest);
+  const missing = (label: Label) => (prints ? <p class="hint">{t(label)}</p> : <Spinner />);
+  const lacksStart = start > 0 || (loaded ? hasOlder : !failure && !isGuest.value);
   return (
-    <MessageList
-      {...props}
-      messages={messages}
-      place={place}
-      unreadSeq={place.line}
-      markedSeq={shown?.offset === undefined ? shown?.at : undefined}
-      before={
-        start > 0 || (loaded ? hasOlder : !failure && !isGuest.value) ? <Spinner /> : children
-      }
-      after={
-        <>
-          {!hasNewest && <Spinner />}
-          {hasNewest && chat.typing(id).length > 0 && (
-            <div class="typing" aria-hidden="true">
-              <i />
-              <i />
-              <i />
-            </div>
-          )}
-          {(messages.length === 0 ? !!failure || (loaded && !hasOlder) : !!source.error) && (
-            <div class="empty">
-              <Icon name={failure ? 'alert' : isNotes ? 'note' : 'chat'} />
-              <p>{failure ? failureText(t, failure) : t(isNotes ? 'noNotes' : 'noMessages')}</p>
-            </div>
-          )}
-        </>
-      }>
-      {!place.atEnd && (
-        <div class="to-newest">
-          <IconButton icon="down" label={t('toNewest')} onClick={place.toNewest} />
-          {/* A thread counts only its loaded replies. */}
-          {unread > 0 && !(source.thread && source.hasNewer) && <span class="badge">{unread}</span>}
-        </div>
-      )}
-    </MessageList>
+    <PrintContext.Provider value={prints}>
+      <MessageList
+        {...props}
+        messages={messages}
+        place={place}
+        unreadSeq={place.line}
+        markedSeq={shown?.offset === undefined ? shown?.at : undefined}
+        before={lacksStart ? missing('earlierMissing') : children}
+        after={
+          <>
+            {(prints ? source.hasNewer : !hasNewest) && missing('laterMissing')}
+            {hasNewest && chat.typing(id).length > 0 && (
+              <div class="typing" aria-hidden="true">
+                <i />
+                <i />
+                <i />
+              </div>
+            )}
+            {(messages.length === 0 ? !!failure || (loaded && !hasOlder) : !!source.error) && (
+              <div class="empty">
+                <Icon name={failure ? 'alert' : isNotes ? 'note' : 'chat'} />
+                <p>{failure ? failureText(t, failure) : t(isNotes ? 'noNotes' : 'noMessages')}</p>
+              </div>
+            )}
+          </>
+        }>
+        {!place.atEnd && (
+          <div class="to-newest">
+            <IconButton icon="down" label={t('toNewest')} onClick={place.toNewest} />
+            {/* A thread counts only its loaded replies. */}
+            {unread > 0 && !(source.thread && source.hasNewer) && (
+              <span class="badge">{unread}</span>
+            )}
+          </div>
+        )}
+      </MessageList>
+    </PrintContext.Provider>
   );
 }

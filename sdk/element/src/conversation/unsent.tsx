@@ -2,11 +2,14 @@
 import type { ChatMessage } from '@jindou/client';
 
 import { type Session, useSession } from '../frame/session';
+import { copying } from '../parts/clipboard';
 import { Icon } from '../parts/icon';
 import { useChanges } from '../store';
 import { fileErrorText, reasonText } from '../text/failures';
 import type { Translate } from '../text/language';
-import { may } from './rights';
+import { isText } from '../text/previews';
+import { may, writingBarrier } from './rights';
+import type { Target } from './target';
 
 /** Tells the user if the message can arrive in spite of this. */
 export async function discard({ chat, toast }: Session, message: ChatMessage): Promise<void> {
@@ -26,7 +29,12 @@ function noteOf(t: Translate, x: ChatMessage, allowedTypes?: readonly number[]):
   return x.reason ? `${t('notSent')} ${reasonText(t, x.reason)}` : t('perhapsNotSent');
 }
 
-export function Unsent({ message: x }: { message: ChatMessage }) {
+interface Props {
+  message: ChatMessage;
+  onTarget: (x: Target) => void;
+}
+
+export function Unsent({ message: x, onTarget }: Props) {
   const session = useSession();
   const { chat, t } = session;
   useChanges(chat);
@@ -35,6 +43,8 @@ export function Unsent({ message: x }: { message: ChatMessage }) {
     x.fileError === 'file_not_found' ||
     x.fileError === 'file_unreadable' ||
     (x.fileError === 'file_lost' && !x.upload?.data);
+  const hasText = !waits && x.text !== '' && !x.choice && (isText(x) || !!(x.file ?? x.upload));
+  const copy = hasText && copying(session, () => x.text);
   // With a connection, the line would flash below every text.
   if (waits && chat.status === 'online' && !x.upload) return null;
   return (
@@ -53,6 +63,16 @@ export function Unsent({ message: x }: { message: ChatMessage }) {
         {!waits && !isGone && may(chat, x.chat, 'send') && (
           <button class="link" onClick={() => chat.resend(x)}>
             {t(x.held ? 'sendNow' : 'retry')}
+          </button>
+        )}
+        {hasText && !writingBarrier(chat, x.chat) && (
+          <button class="link" onClick={() => onTarget({ kind: 'resume', message: x })}>
+            {t('edit')}
+          </button>
+        )}
+        {copy && (
+          <button class="link" onClick={copy}>
+            {t('copy')}
           </button>
         )}
         <button class="link" onClick={() => void discard(session, x)}>

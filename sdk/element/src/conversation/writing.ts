@@ -9,6 +9,7 @@ import { directed, hasAtSign, mentionIn, wordsForAll } from '../text/mentions';
 import { draftWords, mentionable } from '../text/names';
 import { formatOf } from '../text/previews';
 import type { Target } from './target';
+import { discard } from './unsent';
 
 interface Written {
   text: string;
@@ -77,6 +78,17 @@ export function useWriting(id: ChatId, target?: Target, thread?: Thread) {
     else draft.change(next);
   }
 
+  /** Puts a failed message before the draft. A file stays in the list, because it would be lost. */
+  function resume(x: ChatMessage) {
+    const replySeq = x.reply?.seq;
+    draft.change({
+      text: draft.text ? `${x.text}\n${draft.text}` : x.text,
+      mentioned: [...draft.mentioned, ...(x.mention?.uids ?? [])],
+      ...(replySeq && replySeq !== thread?.view().rootSeq && { replySeq }),
+    });
+    if (!x.file && !x.upload) void discard(session, x);
+  }
+
   const isMarkdown = !!edited && formatOf(edited) === 'markdown';
   // The part can come from an older node, which lacks this function.
   const { staysMarkdown = () => true } = usePart('markdown', isMarkdown).code ?? {};
@@ -94,6 +106,7 @@ export function useWriting(id: ChatId, target?: Target, thread?: Thread) {
     edited,
     quoted: editing ? undefined : draft.quoted,
     write,
+    resume,
     optionsFor,
     dropQuote: () => draft.change({ replySeq: undefined }),
     clear: () => draft.change({ text: '', replySeq: undefined, mentioned: undefined }),

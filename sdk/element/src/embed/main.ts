@@ -2,6 +2,7 @@
 import '../../styles/embed.css';
 import '../main';
 
+import { keepPageAtDrop } from '../conversation/files/transfers';
 import type { ChatElement } from '../frame/element';
 import type { FromPage } from './from_page';
 import { EmbedPage } from './page';
@@ -35,6 +36,7 @@ function passLink(event: Event): void {
 
 paint({ theme: '', colours: {} });
 followViewport();
+keepPageAtDrop(window);
 if (bridge) {
   const element = document.querySelector('jindou-chat') as ChatElement;
   const page = new EmbedPage(element, new URL('.', location.href).href, post);

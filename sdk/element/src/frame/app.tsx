@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
 import { Conversation } from '../conversation/conversation';
 import { useRemovalNotice } from '../conversation/removal';
-import { partChanges } from '../lazy';
+import { partChanges, usePart } from '../lazy';
 import { SingleSearch } from '../list/search_field';
 import { Sidebar } from '../list/sidebar';
 import { Boundary, Broken } from '../parts/boundary';
@@ -12,15 +12,18 @@ import { Icon } from '../parts/icon';
 import { Toast } from '../parts/toast';
 import { useChanges, useStore } from '../store';
 import type { Label, Translate } from '../text/language';
+import { dayOf } from '../text/times';
 import { Announcer } from './announcer';
 import { hasEnded, isFinal } from './connection';
 import { ConnectionBar } from './connection_bar';
 import { Launcher, type Popup, useTopLayer } from './launcher';
 import { offersNewChat, type Session, SessionContext, useSession } from './session';
-import { isComposing, keepTyping, Shortcuts, useShortcuts } from './shortcuts';
+import { isComposing, keepTyping, Shortcuts } from './shortcuts';
 import { Sound } from './sound';
 import { endSlots } from './tab_key';
 import { useWatching } from './watching';
+
+const clockCheckMs = 2000;
 
 function Welcome() {
   const session = useSession();
@@ -80,13 +83,33 @@ function Ended() {
   );
 }
 
+/** Renders again at midnight, and in another time zone. A browser has no event for these. */
+function useToday() {
+  const [, setToday] = useState(dayOf(Date.now()));
+  useEffect(() => {
+    const timer = setInterval(() => setToday(dayOf(Date.now())), clockCheckMs);
+    return () => clearInterval(timer);
+  }, []);
+}
+
+/** The frame takes the focus if a render removes its element. The shortcuts then still work. */
+function useFocusInFrame() {
+  const { root, mayFocus } = useSession();
+  const hadFocus = !!root.activeElement;
+  useLayoutEffect(() => {
+    if (hadFocus && !root.activeElement && mayFocus())
+      root.querySelector<HTMLElement>('.frame')?.focus({ preventScroll: true });
+  });
+}
+
 function Messenger() {
   const { chat, route, openChat, single } = useSession();
   const { chat: open } = useStore(route);
   useChanges(chat);
   useChanges(partChanges);
   useRemovalNotice();
-  useShortcuts();
+  useToday();
+  useFocusInFrame();
   useWatching(open);
   const undoneAt = open && chat.timeline(open).undoneAt;
   useLayoutEffect(
@@ -122,16 +145,16 @@ function Messenger() {
   );
 }
 
-function useSystemTheme(): string {
-  const [query] = useState(() => matchMedia('(prefers-color-scheme: dark)'));
-  const [dark, setDark] = useState(query.matches);
+function useMedia(condition: string): boolean {
+  const [query] = useState(() => matchMedia(condition));
+  const [matches, setMatches] = useState(query.matches);
   useEffect(() => {
-    query.onchange = () => setDark(query.matches);
+    query.onchange = () => setMatches(query.matches);
     return () => {
       query.onchange = null;
     };
   }, [query]);
-  return dark ? 'dark' : 'light';
+  return matches;
 }
 
 interface Props {
@@ -145,9 +168,14 @@ interface Props {
 
 /** A closed pop-up has only its launcher, so it loads no messages and marks none as read. */
 export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
-  const system = useSystemTheme();
+  const system = useMedia('(prefers-color-scheme: dark)') ? 'dark' : 'light';
   const theme = /^(light|dark)$/.test(chosen) ? chosen : system;
   const box = useTopLayer(!!popup?.expanded);
+  const contrast = usePart('contrast', useMedia('(forced-colors: active)')).code;
+  useLayoutEffect(
+    () => contrast?.adoptStyles(box.current?.parentNode as ShadowRoot),
+    [contrast, box],
+  );
   function onKeyDown(event: KeyboardEvent) {
     if (!popup?.expanded || event.key !== 'Escape' || event.defaultPrevented) return;
     if (isComposing(event) || session?.dialog.value) return;

@@ -4,6 +4,7 @@ import { endPush } from '@jindou/client/push';
 import styles from 'jindou-styles';
 import { render } from 'preact';
 
+import { keepPageAtDrop } from '../conversation/files/transfers';
 import { noteSpot } from '../conversation/opening';
 import { ownUnread } from '../conversation/source';
 import { findPartsAlsoAt, retryDownloads } from '../lazy';
@@ -13,6 +14,7 @@ import { awaitedTranslator, languageChanges, loadedTranslator } from '../text/la
 import { Frame } from './app';
 import { BackButton } from './back_button';
 import { connectHost, hasEnded } from './connection';
+import { FieldGuard } from './field_guard';
 import type { Details, JindouChatElement } from './host';
 import { smallScreen } from './launcher';
 import { ignoredChoice, mistakeIn, mistakePrinter, urlsIn, wordsIn } from './mistakes';
@@ -53,8 +55,6 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   #scheduled = false;
   #restarts = false;
   #wasUsed = false;
-  /** The chats were hidden. The user can still be typing for a field that has not returned. */
-  #wasInterrupted = false;
   readonly #memory = new PopupMemory(() => sessionStorage);
   /** The last value that each event has reported. */
   readonly #reported: Partial<Record<keyof Details, string>> = {
@@ -83,18 +83,15 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       root,
       route,
       layers,
+      fieldGuard: new FieldGuard(),
       openChat: (chat, at) => this.#navigation.open(chat, at),
       restart: () => this.reconnect(),
       mayFocus: () =>
         !!root.activeElement ||
         ((this.#wasUsed || (this.hasAttribute('autofocus') && !this.#memory.hasOpened)) &&
-          !this.#wasInterrupted &&
           pageHasNoFocus()),
     };
-    const onUse = () => {
-      this.#wasUsed = true;
-      this.#wasInterrupted = false;
-    };
+    const onUse = () => (this.#wasUsed = true);
     for (const name of ['pointerdown', 'keydown']) root.addEventListener(name, onUse, true);
   }
 
@@ -159,6 +156,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     addEventListener('popstate', () => this.#history.moved(), { signal });
     signal.onabort = languageChanges.subscribe(() => this.changed());
     adaptToDialogs(this.#place.root, signal);
+    this.#place.fieldGuard.follow(this.#place.root, signal);
+    keepPageAtDrop(this, signal);
     this.changed();
   }
 
@@ -365,7 +364,6 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
 
   #report(): void {
     const chat = this.#state?.chat;
-    if (chat?.sessionEnd) this.#wasInterrupted = true;
     const notes = this.#navigation.lateNotes();
     if (notes) this.#show(notes.chat, notes.at);
     const isSettled = this.#navigation.report();

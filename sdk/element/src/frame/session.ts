@@ -9,6 +9,7 @@ import type { Store } from '../store';
 import type { FoundNames } from '../text/found_names';
 import type { Translate } from '../text/language';
 import type { Connection } from './connection';
+import type { FieldGuard } from './field_guard';
 import type { Feature, Hooks, Tab } from './host';
 
 /** The place in the element. */
@@ -57,6 +58,7 @@ export interface Place {
   openChat: (chat?: ChatId, at?: number) => void;
   /** Is false while the user works elsewhere in the host page. */
   mayFocus: () => boolean;
+  fieldGuard: FieldGuard;
   /** Makes a new connection, for the user whom the token names now. */
   restart: () => void;
 }

@@ -1,16 +1,15 @@
-// The keys that work everywhere in the element, and the list of all keys.
-import { chatKey } from '@jindou/client';
-import { useLayoutEffect } from 'preact/hooks';
-
-import { shownChats } from '../list/shown_chats';
+// What the keys mean, and the list of all keys.
 import type { Label, Translate } from '../text/language';
 import { useSession } from './session';
 
 /** Is true while an input method, such as Pinyin, uses the keys. Safari only sets the code. */
 export const isComposing = (event: KeyboardEvent) => event.isComposing || event.keyCode === 229;
 
-export const stepOf = ({ key }: KeyboardEvent) =>
-  key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
+/** With Shift, Ctrl or ⌘, an arrow key selects text or moves the caret. */
+export function stepOf({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): number {
+  if (shiftKey || ctrlKey || metaKey) return 0;
+  return key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
+}
 
 /** Returns the key as it would be from left to right, where the right arrow leads to the next. */
 export function directedKey({ dir }: Translate, { key }: KeyboardEvent): string {
@@ -57,29 +56,15 @@ export function keepTyping(event: KeyboardEvent) {
     event.stopPropagation();
 }
 
-/** The keys work only while the focus is in the element. */
-export function useShortcuts() {
-  const session = useSession();
-  useLayoutEffect(() => {
-    const { root, route, openChat, dialog, single } = session;
-    function openNeighbour(step: number) {
-      const all = shownChats(session);
-      const open = route.value.chat;
-      const next = all[open ? all.findIndex((x) => x.key === chatKey(open)) + step : 0];
-      if (next) openChat(next.chat);
-    }
-    function onKey(event: KeyboardEvent) {
-      if (dialog.value || single) return;
-      if (letterOf(event) === 'k' && !event.shiftKey && (event.ctrlKey || event.metaKey))
-        root.querySelector<HTMLInputElement>('#search')?.select();
-      else if (event.altKey && stepOf(event)) openNeighbour(stepOf(event));
-      else return;
-      event.preventDefault();
-      event.stopPropagation();
-    }
-    root.host.addEventListener('keydown', onKey as EventListener);
-    return () => root.host.removeEventListener('keydown', onKey as EventListener);
-  }, [session]);
+/**
+ * Returns `search`, the step to another chat, or 0 for any other key. In a text, a Mac moves the
+ * caret with Option and an arrow, and deletes the rest of the line with Ctrl+K.
+ */
+export function shortcutOf(event: KeyboardEvent, isInMacText: boolean): 'search' | number {
+  if (isComposing(event)) return 0;
+  if (event.altKey) return isInMacText ? 0 : stepOf(event);
+  const hasModifier = event.metaKey || (event.ctrlKey && !isInMacText);
+  return hasModifier && !event.shiftKey && letterOf(event) === 'k' ? 'search' : 0;
 }
 
 const keys: [Label, ...string[]][] = [

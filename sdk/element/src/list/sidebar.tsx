@@ -13,6 +13,7 @@ import { Spinner } from '../parts/spinner';
 import { useChanges, useStore } from '../store';
 import { ChatRows } from './chat_rows';
 import { Filters } from './filters';
+import { useListKeys } from './list_keys';
 import { MoreChats } from './more_chats';
 import { SearchResults } from './search';
 import { SearchField } from './search_field';
@@ -84,7 +85,9 @@ export function Sidebar() {
   const filter = useStore(session.filter);
   const isSearching = !!text.trim() || !!within;
   const hasTabs = tabs.length > 0 && !isSearching;
+  const view = [filter, ...listLabels(session)].join(' ');
   useChanges(session.tab);
+  useListKeys(view);
   useLayoutEffect(() => () => search.set({ text: '' }), [search]);
   return (
     <nav
@@ -117,7 +120,7 @@ export function Sidebar() {
       {!isSearching && <Filters />}
       <div
         class="rows"
-        key={[filter, ...listLabels(session)].join(' ')}
+        key={view}
         {...(hasTabs && {
           id: 'rows',
           role: 'tabpanel',

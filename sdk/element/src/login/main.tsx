@@ -6,6 +6,7 @@ import type { Chat } from '@jindou/client';
 import { render } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
+import { keepPageAtDrop } from '../conversation/files/transfers';
 import type { Connection } from '../frame/connection';
 import type { ChatElement } from '../frame/element';
 import { part } from '../lazy';
@@ -192,5 +193,6 @@ function Page() {
   );
 }
 
+keepPageAtDrop(window);
 part('links'); // It arrives during the login.
 render(<Page />, document.getElementById('app') as HTMLElement);

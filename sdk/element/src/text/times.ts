@@ -11,10 +11,14 @@ const styles = {
   date: { year: 'numeric', month: 'short', day: 'numeric' },
 } satisfies Record<string, Intl.DateTimeFormatOptions>;
 
+/** A formatter keeps the time zone of its creation. `Date` always has the current one. */
 function format(t: Translate, time: number, style: keyof typeof styles): string {
-  const make = () => new Intl.DateTimeFormat(t.locale, styles[style]);
-  return kept(`${style} ${t.locale}`, make).format(time);
+  const make = () => new Intl.DateTimeFormat(t.locale, { ...styles[style], timeZone: 'UTC' });
+  const local = time - new Date(time).getTimezoneOffset() * 60_000;
+  return kept(`${style} ${t.locale}`, make).format(local);
 }
+
+export const dateText = (t: Translate, time: number) => format(t, time, 'date');
 
 export const dayOf = (time: number) => new Date(time).setHours(0, 0, 0, 0);
 

@@ -22,6 +22,7 @@ import { oneLine } from '../../text/plain';
 import { sizeText } from '../../text/previews';
 import { localDuration } from '../../text/times';
 import { PicturePreview } from './picture_preview';
+import { isPastedText } from './transfers';
 import { RecordingPreview } from './voice';
 
 const filesMax = 10;
@@ -154,7 +155,7 @@ export function useUploads(
   field: { current: HTMLElement | null },
   thread?: string | number,
 ) {
-  const { chat, can, has, root, toast, showFailure } = useSession();
+  const { chat, can, has, root, fieldGuard, toast, showFailure } = useSession();
   const [dragging, setDragging] = useState(false);
   const all = uploadsOf.get(chat) ?? new Map<string, Uploads>();
   const key = `${thread} ${chatKey(id)}`;
@@ -168,9 +169,9 @@ export function useUploads(
   useLayoutEffect(() => {
     const control = new AbortController();
     function take(event: Event, data: DataTransfer | null) {
-      // Text from an office program comes with a picture of itself.
-      const isText = event.type === 'paste' && data?.types.includes('text/plain');
-      if (!offered || isText || !data?.types.includes('Files')) return;
+      if (!offered || !data?.types.includes('Files')) return;
+      if (event.type === 'paste' && (isPastedText(data) || !fieldGuard.allows(field.current)))
+        return;
       event.preventDefault();
       const isIn = (x?: Element | null) => !!x && event.composedPath().includes(x);
       // While notes are open, only the field that the user has aimed at takes a file.

@@ -126,6 +126,8 @@ export default {
   noMessages: 'لا توجد رسائل بعد',
   newMessages: 'رسائل جديدة',
   toNewest: 'الانتقال إلى أحدث رسالة',
+  earlierMissing: 'الرسائل الأقدم غير موجودة في هذه النسخة المطبوعة.',
+  laterMissing: 'الرسائل الأحدث غير موجودة في هذه النسخة المطبوعة.',
   typing: 'جارٍ الكتابة…',
   oneTyping: 'يكتب {0} الآن…',
   manyTyping: {

@@ -126,6 +126,8 @@ export default {
   noMessages: 'Noch keine Nachrichten',
   newMessages: 'Neue Nachrichten',
   toNewest: 'Zur neuesten Nachricht',
+  earlierMissing: 'In diesem Ausdruck fehlen frühere Nachrichten.',
+  laterMissing: 'In diesem Ausdruck fehlen spätere Nachrichten.',
   typing: 'schreibt…',
   oneTyping: '{0} schreibt…',
   manyTyping: { one: '{0} Person schreibt…', other: '{0} Personen schreiben…' },

@@ -142,6 +142,9 @@ export default {
   noMessages: 'No messages yet',
   newMessages: 'New messages',
   toNewest: 'Go to the newest message',
+  // Above and below a printed chat whose messages are not all loaded.
+  earlierMissing: 'Earlier messages are missing from this printout.',
+  laterMissing: 'Later messages are missing from this printout.',
   typing: 'typing…',
   oneTyping: '{0} is typing…',
   manyTyping: { one: '{0} person is typing…', other: '{0} people are typing…' },

@@ -125,6 +125,8 @@ export default {
   noMessages: 'Aún no hay mensajes',
   newMessages: 'Mensajes nuevos',
   toNewest: 'Ir al mensaje más reciente',
+  earlierMissing: 'En esta impresión faltan mensajes anteriores.',
+  laterMissing: 'En esta impresión faltan mensajes posteriores.',
   typing: 'escribiendo…',
   oneTyping: '{0} está escribiendo…',
   manyTyping: { one: '{0} persona está escribiendo…', other: '{0} personas están escribiendo…' },

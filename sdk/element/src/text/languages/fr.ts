@@ -126,6 +126,8 @@ export default {
   noMessages: 'Aucun message pour le moment',
   newMessages: 'Nouveaux messages',
   toNewest: 'Aller au dernier message',
+  earlierMissing: 'Des messages plus anciens manquent dans cette impression.',
+  laterMissing: 'Des messages plus récents manquent dans cette impression.',
   typing: 'écrit…',
   oneTyping: '{0} écrit…',
   manyTyping: { one: '{0} personne écrit…', other: '{0} personnes écrivent…' },

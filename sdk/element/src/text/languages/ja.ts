@@ -121,6 +121,8 @@ export default {
   noMessages: 'メッセージはまだありません',
   newMessages: '新着メッセージ',
   toNewest: '最新のメッセージへ移動',
+  earlierMissing: 'これより前のメッセージは、この印刷に含まれていません。',
+  laterMissing: 'これより後のメッセージは、この印刷に含まれていません。',
   typing: '入力中…',
   oneTyping: '{0}さんが入力中…',
   manyTyping: '{0} 人が入力中…',

@@ -121,6 +121,8 @@ export default {
   noMessages: '아직 메시지가 없습니다',
   newMessages: '새 메시지',
   toNewest: '최신 메시지로 이동',
+  earlierMissing: '이전 메시지는 이 인쇄물에 포함되지 않았습니다.',
+  laterMissing: '이후 메시지는 이 인쇄물에 포함되지 않았습니다.',
   typing: '입력 중…',
   oneTyping: '{0} 님이 입력 중…',
   manyTyping: '{0}명이 입력 중…',

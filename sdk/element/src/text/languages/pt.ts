@@ -123,6 +123,8 @@ export default {
   noMessages: 'Ainda não há mensagens',
   newMessages: 'Novas mensagens',
   toNewest: 'Ir para a mensagem mais recente',
+  earlierMissing: 'Faltam mensagens anteriores nesta impressão.',
+  laterMissing: 'Faltam mensagens posteriores nesta impressão.',
   typing: 'digitando…',
   oneTyping: '{0} está digitando…',
   manyTyping: { one: '{0} pessoa está digitando…', other: '{0} pessoas estão digitando…' },

@@ -128,6 +128,8 @@ export default {
   noMessages: 'Сообщений пока нет',
   newMessages: 'Новые сообщения',
   toNewest: 'К последнему сообщению',
+  earlierMissing: 'В этой распечатке нет более ранних сообщений.',
+  laterMissing: 'В этой распечатке нет более поздних сообщений.',
   typing: 'печатает…',
   oneTyping: '{0} печатает…',
   manyTyping: {

@@ -126,6 +126,8 @@ export default {
   noMessages: '还没有消息',
   newMessages: '新消息',
   toNewest: '跳到最新消息',
+  earlierMissing: '本次打印不包含更早的消息。',
+  laterMissing: '本次打印不包含之后的消息。',
   typing: '正在输入…',
   oneTyping: '{0} 正在输入…',
   manyTyping: '{0} 人正在输入…',

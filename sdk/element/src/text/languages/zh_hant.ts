@@ -119,6 +119,8 @@ export default {
   noMessages: '還沒有訊息',
   newMessages: '新訊息',
   toNewest: '跳到最新訊息',
+  earlierMissing: '本次列印不包含更早的訊息。',
+  laterMissing: '本次列印不包含之後的訊息。',
   typing: '正在輸入…',
   oneTyping: '{0} 正在輸入…',
   manyTyping: '{0} 人正在輸入…',
