@@ -74,16 +74,17 @@ waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
   if (node.level < second_feature_level
       || (request.keeps_reports && !has_exceptions))
     co_return errc::needs_upgrade;
-  result<bool> kept_ban = false;
-  if (request.keeps_ban)
-    kept_ban = co_await keep_ban(call, uid, node.level);
-  if (!kept_ban)
-    co_return kept_ban;
   const erasure_exceptions kept{request.keeps_reports,
                                 request.keeps_ban && has_exceptions};
   auto commands = co_await commands_of_erasure(call, uid, kept, node.now_ms);
   if (!commands)
     co_return commands.error();
+  // The limit comes first, so that a rejected call has changed nothing.
+  result<bool> kept_ban = false;
+  if (request.keeps_ban)
+    kept_ban = co_await keep_ban(call, uid, node.level);
+  if (!kept_ban)
+    co_return kept_ban;
   commands->insert(commands->end(), node.revocation.begin(),
                    node.revocation.end());
   auto done = co_await propose_for(call, uid, *std::move(commands));

@@ -24,29 +24,22 @@ std::string coded_error_json(const api_error& x, std::string_view text,
   return res.text("outcome", to_string(outcome)).end();
 }
 
+std::string retry_after_line(const api_error& x) {
+  const auto seconds = std::max<std::int64_t>((x.wait_ms + 999) / 1'000, 1);
+  return "Retry-After: " + std::to_string(seconds) + "\r\n";
+}
+
 std::string header_lines_for(const api_error& x) {
   if (x.status == 401)
     return "WWW-Authenticate: Bearer\r\n";
   if (x.status == 405)
     return "Allow: POST, OPTIONS\r\n";
-  if (x.status != 429 && x.status != 503)
-    return {};
-  const auto seconds = std::max<std::int64_t>((x.wait_ms + 999) / 1'000, 1);
-  return "Retry-After: " + std::to_string(seconds) + "\r\n";
+  const auto waits = x.status == 429 || x.status == 503 || x.wait_ms > 0;
+  return waits ? retry_after_line(x) : std::string{};
 }
 
-} // namespace
-
-error_outcome error_outcome_of(const api_error& x, bool may_have_written) {
-  const auto lasts = x.code == needs_upgrade_code || x.cause == "limit_reached";
-  return error_outcome_of(
-    x.is_temporary.value_or(is_temporary_status(x.status) && !lasts),
-    may_have_written);
-}
-
-http_answer response_for_manager(const api_error& x, error_form form,
-                                 bool may_have_written) {
-  const auto outcome = error_outcome_of(x, may_have_written);
+http_answer in_manager_form(const api_error& x, error_form form,
+                            error_outcome outcome) {
   const auto text = x.detail.empty() ? x.text : x.text + ": " + x.detail;
   switch (form) {
   case error_form::coded:
@@ -62,6 +55,23 @@ http_answer response_for_manager(const api_error& x, error_form form,
   if (x.code == needs_upgrade_code)
     return {400, coded_error_json({400, x.code, {}}, text, outcome)};
   return plain_rejection(400, text, outcome);
+}
+
+} // namespace
+
+error_outcome error_outcome_of(const api_error& x, bool may_have_written) {
+  const auto lasts = x.code == needs_upgrade_code || x.cause == "limit_reached";
+  return error_outcome_of(
+    x.is_temporary.value_or(is_temporary_status(x.status) && !lasts),
+    may_have_written);
+}
+
+http_answer response_for_manager(const api_error& x, error_form form,
+                                 bool may_have_written) {
+  auto res = in_manager_form(x, form, error_outcome_of(x, may_have_written));
+  if (x.wait_ms > 0)
+    res.header_lines = retry_after_line(x);
+  return res;
 }
 
 http_answer response_for_user(const api_error& x, bool may_have_written) {

@@ -208,6 +208,8 @@ it('counts new chats and new members together, on all nodes', async () => {
   assert.equal(await ann.node.metric('jindou_new_contacts_rejected_total'), 1);
   assert.equal(await ben.outcome('/channel/create', { request_id: 's', subscribers: [ann.uid] }),
     '409 limit_reached');
+  const isFinal = async (...subscribers) => (await ben.call('/channel/subscriber_add', { ...group, subscribers })).body.outcome === 'final';
+  assert.deepEqual([await isFinal('a'), await isFinal(...'abcd')], [false, true], 'only the second fits into no day');
 
   // These are counted already, have a chat, or do not count.
   for (const uid of ['new0', 'new1', cem.uid, ben.uid])

@@ -224,6 +224,8 @@ describe('files on three nodes', () => {
     assert.equal(await upload(101), '413 file_too_large');
     assert.deepEqual((await Promise.all(Array(6).fill(100).map(upload))).sort(),
       [...Array(4).fill('200'), ...Array(2).fill('409 limit_reached')]);
+    const { body, headers } = await as('dan').call('/file/upload', { ...user('ann'), size: 100 });
+    assert.ok(body.outcome !== 'final' && headers['retry-after'] <= 86_400, 'the limit passes');
     const { key } = await as('dan').ok('/file/upload', { ...user('ann'), size: 50 });
     assert.equal(await counted(), '450');
 

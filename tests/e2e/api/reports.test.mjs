@@ -181,6 +181,7 @@ test('the 21st report of a day is rejected, and pages list the oldest first', as
   assert.equal(await outcome('cem', user('u20')), '409 limit_reached');
   assert.equal(await file('cem', user('u0')), ids[0]);
   assert.equal(await node.metric('jindou_reports_rejected_total'), 1);
+  assert.equal((await node.post('/report/create', { ...user('u20'), login_uid: 'cem', reason: 'spam' })).body.outcome, 'not_done');
   const all = await list('open', 7);
   assert.deepEqual(all, (await list('open')).sort((x, y) => x.created_at_ms - y.created_at_ms));
   assert.deepEqual(all.filter((x) => x.reporter_uid === 'cem').map((x) => x.report_id).sort(), ids.sort());

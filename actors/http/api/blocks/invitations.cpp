@@ -1,5 +1,6 @@
 #include "actors/http/api/blocks/invitations.hpp"
 
+#include "actors/http/api/daily_limit.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
@@ -57,9 +58,13 @@ waiting<result<void>> count_new_contacts(http_call& call,
       charge.peers.push_back(uids[i]);
   if (charge.peers.empty())
     co_return result<void>{};
+  const auto exceeds_a_day = charge.peers.size() > charge.contacts_max;
   std::vector<command::any> one;
   one.emplace_back(std::move(charge));
-  co_return co_await propose_for(call, own, std::move(one));
+  const auto done = co_await propose_for(call, own, std::move(one));
+  if (!done && done.error() == errc::too_many_contacts && exceeds_a_day)
+    co_return errc::too_large;
+  co_return done;
 }
 
 /// Returns those of `uids` who have never written to the caller, and who are
@@ -153,10 +158,10 @@ invitation_check charge_strangers(http_call& call, const channel_key& group,
   if (counted.error() != errc::too_many_contacts)
     co_return social_failure(call, counted.error());
   call.options.counters->add(counter::invitations_rejected);
-  co_return api_error{409, "limit_reached",
-                      "a user can add somebody who has never written to that "
-                      "user to at most "
-                        + std::to_string(most) + " groups a day"};
+  co_return daily_limit_reached(
+    "a user can add somebody who has never written to that user to at most "
+      + std::to_string(most) + " groups a day",
+    call.options.port->cluster_ms());
 }
 
 } // namespace
@@ -175,12 +180,13 @@ admit_invitation(http_call& call, channel_key group,
   const auto counted = co_await count_new_contacts(call, uids);
   if (counted)
     co_return co_await charge_strangers(call, group, uids);
-  if (counted.error() != errc::too_many_contacts)
+  const auto passes = counted.error() == errc::too_many_contacts;
+  if (!passes && counted.error() != errc::too_large)
     co_return social_failure(call, counted.error());
   call.options.counters->add(counter::new_contacts_rejected);
-  co_return api_error{409, "limit_reached",
-                      "the user would have too many new contacts today "
-                      "(rates.new-contacts-per-day)"};
+  co_return daily_limit_reached("the user would have too many new contacts "
+                                "today (rates.new-contacts-per-day)",
+                                call.options.port->cluster_ms(), passes);
 }
 
 } // namespace jindou::actors::http

@@ -1,5 +1,6 @@
 #include "actors/http/api/files/upload_quota.hpp"
 
+#include "actors/http/api/daily_limit.hpp"
 #include "actors/http/api/files/file_addresses.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/server/transfers/disk_files.hpp"
@@ -96,9 +97,11 @@ waiting<result<void, api_error>> charge_upload(http_call& call,
   if (done.error() != errc::too_large)
     co_return social_failure(call, done.error());
   call.options.counters->add(counter::file_limits_reached);
-  co_return api_error{409, "limit_reached",
-                      "the upload exceeds the user's daily limit, which "
-                      "starts again at midnight UTC"};
+  co_return daily_limit_reached(
+    "the upload exceeds the user's daily limit, which starts again at "
+    "midnight UTC",
+    call.options.port->cluster_ms(),
+    charge.bytes_max == 0 || charge.bytes <= charge.bytes_max);
 }
 
 void note_upload_address(const http_call& call, const upload_request& x,

@@ -60,9 +60,13 @@ json_response backup_begin(http_call& call, std::string dir) {
   auto why_not = co_await replies.one();
   if (!why_not)
     co_return unavailable("the service `backups` did not respond");
-  if (!why_not->empty())
+  if (why_not->empty())
+    co_return ok_json();
+  // These two reasons pass without a change of the request.
+  if (!why_not->ends_with(" is under way") && *why_not != "the node stops")
     co_return invalid_request(*std::move(why_not));
-  co_return ok_json();
+  call.writes.settle(errc::busy);
+  co_return unavailable(*std::move(why_not));
 }
 
 http_answer backup_state(const http_context& call) {

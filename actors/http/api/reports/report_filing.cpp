@@ -1,5 +1,6 @@
 #include "actors/http/api/reports/report_filing.hpp"
 
+#include "actors/http/api/daily_limit.hpp"
 #include "actors/http/api/reports/evidence.hpp"
 #include "actors/http/api/reports/evidence_reads.hpp"
 #include "actors/http/api/steps.hpp"
@@ -102,10 +103,10 @@ waiting<result<std::string, api_error>> file_report(http_call& call, report x) {
   if (why != errc::too_large)
     co_return error_of(why, call.options.node);
   call.options.counters->add(counter::reports_rejected);
-  co_return api_error{
-    409, "limit_reached",
+  co_return daily_limit_reached(
     "a user can file at most " + std::to_string(rate_limits::reports.amount)
-      + " reports a day. The limit starts again at midnight UTC"};
+      + " reports a day. The limit starts again at midnight UTC",
+    call.options.port->cluster_ms());
 }
 
 waiting<void> report_block(http_call& call, std::string uid,

@@ -129,9 +129,9 @@ waiting<api_result> erase_user(http_call& call, erasure_request request) {
   const auto done
     = co_await start_erasure(call, request, setting_of(call, uid));
   if (!done && done.error() == errc::too_large)
-    co_return invalid_request(
-      std::to_string(running_erasures_max)
-      + " users are being erased. Retry when one is done");
+    co_return api_error{429, "resource_exhausted",
+                        std::to_string(running_erasures_max)
+                          + " users are being erased. Retry when one is done"};
   if (!done && done.error() == errc::needs_upgrade)
     if (auto why = need_level_of(call, command::op::report_erase,
                                  request.keeps_reports ? "keeping reports"

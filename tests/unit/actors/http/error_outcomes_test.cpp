@@ -1,10 +1,12 @@
 #include "actors/http/api/api_error.hpp"
+#include "actors/http/api/daily_limit.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -117,6 +119,18 @@ TEST(error_outcome_test, follows_the_cause_where_the_status_misleads) {
   EXPECT_EQ(error_outcome_of(error_of(errc::needs_upgrade), false), final);
   for (const auto e : {errc::too_large, errc::needs_upgrade, errc::bad_name})
     EXPECT_EQ(error_outcome_of(message_error_of(e), true), final);
+}
+
+TEST(error_outcome_test, lets_a_daily_limit_pass_at_midnight) {
+  constexpr std::int64_t before_midnight = (3 * 86'400'000) - 90'500;
+  const auto passing = daily_limit_reached("", before_midnight);
+  EXPECT_EQ(error_outcome_of(passing, false), error_outcome::not_done);
+  for (const auto& x :
+       {response_for_user(passing), response_for_manager(passing)})
+    EXPECT_EQ(x.header_lines, "Retry-After: 91\r\n");
+  const auto lasting = daily_limit_reached("", before_midnight, false);
+  EXPECT_EQ(error_outcome_of(lasting, false), error_outcome::final);
+  EXPECT_EQ(response_for_user(lasting).header_lines, "");
 }
 
 } // namespace jindou::actors::http::test

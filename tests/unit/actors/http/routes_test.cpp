@@ -191,7 +191,9 @@ TEST_F(routes_test, makes_backups_for_the_manager_on_the_monitor_port) {
   options.node.begin_backup
     = [asked](const std::string& dir, const auto& why_not) {
         *asked = dir;
-        if (dir != "/dropped")
+        if (dir == "/second")
+          why_not->answer(std::string{"a backup into /b is under way"});
+        else if (dir != "/dropped")
           why_not->answer(std::string{dir == "/full" ? "no room" : ""});
       };
   options.node.backup_state = [] { return std::string{R"({"state":"done"})"}; };
@@ -214,6 +216,9 @@ TEST_F(routes_test, makes_backups_for_the_manager_on_the_monitor_port) {
   EXPECT_EQ(ask("POST", R"({"dir":"/dropped"})", "secret").body,
             R"({"msg":"the service `backups` did not respond","status":400,)"
             R"("outcome":"unknown"})");
+  EXPECT_EQ(ask("POST", R"({"dir":"/second"})", "secret").body,
+            R"({"msg":"a backup into /b is under way","status":400,)"
+            R"("outcome":"not_done"})");
   EXPECT_EQ(ask("POST", "{", "secret").status, 400u);
   EXPECT_EQ(ask("GET", "", "secret").body, R"({"state":"done"})");
   EXPECT_EQ(post("/backup", R"({"dir":"/b"})").status, 404u);
