@@ -12,6 +12,7 @@
 #include "storage/state/rules/pending_changes.hpp"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 namespace jindou::storage {
@@ -85,6 +86,40 @@ result<change_list> next_subscribers(state& in, repair_cursor& at) {
   return res;
 }
 
+/// Finds the tickets whose deny list may be older than feature level 9. An
+/// empty change of that list makes their notes follow it.
+result<change_list> next_tickets(state& in, repair_page& to) {
+  constexpr auto deny = command::list::deny;
+  auto& number = to.next.number;
+  const auto end = std::min<std::uint64_t>(number + fetch_repairs::rows_max,
+                                           in.mark().next_chan);
+  for (; number < end; ++number) {
+    const auto found = in.channels().find(static_cast<chan_t>(number));
+    if (!found)
+      return found.error();
+    if (*found == nullptr)
+      continue;
+    const auto& row = (*found)->row;
+    if ((row.flags & command::channel_flags::has_notes) != 0
+        && row.counts[static_cast<std::size_t>(deny)] != 0)
+      to.repairs.push_back({data_owner::channel(row.key),
+                            {command::members_remove{row.key, deny, {}}}});
+  }
+  to.more = number < in.mark().next_chan;
+  return change_list{};
+}
+
+/// The row that has requested the sweep says what it checks.
+result<change_list> next_channels(state& in, repair_page& to) {
+  const auto sweep = in.rows().find<pending_change_row>(
+    pending_change_row::sweep_position, std::string_view{});
+  if (!sweep)
+    return sweep.error();
+  return sweep->value_or(pending_change_row{}).check == pending_check::unlisted
+           ? next_tickets(in, to)
+           : next_subscribers(in, to.next);
+}
+
 template <class Row>
 result<change_list> mute_checks_of(const result<std::vector<Row>>& rows,
                                    repair_cursor& at) {
@@ -108,7 +143,7 @@ result<change_list> next_changes(const fetch_repairs& what, state& in,
     return next_pending(what, in, to);
   to.more = true;
   if (at.in == stage::members)
-    return next_subscribers(in, at);
+    return next_channels(in, to);
   if (at.in == stage::settings) {
     const auto rest
       = rows_with<keyed::settings_row>().after(at.uid, at.channel);
@@ -175,17 +210,6 @@ private:
     return {channel_type::person, person_channel_id(x_.uid, x_.channel.id)};
   }
 
-  /// True if the user is on the deny list, and not merely silenced.
-  result<bool> is_shut_out(state& in) const {
-    auto denied
-      = in.rows().has<member_row>(chan_no_, command::list::deny, x_.uid);
-    if (!denied || !*denied || in.mark().feature_level < fifth_feature_level)
-      return denied;
-    auto silenced
-      = in.rows().has<keyed::silenced_member_row>(x_.channel, x_.uid);
-    return silenced ? result<bool>{!*silenced} : silenced;
-  }
-
   /// Also sets `chan_no_`.
   result<bool> should_list() {
     using command::list;
@@ -196,7 +220,7 @@ private:
     chan_no_ = (*found)->row.chan_no;
     if (x_.check == pending_check::friend_listed)
       return in.rows().has<member_row>(chan_no_, list::allow, x_.uid);
-    const auto denied = is_shut_out(in);
+    const auto denied = is_shut_out(in, (*found)->row, x_.uid);
     if (!denied || *denied)
       return denied ? result<bool>{false} : denied;
     const auto place = place_of_reader(in, (*found)->row, x_.uid);

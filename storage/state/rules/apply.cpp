@@ -195,6 +195,8 @@ result<void> apply_other(state& s, const record::head& head, byte_span rec) {
       return pending_changes{s, head}.request_sweep();
     if (before == fifth_feature_level && *level > before)
       return request_recount_of_uses(s);
+    if (before == eighth_feature_level && *level >= ninth_feature_level)
+      return pending_changes{s, head}.request_sweep_of_notes();
   }
   return {};
 }

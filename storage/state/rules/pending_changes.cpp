@@ -3,6 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/group_tables.hpp"
 #include "messages/tables/social_tables.hpp"
+#include "messages/tables/staff_row.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <vector>
@@ -25,6 +26,18 @@ bool lists_decide_conversations(const channel_key& x) {
 
 bool lists_all_subscribers(const channel_key& x) {
   return lists_decide_conversations(x) && x.type != channel_type::temp;
+}
+
+result<bool> is_shut_out(state& in, const channel_row& of,
+                         const std::string& uid) {
+  constexpr auto deny = command::list::deny;
+  if (of.counts[static_cast<std::size_t>(deny)] == 0)
+    return false;
+  const auto denied = in.rows().has<member_row>(of.chan_no, deny, uid);
+  if (!denied || !*denied || in.mark().feature_level < fifth_feature_level)
+    return denied;
+  const auto silenced = in.rows().has<keyed::silenced_member_row>(of.key, uid);
+  return silenced ? result<bool>{!*silenced} : silenced;
 }
 
 bool pending_changes::are_kept() const {
@@ -173,6 +186,21 @@ result<void> pending_changes::request_sweep() {
     return settings ? copies.error() : settings.error();
   if (*settings || *copies || state_.mark().next_chan > 1)
     rows.put(pending_change_row{pending_change_row::sweep_position});
+  return {};
+}
+
+/// It does not replace a sweep that is still due. The notes then follow a deny
+/// list at the next change of their ticket's lists.
+result<void> pending_changes::request_sweep_of_notes() {
+  constexpr auto position = pending_change_row::sweep_position;
+  auto& rows = state_.rows();
+  const auto has_staff = rows.has<keyed::staff_row>();
+  const auto is_due = rows.has<pending_change_row>(position);
+  if (!has_staff || !is_due)
+    return has_staff ? is_due.error() : has_staff.error();
+  if (*has_staff && !*is_due)
+    rows.put(pending_change_row{.position = position,
+                                .check = pending_check::unlisted});
   return {};
 }
 

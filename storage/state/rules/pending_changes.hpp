@@ -62,6 +62,9 @@ public:
   /// Call it when the group has reached feature level 4.
   result<void> request_sweep();
 
+  /// Call it when the group has left feature level 8.
+  result<void> request_sweep_of_notes();
+
 private:
   bool are_kept() const;
   bool keeps_silences() const;
@@ -74,5 +77,10 @@ private:
 
 /// True if every subscriber of such a channel gets a conversation.
 bool lists_all_subscribers(const channel_key& x);
+
+/// True if the user is on the deny list of the channel, and not merely
+/// silenced.
+result<bool> is_shut_out(state& in, const channel_row& of,
+                         const std::string& uid);
 
 } // namespace jindou::storage

@@ -431,6 +431,33 @@ TEST_F(two_step_test, sweeps_more_rows_than_fit_into_a_page) {
   EXPECT_EQ(run_pass(actors::repair_pass::sweep(1)), 600U);
 }
 
+TEST_F(two_step_test, takes_the_notes_from_staff_who_were_denied_at_level_8) {
+  begin(eighth_feature_level);
+  // The second ticket is beyond the first page.
+  for (int i = 0; i < 300; ++i)
+    node.apply(command::channel_put{{2, "g" + std::to_string(i)}, 1});
+  const channel_key last{channel_type::group, "last"};
+  node.apply(command::members_add{last, list::subscriber, false, {"cat"}});
+  node.apply(command::members_add{last, list::deny, false, {"cat"}});
+  node.apply(command::staff_put{last, {"cat"}});
+  node.apply(command::group_silence{team, {}, "ann", true});
+  EXPECT_TRUE(of_team("/channel/notes_set", R"("uids":["ann","ben"])")());
+  finish();
+  const auto readers = [this] {
+    names res;
+    for (const auto& x : all<storage::conversation_row>())
+      if (!ticket_of_notes(x.channel).empty())
+        res.push_back(x.uid);
+    return res;
+  };
+  EXPECT_EQ(readers(), (names{"ann", "ben", "cat"}));
+  node.raise_level(ninth_feature_level);
+  EXPECT_EQ(run_pass(actors::repair_pass::sweep(1)), 2U);
+  finish();
+  EXPECT_EQ(readers(), names{"ann"});
+  EXPECT_TRUE(all<keyed::pending_change_row>().empty());
+}
+
 TEST_F(two_step_test, an_interrupted_ban_overwrote_another_flag) {
   namespace bits = command::channel_flags;
   const channel_key user{channel_type::person, "ann"};

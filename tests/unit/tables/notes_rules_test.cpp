@@ -88,6 +88,34 @@ TEST_F(notes_rules_test, follow_every_change_of_the_lists_of_the_ticket) {
   EXPECT_EQ(readers_after(members_clear{ticket, {}}), uid_list{});
 }
 
+TEST_F(notes_rules_test, follow_the_deny_list_but_no_silence) {
+  using namespace command;
+  constexpr auto deny = list::deny;
+  const uid_list both{"ben", "oli"};
+  create_notes();
+  EXPECT_EQ(readers_after(members_add{ticket, deny, false, both}), uid_list{});
+  EXPECT_EQ(readers_after(staff_put{ticket, {"ann", "ben", "oli"}}),
+            uid_list{"ann"});
+  run(staff_put{ticket, both});
+  EXPECT_EQ(readers_after(members_remove{ticket, deny, {"oli"}}),
+            uid_list{"oli"});
+  EXPECT_EQ(readers_after(members_clear{ticket, deny}), both);
+  for (const auto resets : {false, true}) {
+    EXPECT_EQ(readers_after(group_silence{ticket, {}, "ben", true}), both);
+    EXPECT_EQ(readers_after(members_add{ticket, deny, resets, {"ben"}}),
+              uid_list{"oli"});
+    EXPECT_EQ(readers_after(group_silence{ticket, {}, "ben", false}), both);
+  }
+}
+
+TEST_F(notes_rules_test, ignore_the_deny_list_at_level_8) {
+  begin_at_level(eighth_feature_level);
+  name_staff({"ben"});
+  const command::members_add denial{
+    ticket, command::list::deny, false, {"ben"}};
+  EXPECT_EQ(readers_after(denial), uid_list{"ben"});
+}
+
 TEST_F(notes_rules_test, notify_only_the_staff) {
   using kind = chat_change::kind;
   create_notes();

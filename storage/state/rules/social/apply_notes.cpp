@@ -10,6 +10,7 @@
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/pending_changes.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
 #include "storage/state/rules/social/membership_periods.hpp"
 
@@ -56,6 +57,20 @@ const channel_key* group_changed_by(const command::any& x) {
   return res != nullptr && res->type == channel_type::group ? res : nullptr;
 }
 
+/// True if `x` adds to or removes from a deny list. Such a command can count no
+/// change, and still turn a silence into an exclusion.
+bool names_deny_list(const command::any& x) {
+  const auto* add = std::get_if<command::members_add>(&x);
+  const auto* remove = std::get_if<command::members_remove>(&x);
+  return (add != nullptr && add->list == command::list::deny)
+         || (remove != nullptr && remove->list == command::list::deny);
+}
+
+/// True if the deny list of a ticket applies to its notes.
+bool notes_obey_deny_list(const state& in) {
+  return in.mark().feature_level >= ninth_feature_level;
+}
+
 /// The lock marks a push and the row of an older client, in every language.
 std::string name_of_notes(const channel_key& ticket, const std::string& name) {
   auto res = "\xf0\x9f\x94\x92 " + (name.empty() ? ticket.id : name);
@@ -94,7 +109,10 @@ result<void> notes_rules::follow(const command::any& x) {
   const auto* ticket = state_.mark().feature_level >= eighth_feature_level
                          ? group_changed_by(x)
                          : nullptr;
-  if (ticket == nullptr || res_.changed == 0)
+  if (ticket == nullptr)
+    return {};
+  if (res_.changed == 0
+      && !(notes_obey_deny_list(state_) && names_deny_list(x)))
     return {};
   const auto flags = flags_of(*ticket);
   if (!flags || (*flags & command::channel_flags::has_notes) == 0)
@@ -195,7 +213,7 @@ result<void> notes_rules::replace_staff(const channel_key& ticket,
 
 // -- the subscribers of the notes ---------------------------------------------
 
-/// Returns the staff who can read the ticket, sorted.
+/// Returns the staff who have the ticket, sorted.
 result<notes_rules::uid_list>
 notes_rules::reading_staff(const channel_key& ticket) {
   auto staff = state_.rows().list(rows_with<staff_row>(ticket));
@@ -207,9 +225,12 @@ notes_rules::reading_staff(const channel_key& ticket) {
   uid_list res;
   for (auto& x : *staff) {
     const auto place = place_of_reader(state_, (*found)->row, x.uid);
-    if (!place)
-      return place.error();
-    if (place->subscribed || place->observer)
+    const auto shut_out = notes_obey_deny_list(state_)
+                            ? is_shut_out(state_, (*found)->row, x.uid)
+                            : false;
+    if (!place || !shut_out)
+      return place ? shut_out.error() : place.error();
+    if ((place->subscribed || place->observer) && !*shut_out)
       res.push_back(std::move(x.uid));
   }
   return res;

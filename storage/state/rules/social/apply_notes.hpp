@@ -13,7 +13,8 @@ class applying;
 
 /// Applies `staff_put`, and reserves the ids of notes. It keeps this invariant
 /// in every entry: the subscribers of the notes are the staff who are members
-/// or observers of the ticket. It changes nothing that the other readers of the
+/// or observers of the ticket. From feature level 9 on, they must also not be
+/// shut out by its deny list. It changes nothing that the other readers of the
 /// ticket could see.
 class notes_rules : public rule_context {
 public:
