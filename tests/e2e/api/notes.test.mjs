@@ -5,6 +5,7 @@ import { after, before, it } from 'node:test';
 
 import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { httpCall } from '../support/http_call.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { say, textPayload } from '../support/pushes.mjs';
 import { exportOf, reminderFor } from '../support/reminders.mjs';
@@ -101,6 +102,44 @@ it('gives and takes the notes with the ticket', async () => {
   assert.deepEqual(contents(device), []);
   assert.deepEqual(await notices(), ['channelUpdate ticket', 'conversationUpdate notes', 'memberUpdate notes']);
   assert.equal(await sam.outcome('/channel/messagesync', notes), '403 channel_not_accessible');
+});
+
+it('takes the notes from a user on the deny list, but not from a silenced one', async () => {
+  const { g, notes, mem } = await ticket('denied');
+  const device = await node.login(mem.uid);
+  const access = async (content) => [await write(device, notes, content), await mem.outcome('/channel/messagesync', notes),
+    await rowOf(mem, notes) !== undefined];
+  await node.must('/channel/silence', { ...g, member_uid: mem.uid, silenced: 1 });
+  assert.deepEqual(await access('silenced'), [1, '200', true]);
+  await node.must('/channel/blacklist_add', { ...g, uids: [mem.uid] });
+  assert.deepEqual(await access('denied'), [3, '403 channel_not_accessible', false]);
+  await node.must('/channel/blacklist_remove', { ...g, uids: [mem.uid] });
+  assert.deepEqual(await access('back'), [1, '200', true]);
+});
+
+it('returns notes to the manager only for their readers and for system accounts', async () => {
+  const { notes, cus, mem, sam } = await ticket('managed');
+  await node.must('/user/systemuids_add', { uids: ['robot'] });
+  const payload = textPayload('internal');
+  const { message_id } = await say(node, mem.uid, notes, '', { payload, client_msg_no: 'n1' });
+  const post = (path, more) => async (login_uid) => (await node.post(path, { ...notes, login_uid, ...more(login_uid) })).body;
+  const raw = async (path, body) => (await httpCall(node.http, path, { headers: { token: node.token }, body })).text;
+  const query = `channel_type=2&channel_id=${notes.channel_id}&client_msg_no=n1`;
+  const reads = [
+    post('/channel/messagesync', () => ({ limit: 9 })), post('/messages', () => ({ message_seqs: [1] })),
+    post('/message', () => ({ message_id })), post('/conversation/syncByChannels', (uid) => ({ uid, channels: [notes] })),
+    (uid) => raw(`/channel/last_message?${query}&login_uid=${uid}`),
+    (uid) => raw(`/message/byclientmsgno?${query.replace('notes', '%6eotes')}&login_uid=${uid}`),
+    (login_uid) => raw('/channel/messagesync', JSON.stringify({ ...notes, login_uid, limit: 9 }).replace('notes', '\\u006eotes'))];
+  for (const [uid, gets] of [[mem.uid, true], ['____system', true], ['robot', true], [cus.uid, false], [sam.uid, false]]) {
+    for (const [i, read] of reads.entries())
+      assert.equal(JSON.stringify(await read(uid)).includes(payload), gets, `read ${i} of ${uid}`);
+    assert.equal((await node.must('/channel/get', { login_uid: uid, channels: [notes] })).channels.length, Number(gets), uid);
+    for (const path of ['/channel/receipts', '/message/eventsync'])
+      assert.equal((await post(path, () => ({ client_msg_no: 'n1' }))(uid)).code, gets ? undefined : 'channel_not_accessible', path);
+  }
+  assert.equal((await node.post('/message/delete', { ...notes, login_uid: cus.uid, message_seqs: [1] })).status, 403);
+  assert.equal((await node.must('/messages', { ...notes, message_seqs: [1] })).messages.length, 1);
 });
 
 it('counts a ticket with its notes as one chat', async () => {

@@ -9,6 +9,7 @@
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/conversations/unread_filter.hpp"
 #include "actors/http/api/conversations/unread_total.hpp"
+#include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/label_reads.hpp"
@@ -18,6 +19,7 @@
 #include "messages/users/labels.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <span>
 #include <utility>
@@ -176,6 +178,10 @@ change_one(http_call& call, const conversation_request& request,
 
 waiting<result<std::string>> sync_by_channels(http_call& call,
                                               conversations_asked request) {
+  if (auto done = co_await drop_foreign_notes(
+        call, request.uid, request.channels, std::identity{});
+      !done)
+    co_return done.error();
   std::vector<conversation_view> asked;
   asked.reserve(request.channels.size());
   for (auto& channel : request.channels)

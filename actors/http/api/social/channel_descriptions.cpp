@@ -243,6 +243,11 @@ json_response describe_channels(http_call& call, channels_request request) {
         x.of.stored, request.uid,
         {.subscribed = x.facts.subscribed, .observer = x.facts.observer});
     });
+  else if (auto done = co_await drop_foreign_notes(
+             call, request.uid, *all,
+             [](const channel_description& x) { return x.of.stored; });
+           !done)
+    co_return social_failure(call, done.error());
   if (!request.uid.empty())
     if (auto e = co_await add_rights_to(call, request.uid, *all);
         e != errc::none)
