@@ -242,6 +242,15 @@ groups:
           summary: >-
             {{ $labels.instance }}: retention is waiting for a member, webhook or
             clock
+      - alert: JindouErasureBlocked
+        expr: >-
+          jindou_erasure_blocked > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: an erasure cannot finish. The cause is
+            {{ $labels.cause }}
       - alert: JindouWebhookLagging
         expr: >-
           jindou_webhook_lag_seconds > 60

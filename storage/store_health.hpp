@@ -35,10 +35,18 @@ public:
   std::atomic<std::uint64_t> report_waited_s{0};
   /// What was removed before is erased. Units: ms since 1970.
   std::atomic<std::int64_t> erased_to_ms{0};
+  /// How often in a row a reader has kept `erased_to_ms` from advancing.
+  std::atomic<std::size_t> blocked_checkpoints{0};
   /// What was edited, deleted or removed before has left the files of the
   /// search index. It is the maximum if there is no index. Units: ms since
   /// 1970.
   std::atomic<std::int64_t> search_erased_to_ms{INT64_MAX};
+  /// The unfinished jobs in the cluster that erase a user or a group.
+  std::atomic<std::size_t> user_erasures{0};
+  std::atomic<std::size_t> group_erasures{0};
+  /// When a step of such a job has last failed on this node. Units: ms of the
+  /// steady clock.
+  std::atomic<std::int64_t> erasure_failed_at_ms{INT64_MIN};
   /// The last log index that the applier has applied since the start, by group.
   std::array<std::atomic<std::uint64_t>, limits::slots + 1> applied{};
   /// The last of these entries that was no routine change, by group.

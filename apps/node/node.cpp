@@ -2,6 +2,7 @@
 #include "apps/node/back_end/push_providers.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/monitoring/busy_wiring.hpp"
+#include "apps/node/monitoring/erasure_monitoring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/memory_meter.hpp"
@@ -42,6 +43,7 @@ node::impl::build(const std::function<void()>& before_serving) {
     return ok;
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_status_);
   add_file_alerts(*watch_, file_status_);
+  monitor_erasures(*watch_, *stats_, *replicas_);
   service_reports_ = services_->reports();
   add_service_alerts(*watch_, service_reports_);
   add_busy_shares(watch_, *stats_, *system_, *services_, loop_times_);

@@ -49,7 +49,7 @@ const subjects = [
   { title: 'Webhooks', names: /^(webhook|sends_(vetoed|replaced|unjudged))_/ },
   { title: 'Push notifications', names: /^push_/ },
   { title: 'Edits, deletions and erased users',
-    names: /^(messages_(edited|deleted)|(user|group)_erasures)_/ },
+    names: /^(messages_(edited|deleted)|(user|group)_erasures|erasure)_/ },
   { title: 'Read and delivery marks', names: /^marks_/ },
   { title: 'Reactions, mentions, pins and stops', names: /^(reactions|mentions|pins|streams)_/ },
   { title: 'Profiles and groups', names: /^(social|changes_repaired)_/ },

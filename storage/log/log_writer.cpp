@@ -172,6 +172,8 @@ void log_writer_state::finish_erasure(std::int64_t to_ms) {
   if (!emptied)
     return emptied.error().what == fault::full ? fail_on(watch_.use_reserve())
                                                : fail(emptied.error());
+  auto& blocked = options_.health->blocked_checkpoints;
+  blocked = *emptied ? 0 : blocked + 1;
   if (*emptied)
     options_.health->erased_to_ms = to_ms;
 }

@@ -6,11 +6,11 @@
 #include "cluster/host_port.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/peers/member_list.hpp"
 #include "storage/store_health.hpp"
 #include "storage/users/removal_step.hpp"
 #include "storage/users/user_scan.hpp"
 
-#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -25,7 +25,7 @@ struct erasure_options {
   /// A read-only connection that nothing else uses.
   std::shared_ptr<storage::scanned_store> store;
   metrics_ptr counters;
-  std::shared_ptr<const storage::store_health> health;
+  std::shared_ptr<storage::store_health> health;
   actors::online_users online;
   node_id own_id = 1;
   /// Null on a single node.
@@ -33,13 +33,10 @@ struct erasure_options {
   actors::user_history_ptr user_events;
   /// It can be null.
   std::shared_ptr<actors::admin_actions> actions;
-  /// The number of unfinished jobs in the cluster. Any thread may read it.
-  std::shared_ptr<std::atomic<std::size_t>> running
-    = std::make_shared<std::atomic<std::size_t>>();
-  /// The same for the jobs of groups.
-  std::shared_ptr<std::atomic<std::size_t>> running_groups
-    = std::make_shared<std::atomic<std::size_t>>();
 };
+
+/// True if such a member has a data directory in the cluster.
+bool holds_data(member_state x);
 
 /// Returns the nodes that have a data directory in the cluster, and so must
 /// confirm an erasure. `cluster` is null on a single node.

@@ -1,5 +1,6 @@
 #include "apps/node/users/group_eraser.hpp"
 
+#include "actors/basics/steady_ms.hpp"
 #include "actors/node_api/files/hold_writes.hpp"
 #include "apps/node/users/saved_state.hpp"
 #include "apps/node/wiring/node_core.hpp"
@@ -77,7 +78,7 @@ group_eraser::outcome group_eraser::refresh() {
   for (const auto& x : jobs_)
     if (x.is_hiding())
       hiding_.insert(x.name);
-  *options_.running_groups = jobs_.size();
+  options_.health->group_erasures = jobs_.size();
   refresh_at_ = context_.now() + group_job_interval
                 + (std::ssize(jobs_) * interval_per_group_job);
   co_return result<void>{};
@@ -271,6 +272,7 @@ group_eraser::outcome group_eraser::confirm_and_end() {
 
 actors::waiting<void> group_eraser::pause_after_failure(std::string_view why) {
   context_.note_error(std::string{why});
+  options_.health->erasure_failed_at_ms = actors::steady_ms();
   if (context_.now() >= warn_at_) {
     warn_at_ = context_.now() + std::chrono::minutes{1};
     spdlog::warn("[group-erasure-delayed] a step of the erasure of groups has "

@@ -1,6 +1,7 @@
 #include "apps/node/users/user_eraser.hpp"
 
 #include "actors/basics/recording/upload_history.hpp"
+#include "actors/basics/steady_ms.hpp"
 #include "actors/node_api/files/erased_files.hpp"
 #include "actors/node_api/files/hold_writes.hpp"
 #include "apps/node/wiring/node_core.hpp"
@@ -81,7 +82,7 @@ actors::waiting<void> user_eraser::refresh() {
   }
   applied_sum_ = applied;
   jobs_ = erasure_jobs_in(*values);
-  *options_.running = jobs_.size();
+  options_.health->user_erasures = jobs_.size();
   context_.set_backlog(jobs_.size());
   if (jobs_.empty())
     context_.note_success();
@@ -226,6 +227,7 @@ user_eraser::stepped user_eraser::write_one(const erasure_job& job,
 
 void user_eraser::warn(const erasure_job& job, std::string_view why) {
   context_.note_error(std::string{why});
+  options_.health->erasure_failed_at_ms = actors::steady_ms();
   if (context_.now() < warn_at_)
     return;
   warn_at_ = context_.now() + std::chrono::minutes{1};

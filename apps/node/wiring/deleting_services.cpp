@@ -40,7 +40,7 @@ node_core::add_erasure(actors::service_host& to,
   const erasure_options options{config_,
                                 *store,
                                 stats_,
-                                replicas_->shared_health(),
+                                replicas_->shared_health_to_update(),
                                 online_,
                                 replicas_->node(),
                                 peers_ ? replicas_->host() : nullptr,
@@ -51,12 +51,13 @@ node_core::add_erasure(actors::service_host& to,
     "jindou_user_erasures_running",
     "Number of jobs of /user/erase that are not done yet. All nodes of a "
     "cluster report the same jobs.",
-    "", [n = options.running] { return static_cast<double>(*n); });
+    "", [x = options.health] { return static_cast<double>(x->user_erasures); });
   stats_->gauge(
     "jindou_group_erasures_running",
     "Number of jobs of /channel/erase that are not done yet. All nodes of a "
     "cluster report the same jobs.",
-    "", [n = options.running_groups] { return static_cast<double>(*n); });
+    "",
+    [x = options.health] { return static_cast<double>(x->group_erasures); });
   return {};
 }
 

@@ -111,6 +111,21 @@ tests:
             exp_annotations:
               summary: "n1: retention is waiting for a member, webhook or clock"
 
+  - name: an erasure that a reader blocks
+    interval: 15s
+    input_series:
+      - series: jindou_erasure_blocked{instance="n1", cause="reader"}
+        values: 1x10
+      - series: jindou_erasure_blocked{instance="n1", cause="disk_full"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: JindouErasureBlocked
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, cause: reader}
+            exp_annotations:
+              summary: "n1: an erasure cannot finish. The cause is reader"
+
   - name: a disk that fills, and a failed backup command
     interval: 15s
     input_series:

@@ -44,6 +44,8 @@ tests:
         values: 1x20
       - series: jindou_store_free_threshold_bytes{instance="n1"}
         values: 2x20
+      - series: jindou_erasure_blocked{instance="n1", cause="reader"}
+        values: 1x20
       - series: jindou_retention_held_groups{instance="n1"}
         values: 1x20
       - series: jindou_files_missing{instance="n1"}
@@ -123,6 +125,7 @@ tests:
           - {labels: '{alertname="JindouBackupCommandFailed"}', value: 1}
           - {labels: '{alertname="JindouDiskFilling"}', value: 1}
           - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
+          - {labels: '{alertname="JindouErasureBlocked"}', value: 1}
           - {labels: '{alertname="JindouFilesFull"}', value: 1}
           - {labels: '{alertname="JindouFilesMissing"}', value: 1}
           - {labels: '{alertname="JindouFilesLost"}', value: 1}

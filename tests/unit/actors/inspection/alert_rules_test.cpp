@@ -2,6 +2,7 @@
 #include "actors/inspection/alerts/alert_rules.hpp"
 #include "actors/inspection/alerts/busy_shares.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
+#include "actors/inspection/alerts/erasure_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/push_alerts.hpp"
@@ -234,6 +235,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(differing_jwt_keys(with_jwt_keys(2)).at(0).rule);
   ours.emplace(filling_disk(0, 1, 1).at(0).rule);
   ours.emplace(failed_backup_command("failed").at(0).rule);
+  ours.emplace(erasure_alerts({.blocked_checkpoints = 3}).at(0).rule);
   ours.merge(rules_about_files());
   ours.merge(rules_about_services());
   std::erase_if(ours,
@@ -243,7 +245,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 39U);
+  EXPECT_EQ(ours.size(), 40U);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }
