@@ -22,7 +22,7 @@ export default [
   pinsPage('js_client/types.test.mjs', 'has the types of the calls that the node describes',
     'apps/js-client/src/openapi.ts', 'docs/reference/client-calls.md', 'actors/http/api/openapi.json'),
   { ...pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date', 'docs/reference/metrics.md'),
-    replace: [['|user_erasures)', '|(user|group)_erasures)'], ['|pins)', '|pins|streams)'],
+    replace: [['|user_erasures)', '|(user|group)_erasures|erasure)'], ['|pins)', '|pins|streams)'],
       ['mentions and pins', 'mentions, pins and stops']].map((x) => [...x, 'scripts/metrics-reference.mjs']) },
   { file: 'clients/element_frame.test.mjs',
     test: 'the first load is below 120 kB, and Markdown and emojis load when they are needed',

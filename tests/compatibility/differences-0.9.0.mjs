@@ -1,0 +1,19 @@
+// The tests of release 0.9.0 that fail with this build. tests/README.md describes the fields.
+const pinsPage = (file, test, ...copy) => ({ file, test, copy,
+  reason: 'The test pins a description of its release, which lacks the additions.' });
+
+export const everywhere = [{
+  // As entries of the list, many tests would each first wait a minute for the old format.
+  reason: 'The tests pin the store format of their release.',
+  replace: [['const newestFormat = 14;', 'const newestFormat = 15;', 'tests/e2e/storage/golden_data.test.mjs']] }];
+
+export default [
+  pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
+    'actors/http/api/openapi.json'),
+  pinsPage('js_client/types.test.mjs', 'has the types of the calls that the node describes',
+    'sdk/client/src/openapi.ts', 'docs/reference/client-calls.md', 'actors/http/api/openapi.json'),
+  pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
+    'docs/reference/shell-commands.md'),
+  pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date',
+    'docs/reference/metrics.md', 'scripts/docs/metrics-reference.mjs'),
+];
