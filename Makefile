@@ -3,7 +3,7 @@
 .PHONY: build run test test-all check format lint cluster docs bench deb clean help sanitize tsan vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
-  frameworks-test expo-test hosts-test archive archive-test libraries release release-check pauses-test
+  frameworks-test expo-test hosts-test archive archive-test libraries release release-check pauses-test customer-test
 
 ##@ Every day
 
@@ -86,6 +86,8 @@ cluster-campaign: ## Run the long cluster tests. scripts/checks/cluster-campaign
 model-campaign: ## Compare three failing nodes with a model. SEEDS=10 ROUNDS=12
 	@scripts/checks/model-campaign.sh
 
+customer-test: ## Export and erase a customer with the recipes of the manual. SIZE=10000
+	@scripts/checks/customer-test.sh
 pauses-test: ## Run the end-to-end tests while the threads of the nodes pause. RUNS=3 ARGS=FILE
 	@scripts/checks/pauses-test.sh $(ARGS)
 

@@ -14,7 +14,7 @@ import { all, nodeProgram as program, python, pythonEnv, repository } from '../s
 import { packedLibraries } from '../support/packed_libraries.mjs';
 
 const block = (text) => codeBlock('docs/back-end/tickets.md', text);
-const functions = ['save_ticket', 'return_ticket', 'tabs_of', 'add_note', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
+const functions = ['save_ticket', 'return_ticket', 'tabs_of', 'add_note', 'for_each', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
 const flags = [...block('bin/jindou-node').match(/--client-api\S+/g), '--cluster.groups=2'];
 
 const run = async (file, args, options) => (await promisify(execFile)(file, args, { maxBuffer: Infinity, ...options })
@@ -109,20 +109,25 @@ it('exports and erases one customer', async (t) => {
   const quote = await chat.send({ group: 'acme:t-1001', payload });
   // These need more than one page of the export.
   await Promise.all(Array.from({ length: 120 }, () => chat.send({ sender: 'acme:mara', to: 'acme:omar', text: 'x'.repeat(20_000) })));
+  await chat.users.set('acme.rita', { name: 'Rita' });
+  const headers = { authorization: `Bearer ${await chat.token('acme.rita')}` };
+  const statusOfRita = async () => (await fetch(`${node.publicUrl}/client/conversation/page`, { method: 'POST', headers, body: '{}' })).status;
+  assert.equal(await statusOfRita(), 200);
 
   const folder = temporaryFolder(t);
   await printedBy(`export_customer(chat, "acme", "${folder}")`);
+  assert.equal(await statusOfRita(), 401);
   const read = (...path) => readFileSync(join(folder, ...path), 'utf8');
-  const [[group, message, ...lines], notes] = ['chats', 'notes']
+  const [[group, message, ...lines], notes, users] = ['chats', 'notes', 'users']
     .map((part) => read(part, 'lines.jsonl').trim().split('\n').map((x) => JSON.parse(x)));
-  assert.deepEqual([notes[0].notes_of, notes.filter((x) => x.payload).map((x) => x.type), read('notes', internal)],
-    ['acme:t-1001', ['group_message', 'group_message', 'message'], '50 euros']);
-  assert.deepEqual(lines.filter((x) => JSON.stringify(x).includes(notesGroup)), []);
+  assert.deepEqual([notes[0].notes_of, notes.filter((x) => x.payload).length, read('notes', internal)], ['acme:t-1001', 2, '50 euros']);
+  assert.doesNotMatch(read('chats', 'lines.jsonl'), /notes/);
   assert.deepEqual([group.members, group.observers, group.labels, group.frozen, JSON.parse(atob(message.payload)).name],
-    [['acme.rita', 'acme:omar'], ['acme:mara'], ['agent:acme:omar', 'closed'], true, 'quote.txt']);
+    [['acme.rita', 'acme:omar'], ['acme:mara'], ['agent:acme:omar', 'closed'], 1, 'quote.txt']);
   assert.deepEqual([group.type, message.type, read('chats', quote)], ['group', 'group_message', '80 euros']);
-  const count = (type) => lines.filter((x) => x.type === type).length;
-  assert.deepEqual([count('end'), count('message'), count('more') > 0], [3, 240, true]);
+  const count = (some, type) => some.filter((x) => x.type === type).length;
+  assert.deepEqual([count(lines, 'profile'), count(lines, 'message'), lines.length], [1, 240, 241]);
+  assert.deepEqual([count(users, 'end'), count(users, 'more') > 0], [3, true]);
 
   await printedBy('erase_customer(chat, "acme")');
   assert.deepEqual([await all(chat.groups.list('')), await all(chat.users.list(''))], [['acme2:t-1'], ['acme2:bob']]);
