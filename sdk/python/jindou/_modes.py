@@ -10,6 +10,7 @@ import concurrent.futures
 import contextlib
 import functools
 import os
+import socket
 import ssl
 import time
 from collections import defaultdict
@@ -28,6 +29,13 @@ def _client_options() -> dict[str, Any]:
     # A proxy from the environment would get the manager token. The lanes limit the connections.
     return {"trust_env": False, "verify": ssl.create_default_context(),
             "limits": httpx.Limits(max_connections=None, max_keepalive_connections=None)}
+
+
+def _turn_off_nagle(response: httpx.Response) -> None:
+    """With httpx 0.23, each later request of a connection would wait 40 ms to send its body."""
+    if stream := response.extensions.get("network_stream"):
+        with contextlib.suppress(OSError):
+            stream.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
 
 
 class Sync:
@@ -58,6 +66,7 @@ class Sync:
         request.extensions = {"timeout": httpx.Timeout(silence).as_dict()}
         response = client.send(request, stream=True)
         try:
+            _turn_off_nagle(response)
             parts = []
             # The timeout of httpx applies to each read, and not to their sum.
             for part in response.iter_raw():

@@ -1,9 +1,11 @@
 """Tests what only the Python library has. runtimes.test.mjs runs this with a node."""
 import asyncio
 import base64
+import gc
 import hmac
 import os
 import pickle
+import socket
 import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -55,6 +57,16 @@ class PythonOnly(unittest.TestCase):
         chat.groups.set("iterators", members=team, admins=team, notes=(x for x in ""))
         group = chat.groups.get("iterators")
         self.assertEqual([group.admins, group.notes], [["c", "d"], []])
+
+    def test_a_body_does_not_wait_for_the_acknowledgement_of_its_head(self):
+        def sockets():
+            return {x for x in gc.get_objects() if type(x) is socket.socket and x.fileno() >= 0}
+
+        before = sockets()
+        with Jindou(URL, **OPTIONS) as own:
+            own.users.get("a")
+            [new] = sockets() - before
+            self.assertTrue(new.getsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY))
 
     def test_a_huge_number_or_a_deep_list_leaves_the_rest_of_a_payload(self):
         digits = "9" * 5000
