@@ -121,7 +121,7 @@ test('a restore creates no secret that its backup lacks', async (t) => {
   const node = await start(t, ['--node.public-url=', '--node.data-dir=plain', `--backup.dir=${backups}`]);
   await node.says(/\[backup-done\]/);
   await node.stop();
-  assert.equal(command('--restore-from', join(backups, readdirSync(backups)[0])).status, 0);
+  assert.equal(command('--restore-from', join(backups, readdirSync(backups).find((x) => x.endsWith('Z')))).status, 0);
   for (const folder of ['plain', 'data'])
     assert.deepEqual(readdirSync(folder).filter((x) => /jwt|push|backups/.test(x)), []);
 });

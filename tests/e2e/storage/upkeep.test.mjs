@@ -30,7 +30,7 @@ async function series(node, ...names) {
       `--monitor.addr=${node.monitor}`, '--backup-to', `${dir}.made`)).code, 0);
   for (const name of names)
     cpSync(`${dir}.made`, join(dir, name), { recursive: true });
-  return { dir, list: () => readdirSync(dir).sort(),
+  return { dir, list: () => readdirSync(dir).filter((x) => !x.startsWith('log-node-')).sort(),
     options: [`--backup.dir=${dir}`, '--backup.keep=2',
       `--backup.time=${(new Date().getHours() + 12) % 24}:00`] };
 }
