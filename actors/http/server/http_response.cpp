@@ -1,7 +1,10 @@
 // How an `http_connection` writes, counts and logs its responses.
 
 #include "actors/basics/log.hpp"
+#include "actors/basics/steady_ms.hpp"
 #include "actors/http/server/http_connection.hpp"
+#include "actors/http/server/send_buffer.hpp"
+#include "actors/http/server/transfers/transfer_rules.hpp"
 #include "messages/basics/origins.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/metrics/counter.hpp"
@@ -11,7 +14,10 @@
 #include <boost/asio/write.hpp>
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
 #include <array>
+#include <chrono>
+#include <functional>
 
 namespace jindou::actors::http {
 
@@ -19,6 +25,25 @@ namespace asio = boost::asio;
 namespace wire_http = boost::beast::http;
 
 namespace {
+
+/// A response stays in memory while it is written. This is enough for 2 MB at
+/// 32 kbit/s.
+constexpr std::chrono::milliseconds response_time_max
+  = std::chrono::minutes{10};
+
+constexpr std::chrono::milliseconds pace_check_interval{1'000};
+
+/// Returns a check that the client keeps reading. It counts what leaves the
+/// send buffer, because the kernel takes new bytes only after much has left.
+std::function<bool()> pace_of_reader(asio::ip::tcp::socket& socket,
+                                     std::chrono::milliseconds patience) {
+  const auto began = steady_ms();
+  return [&socket, began, pace = transfer_pace{patience, 0, began}]() mutable {
+    const auto now = steady_ms();
+    return pace.allows(-undelivered_bytes(socket), now)
+           && now - began < response_time_max.count();
+  };
+}
 
 /// What allows pages of other origins to call.
 constexpr std::string_view cors_lines
@@ -125,8 +150,16 @@ waiting<bool> http_connection::write(http_answer answer, bool keep_alive) {
   auto head = head_of(answer, keep_alive, answer.body.size());
   if (parser_->get().method() == wire_http::verb::head)
     answer.body.clear();
-  watch(shared_.options.times.write);
+  const auto patience = shared_.options.times.write;
+  const auto is_large = std::ssize(answer.body) > transfer_pace::step_bytes;
+  if (is_large)
+    keeps_pace_ = pace_of_reader(socket_, patience);
+  watch(is_large ? std::min(patience, pace_check_interval) : patience);
   auto ec = co_await write_all(head, answer.body);
+  if (is_large) {
+    keeps_pace_ = nullptr;
+    watch(patience);
+  }
   if (!ec && !keep_alive)
     co_await linger();
   co_return !ec && keep_alive;

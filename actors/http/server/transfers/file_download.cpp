@@ -1,5 +1,6 @@
 // How a `file_transfer` sends a file.
 
+#include "actors/http/server/send_buffer.hpp"
 #include "actors/http/server/transfers/file_transfer.hpp"
 
 #include <boost/asio/post.hpp>
@@ -7,9 +8,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <linux/sockios.h>
 #include <memory>
-#include <sys/ioctl.h>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -129,9 +128,8 @@ waiting<bool> file_transfer::fail_download(std::error_code why,
 /// Estimates what the client has received. Finished writes alone would not show
 /// a slow client's progress, because the socket can buffer megabytes.
 std::int64_t file_transfer::delivered_bytes() const {
-  int queued = 0;
-  ::ioctl(connection_.socket_.native_handle(), SIOCOUTQ, &queued);
-  return static_cast<std::int64_t>(moved_) - queued;
+  return static_cast<std::int64_t>(moved_)
+         - undelivered_bytes(connection_.socket_);
 }
 
 } // namespace jindou::actors::http
