@@ -69,6 +69,11 @@ files:
   # if options.files.delete-url names it too.
   existingSecret: ""
 
+backup:
+  # Name of a Secret with the keys backup.key, access-key-id and secret-access-key,
+  # for the off-site copy. Name its bucket in options.backup.url.
+  existingSecret: ""
+
 push:
   # Name of a Secret with the key files for push notifications. The nodes see them
   # in /etc/jindou/push. Name them in options.push, such as web-key-file.

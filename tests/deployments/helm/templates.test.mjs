@@ -173,8 +173,20 @@ test('all pods get the push keys of one Secret, which other users cannot read', 
   assert.equal(container.volumeMounts.find((x) => x.name === 'push').mountPath, '/etc/jindou/push');
 });
 
+test('all pods get the keys of the off-site copy from one Secret', async () => {
+  const { set, container } = await render({ ...existing, backup: { existingSecret: 'off-site' },
+    files: { existingSecret: 'pictures' } });
+  const variable = (name) => container.env.find((x) => x.name === name);
+  assert.deepEqual(set.spec.template.spec.volumes.find((x) => x.name === 'backup-key').secret,
+    { secretName: 'off-site', defaultMode: 0o440, items: [{ key: 'backup.key', path: 'backup.key' }] });
+  assert.equal(variable('JINDOU_BACKUP_KEY_FILE').value,
+    `${container.volumeMounts.find((x) => x.name === 'backup-key').mountPath}/backup.key`);
+  assert.deepEqual(['BACKUP', 'FILES'].map((x) => variable(`JINDOU_${x}_SECRET_ACCESS_KEY`).valueFrom.secretKeyRef),
+    ['off-site', 'pictures'].map((name) => ({ name, key: 'secret-access-key' })));
+});
+
 test('the values of an older chart still work, and a bucket key has one source', async () => {
-  const older = { publicUrl: null, clientApi: null, jwt: null, files: null, push: null, moderation: null };
+  const older = { publicUrl: null, clientApi: null, jwt: null, files: null, backup: null, push: null, moderation: null };
   assert.deepEqual((await render({ ...existing, ...older })).all, (await render(existing)).all);
   await assert.rejects(render({ files: { existingSecret: 'x' }, options: { 'files.access-key-id': 'y' } }),
     /sets JINDOU_FILES_ACCESS_KEY_ID itself/);

@@ -105,6 +105,9 @@ JINDOU_CLIENT_API_TLS_ON: "true"
 {{- if .Values.backupVolume.enabled }}
 JINDOU_BACKUP_DIR: /var/backups/jindou
 {{- end }}
+{{- if (.Values.backup).existingSecret }}
+JINDOU_BACKUP_KEY_FILE: /etc/jindou/backup/backup.key
+{{- end }}
 {{- end -}}
 
 {{/* The variables that the scripts in files/ read, apart from POD_NAME. */}}
@@ -117,12 +120,14 @@ READY_PODS_NAME: {{ printf "%s-ready.%s." (include "jindou.name" .) (include "ji
 KUBERNETES_NAME: {{ printf "kubernetes.default.svc.%s." .Values.clusterDomain | quote }}
 {{- end -}}
 
-{{/* The variables that come from files.existingSecret, with their keys there. */}}
+{{/* The access keys of buckets, each with its Secret and its key there. */}}
 {{- define "jindou.bucketKeys" -}}
-{{- if (.Values.files).existingSecret -}}
-JINDOU_FILES_ACCESS_KEY_ID: access-key-id
-JINDOU_FILES_SECRET_ACCESS_KEY: secret-access-key
-{{- end -}}
+{{- range $section := list "files" "backup" }}
+{{- with (index $.Values $section | default dict).existingSecret }}
+JINDOU_{{ upper $section }}_ACCESS_KEY_ID: {name: {{ quote . }}, key: access-key-id}
+JINDOU_{{ upper $section }}_SECRET_ACCESS_KEY: {name: {{ quote . }}, key: secret-access-key}
+{{- end }}
+{{- end }}
 {{- end -}}
 
 {{/* The list `env` of the container. Each name occurs once. */}}
@@ -152,10 +157,10 @@ JINDOU_FILES_SECRET_ACCESS_KEY: secret-access-key
   {{- /* Kubernetes would expand $(NAME), and it turns $$ into $. */}}
   value: {{ replace "$" "$$" $value | quote }}
 {{- end }}
-{{- range $name, $key := $bucketKeys }}
+{{- range $name, $source := $bucketKeys }}
 - name: {{ $name }}
   valueFrom:
-    secretKeyRef: {name: {{ quote $.Values.files.existingSecret }}, key: {{ $key }}}
+    secretKeyRef: {{ toJson $source }}
 {{- end }}
 {{- with .Values.extraEnv }}
 {{ toYaml . }}

@@ -150,6 +150,9 @@ spec:
             {{- if (.Values.jwt).existingSecret }}
             - {name: jwt, mountPath: /etc/jindou/jwt, readOnly: true}
             {{- end }}
+            {{- if (.Values.backup).existingSecret }}
+            - {name: backup-key, mountPath: /etc/jindou/backup, readOnly: true}
+            {{- end }}
             {{- if (.Values.push).existingSecret }}
             - {name: push, mountPath: /etc/jindou/push, readOnly: true}
             {{- end }}
@@ -171,6 +174,9 @@ spec:
         {{- end }}
         {{- with (.Values.jwt).existingSecret }}
         {{- include "jindou.secretVolume" (list "jwt" . "jwt.secret") | nindent 8 }}
+        {{- end }}
+        {{- with (.Values.backup).existingSecret }}
+        {{- include "jindou.secretVolume" (list "backup-key" . "backup.key") | nindent 8 }}
         {{- end }}
         {{- with (.Values.push).existingSecret }}
         - {name: push, secret: {secretName: {{ quote . }}, defaultMode: 288}}
