@@ -37,7 +37,7 @@ back_up() {
     --monitor.addr="127.0.0.1:$monitor" --backup-to "$work/backups/$1"
 }
 
-# The command of docs/operate/backup-and-restore.md.
+# The command of configs/deploy/copy-backup.sh.
 copy_off_site() (
   cd "$work/backups/$1"
   last=$(restic snapshots --json | grep -o '"short_id":"[0-9a-f]*' |

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { engine, loginLinks, newMachine, pathOf, publicSite, readProject, service, shell,
   signTokens } from './docker.mjs';
@@ -119,53 +120,49 @@ test('a local backup brings back the photos after the loss of the data', async (
   await site.showsOldAndNewPhotos(t, await signTokens(), photos);
 });
 
-test('restic gets each backup', async () => {
+test('a set-up of release 0.9.0 still copies each backup with restic', async () => {
   provider = await startProvider();
+  const options = readFileSync(pathOf('.env'));
   // Without a backup, the node makes one at its start.
   await shell('docker compose down; docker volume rm -f jindou-deploy_backups');
-  await shell('(umask 077; echo only for root >local/notes.txt)');
-  const [configure, list] = steps('Copy the backups to another machine');
+  await setVariable(`RESTIC_REPOSITORY=s3:${providerUrl}/restic
+AWS_ACCESS_KEY_ID=your-key-id
+AWS_SECRET_ACCESS_KEY=your-secret-key
+RESTIC_PASSWORD=password`);
+  await service('jindou').until(() => service('jindou').output.includes('[backup-command-done]'), 'restic');
+  assert.match(await service('jindou').must('restic', 'snapshots'), /^1 snapshots/m);
+  writeFileSync(pathOf('.env'), options);
+});
+
+test('a restore undoes the erasure of a user', async (t) => {
+  await sleep(1_000); // The moment has whole seconds.
+  const moment = new Date().toISOString().slice(0, 19).replace('T', ' ');
+  await shell(`curl -fsS http://127.0.0.1:5001/user/erase -d '{"uid":"alice"}' -H 'token: ${await secret('manager.token')}'`);
+  const output = await shell(steps('Undo a mistake')[0].replace('2027-03-01 14:02', moment));
+  assert.match(output, /erased user alice/);
+  site = await publicSite();
+  await site.showsOldAndNewPhotos(t, await loginLinks(), photos);
+});
+
+test('the node keeps an off-site copy', async () => {
+  await service('jindou').must('sh', '-c', 'rm -r /var/lib/jindou/replaced.*');
+  await provider.must('sh', '-c', 'echo s3.bucket.create -name chat-backups | weed shell -master=127.0.0.1:9333');
+  const [configure, show] = steps('Keep an off-site copy');
   await shell(configure.replace('https://s3.example.com', providerUrl));
-  await service('jindou').until(() => service('jindou').output.includes('[backup-command-done]'), 'restic');
-  assert.match(await shell(list), /^1 snapshots/m);
+  await service('jindou').until(() => service('jindou').output.includes('[offsite-ready]'), 'the first upload');
+  assert.match(await shell(show), /off-?site/i);
 });
 
-test('a restore with a wrong password, an unknown snapshot or a damaged one changes nothing', async () => {
-  const options = readFileSync(pathOf('.env'));
-  const [, restore] = steps('Restore a snapshot');
-  const state = async () => [service('jindou').pid, await service('jindou').must('ls', '-i', '/var/lib/jindou/store.db'),
-    await shell('cat local/words.txt')];
-  await shell('echo newer >>local/words.txt');
-  const earlier = await state();
-  // A terminal, unlike a script, continues after an error.
-  const fails = (block, cause) => assert.rejects(shell(`set +e\n${block}`), cause);
-
-  await shell('echo RESTIC_PASSWORD=wrong >>.env');
-  await fails(restore, /wrong password/);
-  writeFileSync(pathOf('.env'), options);
-  await fails(restore.replace('=latest', '=00000000'), /no matching ID/);
-  const damaged = await service('jindou').must('sh', '-ec', `cp -r /var/backups/jindou/node-1-*Z /tmp/damaged
-    cd /tmp/damaged; truncate -s 8192 store.db; restic backup --quiet --json . | tail -n 1`);
-  const id = JSON.parse(damaged).snapshot_id;
-  await fails(restore.replace('=latest', `=${id}`), /store\.db/);
-  await service('jindou').must('restic', 'forget', id);
-  assert.deepEqual(await state(), earlier);
-
-  await shell(restore);
-  assert.equal(await shell('cat local/words.txt'), 'swindle');
-  await service('jindou').must('sh', '-c', 'ls /var/lib/jindou/replaced.*/store.db');
-  await service('jindou').until(() => service('jindou').output.includes('[backup-command-done]'), 'restic');
-});
-
-test('after the loss of the machine, an empty one with a built image has the photos and the list of words', async (t) => {
+test('after the loss of the machine, an empty one with a built image has the photos', async (t) => {
   const secrets = () => Promise.all(['jwt.secret', 'manager.token', 'web-push.key'].map(secret));
-  const [oldSecrets, options] = [await secrets(), readFileSync(pathOf('.env'))];
+  const oldSecrets = await secrets();
+  const kept = ['.env', 'backup.key', 'local/words.txt'].map((x) => [x, readFileSync(pathOf(x))]);
   await newMachine('deploy');
-  writeFileSync(pathOf('.env'), options);
-  for (const block of [steps('Use a built image')[1], ...steps('Restore a snapshot')])
+  for (const [name, content] of kept)
+    writeFileSync(pathOf(name), content);
+  for (const block of [steps('Use a built image')[1], ...steps('Restore on a new machine')])
     await shell(block);
   assert.deepEqual(await secrets(), oldSecrets);
-  assert.equal(await shell('cat local/words.txt'), 'swindle');
   site = await publicSite();
   await site.showsOldAndNewPhotos(t, await loginLinks(), photos);
 });

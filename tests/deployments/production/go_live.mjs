@@ -15,7 +15,7 @@ import { Site } from './site.mjs';
 
 const [threeLines, printLinks] = blocksOf('production', 'Go live');
 const [unpack, startNode, startCaddy] = threeLines.split('\n');
-const restore = blocksOf('backup-and-restore', 'Without the package')[0].trim().split('\n').at(-1);
+const [startWithCopy, restore] = blocksOf('backup-and-restore', 'Without the package').map((x) => x.trim().split('\n'));
 const ca = '.local/share/caddy/pki/authorities/local/root.crt';
 const nobody = 65534;
 
@@ -94,17 +94,22 @@ async function chatAndRestore(t, site, { flags = '', lowPorts = false } = {}) {
   assert.doesNotMatch(node.output, /eyJ|\[proxy-/);
   await Promise.all(tabs.map((x) => x.page.close()));
 
-  // Without a backup, the node makes the daily one at its start.
+  // `make backup-test` uses a bucket. Here, the off-site copy is a folder that outlasts the server.
   await node.stop();
-  first.run('rm -r data/backups');
-  node = await start(first);
-  await node.says('[backup-done]');
+  const offSite = mkdtempSync(join(folder, 'off-site-'));
+  execFileSync('chown', [`${nobody}`, offSite]);
+  const [makeKey, , setOptions, startAgain] = startWithCopy;
+  const ownLine = (line) => line.replace('https://s3.example.org/chat-backups', offSite)
+    .replace('$options', /"(.*)"/.exec(setOptions)[1]).concat(` ${flags}`);
+  first.run(makeKey);
+  node = first.start(t, ownLine(startAgain), lowPorts);
+  await node.says('[offsite-ready]');
   await node.stop();
   const second = new Server();
-  second.run(`cp -r '${first.home}'/data/backups/node-1-*Z copy`);
+  second.run(`cp '${first.home}/backup.key' .`);
   rmSync(first.home, { recursive: true });
 
-  second.run(`newest=copy; ${restore} ${flags}`);
+  second.run(ownLine(restore[0]));
   await start(second);
   assert.deepEqual(secretsOf(second), secrets);
   await site.showsOldAndNewPhotos(t, [linksIn(second.run(printLinks))[0], tokensFor(secrets[0])[1]], photos);

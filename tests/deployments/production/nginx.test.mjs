@@ -75,19 +75,15 @@ test('certbot can renew the certificate', async () => {
 });
 
 test('after the loss of the machine, an empty one shows the photo', async (t) => {
-  const offSite = (heading) => blocksOf('backup-and-restore', heading);
-  const [prepare, create] = offSite('Prepare the bucket');
-  // `make backup-test` uses a bucket. Here, the repository is a folder that outlasts the machine.
-  await machine.shell(prepare, `printf '%s\\n' '#!/bin/sh' \\
-      'RESTIC_PASSWORD=a exec restic --no-cache -r /mnt/repository "$@"' >/etc/jindou/restic`,
-  create, 'chown -R jindou: /mnt/repository',
-  // Without a backup, the node makes one at its start.
-  'systemctl stop jindou-node; rm -rf /var/backups/jindou/*',
-  `printf '[backup]\\ncommand = "/etc/jindou/copy-backup"\\n' >>/etc/jindou/node.conf`,
-  ...offSite('Copy each backup'));
+  // `make backup-test` uses a bucket. Here, the off-site copy is a folder that outlasts the machine.
+  const offSite = (heading, language) => blocksOf('backup-and-restore', heading, current, language)
+    .map((x) => x.replace('https://s3.example.org', '/mnt'));
+  const [makeKey, restart] = offSite('Off-site backups');
+  await machine.shell(makeKey, 'cp /etc/jindou/backup.key .; install -d -o jindou /mnt/chat-backups');
+  await machine.edit('/etc/jindou/node.conf', (x) => withOptions(x, offSite('Off-site backups', 'ini')[0]));
+  await machine.shell(restart);
   await machine.until(async () =>
-    (await machine.must('cat', '/var/log/jindou-node.log')).includes('[backup-command-done]'), 'restic');
-  await machine.shell(...offSite('Check the copies'));
+    (await machine.must('cat', '/var/log/jindou-node.log')).includes('[offsite-ready]'), 'the first upload');
 
   await machine.remove();
   machine = await Machine.start('test-machine');

@@ -1,4 +1,4 @@
-// Follows "Off-site backups" in docs/operate/backup-and-restore.md on two machines.
+// Follows the off-site copy and the restores of docs/operate/backup-and-restore.md on two machines.
 // scripts/checks/backup-test.sh starts it. It replaces only the values that the page asks the reader to replace.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Ledger } from './ledger.mjs';
 import { Machine, until } from './machine.mjs';
@@ -14,12 +15,8 @@ import { proceduresOf } from './manual.mjs';
 
 const work = process.argv[2];
 const ledger = new Ledger();
-const ownValues = {
-  'https://s3.example.org': 'http://127.0.0.1:8333',
-  'https://chat.example.org': 'http://127.0.0.1:8100',
-};
 const procedures = new Map(
-  proceduresOf('operate/backup-and-restore', ['sh', 'ini', 'bash'], 'make backup-test follows it')
+  proceduresOf('operate/backup-and-restore', ['sh', 'ini'], 'make backup-test follows it')
     .map((x) => [x.name.split(': ')[1], x.blocks]));
 let machine;
 let bucket;
@@ -34,22 +31,34 @@ createServer(async (request, response) => {
 }).listen(8100, '127.0.0.1');
 
 const alerted = (pattern) => until(`${pattern}`, async () => alerts.some((x) => pattern.test(x)));
-const copies = async () => (await machine.run('journalctl --sync; journalctl -u jindou-node'))
-  .split('[backup-command-done]').length - 1;
+const metric = async (name) => Number(
+  new RegExp(`^${name} (\\S+)$`, 'm').exec(await machine.run('curl -fsS 127.0.0.1:5300/metrics'))[1]);
 
-/** Carries out a section of the page. Its `bash` block is the script with the keys. */
-async function follow(heading) {
+/** Waits until the off-site copy has all that the node has acknowledged. */
+async function safeOffSite() {
+  const began = Date.now();
+  await until('the off-site copy', async () => {
+    const waited = (Date.now() - began) / 1000;
+    const lag = await metric('jindou_offsite_lag_seconds');
+    return lag >= 0 && lag < waited - 1 && await metric('jindou_offsite_files_waiting') === 0;
+  });
+  console.log(`   safe after ${((Date.now() - began) / 1000).toFixed()} s`);
+}
+
+/** Carries out a section of the page, and returns its output. */
+async function follow(heading, moment = '') {
+  let output = '';
   for (const block of procedures.get(heading)) {
-    const text = block.text.replace(/https:\/\/\w+\.example\.org/g, (x) => ownValues[x]);
+    const text = block.text.replace('https://s3.example.org', 'http://127.0.0.1:8333').replace('2027-03-01 14:02', moment);
     console.log(text.trimEnd().replace(/^/gm, '    '));
     if (block.language === 'ini')
       machine.configure(text);
-    else if (block.language === 'bash')
-      writeFileSync(`${machine.root}/etc/jindou/restic`, text);
     else
-      console.log(await machine.run(text));
+      output += await machine.run(text);
   }
+  console.log(output);
   procedures.delete(heading);
+  return output;
 }
 
 async function boot(name) {
@@ -61,14 +70,14 @@ async function boot(name) {
 
 async function startTheBucket() {
   writeFileSync(`${work}/s3.json`, JSON.stringify({ identities: [{
-    name: 'backups', actions: ['List', 'Read', 'Write'].map((x) => `${x}:jindou-backups`),
+    name: 'backups', actions: ['List', 'Read', 'Write'].map((x) => `${x}:chat-backups`),
     credentials: [{ accessKey: 'YOUR-ACCESS-KEY', secretKey: 'YOUR-SECRET-KEY' }] }] }));
   bucket = spawn('weed', ['server', `-dir=${work}/bucket`, '-ip=127.0.0.1', '-master.telemetry=false',
     '-master.volumeSizeLimitMB=64', '-volume.max=100', '-s3', `-s3.config=${work}/s3.json`],
   { cwd: work, stdio: 'ignore' });
   await until('SeaweedFS', async () => (await fetch('http://127.0.0.1:8333/status')).ok);
   execFileSync('weed', ['shell', '-master=127.0.0.1:9333'],
-    { input: 's3.bucket.create -name jindou-backups\n' });
+    { input: 's3.bucket.create -name chat-backups\n' });
 }
 
 async function uploadAPicture() {
@@ -94,27 +103,32 @@ async function copyTheFirstBackup() {
   await ledger.open((await machine.run('cat /var/lib/jindou/manager.token')).trim());
   await ledger.send(1000);
   await uploadAPicture();
-  await follow('Prepare the bucket');
-  await follow('Copy each backup');
+  machine.configure('[alerts]\nwebhook-url = "http://127.0.0.1:8100/hook"\nwebhook-format = "slack"');
+  await follow('Off-site backups');
   await alerted(/has started/);
-  await until('the first copy', async () => await copies() > 0);
-  await follow('Check the copies');
-  copyFileSync(`${work}/first/srv/new/jindou-etc.tar.gz`, `${work}/second/srv/new/jindou-etc.tar.gz`);
+  await until('the first upload', () => machine.run('journalctl -u jindou-node | grep -F "[offsite-ready]"'));
+  copyFileSync(`${work}/first/etc/jindou/backup.key`, `${work}/second/srv/new/backup.key`);
 }
 
 async function freezeTheBucket() {
-  machine.configure('[backup]\ninterval = 10s\ncommand-time-max = 30s');
   bucket.kill('SIGSTOP');
-  await machine.run('systemctl restart jindou-node');
-  await alerted(/ALERT JindouBackupCommandFailed.*did not end within 30 s/);
   await ledger.send(100);
+  await machine.run('systemctl restart jindou-node');
+  await ledger.send(100);
+  await until('a lag', async () => await metric('jindou_offsite_lag_seconds') > 20);
   bucket.kill('SIGCONT');
-  await alerted(/Ended: JindouBackupCommandFailed/);
-  // The next backup may have begun before the last message.
-  const before = await copies();
-  await until('a later copy', async () => await copies() >= before + 2);
-  assert.match(await machine.run('cat /var/backups/jindou/node-1-command.log'),
-    /^Files: +0 new, +\d+ changed, +1 unmodified/m, 'restic did not read the picture again');
+  await safeOffSite();
+  assert.match(await follow('Rehearse a restore'), /compared [1-9]\d* digests/);
+}
+
+async function undoAnErasure() {
+  await sleep(1_000); // The moment has whole seconds.
+  const moment = `${new Date().toISOString().slice(0, 19)}Z`;
+  await ledger.post('/channel/erase', { channel_id: 'g1', channel_type: 2 });
+  await safeOffSite();
+  assert.match(await follow('Undo a mistake', moment), /erased channel 2\/g1/);
+  await ledger.check();
+  await checkThePicture();
 }
 
 async function fillTheDisk() {
@@ -129,25 +143,15 @@ async function fillTheDisk() {
   await alerted(/Ended: JindouDiskFilling/);
 }
 
-/** A machine can be lost while restic removes old snapshots, which it does under an exclusive lock. */
-async function leaveTheBucketLocked() {
-  // This command takes the same lock, and then opens the pipe.
-  await machine.run(`systemctl stop jindou-node
-    /etc/jindou/restic unlock --remove-all
-    mkfifo /run/password
-    /etc/jindou/restic key passwd --new-password-file /run/password &
-    exec 3>/run/password
-    kill -KILL $!`);
-  await assert.rejects(machine.run('/etc/jindou/restic snapshots'), /locked exclusively/);
-}
-
 async function restoreOnAnEmptyMachine() {
+  await ledger.send(100);
+  await safeOffSite();
   await boot('second');
   await follow('Restore on an empty machine');
   await ledger.check();
   await checkThePicture();
   await ledger.send(100);
-  await until('a copy from the new machine', async () => await copies() > 0);
+  await safeOffSite();
 }
 
 async function cleanUp() {
@@ -160,7 +164,7 @@ for (const signal of ['SIGINT', 'SIGTERM'])
   process.on(signal, () => cleanUp().then(() => process.exit(1)));
 try {
   for (const event of [startTheBucket, copyTheFirstBackup, freezeTheBucket, fillTheDisk,
-    leaveTheBucketLocked, restoreOnAnEmptyMachine]) {
+    restoreOnAnEmptyMachine, undoAnErasure]) {
     console.log(`== ${event.name.replace(/[A-Z]/g, (c) => ` ${c.toLowerCase()}`)}`);
     await event();
   }
@@ -170,7 +174,7 @@ try {
   console.error(e);
   process.exitCode = 1;
   if (machine?.booted)
-    console.error(await machine.run('journalctl -u jindou-node -n 30; cat /var/backups/jindou/*.log || true'));
+    console.error(await machine.run('journalctl -u jindou-node -n 30'));
 } finally {
   await cleanUp();
 }

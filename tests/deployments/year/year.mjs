@@ -34,7 +34,6 @@ async function upgradeAndGoBack() {
   await ledger.send(100);
   machine.folder = '/srv/old';
   await follow('upgrading: Go back to the old release');
-  ledger.messages = backedUp;
   await run('rm -r /var/backups/jindou/before-upgrade /var/lib/jindou.upgraded');
 }
 
@@ -144,8 +143,9 @@ async function corruptAMessage() {
 
 async function loseTheDataDirectory() {
   await nextDay();
-  const backedUp = structuredClone(ledger.messages);
   await ledger.send(100);
+  const sent = Date.now();
+  await until('the backup log', async () => await metric('jindou_backup_log_lag_seconds') < (Date.now() - sent) / 1000 - 1);
   await run('find /var/lib/jindou -mindepth 1 -delete');
   await until('the end of the node', () => run('systemctl is-failed jindou-node'));
   await follow('troubleshooting: Recover a single node');
