@@ -17,13 +17,14 @@ services:
     # With this entry point, `docker compose run` can start any program.
     entrypoint: [env]
     command: [jindou-node]
-    # Your options of the node, and the variables of restic.
+    # Your options of the node, and the access key of the off-site copy.
     env_file:
       - {path: .env, required: false}
     # These win over `.env`. Those that name themselves take their value from there.
     environment:
       JINDOU_NODE_PUBLIC_URL: ${JINDOU_NODE_PUBLIC_URL:-${CHAT_HOST:+https://}${CHAT_HOST:-http://127.0.0.1:5002}}
       JINDOU_BACKUP_DIR: ${JINDOU_BACKUP_DIR-/var/backups/jindou}
+      # Set-ups of release 0.9.0 or earlier can still copy their backups with restic.
       JINDOU_BACKUP_COMMAND: ${JINDOU_BACKUP_COMMAND:-${RESTIC_REPOSITORY:+/bin/sh /copy-backup.sh}}
       RESTIC_CACHE_DIR: ${RESTIC_CACHE_DIR:-/tmp/restic}
       # Only containers and this host can connect to the ports of the node.
