@@ -168,6 +168,8 @@ struct restore_steps {
     const auto path = copy_store_path(dir);
     auto done = make_folder(dir);
     if (done)
+      done = begin(path, dir);
+    if (done)
       done = copy_store(copy_store_path(from.backup_dir), path, manifest,
                         progress);
     if (!done)
