@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <zstd.h>
 
 namespace jindou::storage::backup_log {
 
@@ -9,6 +10,14 @@ namespace {
 
 bool is_all_zeros(byte_span bytes) {
   return std::ranges::all_of(bytes, [](auto x) { return x == std::byte{0}; });
+}
+
+/// True if the frame is whole, but its head has a size that is too large. That
+/// would look like a torn end, and hide the frames after it.
+bool has_other_size(const frame_head& head, byte_span body) {
+  const auto size = ZSTD_findFrameCompressedSize(body.data(), body.size());
+  return size < head.body_bytes && size <= body.size()
+         && record::crc32c(body.first(size)) == head.crc;
 }
 
 /// The bytes of `segment_magic` before its version.
@@ -80,6 +89,8 @@ result<std::optional<byte_vector>> segment_reader::next_body() {
   auto body = read_up_to(head.body_bytes);
   if (!body)
     return body.error();
+  if (has_other_size(head, *body))
+    return wrong;
   if (body->size() < head.body_bytes)
     return at_end;
   if (!body->empty() && record::crc32c(*body) == head.crc) {
