@@ -1,7 +1,7 @@
 # The scripts and CMake do the work. `make help` prints the comments that begin with ##,
 # up to the long checks.
 .PHONY: build run test test-all check format lint cluster docs bench deb clean help sanitize tsan vectors \
-  crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
+  crash power cluster-campaign model-campaign restore-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
   frameworks-test expo-test hosts-test archive archive-test libraries release release-check pauses-test customer-test
 
@@ -88,6 +88,10 @@ model-campaign: ## Compare three failing nodes with a model. SEEDS=10 ROUNDS=12
 
 customer-test: ## Export and erase a customer with the recipes of the manual. SIZE=10000
 	@scripts/checks/customer-test.sh
+
+restore-campaign: ## Restore random moments of a load, and compare them with a model. ARGS=SETUP. Needs weed
+	@scripts/checks/restore-campaign.sh $(ARGS)
+
 pauses-test: ## Run the end-to-end tests while the threads of the nodes pause. RUNS=3 ARGS=FILE
 	@scripts/checks/pauses-test.sh $(ARGS)
 

@@ -124,6 +124,8 @@ export const checks = {
     inputs: follows('scripts/checks/cluster-manual.sh') },
   upgrade: { minutes: 20, needs: ['programs', 'previous-release'], run: 'scripts/checks/upgrade-test.sh',
     inputs: runs('scripts/checks/upgrade-test.sh', 'tests/cluster/*.mjs') },
+  restore: { minutes: 60, needs: ['programs', 'previous-release', 'weed'], run: 'scripts/checks/restore-campaign.sh',
+    inputs: runs('scripts/checks/restore-campaign.sh', 'tests/e2e/storage/restore_campaign.test.mjs') },
   crash: { minutes: 90, needs: ['product'], locks: ['compiler'], run: 'scripts/checks/crash.sh 100',
     inputs: ['scripts/checks/crash.sh', ...cppTests] },
   power: { minutes: 90, needs: ['product'], locks: ['compiler'], run: 'scripts/checks/power.sh 300',
