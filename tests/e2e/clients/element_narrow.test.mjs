@@ -113,8 +113,9 @@ test('at 320 pixels, each word of each language stays whole', async (t) => {
   await close();
   await page.evaluate((id) => { document.querySelector('#a').chat.send(id, 'a '.repeat(1e6)); }, team);
   await tab.shows('.failure', 'too long');
-  await node.must('/user/device_quit', { uid: 'ann', device_flag: -1 });
-  await tab.shows('.connection', 'Reconnect');
   await check('failed');
+  await node.must('/user/device_quit', { uid: 'ann', device_flag: -1 });
+  await tab.shows('.ended', 'Reconnect');
+  await check('ended');
   assert.equal(broken.join('\n'), '');
 });
