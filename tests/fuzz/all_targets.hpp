@@ -18,6 +18,7 @@ inline const target* const all_targets[]
      &raft_records,    &member_records,    &wk_yaml,
      &move_inputs,     &session_journals,  &grpc_responses,
      &client_payloads, &jwt_inputs,        &search_and_users,
-     &client_requests, &file_inputs,       &word_lists};
+     &client_requests, &file_inputs,       &word_lists,
+     &backup_frames};
 
 } // namespace jindou::fuzz

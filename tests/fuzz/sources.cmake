@@ -5,7 +5,7 @@ set(targets
     client_payloads grpc_responses
     client_requests file_inputs
     http_body http_head http_query journal json_frames json_stream json_text log_tail
-    jwt_inputs
+    backup_frames jwt_inputs
     member_records move_inputs presence_updates raft_records session_journals wk_yaml
     proxy records remote_pushes rows search_and_users
     webhook_answers websocket_request websocket_stream word_lists)

@@ -53,6 +53,7 @@ extern const target member_records;
 extern const target records;
 extern const target log_tail;
 extern const target apply_log;
+extern const target backup_frames;
 extern const target blocks;
 extern const target journal;
 extern const target rows;
