@@ -55,7 +55,7 @@ it('prefers a pasted file to its own address or name, and any other text to a pi
     files: (names.length > 0 ? names : ['image.png']).map((name) => ({ name })),
   });
   for (const x of [[''], ['https://shop.example/p?id=7', '<img src="p">'], ['https://shop.example/p'],
-    ['data:image/png;base64,AAAA'], ['file:///home/a/my%20cat.gif\r\n'], ['My cat.JPG'], ['My cat', '', 'My cat.jpg'],
+    ['data:image/png;base64,AAAA'], ['file:///pictures/my%20cat.gif\r\n'], ['My cat.JPG'], ['My cat', '', 'My cat.jpg'],
     ['C:\\Scans\\bill.pdf', '', 'bill.pdf'], ['a.txt\rb.txt', '', 'a.txt', 'b.txt']])
     assert.equal(isText(...x), false, x[0]);
   for (const x of [['12\t34'], ['Dear Rita', '<p>Dear Rita<img src="logo">'], ['https://shop.example', '<table>'],
