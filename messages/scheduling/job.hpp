@@ -12,6 +12,7 @@ namespace jindou::scheduling {
 
 class busy_time;
 class job_queue;
+class run_progress;
 
 /// The kinds of actor, in the order in which a thread runs them.
 enum class job_kind : std::uint8_t {
@@ -26,7 +27,7 @@ enum class job_kind : std::uint8_t {
 };
 
 enum class thread_kind : std::uint8_t {
-  /// Serves the sockets to other nodes, or the timers.
+  /// Serves the sockets to other nodes.
   raft_only,
   /// Serves the sockets of clients.
   client_io,
@@ -58,9 +59,11 @@ struct job {
   job_kind kind = job_kind::ordinary;
   /// The queue of the threads that run this kind of actor.
   job_queue* home = nullptr;
-  /// These get the duration and the processor time of each run, unless null.
+  /// These get the duration, the processor time and the progress of each run,
+  /// unless null.
   busy_time* busy = nullptr;
   busy_time* processor = nullptr;
+  run_progress* progress = nullptr;
 };
 
 } // namespace jindou::scheduling

@@ -3,6 +3,7 @@
 #include "messages/scheduling/busy_time.hpp"
 #include "messages/scheduling/job_queue.hpp"
 #include "messages/scheduling/processor_time.hpp"
+#include "messages/scheduling/run_progress.hpp"
 #include "messages/scheduling/thread_names.hpp"
 #include "messages/scheduling/watchdog.hpp"
 
@@ -32,6 +33,7 @@ void submit_all(std::span<const job> jobs) {
 
 /// Gives the actor one run. Returns true if it has more messages.
 bool resume_timed(const job& x) {
+  const run_progress::run watched{x.progress};
   std::chrono::microseconds before{};
   if (x.busy != nullptr)
     x.busy->begin();

@@ -1,7 +1,5 @@
 #include "messages/scheduling/timer_clock.hpp"
 
-#include "messages/scheduling/local_queue.hpp"
-
 #include <utility>
 
 namespace jindou::scheduling {
@@ -87,15 +85,12 @@ void timer_clock::wake_for(time_point due, std::unique_lock<std::mutex> guard) {
   wake_up_.post();
 }
 
+/// This thread has no local queue, and so runs no actor. One that hangs here
+/// would stop all deadlines and all alerts.
 void timer_clock::run() {
-  // The tick of the Raft host then needs no second thread.
-  local_queue ready{{}};
-  while (!stopped_) {
-    if (deliver_one())
-      ready.run();
-    else
+  while (!stopped_)
+    if (!deliver_one())
       sleep();
-  }
   cancel_all();
 }
 
