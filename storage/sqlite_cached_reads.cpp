@@ -1,6 +1,7 @@
 #include "storage/sqlite_cached_reads.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/scheduling/run_progress.hpp"
 
 #include <sqlite3.h>
 
@@ -92,6 +93,7 @@ std::optional<int> cached_reads::step(sqlite3_stmt* x) {
 
 ssize_t cached_reads::read_for_sqlite(int descriptor, void* to,
                                       std::size_t size, off_t offset) {
+  scheduling::note_progress(); // A long load on a slow disk is no hang.
   auto* self = reads_of_thread;
   if (self == nullptr || !self->stepping_)
     return ::pread64(descriptor, to, size, offset);

@@ -1,6 +1,7 @@
 #include "storage/sqlite_wal_buffer.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/scheduling/run_progress.hpp"
 
 #include <sqlite3.h>
 
@@ -36,6 +37,7 @@ int write_pending(sqlite3_file* file) {
   auto rc = x.real->xWrite(file, x.pending->data(),
                            static_cast<int>(x.pending->size()), x.at);
   x.pending->clear();
+  scheduling::note_progress(); // A large commit on a slow disk is no hang.
   return rc;
 }
 

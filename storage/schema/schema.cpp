@@ -1,6 +1,7 @@
 #include "storage/schema/schema.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/scheduling/run_progress.hpp"
 #include "messages/tables/feature_tables.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/revision_rows.hpp"
@@ -217,9 +218,11 @@ result<void> migrate_online(connection& db, feature_level level) {
   auto found = db.number("PRAGMA user_version");
   if (!found)
     return found.error();
-  return level > level_of_format(*found)
-           ? migrate(db, *found, format_of_level(level))
-           : result<void>{};
+  if (level <= level_of_format(*found))
+    return {};
+  // The statements and the sync of a migration can take minutes.
+  scheduling::exempt_this_run();
+  return migrate(db, *found, format_of_level(level));
 }
 
 result<void> check_level(feature_level level) {

@@ -42,10 +42,10 @@ applier_actor::behavior_type applier_state::handlers() {
     [this](const look_up_ptr& x) { reads_.on_look_up(x); },
     [this](const fetch_entries_ptr& x) { reads_.on_fetch_entries(x); },
     [this](const snapshot_work_ptr& x) { on_installed(x); },
-    [this](atom::unlocked) { on_tick(); },
-    [this](atom::drained) { on_tick(); },
-    [this](atom::slice) { on_tick(); },
-    [this](atom::tick) { on_tick(); },
+    [this](atom::unlocked) { on_unlocked(); },
+    [this](atom::drained) { orders_.resume(); },
+    [this](atom::slice) { reads_.queries().on_slice(); },
+    [this](atom::tick) { cuts_.on_tick(); },
     [this](atom::status) { return on_status(); },
   };
 }
@@ -72,15 +72,11 @@ applier_actor::behavior_type applier_state::start(applier_options options) {
   return handlers();
 }
 
-void applier_state::on_tick() {
-  orders_.resume();
-  cuts_.on_tick();
-  // A tick without a sender is a wake-up. It must not start a second chain of
-  // slices, for which entries would have to wait.
-  if (self_->current_sender())
-    reads_.queries().resume();
-  else
-    reads_.queries().retry_unblocked();
+void applier_state::on_unlocked() {
+  replicas_.on_wake_up([this](query_progress::lock_set released) {
+    orders_.resume();
+    reads_.queries().retry_unblocked(released);
+  });
 }
 
 void applier_state::on_durable(const cut_work& work) {
@@ -128,6 +124,7 @@ std::string applier_state::on_status() {
   auto& team = *options_.team;
   const auto all = replicas_.count();
   return line("replicas", all.replicas) + line("damaged", all.broken)
+         + line("locked", all.locked)
          + line("waiting_orders", team.waiting_requests)
          + line("channels", all.channels) + line("clean_bytes", all.clean_bytes)
          + line("journal_bytes", all.journal_bytes)

@@ -25,13 +25,13 @@ public:
 
 private:
   applier_actor::behavior_type handlers();
-  void on_tick();
+  void on_unlocked();
   void on_durable(const cut_work& work);
 
   /// Switches a group to the replica that the log writer has installed.
   void on_installed(const snapshot_work_ptr& work);
 
-  /// Describes the whole node.
+  /// Describes the whole node, without waiting for the lock of a replica.
   std::string on_status();
 
   /// Hands the writer a last cut of everything, then ends.

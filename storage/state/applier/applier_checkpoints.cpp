@@ -132,8 +132,8 @@ void applier_checkpoints::on_tick() {
   if (replicas_.dead())
     return;
   auto now = self_->clock().now();
-  // Forget the scheduled timer only if its time has come. An earlier tick has
-  // another source, so the timer is still pending.
+  // Forget the scheduled timer only if its time has come. An earlier tick is
+  // from another applier, so the timer is still pending.
   if (next_tick_ && *next_tick_ <= now)
     next_tick_.reset();
   load_next();
@@ -146,7 +146,7 @@ void applier_checkpoints::on_tick() {
 bool applier_checkpoints::is_mine_now(std::size_t i) {
   auto& team = *options_.team;
   if (!replicas_.owns(i))
-    team.wake(applier_of_group(i, team.size()));
+    team.wake(applier_of_group(i, team.size()), atom::tick::value);
   return replicas_.owns(i);
 }
 

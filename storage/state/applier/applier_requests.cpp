@@ -1,6 +1,7 @@
 #include "storage/state/applier/applier_requests.hpp"
 
 #include "messages/metrics/counter.hpp"
+#include "messages/scheduling/run_progress.hpp"
 #include "storage/state/applier/applier_team.hpp"
 #include "storage/state/applier/entry_preview.hpp"
 #include "storage/state/reads/state_views.hpp"
@@ -90,8 +91,11 @@ void applier_requests::apply_queued(std::size_t i) {
 /// replicas get a fair share.
 void applier_requests::resume() {
   auto last = std::exchange(paused_at_, std::nullopt);
-  for (std::size_t n = 1; last && n <= queues_.size(); ++n)
+  if (!last)
+    return;
+  for (std::size_t n = 1; n <= queues_.size(); ++n)
     apply_queued((*last + n) % queues_.size());
+  checkpoints_.plan_tick();
 }
 
 /// Applies the remaining entries of a request. Returns false if it had to stop
@@ -108,6 +112,7 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
     const auto done = apply_next(i, x);
     if (!done)
       break;
+    scheduling::note_progress();
     bytes += item.record.size();
     stored += stored_messages_in(*done);
     notifier_.note(x);

@@ -1,7 +1,6 @@
 #include "storage/state/applier/applier_team.hpp"
 
 #include <caf/actor_cast.hpp>
-#include <caf/send.hpp>
 
 #include <algorithm>
 #include <utility>
@@ -18,7 +17,7 @@ std::shared_ptr<applier_team> applier_team::make(const applier_options& options,
   res->load->wake = [weak = std::weak_ptr{res}] {
     if (const auto team = weak.lock())
       for (std::size_t i = 0; i < team->size(); ++i)
-        team->wake(i);
+        team->wake(i, atom::drained::value);
   };
   return res;
 }
@@ -37,12 +36,9 @@ void applier_team::join(std::size_t number, caf::actor_addr applier) {
   members_[number] = std::move(applier);
 }
 
-void applier_team::wake(std::size_t number) {
-  std::unique_lock guard{mutex_};
-  const auto to = caf::actor_cast<applier_actor>(members_[number]);
-  guard.unlock();
-  if (to)
-    caf::anon_send(to, atom::tick::value);
+applier_actor applier_team::member(std::size_t number) {
+  const std::lock_guard guard{mutex_};
+  return caf::actor_cast<applier_actor>(members_[number]);
 }
 
 } // namespace jindou::storage

@@ -6,6 +6,7 @@
 #include "storage/state/applier/shared_replicas.hpp"
 
 #include <caf/actor_addr.hpp>
+#include <caf/send.hpp>
 
 #include <atomic>
 #include <cstddef>
@@ -32,8 +33,12 @@ public:
   /// Each applier calls this when it starts.
   void join(std::size_t number, caf::actor_addr applier);
 
-  /// Sends a tick to an applier, unless it has ended or has not started.
-  void wake(std::size_t number);
+  /// Sends an atom to an applier, unless it has ended or has not started.
+  template <class Atom>
+  void wake(std::size_t number, Atom why) {
+    if (const auto to = member(number))
+      caf::anon_send(to, why);
+  }
 
   shared_replicas replicas;
   checkpoint_schedule schedule;
@@ -44,6 +49,8 @@ public:
   std::atomic<std::size_t> waiting_requests{0};
 
 private:
+  applier_actor member(std::size_t number);
+
   std::mutex mutex_;
   std::vector<caf::actor_addr> members_;
 };

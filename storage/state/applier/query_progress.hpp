@@ -22,7 +22,8 @@ public:
   /// Has one bit for each lock.
   using lock_set = std::uint32_t;
 
-  /// After this many attempts without progress, the applier waits for a lock.
+  /// After this many attempts without progress, the applier waits a moment for
+  /// a lock.
   static constexpr std::size_t idle_attempts_max = 4;
 
   void begin_attempt() {
@@ -39,6 +40,8 @@ public:
   void block(lock_set locks) {
     awaited_ |= locks;
     blocked_ = true;
+    if (!may_give_way()) // A wait has not helped, so the next items skip it.
+      idle_attempts_ = 0;
   }
 
   /// True if the results so far mean nothing, so further reads are useless.
@@ -78,6 +81,7 @@ public:
     if (!items_.has_value())
       items_ = std::vector<std::optional<type>>(std::size(items));
     auto& found = std::any_cast<std::vector<std::optional<type>>&>(items_);
+    JINDOU_ASSERT(found.size() == std::size(items));
     auto to = found.begin();
     for (auto&& x : items)
       read_item(*to++, [&] { return read(x); });

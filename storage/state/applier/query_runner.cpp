@@ -11,10 +11,10 @@
 
 namespace jindou::storage {
 
-void query_runner::resume() {
-  has_tick_ = false;
+void query_runner::on_slice() {
+  is_slice_planned_ = false;
   spent_ = 0;
-  // A query that asks for another turn gets it after the next tick.
+  // A query that asks for another turn gets it in the next slice.
   for (auto n = queue_.size(); n > 0 && spent_ < slice_steps; --n) {
     auto next = std::move(queue_.front());
     queue_.pop_front();
@@ -23,10 +23,7 @@ void query_runner::resume() {
   plan_slice();
 }
 
-void query_runner::retry_unblocked() {
-  const auto released = replicas_.take_released();
-  if (released == 0)
-    return;
+void query_runner::retry_unblocked(query_progress::lock_set released) {
   for (auto& x : std::exchange(blocked_, {}))
     if ((x.progress.awaited() & released) != 0)
       retry(std::move(x));
@@ -75,10 +72,10 @@ void query_runner::enqueue(waiting_query x) {
   plan_slice();
 }
 
-/// The tick arrives after all messages that wait in the mailbox now.
+/// The message arrives after all messages that wait in the mailbox now.
 void query_runner::plan_slice() {
-  if (!queue_.empty() && !std::exchange(has_tick_, true))
-    self_->send(self_, atom::tick::value);
+  if (!queue_.empty() && !std::exchange(is_slice_planned_, true))
+    self_->send(self_, atom::slice::value);
 }
 
 } // namespace jindou::storage

@@ -82,10 +82,10 @@ public:
   }
 
   /// Runs the next slice of the queries that wait.
-  void resume();
+  void on_slice();
 
   /// Runs the queries again whose locks were released.
-  void retry_unblocked();
+  void retry_unblocked(query_progress::lock_set released);
 
   /// Runs the query again for which a reader has loaded pages.
   void on_loaded(read_pages& x);
@@ -137,7 +137,7 @@ private:
   /// The work since other messages have last passed.
   std::size_t spent_ = 0;
   std::size_t last_steps_ = 0;
-  bool has_tick_ = false;
+  bool is_slice_planned_ = false;
   /// Why the last attempt must be repeated.
   std::vector<file_range> missing_;
   bool repeats_ = false;

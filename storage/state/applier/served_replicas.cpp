@@ -2,14 +2,38 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/scheduling/parallel_parts.hpp"
+#include "messages/scheduling/run_progress.hpp"
 #include "storage/log.hpp"
 #include "storage/state/applier/applier_team.hpp"
 #include "storage/state/reads/message_lifetimes.hpp"
 
-#include <bit>
+#include <chrono>
 #include <utility>
 
 namespace jindou::storage {
+
+namespace {
+
+/// The longest wait of a query for one lock. A holder that only has lost its
+/// core is normally back by then.
+constexpr std::chrono::milliseconds replica_lock_patience{50};
+
+void count_replica(served_replicas::totals& sum,
+                   const shared_replicas::replica& x, bool has_lock) {
+  const auto state = x.state.load();
+  if (state == shared_replicas::health::absent)
+    return;
+  ++sum.replicas;
+  sum.broken += state == shared_replicas::health::broken ? 1U : 0U;
+  if (!has_lock) {
+    ++sum.locked;
+    return;
+  }
+  sum.channels += x.store->channels().size();
+  sum.journal_bytes += x.store->fold().left().journal_bytes;
+}
+
+} // namespace
 
 served_replicas::served_replicas(
   const applier_options& options,
@@ -46,46 +70,55 @@ void served_replicas::create(const replica_start& x) {
 
 // -- locks and transactions ---------------------------------------------------
 
+/// If the wait is long, the holder of the lock hangs, and not this applier.
+void served_replicas::wait_for(const shared_replicas::stripe& x) {
+  while (!shared_->locks.try_lock_for(x.lock, replica_lock_patience))
+    scheduling::note_progress();
+}
+
 void served_replicas::wait_for_lock(std::size_t group) {
   if (has_all_locks_)
     return;
   JINDOU_ASSERT(locked_ == nullptr);
   locked_ = &shared_->stripe_of(group);
-  locked_->mutex.lock();
+  wait_for(*locked_);
 }
 
-/// The second try finds a lock that was released before its holder could see
-/// this applier's bit.
-bool served_replicas::lock_or_ask(shared_replicas::stripe& x) {
-  JINDOU_ASSERT(locked_ == nullptr);
-  if (!x.mutex.try_lock()) {
-    x.waiting |= 1U << options_.number;
-    if (!x.mutex.try_lock())
-      return false;
+/// Returns false if the attempt of a query has given way. If `waits` is true,
+/// it first waits a moment.
+bool served_replicas::acquire(const shared_replicas::stripe& x, bool waits) {
+  if (progress_ == nullptr) {
+    wait_for(x);
+    return true;
   }
-  locked_ = &x;
-  return true;
+  auto& locks = shared_->locks;
+  if ((waits && locks.try_lock_for(x.lock, replica_lock_patience))
+      || locks.lock_or_ask(x.lock, options_.number))
+    return true;
+  progress_->block(1U << x.lock);
+  return false;
 }
 
 bool served_replicas::is_free(std::size_t group) {
-  if (!lock_or_ask(shared_->stripe_of(group)))
+  JINDOU_ASSERT(locked_ == nullptr);
+  const auto& x = shared_->stripe_of(group);
+  if (!shared_->locks.lock_or_ask(x.lock, options_.number))
     return false;
-  unlock();
+  release(x);
   return true;
 }
 
 bool served_replicas::try_lock(std::size_t group) {
   if (is_blocked())
     return false;
-  if (progress_ == nullptr || has_all_locks_ || !progress_->may_give_way()) {
-    wait_for_lock(group);
+  if (has_all_locks_)
     return true;
-  }
+  JINDOU_ASSERT(locked_ == nullptr);
   auto& x = shared_->stripe_of(group);
-  if (lock_or_ask(x))
-    return true;
-  progress_->block(x.bit);
-  return false;
+  if (!acquire(x, progress_ != nullptr && !progress_->may_give_way()))
+    return false;
+  locked_ = &x;
+  return true;
 }
 
 /// After a change, the replica can need rows that were committed after the
@@ -109,24 +142,15 @@ void served_replicas::unlock() {
   release(*std::exchange(locked_, nullptr));
 }
 
-void served_replicas::release(shared_replicas::stripe& x) {
-  x.mutex.unlock();
-  if (shared_->released.size() == 1)
-    return;
-  for (auto rest = x.waiting.exchange(0); rest != 0; rest &= rest - 1) {
-    const auto applier = static_cast<std::size_t>(std::countr_zero(rest));
-    if (shared_->released[applier].fetch_or(x.bit) == 0)
-      options_.team->wake(applier);
-  }
-}
-
-query_progress::lock_set served_replicas::take_released() {
-  return shared_->released[options_.number].exchange(0);
+void served_replicas::release(const shared_replicas::stripe& x) {
+  shared_->locks.unlock(x.lock, [this](std::size_t applier) {
+    options_.team->wake(applier, atom::unlocked::value);
+  });
 }
 
 served_replicas::scope served_replicas::attempt(query_progress& of) {
   of.begin_attempt();
-  if (shared_->released.size() > 1)
+  if (options_.team->size() > 1)
     progress_ = &of;
   return {*this, &served_replicas::end_attempt};
 }
@@ -137,15 +161,20 @@ void served_replicas::end_attempt() {
 
 served_replicas::scope served_replicas::lock_all() {
   JINDOU_ASSERT(locked_ == nullptr && !has_all_locks_ && !held_);
-  for (auto& x : shared_->stripes)
-    x.mutex.lock();
+  for (const auto& x : shared_->stripes) {
+    if (acquire(x, true))
+      continue;
+    for (std::size_t i = 0; i < x.lock; ++i)
+      release(shared_->stripes[i]);
+    return {*this, nullptr};
+  }
   has_all_locks_ = true;
   return {*this, &served_replicas::unlock_all};
 }
 
 void served_replicas::unlock_all() {
   has_all_locks_ = false;
-  for (auto& x : shared_->stripes)
+  for (const auto& x : shared_->stripes)
     release(x);
 }
 
@@ -238,17 +267,12 @@ void served_replicas::give_up(const error& why) {
 
 served_replicas::totals served_replicas::count() {
   totals res;
-  for (std::size_t i = 0; i < groups() && connection_; ++i) {
-    if (!has(i))
+  for (const auto& x : shared_->stripes) {
+    const auto has_lock = shared_->locks.try_lock(x.lock);
+    for (auto i = x.lock; i < groups(); i += shared_->stripes.size())
+      count_replica(res, shared_->all[i], has_lock);
+    if (!has_lock)
       continue;
-    const auto in = lock(i);
-    ++res.replicas;
-    res.broken += broken(i) ? 1U : 0U;
-    res.channels += in->channels().size();
-    res.journal_bytes += in->fold().left().journal_bytes;
-  }
-  for (auto& x : shared_->stripes) {
-    x.mutex.lock();
     res.clean_bytes += x.clean.bytes();
     release(x);
   }

@@ -2,6 +2,7 @@
 
 #include "messages/log/queries/data_owner.hpp"
 #include "storage/state/applier/applier_options.hpp"
+#include "storage/state/applier/query_progress.hpp"
 #include "storage/state/applier/shared_replicas.hpp"
 
 #include <cstddef>
@@ -23,7 +24,7 @@ namespace jindou::storage {
 /// - No response and no notification is sent during an access, because their
 ///   receivers take other locks.
 ///
-/// A query does not wait for a lock, because its holder can be slow. The read
+/// A query does not wait for a lock, because its holder can hang. The read
 /// fails instead, and the query runs again later. See `query_progress`.
 class served_replicas {
 public:
@@ -124,11 +125,15 @@ public:
     return progress_ != nullptr && progress_->is_blocked();
   }
 
-  /// Returns the locks that were released since an attempt has lacked them.
-  query_progress::lock_set take_released();
+  /// Handles `atom::unlocked`. See `lock_protocol::on_wake_up`.
+  template <class Retry>
+  void on_wake_up(Retry retry) {
+    shared_->locks.on_wake_up(options_.number, std::move(retry));
+  }
 
   /// Lets accesses nest, and shows all replicas at one moment. All other
-  /// appliers wait meanwhile, so it is only for rare queries.
+  /// appliers wait meanwhile, so it is only for rare queries. If a lock stays
+  /// taken, it locks nothing, and the attempt is blocked.
   scope lock_all();
 
   /// Makes many lookups cheaper while the result lives.
@@ -139,7 +144,7 @@ public:
   bool owns(std::size_t group) const;
 
   /// Returns false if another applier has the replica's lock. This one then
-  /// gets a tick at the release.
+  /// gets `atom::unlocked` at the release.
   bool is_free(std::size_t group);
 
   /// Shape: `has(group)` and `owns(group)`.
@@ -181,12 +186,14 @@ public:
   struct totals {
     std::size_t replicas = 0;
     std::size_t broken = 0;
+    /// The replicas that are in use. The following sums leave them out.
+    std::size_t locked = 0;
     std::size_t channels = 0;
     std::size_t clean_bytes = 0;
     std::size_t journal_bytes = 0;
   };
 
-  /// Covers the replicas of all appliers.
+  /// Covers the replicas of all appliers, and waits for no lock.
   totals count();
 
 private:
@@ -219,10 +226,11 @@ private:
 
   locked lock(std::size_t group);
   bool try_lock(std::size_t group);
-  bool lock_or_ask(shared_replicas::stripe& x);
+  bool acquire(const shared_replicas::stripe& x, bool waits);
+  void wait_for(const shared_replicas::stripe& x);
   void wait_for_lock(std::size_t group);
   locked enter(std::size_t group);
-  void release(shared_replicas::stripe& x);
+  void release(const shared_replicas::stripe& x);
   void end_attempt();
   void unlock();
   void unlock_all();

@@ -1,9 +1,10 @@
 #pragma once
 
 #include "storage/start/store_start.hpp"
-#include "storage/state/applier/query_progress.hpp"
+#include "storage/state/applier/lock_protocol.hpp"
 #include "storage/state/state_connection.hpp"
 
+#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -21,18 +22,16 @@ struct shared_replicas {
   /// With this many locks, eight appliers rarely want the same one.
   static constexpr std::size_t stripes_max = 32;
 
-  /// A lock, and the caches of the replicas that it protects. A read changes
-  /// the caches too, so readers cannot share the lock.
+  /// The caches of the replicas that one lock protects. A read changes the
+  /// caches too, so readers cannot share the lock.
   struct stripe {
     stripe(std::size_t number, std::size_t cache_bytes)
-        : bit(1U << number), clean(cache_bytes), rows(cache_bytes) {
+        : lock(number), clean(cache_bytes), rows(cache_bytes) {
       // nop
     }
 
-    const query_progress::lock_set bit;
-    std::mutex mutex;
-    /// One bit for each applier that wants a tick when the lock is released.
-    std::atomic<std::uint32_t> waiting{0};
+    /// Its number in `locks`.
+    const std::size_t lock;
     clean_channels clean;
     row_cache rows;
     /// The value of `transactions` when a replica was last changed.
@@ -50,11 +49,15 @@ struct shared_replicas {
   /// Shape: the ids of the groups are below `groups`, which counts group 0.
   shared_replicas(std::size_t groups, std::size_t appliers,
                   std::size_t cache_bytes)
-      : all(groups), released(appliers) {
-    const auto n
-      = appliers == 1 ? 1 : std::clamp<std::size_t>(groups - 1, 1, stripes_max);
+      : all(groups), locks(stripes_for(groups, appliers), appliers) {
+    const auto n = stripes_for(groups, appliers);
     for (std::size_t i = 0; i < n; ++i)
       stripes.emplace_back(i, cache_bytes / n);
+  }
+
+  static std::size_t stripes_for(std::size_t groups, std::size_t appliers) {
+    return appliers == 1 ? 1
+                         : std::clamp<std::size_t>(groups - 1, 1, stripes_max);
   }
 
   stripe& stripe_of(std::size_t group) {
@@ -64,9 +67,7 @@ struct shared_replicas {
   std::deque<stripe> stripes;
   /// By group id. A replica uses the caches of its stripe until it has ended.
   std::vector<replica> all;
-  /// For each applier, the locks that it has waited for and that are free
-  /// again.
-  std::vector<std::atomic<query_progress::lock_set>> released;
+  lock_protocol<std::timed_mutex, std::atomic<std::uint32_t>> locks;
   std::once_flag filled;
   /// Counts the read transactions that span several locks.
   std::atomic<std::uint64_t> transactions{0};

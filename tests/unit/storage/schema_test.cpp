@@ -1,3 +1,4 @@
+#include "messages/scheduling/run_progress.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/schema/schema.hpp"
 #include "tests/support/edit_options.hpp"
@@ -72,6 +73,27 @@ TEST_F(schema_test, describes_every_table_as_it_is) {
     auto more = key.step();
     EXPECT_TRUE(more && !*more) << name;
   }
+}
+
+TEST_F(schema_test, neither_a_long_read_nor_a_migration_looks_like_a_hang) {
+  make(golden("schema-1.sql"));
+  test::edit(drv.options.config)->node.id = 5;
+  drv.open();
+  drv.store.reset();
+  auto old = *connection::open({.path = folder / "store.db"});
+  scheduling::run_progress watched;
+  {
+    const scheduling::run_progress::run one_run{&watched};
+    const auto before = watched.read().steps;
+    ASSERT_TRUE(old.number("SELECT count(*) FROM log"));
+    EXPECT_GT(watched.read().steps, before);
+    EXPECT_TRUE(watched.read().is_due);
+    ASSERT_TRUE(schema::migrate_online(old, newest_feature_level));
+    EXPECT_FALSE(watched.read().is_due);
+  }
+  const scheduling::run_progress::run next_run{&watched};
+  ASSERT_TRUE(schema::migrate_online(old, newest_feature_level));
+  EXPECT_TRUE(watched.read().is_due);
 }
 
 TEST_F(schema_test, gives_the_golden_store_the_tables_of_a_new_one) {

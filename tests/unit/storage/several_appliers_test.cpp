@@ -1,7 +1,12 @@
+#include "messages/scheduling/run_progress.hpp"
 #include "storage/state/applier/applier_team.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
+#include <caf/event_based_actor.hpp>
+
+#include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -24,6 +29,7 @@ protected:
 
   void start_all(std::size_t count) {
     chosen = options();
+    chosen.listener = listener;
     chosen.team = storage::applier_team::make(chosen, count);
     for (; chosen.number < count; ++chosen.number)
       appliers.push_back(sys.spawn(storage::applier, chosen));
@@ -79,6 +85,29 @@ protected:
     storage::served_replicas replicas_{options_, [](const auto&) {}};
   };
 
+  /// Runs a function inside the applier, after an entry that changes a user.
+  struct entry_hook : applied_listener {
+    void on_channel_change(channel_news, const read_fun&) override {
+      // nop
+    }
+
+    void on_command(const command::any&, bool) override {
+      after_entry();
+    }
+
+    std::function<void()> after_entry;
+  };
+
+  std::string status_of(std::size_t applier) {
+    std::string res;
+    sys.spawn([&](caf::event_based_actor* self) {
+      self->request(appliers.at(applier), caf::infinite, atom::status::value)
+        .then([&](const std::string& x) { res = x; });
+    });
+    settle();
+    return res;
+  }
+
   channel_key channel_in(group_id id) const {
     for (int i = 0;; ++i)
       if (channel_key res{channel_type::group, "g" + std::to_string(i)};
@@ -119,6 +148,7 @@ protected:
     return res;
   }
 
+  std::shared_ptr<entry_hook> listener;
   storage::applier_options chosen;
   std::vector<applier_actor> appliers;
 };
@@ -193,6 +223,85 @@ TEST_F(several_appliers_test, entries_give_way_only_in_the_group_that_is_read) {
   settle();
   ASSERT_EQ(progress.size(), 2U);
   EXPECT_EQ(progress[1].group, 2U);
+}
+
+TEST_F(several_appliers_test, a_release_during_a_wake_up_is_not_forgotten) {
+  using held_lock = std::unique_ptr<storage::served_replicas::locked>;
+  listener = std::make_shared<entry_hook>();
+  start_all(2);
+  other_reader first{chosen, 4};
+  other_reader second{chosen, 2};
+  held_lock of_four{new auto(first.lock(4))};
+  held_lock of_two{new auto(second.lock(2))};
+  run_in(4, {command::user_put{uid_in(4), ""}});
+  run_in(2, {message("g", "1")});
+  ASSERT_TRUE(progress.empty());
+  // The wake-up finds group 2 still locked, and then applies group 4.
+  listener->after_entry = [&] { of_two.reset(); };
+  of_four.reset();
+  settle();
+  ASSERT_EQ(progress.size(), 2U);
+  EXPECT_EQ(progress[0].group, 4U);
+  EXPECT_EQ(progress[1].group, 2U);
+}
+
+TEST_F(several_appliers_test, entries_continue_when_the_channels_catch_up) {
+  start_all(2);
+  auto& load = *chosen.team->load;
+  load.weight = storage::change_notifier::weight_max + 1;
+  run_in(1, {message("g", "1")});
+  pass_slowly(1s);
+  EXPECT_TRUE(progress.empty());
+  load.weight = 0;
+  load.wake();
+  settle();
+  EXPECT_EQ(progress.size(), 1U);
+  pass_slowly(1s);
+  EXPECT_EQ(written, 1U);
+}
+
+TEST_F(several_appliers_test, the_status_waits_for_no_lock) {
+  start_all(2);
+  run_in(1, {message("g", "1")});
+  run_in(2, {message("g", "1")});
+  EXPECT_NE(status_of(0).find("locked 0\nwaiting_orders 0\nchannels 2\n"),
+            std::string::npos);
+  other_reader other{chosen, 1};
+  const auto lock = other.lock(1);
+  EXPECT_NE(status_of(0).find("locked 1\nwaiting_orders 0\nchannels 1\n"),
+            std::string::npos);
+}
+
+TEST_F(several_appliers_test, no_attempt_of_a_query_waits_for_a_hung_holder) {
+  start_all(2);
+  other_reader hung{chosen, 1};
+  const auto lock = hung.lock(1);
+  chosen.number = 0;
+  storage::served_replicas replicas{chosen, [](const auto&) {}};
+  replicas.open();
+  const auto nothing = [](storage::state&) { return storage::result<void>{}; };
+  storage::query_progress query;
+  for (std::size_t i = 0; i <= storage::query_progress::idle_attempts_max;
+       ++i) {
+    const auto attempt = replicas.attempt(query);
+    EXPECT_EQ(replicas.try_read(data_owner::group(1), nothing), errc::busy);
+  }
+  const auto attempt = replicas.attempt(query);
+  const auto all = replicas.lock_all();
+  EXPECT_TRUE(replicas.is_blocked());
+  run_in(4, {message("g", "1")}); // Its lock comes before that of group 1.
+  EXPECT_EQ(progress.size(), 1U);
+}
+
+TEST_F(several_appliers_test, each_applied_entry_counts_as_progress) {
+  start_all(1);
+  run_in(1, {message("g", "first")});
+  const auto entries = order(
+    std::vector<command::any>(100, command::any{message("g", "first")}));
+  scheduling::run_progress watched;
+  const scheduling::run_progress::run one_run{&watched};
+  send(entries);
+  EXPECT_GT(watched.read().steps, 100U);
 }
 
 TEST_F(several_appliers_test, a_log_page_keeps_the_order_of_its_groups) {
