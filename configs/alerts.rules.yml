@@ -100,6 +100,13 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }}: a write to the store does not finish
+      - alert: JindouPartHanging
+        expr: >-
+          jindou_part_hanging_seconds >= 30
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: {{ $labels.part }} makes no progress
       - alert: JindouCertificateExpiring
         expr: >-
           jindou_certificate_end_timestamp_seconds - time() < 14 * 86400

@@ -46,7 +46,9 @@ node::impl::build(const std::function<void()>& before_serving) {
   monitor_erasures(*watch_, *stats_, *replicas_);
   service_reports_ = services_->reports();
   add_service_alerts(*watch_, service_reports_);
-  add_busy_shares(watch_, *stats_, *system_, *services_, loop_times_);
+  add_busy_shares(watch_, *stats_,
+                  store_parts(*system_, replicas_->appliers().all().size()),
+                  *services_, loop_times_);
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
   add_message_repair(*services_);
   if (peers_)
@@ -143,6 +145,7 @@ result<void, start_error> node::impl::open_store() {
     [host = replicas_->host()] {
       return actors::inspection::figures_of(*host->snapshot());
     });
+  add_hang_alerts(*watch_, *replicas_);
   watch_->add_rules([this] { return certificates_.alerts(); });
   watch_->add_rules([of = replicas_->shared_health()] {
     return actors::inspection::waiting_reports(of->open_reports,
@@ -180,7 +183,8 @@ result<void, start_error> node::impl::open_back_end() {
 }
 
 bool node::impl::lives() {
-  return probe_ && probe_->answered();
+  return probe_ && probe_->answered()
+         && !replicas_->hangs()->last()->needs_restart();
 }
 
 std::string node::impl::not_ready() const {
@@ -193,6 +197,7 @@ std::string node::impl::not_ready() const {
 }
 
 node::request node::impl::poll() {
+  replicas_->hangs()->look();
   if (member_)
     member_->advertise(back_end_, jwt_, push_);
   if (replicas_->requests().removed) {

@@ -55,14 +55,16 @@ public:
   /// Returns the ports of all listeners as text, to detect that they changed.
   std::string ports() const;
 
-  /// Does the main thread's work for a cluster member. Call it periodically,
-  /// until it returns a request or `stop` is called.
+  /// Looks for parts that hang, and does the main thread's work for a cluster
+  /// member. Call it every second, until it returns a request or `stop` is
+  /// called.
   request poll();
 
   /// Why it takes no traffic, or not all; empty: it does. Not after `stop`.
   std::string not_ready() const;
 
-  /// Says whether the actors went on since the last call. One caller.
+  /// Says whether the actors went on since the last call, and no part has hung
+  /// for minutes. One caller.
   bool lives();
 
   /// Takes over the `live` options, and reads certificate and key of TLS again.

@@ -12,6 +12,7 @@
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
+#include "apps/node/replicas/hang_detector.hpp"
 #include "apps/node/restore/check_backup.hpp"
 #include "apps/node/restore/list_backups.hpp"
 #include "apps/node/restore/restore_from.hpp"
@@ -275,7 +276,8 @@ private:
     if (alone)
       service::ready("takes traffic");
     for (;;) {
-      auto pause = interval.value_or(std::chrono::hours{1});
+      auto pause = std::min<std::chrono::microseconds>(
+        interval.value_or(hang_detector::interval), hang_detector::interval);
       if (!alone)
         pause = std::min<decltype(pause)>(
           pause, state_.note(running_->not_ready(), clock::now()));

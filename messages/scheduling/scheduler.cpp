@@ -11,7 +11,9 @@
 #include <caf/resumable.hpp>
 #include <caf/scheduler/abstract_coordinator.hpp>
 
+#include <algorithm>
 #include <array>
+#include <cstdint>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -69,7 +71,9 @@ public:
   }
 
   void start() override {
-    places_ = first_applier_place + parallel_parts(num_workers());
+    // The store is not open yet, so the number of its groups is unknown.
+    places_ = first_applier_place
+              + applier_count(abstract_coordinator::system(), SIZE_MAX);
     worker_queue_.emplace(this, max_throughput(), num_workers());
     for (std::size_t i = 0; i < num_workers(); ++i)
       workers_.push_back(named_thread("jindou-worker", [this] {
@@ -103,8 +107,6 @@ public:
 
   void declare(const caf::strong_actor_ptr& actor, std::size_t i) {
     JINDOU_ASSERT(i < places_);
-    if (i >= first_applier_place + times->appliers_declared)
-      times->appliers_declared = i - first_applier_place + 1;
     service_memory_.at(i) = actor.get();
     services_.at(i) = dynamic_cast<caf::resumable*>(actor->get());
   }
@@ -120,13 +122,21 @@ public:
 
 private:
   job service_job(caf::resumable* actor, std::size_t place) {
-    if (place == raft_host_place)
-      return {actor, job_kind::raft_host, &service_queue_, &times->raft_host};
-    if (place == log_writer_place)
-      return {actor, job_kind::log_writer, &service_queue_, &times->log_writer,
-              &times->log_writer_processor};
-    return {actor, job_kind::applier, &service_queue_,
-            &times->appliers.at(place - first_applier_place)};
+    job res{actor, job_kind::applier, &service_queue_};
+    if (place == raft_host_place) {
+      res.kind = job_kind::raft_host;
+      res.busy = &times->raft_host;
+      res.progress = &times->raft_host_progress;
+    } else if (place == log_writer_place) {
+      res.kind = job_kind::log_writer;
+      res.busy = &times->log_writer;
+      res.processor = &times->log_writer_processor;
+      res.progress = &times->log_writer_progress;
+    } else {
+      res.busy = &times->appliers.at(place - first_applier_place);
+      res.progress = &times->applier_progress.at(place - first_applier_place);
+    }
+    return res;
   }
 
   static void serve(job_queue& shared, local_queue_options options) {
@@ -166,6 +176,11 @@ void use_scheduler(caf::actor_system_config& config) {
   name_caf_threads(config, "jindou");
   config.module_factories.emplace_back(
     [](caf::actor_system& system) { return new node_scheduler{system}; });
+}
+
+std::size_t applier_count(caf::actor_system& system, std::size_t data_groups) {
+  return std::min(parallel_parts(system.scheduler().num_workers()),
+                  data_groups);
 }
 
 void declare_service(const caf::strong_actor_ptr& actor, job_kind kind,

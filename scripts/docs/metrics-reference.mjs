@@ -42,7 +42,7 @@ const subjects = [
     names: /^(sends_(?!vetoed|replaced|unjudged)|payloads_|bulk_|recv|(remote_)?pushes_|deliveries_)/ },
   { title: 'Notices and catching up', names: /^(notices|catch_up_resets)_/ },
   { title: 'Actors and queues',
-    names: /^(actors$|busy_|scheduler_|queue_|\w+_queue_full_|(users|channels)_(spawned|retired)_)/ },
+    names: /^(actors$|busy_|part_|scheduler_|queue_|\w+_queue_full_|(users|channels)_(spawned|retired)_)/ },
   { title: 'Events and handlers', names: /^(events?|handlers?|turns)_/,
     intro: '[Monitoring](../operate/monitoring.md#metrics) explains pools, events and\nhandlers.' },
   { title: 'HTTP, the shell and the console', names: /^(http_|client_api_|shell_|console_|receiving_move)/ },

@@ -28,7 +28,8 @@ alert_subject subject_of(const std::string& rule, const std::string& what,
   const auto first = what.substr(0, what.find(' '));
   if (rule.starts_with("JindouWebhook"))
     return {"webhook", what};
-  if (rule == alert_rows::thread_busy.name)
+  if (rule == alert_rows::thread_busy.name
+      || rule == alert_rows::part_hanging.name)
     return {"part", what};
   if (rule == alert_rows::push_late.name)
     return {"service", "push"};

@@ -4,6 +4,7 @@
 #include "actors/basics/steady_ms.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
+#include "actors/inspection/alerts/hang_alerts.hpp"
 #include "actors/inspection/alerts/service_alerts.hpp"
 #include "actors/services/alerts/alert_sender.hpp"
 #include "actors/services/supervision/service_host.hpp"
@@ -79,6 +80,17 @@ void add_service_alerts(actors::inspection::watch& to,
                         actors::service_reports of) {
   to.add_rules([reports = std::move(of)] {
     return actors::inspection::service_alerts(reports());
+  });
+}
+
+void add_hang_alerts(actors::inspection::watch& to, const local_replicas& of) {
+  to.add_rules([from = of.hangs()] {
+    const auto report = from->last();
+    std::vector<actors::inspection::alert> res;
+    for (const auto& x : report->parts)
+      if (x.hanging.count() > 0)
+        res.push_back(actors::inspection::hanging_part(x.name, x.hanging));
+    return res;
   });
 }
 

@@ -37,6 +37,9 @@ void add_file_alerts(actors::inspection::watch& to,
 void add_service_alerts(actors::inspection::watch& to,
                         actors::service_reports of);
 
+/// Adds the alert rule about a part that hangs.
+void add_hang_alerts(actors::inspection::watch& to, const local_replicas& of);
+
 /// Returns the alerts for the webhook: those of the rules, and the problems of
 /// the store that no rule reports. These have their names of `overview`.
 std::vector<actors::inspection::alert>

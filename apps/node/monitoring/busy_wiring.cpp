@@ -12,18 +12,6 @@ namespace {
 
 using actors::inspection::serial_part;
 
-/// The log writer begins its next commit as soon as the last one has ended, so
-/// it is always busy under an ordinary load. Larger batches then share an
-/// fsync. Only its processor time sets a limit.
-void add_store_parts(std::vector<serial_part>& to, caf::actor_system& system) {
-  const auto x = scheduling::service_times_of(system);
-  to.push_back({"raft-host", {x, &x->raft_host}});
-  for (std::size_t i = 0; i < x->appliers_declared; ++i)
-    to.push_back({applier_name(i), {x, &x->appliers.at(i)}});
-  to.push_back({"log-writer", {x, &x->log_writer}, false});
-  to.push_back({"log-writer-cpu", {x, &x->log_writer_processor}});
-}
-
 void add_http_parts(std::vector<serial_part>& to, const loop_times& x) {
   const auto add_each = [&to](const std::string& name, const auto& all) {
     for (std::size_t i = 0; i < all.size(); ++i)
@@ -65,15 +53,29 @@ void add_busy_gauges(metrics& to, const std::vector<serial_part>& parts,
 
 } // namespace
 
+/// The log writer begins its next commit as soon as the last one has ended, so
+/// it is always busy under an ordinary load. Larger batches then share an
+/// fsync. Only its processor time sets a limit.
+std::vector<serial_part> store_parts(caf::actor_system& system,
+                                     std::size_t appliers) {
+  const auto x = scheduling::service_times_of(system);
+  std::vector<serial_part> res{{"raft-host", {x, &x->raft_host}}};
+  for (std::size_t i = 0; i < appliers; ++i)
+    res.push_back({applier_name(i), {x, &x->appliers.at(i)}});
+  res.push_back({"log-writer", {x, &x->log_writer}, false});
+  res.push_back({"log-writer-cpu", {x, &x->log_writer_processor}});
+  return res;
+}
+
 void add_busy_shares(const std::shared_ptr<actors::inspection::watch>& to,
-                     metrics& stats, caf::actor_system& system,
+                     metrics& stats, const std::vector<serial_part>& store,
                      const actors::service_host& services,
                      const loop_times& loops) {
   std::vector<serial_part> parts;
   parts.reserve(loops.gateway.size());
   for (const auto& x : loops.gateway)
     parts.push_back({"io-thread-" + std::to_string(parts.size() + 1), x});
-  add_store_parts(parts, system);
+  parts.insert(parts.end(), store.begin(), store.end());
   for (const auto& x : actors::service_table)
     parts.push_back(
       {"service-" + std::string{x.name}, services.busy_time_of(x.id)});

@@ -107,6 +107,18 @@ void add_report_gauges(metrics& to, const local_replicas* replicas) {
            });
 }
 
+void add_hang_gauges(metrics& to, const std::shared_ptr<hang_watch>& of) {
+  const auto first = of->last();
+  for (std::size_t i = 0; i < first->parts.size(); ++i)
+    to.gauge("jindou_part_hanging_seconds",
+             "Time in seconds for which a part has been in one step without "
+             "progress. 0 unless that time is at least 30 seconds. The label "
+             "part is raft-host, log-writer, applier or applier-N.",
+             "part=\"" + first->parts[i].name + '"', [of, i] {
+               return static_cast<double>(of->last()->parts[i].hanging.count());
+             });
+}
+
 /// Registers the gauges of disk space, retention and corruption. `replicas`
 /// must stay alive as long as the metrics are scraped.
 void add_store_gauges(metrics& to, const local_replicas* replicas) {
@@ -148,6 +160,7 @@ void add_store_gauges(metrics& to, const local_replicas* replicas) {
       });
   add_corruption_gauges(to, replicas);
   add_report_gauges(to, replicas);
+  add_hang_gauges(to, replicas->hangs());
 }
 
 void add_session_gauges(

@@ -14,6 +14,7 @@
 #include "configs/src/command_line.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "messages/scheduling/scheduler.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/log/log_writer.hpp"
 #include "storage/log/reader.hpp"
@@ -24,10 +25,8 @@
 #include "storage/state/applier/applier_team.hpp"
 #include "storage/store_health.hpp"
 
-#include <caf/scheduler/abstract_coordinator.hpp>
 #include <caf/scoped_actor.hpp>
 
-#include <algorithm>
 #include <chrono>
 #include <thread>
 #include <utility>
@@ -158,8 +157,7 @@ void local_replicas::spawn_appliers(caf::actor_system& system,
   options.readers = readers_;
   options.state.damage = damage_;
   options.health = health_;
-  const auto count = std::min<std::size_t>(
-    parallel_parts(system.scheduler().num_workers()), data_groups_);
+  const auto count = scheduling::applier_count(system, data_groups_);
   options.team = storage::applier_team::make(options, count);
   std::vector<applier_actor> all;
   for (; options.number < count; ++options.number)
@@ -194,7 +192,8 @@ void local_replicas::introduce(caf::actor_system& system,
   groups_ = static_cast<std::uint32_t>(hosting.groups.size());
   status_ = hosting.status;
   hosting.port = host_port_;
-  condition_->follow(hosting, peers_ != nullptr);
+  hangs_ = std::make_shared<hang_watch>(system, appliers_->all().size());
+  condition_->follow(hosting, peers_ != nullptr, hangs_);
   if (peers_)
     join_cluster(hosting, *map, *peers_, *report_, config);
   host_ = spawn_service(system, job_kind::raft_host, cluster::raft_host,

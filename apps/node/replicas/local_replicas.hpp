@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/node/replicas/applier_router.hpp"
+#include "apps/node/replicas/hang_watch.hpp"
 #include "apps/node/replicas/replica_health.hpp"
 #include "apps/node/retention/age_clock.hpp"
 #include "apps/node/start/start_error.hpp"
@@ -116,6 +117,10 @@ public:
     return *condition_;
   }
 
+  const std::shared_ptr<hang_watch>& hangs() const {
+    return hangs_;
+  }
+
   /// Messages that are damaged and cost only themselves.
   const std::shared_ptr<storage::damage_list>& damaged_messages() const {
     return damage_;
@@ -188,6 +193,7 @@ private:
   std::shared_ptr<storage::store_health> health_;
   std::shared_ptr<storage::damage_list> damage_;
   std::optional<replica_health> condition_;
+  std::shared_ptr<hang_watch> hangs_;
   /// Null on a node alone.
   std::shared_ptr<cluster::link::transport_port> peers_;
   std::shared_ptr<applied_listener> listener_;

@@ -17,7 +17,9 @@ replica_health::replica_health(
 }
 
 void replica_health::follow(const cluster::raft_host_options& host,
-                            bool in_cluster) {
+                            bool in_cluster,
+                            std::shared_ptr<const hang_watch> hangs) {
+  hangs_ = std::move(hangs);
   status_ = host.status;
   member_ = in_cluster ? host.port : nullptr;
   running_groups_ = host.groups.size();
@@ -33,6 +35,8 @@ std::string replica_health::not_ready() const {
 std::string replica_health::broken() const {
   if (store_->writing.hanging_s() > 0)
     return "disk-hanging";
+  if (auto parts = hangs_->last()->not_ready(); !parts.empty())
+    return parts;
   if (!member_
       && status_->ready_groups + status_->aside_groups < running_groups_)
     return "raft: a group has no leader";

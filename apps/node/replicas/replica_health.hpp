@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apps/node/replicas/hang_watch.hpp"
 #include "cluster/host_port.hpp"
 #include "cluster/raft_host.hpp"
 #include "storage/start/damage_list.hpp"
@@ -24,7 +25,8 @@ public:
 
   /// Makes the health checks include the state of the running Raft groups. Call
   /// it once during the start, before `not_ready` or `broken`.
-  void follow(const cluster::raft_host_options& host, bool in_cluster);
+  void follow(const cluster::raft_host_options& host, bool in_cluster,
+              std::shared_ptr<const hang_watch> hangs);
 
   /// Returns why the node cannot take all traffic, or "" if it can.
   std::string not_ready() const;
@@ -47,6 +49,7 @@ private:
   /// The thread-safe interface to the actor that runs the Raft groups. Null on
   /// a single node.
   std::shared_ptr<const cluster::host_port> member_;
+  std::shared_ptr<const hang_watch> hangs_;
   std::size_t running_groups_ = 0;
 };
 

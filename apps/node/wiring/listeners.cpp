@@ -210,7 +210,9 @@ actors::http::node_functions node::impl::node_functions_of() {
                      : replicas_->condition().broken();
   };
   x.stalled = [this] {
-    return !stopping_ && http_probe_->stalled(limits::request_deadline);
+    return !stopping_
+           && (http_probe_->stalled(limits::request_deadline)
+               || replicas_->hangs()->last()->needs_restart());
   };
   x.lacks = [this] {
     auto words = replicas_->health().lacks.load();

@@ -4,12 +4,14 @@
 
 #include <openssl/evp.h>
 
+#include <atomic>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 namespace {
@@ -76,6 +78,16 @@ int EVP_DecryptInit_ex2(EVP_CIPHER_CTX* to, const EVP_CIPHER* cipher,
   while (ordered("cipher"))
     ::usleep(20'000);
   return real(to, cipher, key, iv, params);
+}
+
+/// Holds up one applier, because only queries read with this call.
+ssize_t preadv2(int fd, const iovec* parts, int count, off_t at, int flags) {
+  static const auto real = original<decltype(&preadv2)>("preadv2");
+  static std::atomic_flag has_hung;
+  if (ordered("query") && !has_hung.test_and_set())
+    while (ordered("query"))
+      ::usleep(20'000);
+  return real(fd, parts, count, at, flags);
 }
 
 int fsync(int fd) {

@@ -355,6 +355,20 @@ tests:
           - exp_labels: {severity: warning, instance: n1, member: "2"}
             exp_annotations: {summary: "n1: the clock of node 2 is off by 3s"}
 
+  - name: one applier hangs
+    interval: 15s
+    input_series:
+      - series: jindou_part_hanging_seconds{instance="n1",part="applier"}
+        values: 0x10
+      - series: jindou_part_hanging_seconds{instance="n1",part="applier-2"}
+        values: 30+15x10
+    alert_rule_test:
+      - alertname: JindouPartHanging
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: n1, part: applier-2}
+            exp_annotations: {summary: "n1: applier-2 makes no progress"}
+
   - name: a hanging disk, a certificate that expires and an option that differs
     interval: 15s
     input_series:

@@ -28,6 +28,8 @@ tests:
         values: 1000x20
       - series: jindou_store_hanging_seconds{instance="n1"}
         values: 5x20
+      - series: jindou_part_hanging_seconds{instance="n1"}
+        values: 30x20
       - series: jindou_certificate_end_timestamp_seconds{instance="n1"}
         values: 1x20
       - series: jindou_cluster_option_differs{instance="n1"}
@@ -117,6 +119,7 @@ tests:
           - {labels: '{alertname="JindouRateDropped"}', value: 1}
           - {labels: '{alertname="JindouQueueFilling"}', value: 1}
           - {labels: '{alertname="JindouDiskHanging"}', value: 1}
+          - {labels: '{alertname="JindouPartHanging"}', value: 1}
           - {labels: '{alertname="JindouCertificateExpiring"}', value: 1}
           - {labels: '{alertname="JindouOptionsDiffer"}', value: 1}
           - {labels: '{alertname="JindouJwtFetchFailing"}', value: 1}

@@ -28,9 +28,12 @@ http_answer health(const http_context& call) {
 }
 
 http_answer healthz(const http_context& call) {
-  if (call.options.node.stalled())
-    return {503, reason_json("error", "message", "scheduler-stalled")};
-  return {200, R"({"status":"ok"})"};
+  if (!call.options.node.stalled())
+    return {200, R"({"status":"ok"})"};
+  auto cause = call.options.node.healthy();
+  if (cause.find("hanging") == std::string::npos)
+    cause = "scheduler-stalled";
+  return {503, reason_json("error", "message", cause)};
 }
 
 http_answer readyz(const http_context& call) {

@@ -4,6 +4,7 @@
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/erasure_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
+#include "actors/inspection/alerts/hang_alerts.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/push_alerts.hpp"
 #include "actors/inspection/alerts/service_alerts.hpp"
@@ -229,6 +230,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   EXPECT_TRUE(late_pushes("apns", 29).empty());
   ours.emplace(late_pushes("apns", 30).at(0).rule);
   ours.emplace(busy_alerts({{"applier", 1, 1}}).at(0).rule);
+  ours.emplace(hanging_part("applier", std::chrono::seconds{30}).rule);
   EXPECT_TRUE(skipped_alerts(0).empty());
   ours.emplace(skipped_alerts(1).at(0).rule);
   ours.emplace(failing_key_fetches(3).at(0).rule);
@@ -245,7 +247,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 40U);
+  EXPECT_EQ(ours.size(), 41U);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

@@ -9,6 +9,7 @@
 
 #include <functional>
 #include <future>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -90,6 +91,38 @@ TEST_F(scheduler_test, counts_a_wait_of_the_log_writer_only_as_busy_time) {
   EXPECT_EQ(times->log_writer_processor.total(later), 0s);
   EXPECT_EQ(times->appliers[0].total(later), 0s);
   signal.set_value();
+}
+
+TEST_F(scheduler_test, shows_a_hung_raft_host_and_keeps_the_timers_running) {
+  using namespace std::chrono_literals;
+  const auto times = service_times_of(system);
+  std::promise<void> began;
+  const auto host = spawn([&began, until = signalled](int) {
+    began.set_value();
+    until.wait();
+  });
+  declare_service(caf::actor_cast<caf::strong_actor_ptr>(host),
+                  job_kind::raft_host);
+  EXPECT_FALSE(times->raft_host_progress.read().is_due);
+  caf::delayed_anon_send(host, 1ms, 0);
+  began.get_future().wait();
+  const auto before = times->raft_host_progress.read();
+  const auto timer = std::make_shared<std::promise<void>>();
+  caf::delayed_anon_send(spawn([timer](int) { timer->set_value(); }), 1ms, 0);
+  EXPECT_TRUE(happens(timer->get_future()));
+  EXPECT_TRUE(before.is_due);
+  EXPECT_EQ(times->raft_host_progress.read().steps, before.steps);
+  EXPECT_FALSE(times->log_writer_progress.read().is_due);
+  signal.set_value();
+}
+
+TEST_F(scheduler_test, has_an_applier_for_two_workers_and_one_data_group) {
+  EXPECT_EQ(applier_count(system, 32), 1U);
+  two_workers larger;
+  larger.set("scheduler.max-threads", 8);
+  caf::actor_system other{larger};
+  EXPECT_EQ(applier_count(other, 32), 4U);
+  EXPECT_EQ(applier_count(other, 3), 3U);
 }
 
 TEST_F(scheduler_test, every_message_passes_a_chain_of_all_kinds_in_order) {
