@@ -55,7 +55,7 @@ node::impl::build(const std::function<void()>& before_serving) {
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
     return ok;
-  if (auto ok = add_retention(*services_, backup_entries()); !ok)
+  if (auto ok = add_retention(*services_, entries_of(log_inlet_)); !ok)
     return ok;
   if (auto ok = start_services(*services_, actors::node_part::store); !ok)
     return ok;
@@ -125,7 +125,7 @@ result<void, start_error> node::impl::open_store() {
   system_ = std::make_unique<caf::actor_system>(caf_config_);
   auto replicas = local_replicas::open(
     *system_, config_, stats_,
-    {peers_, change_router_, memory_, open_backup_inlet()});
+    {peers_, change_router_, memory_, observer_for(log_inlet_)});
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);

@@ -13,6 +13,7 @@
 #include "apps/node/back_end/token_wiring.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
 #include "apps/node/backup/backup_status.hpp"
+#include "apps/node/backup/log/log_inlet.hpp"
 #include "apps/node/cluster/cluster_member.hpp"
 #include "apps/node/cluster/member_join.hpp"
 #include "apps/node/monitoring/certificate_ends.hpp"
@@ -45,7 +46,6 @@ namespace jindou::app {
 
 class backup_scheduler;
 class backup_space;
-class log_inlet;
 class node_files;
 
 /// The core with its actor system, and all that has a socket, in the order of
@@ -99,10 +99,7 @@ private:
   result<void, start_error> start_background_tasks();
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
-  std::function<void(const apply_order&)> open_backup_inlet();
-  std::shared_ptr<storage::backup_log::entry_queue> backup_entries() const;
   result<void, start_error> open_backups();
-  void add_backup_log();
   void open_search();
   void start_notices();
   void open_shell_port();
@@ -147,7 +144,7 @@ private:
     = std::make_shared<backup_status>();
   std::shared_ptr<backup_space> backup_space_;
   /// Null without a backup log.
-  std::shared_ptr<log_inlet> log_inlet_;
+  std::shared_ptr<log_inlet> log_inlet_ = log_inlet::for_node(*config_);
   actors::service_handle<backup_scheduler> backups_;
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;

@@ -9,7 +9,6 @@
 #include "apps/node/wiring/service_store.hpp"
 #include "storage/start/copied_directory.hpp"
 
-#include <functional>
 #include <utility>
 
 namespace jindou::app {
@@ -26,36 +25,20 @@ result<std::uint64_t, start_error> look_for_copy(const std::string& data_dir) {
   return *res;
 }
 
-} // namespace
-
-std::function<void(const apply_order&)> node::impl::open_backup_inlet() {
-  log_inlet_ = log_inlet::for_node(*config_);
-  if (!log_inlet_)
-    return nullptr;
-  return std::bind_front(&log_inlet::add_committed, log_inlet_);
-}
-
-std::shared_ptr<storage::backup_log::entry_queue>
-node::impl::backup_entries() const {
-  return log_inlet_ ? log_inlet_->entries() : nullptr;
-}
-
-void node::impl::add_backup_log() {
+std::shared_ptr<storage::backup_log::log_keeper>
+keeper_for(const option_values& config, const local_replicas& replicas,
+           const log_inlet& inlet, std::uint64_t copied_ms) {
   using storage::backup_log::log_keeper;
-  auto keeper = std::make_shared<log_keeper>(log_keeper::parts{
-    {config_->node.data_dir, file_status_->copied_ms},
-    storage::backup_log::log_folder(config_->backup.dir, config_->node.id),
-    replicas_->lineage().data_uuid,
-    replicas_->started_with(),
-    peers_ == nullptr,
-    log_inlet_->entries()});
-  services_->add<log_service>(actors::service_id::backup_log,
-                              log_parts{log_inlet_,
-                                        std::move(keeper),
-                                        backup_status_,
-                                        file_status_,
-                                        {config_, replicas_->shared_health()}});
+  return std::make_shared<log_keeper>(log_keeper::parts{
+    {config.node.data_dir, copied_ms},
+    storage::backup_log::log_folder(config.backup.dir, config.node.id),
+    replicas.lineage().data_uuid,
+    replicas.started_with(),
+    !actors::runs::in_cluster(config),
+    inlet.entries()});
 }
+
+} // namespace
 
 result<void, start_error> node::impl::open_backups() {
   const auto copied_ms = look_for_copy(config_->node.data_dir);
@@ -63,7 +46,13 @@ result<void, start_error> node::impl::open_backups() {
     return copied_ms.error();
   file_status_->copied_ms = *copied_ms;
   if (log_inlet_)
-    add_backup_log();
+    services_->add<log_service>(
+      actors::service_id::backup_log,
+      log_parts{log_inlet_,
+                keeper_for(*config_, *replicas_, *log_inlet_, *copied_ms),
+                backup_status_,
+                file_status_,
+                {config_, replicas_->shared_health()}});
   user_files_ = std::make_shared<node_files>(config_, *port_);
   backup_space_ = std::make_shared<backup_space>(
     config_, replicas_->shared_health_to_update(), is_backup_keep_set_);

@@ -54,4 +54,16 @@ log_inlet::new_files log_inlet::take_files() {
   return std::exchange(*files_.lock(), {});
 }
 
+std::function<void(const apply_order&)>
+observer_for(std::shared_ptr<log_inlet> x) {
+  if (!x)
+    return nullptr;
+  return std::bind_front(&log_inlet::add_committed, std::move(x));
+}
+
+std::shared_ptr<storage::backup_log::entry_queue>
+entries_of(const std::shared_ptr<log_inlet>& x) {
+  return x ? x->entries() : nullptr;
+}
+
 } // namespace jindou::app

@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -61,5 +62,11 @@ private:
     = std::make_shared<storage::backup_log::entry_queue>();
   mutable actors::synchronized<new_files> files_;
 };
+
+/// These two return null for a null inlet.
+std::function<void(const apply_order&)>
+observer_for(std::shared_ptr<log_inlet> x);
+std::shared_ptr<storage::backup_log::entry_queue>
+entries_of(const std::shared_ptr<log_inlet>& x);
 
 } // namespace jindou::app
