@@ -9,6 +9,7 @@
 #include "apps/node/wiring/service_store.hpp"
 #include "storage/start/copied_directory.hpp"
 
+#include <atomic>
 #include <utility>
 
 namespace jindou::app {
@@ -36,6 +37,18 @@ keeper_for(const option_values& config, const local_replicas& replicas,
     replicas.started_with(),
     !actors::runs::in_cluster(config),
     inlet.entries()});
+}
+
+schedule_parts schedule_parts_of(const local_replicas& replicas,
+                                 const std::atomic<bool>& is_built) {
+  return {replicas.lineage(),
+          [&is_built, of = replicas.slots()->cache_validity] {
+            return is_built && of->serves();
+          },
+          [host = replicas.host()] {
+            const auto list = host->snapshot()->list;
+            return list ? list->origin : std::string{};
+          }};
 }
 
 } // namespace
@@ -69,16 +82,9 @@ result<void, start_error> node::impl::open_backups() {
     parts.is_erased
       = erasure_check(config_->node.data_dir, replicas_->shared_health());
   parts.log = log_inlet_;
-  schedule_parts schedule{replicas_->lineage(),
-                          [this, of = replicas_->slots()->cache_validity] {
-                            return built_ && of->serves();
-                          },
-                          [host = replicas_->host()] {
-                            const auto list = host->snapshot()->list;
-                            return list ? list->origin : std::string{};
-                          }};
   backups_ = services_->add<backup_scheduler>(
-    actors::service_id::backups, std::move(parts), std::move(schedule));
+    actors::service_id::backups, std::move(parts),
+    schedule_parts_of(*replicas_, built_));
   return {};
 }
 
