@@ -22,10 +22,6 @@ url_signer signer_for(option_sections::files files, std::string url,
                    std::chrono::milliseconds{now_ms}}};
 }
 
-bool says_no_such_key(const bucket_response& x) {
-  return x.status == 404 && store_code_in(x.body) == "NoSuchKey";
-}
-
 bucket_probe first_byte_probe(const url_signer& by, std::string_view key) {
   return {
     "GET", by.sign({"GET", key, own_request_life}), {{"Range", "bytes=0-0"}}};
@@ -52,29 +48,6 @@ std::string deletion_failure(const bucket_response& x) {
            + ", which is not the response of a bucket. files.delete-url must "
              "reach the store itself, and not a proxy that answers for it";
   return store_failure(x, delete_url_option);
-}
-
-/// A listing is a request to the bucket itself, so it needs these two parts of
-/// `files.delete-url`.
-struct bucket_and_folder {
-  std::string url;
-  /// It is empty, or ends with a slash.
-  std::string folder;
-};
-
-/// The URL does not say whether the bucket's name is in its path or its host.
-std::vector<bucket_and_folder> possible_buckets_of(const bucket_url& x) {
-  const auto origin = x.scheme + x.host;
-  if (x.path.empty())
-    return {{origin, ""}};
-  const auto path = x.path.substr(1) + '/';
-  const auto name = path.substr(0, path.find('/') + 1);
-  return {{origin + '/' + name, path.substr(name.size())}, {origin, path}};
-}
-
-bool is_bucket_listing(const bucket_response& x) {
-  return x.status == 200
-         && x.body.find("</ListBucketResult>") != std::string::npos;
 }
 
 result<file_page, std::string> page_in_listing(std::string_view body,

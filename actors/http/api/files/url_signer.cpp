@@ -27,15 +27,23 @@ std::string signing_time_of(std::chrono::system_clock::time_point x) {
 
 url_signer::url_signer(const option_sections::files& files,
                        std::chrono::system_clock::time_point now)
-    : bucket_(parse_bucket_url(files.bucket_url).value_or(bucket_url{})),
+    : url_signer(bucket_access{files.bucket_url, files.region,
+                               files.access_key_id, files.secret_access_key},
+                 now) {
+  // nop
+}
+
+url_signer::url_signer(const bucket_access& access,
+                       std::chrono::system_clock::time_point now)
+    : bucket_(parse_bucket_url(access.url).value_or(bucket_url{})),
       time_(signing_time_of(now)),
-      signing_key_("AWS4" + files.secret_access_key) {
+      signing_key_("AWS4" + access.secret_access_key) {
   for (const auto& part : std::array<std::string, 4>{
-         time_.substr(0, 8), files.region, "s3", "aws4_request"}) {
+         time_.substr(0, 8), access.region, "s3", "aws4_request"}) {
     scope_.append(scope_.empty() ? "" : "/").append(part);
     signing_key_ = jwt::hs256_of(signing_key_, part);
   }
-  credential_ = files.access_key_id + '/' + scope_;
+  credential_ = access.access_key_id + '/' + scope_;
 }
 
 std::string url_signer::sign(bucket_request x) const {

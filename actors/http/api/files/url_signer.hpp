@@ -23,10 +23,22 @@ struct bucket_request {
   std::map<std::string, std::string> query = {};
 };
 
+/// A bucket, and an access key for it.
+struct bucket_access {
+  std::string url;
+  std::string region;
+  std::string access_key_id;
+  std::string secret_access_key;
+};
+
 /// Makes presigned URLs with AWS Signature Version 4. Pure.
 class url_signer {
 public:
-  /// Shape: `files.bucket_url` is valid.
+  /// Shape: `access.url` is valid.
+  url_signer(const bucket_access& access,
+             std::chrono::system_clock::time_point now);
+
+  /// Signs for `files.bucket-url`.
   url_signer(const option_sections::files& files,
              std::chrono::system_clock::time_point now);
 
