@@ -22,6 +22,7 @@ set(jindou_units
      actors/inspection/stored actors/inspection/stored_messages"
     "apps/node/backup apps/node/commands apps/node/files apps/node/move apps/node/repair
      apps/node/retention apps/node/search apps/node/users"
+    "apps/node/offsite"
     "apps/node/restore")
 
 # The preset `asan` is built once for CI, which is quicker with a few very large batches.

@@ -130,6 +130,23 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }}: the command after a backup has failed
+      - alert: JindouOffsiteBehind
+        expr: >-
+          jindou_offsite_lag_seconds > 15 * 60
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the off-site copy lags by more than 15
+            minutes
+      - alert: JindouOffsiteHistoryOld
+        expr: >-
+          jindou_offsite_history_age_seconds > 16 * 86400
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: an off-site history is more than 16
+            days old
       - alert: JindouDiskFilling
         expr: >-
           (jindou_store_available_bytes

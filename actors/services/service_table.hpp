@@ -28,6 +28,7 @@ enum class node_part : std::uint8_t {
 /// In the order of `service_table`.
 enum class service_id : std::uint8_t {
   admin_actions,
+  offsite,
   backup_log,
   backups,
   retention,
@@ -67,6 +68,10 @@ inline bool with_backup_log(const option_values& x) {
   return !x.backup.dir.empty() && x.backup.log_on;
 }
 
+inline bool with_backup_url(const option_values& x) {
+  return !x.backup.url.empty();
+}
+
 inline bool with_search(const option_values& x) {
   return x.search.on;
 }
@@ -101,6 +106,14 @@ constexpr auto service_table = std::to_array<service_row>({
    .name = "admin-actions",
    .purpose = "Saves the list of admin actions",
    .needs = node_part::store},
+  // It stops after `backup-log`, whose last entries it uploads.
+  {.id = service_id::offsite,
+   .name = "offsite",
+   .purpose = "Writes the off-site copy",
+   .runs_if = runs::with_backup_url,
+   .needs = node_part::store,
+   // One job can upload all files. Each of its requests has a time limit.
+   .step_time_max = std::chrono::days{7}},
   {.id = service_id::backup_log,
    .name = "backup-log",
    .purpose = "Saves the log and the new files between two backups",

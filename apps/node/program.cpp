@@ -12,6 +12,7 @@
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
+#include "apps/node/offsite/offsite_commands.hpp"
 #include "apps/node/replicas/hang_detector.hpp"
 #include "apps/node/restore/check_backup.hpp"
 #include "apps/node/restore/list_backups.hpp"
@@ -156,6 +157,10 @@ std::optional<int> maintain(const configs::options& chosen) {
     auto why = restore_rejection(chosen);
     return why.empty() ? restore_from(chosen) : reject(why);
   }
+  if (!chosen.maintenance.make_backup_key.empty())
+    return offsite::make_backup_key(chosen);
+  if (!chosen.maintenance.remove_history.empty())
+    return offsite::remove_history(chosen);
   if (chosen.maintenance.list_backups)
     return list_backups(chosen);
   if (chosen.maintenance.check_backup)

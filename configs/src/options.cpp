@@ -273,6 +273,10 @@ verdict check_section(const option_sections::backup& x) {
   if (!x.command.empty() && x.dir.empty())
     return about("backup.command", "needs backup.dir, because it runs only "
                                    "after scheduled backups");
+  if (!x.url.empty() && !x.url.starts_with('/')
+      && x.url.find("://") == x.url.npos)
+    return about("backup.url", "must begin with https://, or be the absolute "
+                               "path of a folder");
   return {};
 }
 

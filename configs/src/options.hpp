@@ -33,6 +33,8 @@ struct maintenance_options {
   bool shrink = false;
   bool check_files = false;
   bool check_bucket = false;
+  std::string make_backup_key;
+  std::string remove_history;
   std::string restore_files;
   std::string check_store;
   std::vector<std::string> compare_stores;
@@ -54,6 +56,8 @@ struct options : option_values {
   wukongim_folders wukongim{};
   /// Remarks on the sources of the options, such as unknown variables.
   std::vector<std::string> warnings{};
+  /// The path of the configuration file, or "".
+  std::string config_file{};
   /// True if the operator has set `backup.keep`, even to its default.
   bool is_backup_keep_set = false;
   /// The flag `--throw-away`.

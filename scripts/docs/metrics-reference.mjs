@@ -60,7 +60,7 @@ const subjects = [
   { title: 'Retention', names: /^(retention|erased|rows_erased|messages_removed)_/ },
   { title: 'Storage',
     names: /^(store|messages|groups|history|query|flush|flushes|checkpoints|cuts|fold)_/ },
-  { title: 'Backups', names: /^backups?(_|$)/ },
+  { title: 'Backups', names: /^(backups?|offsite)(_|$)/ },
   { title: 'Background services', names: /^service_/,
     intro: 'The label `name` is the name that the shell command `services` shows.' },
   { title: 'Alerts', names: /^alert_posts_/ },

@@ -129,6 +129,13 @@ result<void> save_secrets(const std::string& data_dir,
   return done;
 }
 
+std::vector<std::string>
+secret_names(const std::string& data_dir,
+             const std::vector<std::string>& configured) {
+  const auto names = secrets_in(data_dir, configured);
+  return {names.begin(), names.end()};
+}
+
 result<std::vector<std::string>> restore_secrets(const std::string& backup_dir,
                                                  const std::string& data_dir) {
   auto names = listed_secrets(backup_dir);

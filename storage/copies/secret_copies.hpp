@@ -16,6 +16,11 @@ result<void> save_secrets(const std::string& data_dir,
                           const std::vector<std::string>& configured,
                           const std::string& backup_dir);
 
+/// Returns the paths below `data_dir` of the files that `save_secrets` copies.
+std::vector<std::string>
+secret_names(const std::string& data_dir,
+             const std::vector<std::string>& configured);
+
 /// Copies the secrets of a backup into a data directory, each one atomically. A
 /// file that already exists is not overwritten. Returns the paths of the
 /// existing files that differ from the backup.

@@ -116,6 +116,8 @@ const std::vector<exception> exceptions{
    "an offline command has no actors, and checks pages beside the messages"},
   {"apps/node/commands/check_files.cpp", "std::thread",
    "an offline command has no actors, and asks for several files at once"},
+  {"apps/node/offsite/offsite_source.cpp", "std::thread",
+   "an offline command has no actors, and downloads several files at once"},
   {"storage/offline/export_printer.cpp", "std::thread",
    "an offline command has no actors, and prints while it reads"},
   {"actors/http/server/transfers/transfer_service.hpp", "std::thread",

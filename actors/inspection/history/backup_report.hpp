@@ -8,6 +8,25 @@
 
 namespace jindou::actors::inspection {
 
+/// The off-site copy of one node. Units: times are ms since 1970, or 0.
+struct offsite_report {
+  /// "off", "waiting" for a local backup, "uploading" or "checking" a base, or
+  /// "ok".
+  std::string_view state = "off";
+  /// When the node began to write the copy.
+  std::uint64_t started_ms = 0;
+  /// The copy has all messages up to this time.
+  std::uint64_t until_ms = 0;
+  /// The users' files that it lacks, and when the first of them began to wait.
+  std::size_t files_waiting = 0;
+  std::uint64_t files_since_ms = 0;
+  /// The oldest history at `backup.url`, also of another node.
+  std::uint64_t oldest_ms = 0;
+  std::string oldest_name = {};
+  /// The last failure, or why the node deletes nothing. Otherwise "".
+  std::string problem = {};
+};
+
 /// The backups of one node, as the command `backups` shows them.
 struct backup_report {
   /// One daily backup on the disk.
@@ -29,6 +48,10 @@ struct backup_report {
   /// Why the backups need attention, or "".
   std::string problem = {};
   std::vector<stored> all = {};
+  /// The local log has all messages up to this time, or it is 0.
+  /// Units: ms since 1970.
+  std::uint64_t log_until_ms = 0;
+  offsite_report offsite = {};
 };
 
 } // namespace jindou::actors::inspection

@@ -28,14 +28,23 @@ table backup_status(const node_parts& of) {
                  {"last"},
                  {"progress", kind::percent},
                  {"problem"},
-                 {"interval", kind::duration}};
+                 {"interval", kind::duration},
+                 {"log_until", kind::time},
+                 {"offsite"},
+                 {"offsite_until", kind::time},
+                 {"files_waiting", kind::number},
+                 {"offsite_oldest", kind::time}};
+  const auto time
+    = [](std::uint64_t ms) { return ms == 0 ? "" : std::to_string(ms); };
   res.rows.push_back(
     {std::to_string(of.node), x.problem.empty() ? state : "problem", given.time,
      std::to_string(given.keep), given.dir,
      x.age_s < 0 ? "" : digits(std::chrono::seconds{x.age_s}),
      std::to_string(x.good), std::to_string(x.corrupt), std::string{x.last},
      x.last == "running" ? with_one_decimal(x.progress) : "", x.problem,
-     digits(given.interval)});
+     digits(given.interval), time(x.log_until_ms), std::string{x.offsite.state},
+     time(x.offsite.until_ms), std::to_string(x.offsite.files_waiting),
+     time(x.offsite.oldest_ms)});
   return res;
 }
 
@@ -87,7 +96,7 @@ void add_backups_command(registry& to, const node_parts& of) {
   x.usage = "[status|list]";
   x.sentence = "Show the backups of all nodes";
   x.forms
-    = {{"status", "Show the backup schedule and last result of each node",
+    = {{"status", "Show each node's schedule, and up to when its data is safe",
         "backups"},
        {"list", "List the scheduled backups of all nodes", "backups list"}};
   x.arguments_max = 1;

@@ -1,6 +1,7 @@
 #include "apps/node/backup/backup_status.hpp"
 
 #include "actors/inspection/alerts/disk_alerts.hpp"
+#include "actors/inspection/alerts/offsite_alerts.hpp"
 
 #include <algorithm>
 
@@ -23,6 +24,12 @@ std::string_view result_word(const backup_state& x) {
   }
 }
 
+void add_backup_problem(std::string& to, const char* subject,
+                        const std::string& text) {
+  if (!text.empty() && to.find(text) == std::string::npos)
+    to.append(to.empty() ? "" : ". ").append(subject).append(text);
+}
+
 } // namespace
 
 actors::inspection::backup_report backup_status::describe() const {
@@ -41,6 +48,11 @@ actors::inspection::backup_report backup_status::describe() const {
     res.problem = "the last backup failed: " + run.why;
   if (res.problem.empty())
     res.problem = known.command_fault;
+  const auto written = log();
+  res.log_until_ms = written.complete_until_ms;
+  res.offsite = offsite();
+  add_backup_problem(res.problem, "", written.fault);
+  add_backup_problem(res.problem, "off-site: ", res.offsite.problem);
   if (known.all)
     for (const auto& x : *known.all)
       res.all.push_back({x.begun, x.state, x.bytes, x.path});
@@ -83,6 +95,37 @@ void backup_status::add_gauges(metrics& to,
     "Otherwise 0, also when scheduled backups are off.",
     "", [this] { return last().backup_fault.empty() ? 0.0 : 1.0; });
   add_alert_gauges(to, config);
+  add_continuous_gauges(to);
+}
+
+void backup_status::add_continuous_gauges(metrics& to) const {
+  using namespace actors::inspection;
+  to.gauge("jindou_backup_log_lag_seconds",
+           "Seconds since the last moment up to which the log in backup.dir is "
+           "complete. -1 if the node keeps no such log.",
+           "", [this] {
+             const auto until = log().complete_until_ms;
+             const auto lag = std::max(backup_clock_ms(), until) - until;
+             return until == 0 ? -1.0 : static_cast<double>(lag) / 1'000;
+           });
+  to.gauge(
+    "jindou_offsite_lag_seconds",
+    "Seconds since the last moment up to which the copy at backup.url "
+    "has all messages and files. Before the node knows such a moment, it "
+    "counts from its start. -1 without backup.url.",
+    "", [this] {
+      return static_cast<double>(offsite_lag_s(offsite(), backup_clock_ms()));
+    });
+  to.gauge("jindou_offsite_history_age_seconds",
+           "Age in seconds of the oldest history at backup.url, also that of "
+           "another or an earlier node. -1 if none is known.",
+           "", [this] {
+             return static_cast<double>(
+               offsite_age_s(offsite(), backup_clock_ms()));
+           });
+  to.gauge("jindou_offsite_files_waiting",
+           "Number of new files that wait for their upload to backup.url.", "",
+           [this] { return static_cast<double>(offsite().files_waiting); });
 }
 
 void backup_status::add_alert_gauges(metrics& to,

@@ -56,6 +56,14 @@ public:
     return *log_.load();
   }
 
+  actors::inspection::offsite_report offsite() const {
+    return *offsite_.load();
+  }
+
+  void publish(actors::inspection::offsite_report x) {
+    offsite_ = std::make_shared<const decltype(x)>(std::move(x));
+  }
+
   void publish(log_progress x) {
     log_ = std::make_shared<const log_progress>(std::move(x));
   }
@@ -78,6 +86,7 @@ public:
   std::atomic<std::uint64_t> last_good_manual{0};
 
 private:
+  void add_continuous_gauges(metrics& to) const;
   void add_alert_gauges(metrics& to, const shared_options& config) const;
 
   std::atomic<std::shared_ptr<const report>> last_{
@@ -86,6 +95,8 @@ private:
     std::make_shared<const backup_state>()};
   std::atomic<std::shared_ptr<const log_progress>> log_{
     std::make_shared<const log_progress>()};
+  std::atomic<std::shared_ptr<const actors::inspection::offsite_report>>
+    offsite_{std::make_shared<const actors::inspection::offsite_report>()};
 };
 
 } // namespace jindou::app

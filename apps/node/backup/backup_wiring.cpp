@@ -6,6 +6,7 @@
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/files/file_wiring.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/offsite/offsite_wiring.hpp"
 #include "apps/node/wiring/service_store.hpp"
 #include "storage/start/copied_directory.hpp"
 
@@ -85,7 +86,9 @@ result<void, start_error> node::impl::open_backups() {
   backups_ = services_->add<backup_scheduler>(
     actors::service_id::backups, std::move(parts),
     schedule_parts_of(*replicas_, built_));
-  return {};
+  return add_offsite(
+    *services_,
+    {config_, config_file_, replicas_->lineage().data_uuid, backup_status_});
 }
 
 } // namespace jindou::app

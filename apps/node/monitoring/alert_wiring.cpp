@@ -5,6 +5,7 @@
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
 #include "actors/inspection/alerts/hang_alerts.hpp"
+#include "actors/inspection/alerts/offsite_alerts.hpp"
 #include "actors/inspection/alerts/service_alerts.hpp"
 #include "actors/services/alerts/alert_sender.hpp"
 #include "actors/services/supervision/service_host.hpp"
@@ -63,6 +64,10 @@ void add_upkeep_alerts(actors::inspection::watch& to,
     return actors::inspection::filling_disk(
       health->free_bytes + health->reusable_bytes, free_min,
       upkeep->last().disk_bytes);
+  });
+  to.add_rules([upkeep] {
+    return actors::inspection::offsite_alerts(upkeep->offsite(),
+                                              backup_clock_ms());
   });
   to.add_rules([from = std::move(upkeep)] {
     return actors::inspection::failed_backup_command(

@@ -24,7 +24,7 @@ namespace jindou::app {
 result<actors::outbound::http_request, configs::config_error>
 alert_request_of(const option_values& x);
 
-/// Adds the alert rules about the disk and about `backup.command`.
+/// Adds the alert rules about the disk, `backup.command` and `backup.url`.
 void add_upkeep_alerts(actors::inspection::watch& to,
                        const option_values& chosen, const local_replicas& of,
                        std::shared_ptr<const backup_status> upkeep);

@@ -4,6 +4,7 @@
 #include "actors/http/api/files/bucket_warnings.hpp"
 #include "actors/services/push_notifications/providers/provider_settings.hpp"
 #include "apps/node/back_end/jwt_files.hpp"
+#include "apps/node/backup/file_backups.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "configs/src/parsers/address.hpp"
 #include "configs/src/parsers/public_url.hpp"
@@ -112,6 +113,11 @@ configs::config_error explained(const std::string& why,
 
 std::vector<std::string> option_warnings(const configs::options& x) {
   std::vector<std::string> out;
+  if (x.backup.url.starts_with('/')
+      && share_file_system(x.backup.url, x.node.data_dir))
+    out.emplace_back(
+      "backup.url is on the disk of the store, so a failure of "
+      "that disk loses both. Check that the other disk is mounted");
   // The compatibility mode has its own warning.
   if (x.wukongim.root_dir.empty() && !x.http.manager_token_on
       && reaches_others(x.http.addr))

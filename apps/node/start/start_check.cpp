@@ -8,6 +8,7 @@
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/peer_tls.hpp"
 #include "apps/node/files/disk_wiring.hpp"
+#include "apps/node/offsite/offsite_wiring.hpp"
 #include "apps/node/replicas/replica_options.hpp"
 #include "apps/node/start/start_advice.hpp"
 #include "apps/node/start/store_fault.hpp"
@@ -107,7 +108,7 @@ public:
           &start_checker::check_jwt, &start_checker::check_peer_tls,
           &start_checker::check_gateway_tls, &start_checker::check_words,
           &start_checker::check_push, &start_checker::check_files_dir,
-          &start_checker::check_listeners})
+          &start_checker::check_backup_url, &start_checker::check_listeners})
       if (auto good = (this->*step)(); !good)
         return good;
     return {};
@@ -239,6 +240,17 @@ private:
                           "cannot write to " + folder + ": "
                             + std::generic_category().message(code));
     return check_secret("inspection.secret-dir", files_secret_file(x_));
+  }
+
+  /// The access key can be in variables that only the service has.
+  start_verdict check_backup_url() const {
+    auto good
+      = is_unseen({x_.backup.key_file}) ? start_verdict{} : check_offsite(x_);
+    if (good || !warn_
+        || good.error().key.find("access-key") == std::string::npos)
+      return good;
+    warn_(good.error().text);
+    return {};
   }
 
   start_verdict check_words() const {

@@ -163,6 +163,7 @@ configuration load(const sources& from) {
     wk::complete_mode(*v2, res);
   adjust_defaults_for_clients(res);
   adjust_defaults_for_moderation(res);
+  res.values.config_file = config_file_of(from).value_or("");
   res.values.is_backup_keep_set = res.is_given("backup.keep");
   if (warnings.size() > warnings_max) {
     warnings.resize(warnings_max);

@@ -18,6 +18,8 @@ constexpr verb_row<std::string> verbs_with_text[]{
   {"backup-to", &maintenance_options::backup_to},
   {"restore-from", &maintenance_options::restore_from},
   {"restore-files", &maintenance_options::restore_files},
+  {"make-backup-key", &maintenance_options::make_backup_key},
+  {"remove-history", &maintenance_options::remove_history},
   {"check-store", &maintenance_options::check_store},
   {"export", &maintenance_options::export_from},
   {"history", &maintenance_options::history, false}};

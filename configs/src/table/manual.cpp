@@ -104,6 +104,11 @@ commands (each one exits instead of running a node):
                        member as a single node.
   --accept-incomplete  With --alone: restore the backup although its member had
                        not yet received all data of the cluster.
+  --make-backup-key FILE
+                       Write a new key for backup.key-file into FILE, which
+                       must not exist.
+  --remove-history ID  Delete an old history from the copy at backup.url.
+                       --list-backups shows the ids.
   --restore-files DIR  Copy missing and damaged files into files.dir, from the
                        backup in DIR or from all backups in DIR. The store does
                        not change, and the node may run.

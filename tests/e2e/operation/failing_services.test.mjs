@@ -7,12 +7,14 @@ import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
 import { BackEnd, say } from '../support/back_end.mjs';
+import { BackupBucket, safeOffsite } from '../support/backup_bucket.mjs';
 import { basesIn, loggedBytes } from '../support/backup_log.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { send, team, upload } from '../support/file_nodes.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { binFolder, eventually, NodeProcess } from '../support/node_process.mjs';
+import { planNode, post, startTeam } from '../support/offsite_nodes.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 import { peer, say as sayWithRedDot } from '../support/pushes.mjs';
 import { reminderFor, remindersOn } from '../support/reminders.mjs';
@@ -99,6 +101,18 @@ const cases = {
     const before = readdirSync(folder);
     await eventually(() => readdirSync(folder).some(
       (x) => !before.includes(x) && existsSync(join(folder, x, 'backup.txt'))), 'a new backup');
+  },
+
+  async offsite(t, fail) {
+    const bucket = await BackupBucket.start(t);
+    const node = planNode(t, bucket.options);
+    allowFaults(node);
+    await safeOffsite(await startTeam(node));
+    await post(node, 'hello');
+    fail(node);
+    await node.says(/\[service-failed\]/);
+    await safeOffsite(node);
+    assert.equal(bucket.names(/-base-/).length, 1);
   },
 
   async retention(t, fail) {

@@ -155,6 +155,33 @@ tests:
             exp_annotations:
               summary: "n1: the command after a backup has failed"
 
+  - name: the off-site copy lags, and keeps an old history
+    interval: 15s
+    input_series:
+      - series: jindou_offsite_lag_seconds{instance="n1"}
+        values: 900x4 901x15
+      - series: jindou_offsite_history_age_seconds{instance="n1"}
+        values: 1382400x4 1382401x15
+    alert_rule_test:
+      - alertname: JindouOffsiteBehind
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: JindouOffsiteBehind
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the off-site copy lags by more than 15 minutes"
+      - alertname: JindouOffsiteHistoryOld
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: JindouOffsiteHistoryOld
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: an off-site history is more than 16 days old"
+
   - name: each waiting deletion of a file has one alert
     interval: 15s
     input_series:

@@ -28,8 +28,8 @@ export function backupKey(folder, name = 'backup.key') {
  * @param {number} time The node's clock, in ms since 1970.
  */
 export const safeOffsite = (node, time = Date.now()) => eventually(async () => {
-  const { offsite } = await ask(node, 'backups', 'look');
-  return offsite.complete_until_ms >= time && offsite.files_waiting === 0 && offsite.base === 'checked';
+  const x = (await ask(node, 'backups', 'look')).rows.find((row) => row.node === (node.id ?? row.node));
+  return x?.offsite === 'ok' && Date.parse(x.offsite_until) >= time && x.files_waiting === 0;
 }, 'the off-site copy', 180_000);
 
 export class BackupBucket {

@@ -280,6 +280,7 @@ export const labels = {
   noSkipped: ['No message was skipped.', '没有被跳过的消息。'],
   backups: ['Backups', '备份'],
   dailyBackups: ['Scheduled backups', '定时备份'],
+  continuousBackup: ['Continuous backup', '持续备份'],
   backupFiles: ['Backups on disk', '磁盘上的备份'],
   noBackups: ['There are no scheduled backups.', '没有定时备份。'],
   options: ['Options', '配置'],

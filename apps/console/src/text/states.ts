@@ -107,6 +107,8 @@ export const states = {
   suspect: ['Suspect', '可疑', 'warn'],
   partial: ['Lacks files', '缺少文件', 'warn'],
   failed: ['Failed', '失败', 'bad'],
+  uploading: ['Uploading a base', '正在上传基础备份', 'info'],
+  checking: ['Checking a base', '正在校验基础备份', 'info'],
   unverified: ['Unverified', '未校验', 'plain'],
   unfinished: ['Unfinished', '未完成', 'warn'],
   foreign: ['From another store', '来自其他存储', 'warn'],

@@ -51,6 +51,21 @@ export function Backups({ node }: { node?: string }) {
           />
         )}
       </Panel>
+      <Panel id="continuous" title={t('continuousBackup')} answer={status} empty={t('emptyList')}>
+        {(table) => (
+          <List
+            table={table}
+            columns={[
+              'node',
+              'log_until',
+              { name: 'offsite', show: (x) => <State word={x.offsite} /> },
+              'offsite_until',
+              'files_waiting',
+              'offsite_oldest',
+            ]}
+          />
+        )}
+      </Panel>
       <Panel id="backup-files" title={t('backupFiles')} answer={files} empty={t('noBackups')}>
         {(table) => (
           <List

@@ -1,0 +1,63 @@
+#include "actors/inspection/alerts/offsite_alerts.hpp"
+
+#include "actors/inspection/alerts/alert_table.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+std::int64_t offsite_seconds_since(std::uint64_t then_ms,
+                                   std::uint64_t now_ms) {
+  return static_cast<std::int64_t>(now_ms - std::min(then_ms, now_ms)) / 1'000;
+}
+
+std::string cause_of_offsite_lag(const offsite_report& x) {
+  if (!x.problem.empty())
+    return x.problem;
+  if (x.state == "waiting")
+    return "it waits for a good scheduled backup";
+  return x.state == "uploading" ? "it is still uploading a base"
+                                : "the upload is too slow, or the node cannot "
+                                  "write its local log";
+}
+
+} // namespace
+
+std::int64_t offsite_lag_s(const offsite_report& x, std::uint64_t now_ms) {
+  if (x.started_ms == 0)
+    return -1;
+  const auto until_ms = x.until_ms == 0 ? x.started_ms : x.until_ms;
+  return offsite_seconds_since(
+    x.files_waiting == 0 ? until_ms : std::min(until_ms, x.files_since_ms),
+    now_ms);
+}
+
+std::int64_t offsite_age_s(const offsite_report& x, std::uint64_t now_ms) {
+  return x.oldest_ms == 0 ? -1 : offsite_seconds_since(x.oldest_ms, now_ms);
+}
+
+std::vector<alert> offsite_alerts(const offsite_report& x,
+                                  std::uint64_t now_ms) {
+  constexpr std::int64_t minute_s = 60;
+  constexpr std::int64_t day_s = 86'400;
+  std::vector<alert> res;
+  if (const auto lag = offsite_lag_s(x, now_ms);
+      lag > alert_rows::offsite_behind.threshold * minute_s)
+    res.push_back(
+      {alert_rows::offsite_behind.name, "backup",
+       fmt::format("the off-site copy lacks the last {} minutes: {}",
+                   lag / minute_s, cause_of_offsite_lag(x))});
+  if (const auto age = offsite_age_s(x, now_ms);
+      age > alert_rows::offsite_history_old.threshold * day_s)
+    res.push_back(
+      {alert_rows::offsite_history_old.name, "backup",
+       fmt::format("the off-site history {} keeps text from {} days ago",
+                   x.oldest_name, age / day_s)});
+  return res;
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/inspection/history/backup_report.hpp"
+
+#include <cstdint>
+#include <vector>
+
+/// Units: `now_ms` is the time in ms since 1970.
+namespace jindou::actors::inspection {
+
+/// Returns the age in seconds of the oldest message or file that the off-site
+/// copy may lack, or -1 without such a copy.
+std::int64_t offsite_lag_s(const offsite_report& x, std::uint64_t now_ms);
+
+/// Returns the age in seconds of the oldest history, or -1 if none is known.
+std::int64_t offsite_age_s(const offsite_report& x, std::uint64_t now_ms);
+
+std::vector<alert> offsite_alerts(const offsite_report& x,
+                                  std::uint64_t now_ms);
+
+} // namespace jindou::actors::inspection

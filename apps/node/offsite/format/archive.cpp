@@ -1,0 +1,121 @@
+#include "apps/node/offsite/format/archive.hpp"
+
+#include "actors/sessions/jwt/keys.hpp"
+#include "apps/node/backup/backup_state.hpp"
+#include "apps/node/offsite/age/primitives.hpp"
+#include "messages/basics/hex.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::app::offsite {
+
+namespace {
+
+/// They take about 500 MB. A node whose deletions pause writes 8,640 a day.
+constexpr std::size_t history_objects_max = 1'000'000;
+
+} // namespace
+
+archive::archive(std::unique_ptr<object_store> store, age_key key,
+                 cancel_check is_cancelled, clock_fun clock)
+    : store_(std::move(store)),
+      key_(std::move(key)),
+      name_key_(derived_key(key_.secret, {}, "jindou-object-names")),
+      is_cancelled_(std::move(is_cancelled)),
+      clock_(std::move(clock)) {
+  // nop
+}
+
+archive::archive(const offsite_access& access, const cancel_check& is_cancelled)
+    : archive(access.open_store(is_cancelled), access.key, is_cancelled,
+              backup_clock_ms) {
+  // nop
+}
+
+std::string archive::keyed_hash(std::string_view text) const {
+  return hex_of(as_bytes(actors::jwt::hs256_of(name_key_, text))).substr(0, 32);
+}
+
+result<object_list> archive::history() {
+  object_list res;
+  auto has_other_key = false;
+  const auto done
+    = list(std::string{history_root},
+           [&, own = key_id()](std::string_view name, std::uint64_t bytes) {
+             auto x = parse_object_name(name);
+             has_other_key = has_other_key || (x && x->run.key_id != own);
+             if (x && x->run.key_id == own && res.size() < history_objects_max)
+               res.emplace_back(*std::move(x)).bytes = bytes;
+           });
+  if (!done)
+    return done.error();
+  if (res.size() == history_objects_max)
+    return failure(fault::io, "the off-site copy has too many objects");
+  if (res.empty() && has_other_key)
+    return failure(fault::foreign,
+                   "the off-site copy was made with another key. Name that key "
+                   "in backup.key-file. A new key needs a new folder in "
+                   "backup.url");
+  std::ranges::sort(res, {}, &stored_object::name);
+  return res;
+}
+
+std::string archive::new_name(const run_id& run,
+                              const object_kind& kind) const {
+  return name_of(run, std::max(now_ms(), run.started_ms), kind);
+}
+
+result<void> archive::add(const run_id& run, const object_kind& kind,
+                          std::string_view previous, std::string_view content) {
+  return put(new_name(run, kind), previous, content);
+}
+
+result<void> archive::put(const std::string& name, std::string_view previous,
+                          std::string_view content) {
+  if (auto goes_on = check_cancelled(); !goes_on)
+    return goes_on;
+  auto bytes = seal_object(key_, name, previous, content);
+  return bytes ? store_->put(name, *std::move(bytes)) : bytes.error();
+}
+
+result<opened_object> archive::get(const std::string& name) {
+  if (auto goes_on = check_cancelled(); !goes_on)
+    return goes_on.error();
+  const auto bytes = store_->get(name);
+  return bytes ? open_object(key_, name, *bytes) : bytes.error();
+}
+
+result<std::string> archive::get_after(const std::string& name,
+                                       std::string_view previous) {
+  auto got = get(name);
+  if (!got)
+    return got.error();
+  if (got->previous != previous)
+    return failure(fault::corrupt, "the object " + name
+                                     + " does not continue the one before it");
+  return std::move(got->content);
+}
+
+result<void> archive::remove(const std::string& name) {
+  const auto goes_on = check_cancelled();
+  return goes_on ? store_->remove(name) : goes_on;
+}
+
+result<void> archive::list(const std::string& folder,
+                           const object_store::visitor& each) {
+  const auto goes_on = check_cancelled();
+  return goes_on ? store_->list(folder, each) : goes_on;
+}
+
+result<void> archive::check_cancelled() const {
+  if (is_cancelled_ && is_cancelled_())
+    return failure(fault::io, "the work was cancelled");
+  return {};
+}
+
+std::uint64_t random_id() {
+  return id_in(hex_of(as_bytes(random_bytes(8))));
+}
+
+} // namespace jindou::app::offsite

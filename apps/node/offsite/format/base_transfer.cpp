@@ -1,0 +1,103 @@
+#include "apps/node/offsite/format/base_transfer.hpp"
+
+#include "apps/node/offsite/age/primitives.hpp"
+#include "messages/log/entries/record.hpp"
+#include "storage/copies/awaited_uploads.hpp"
+#include "storage/copies/file_folder.hpp"
+
+#include <algorithm>
+#include <fstream>
+
+namespace jindou::app::offsite {
+
+namespace {
+
+constexpr std::uint64_t base_file_count = 3;
+
+} // namespace
+
+std::string path_of(base_file x, const std::string& dir) {
+  if (x == base_file::store)
+    return storage::copy_store_path(dir);
+  return x == base_file::file_list ? storage::copy_file_list_path(dir)
+                                   : storage::copy_awaited_uploads_path(dir);
+}
+
+void base_sums::add(base_file file, std::string_view content) {
+  if (file == base_file::store) {
+    store_bytes += content.size();
+    store_crc = record::crc32c(as_bytes(content), store_crc);
+  } else if (file == base_file::file_list) {
+    list_crc = record::crc32c(as_bytes(content), list_crc);
+  }
+}
+
+bool base_sums::matches(const storage::copy_manifest& x) const {
+  return store_bytes == x.bytes && store_crc == x.crc
+         && list_crc == x.files.list_crc;
+}
+
+/// It opens the file for each piece. So a slow upload keeps no deleted backup
+/// on the disk. A file that is missing has no piece.
+result<std::string> base_upload::next_piece() const {
+  const auto path = path_of(static_cast<base_file>(file_), dir_);
+  const auto size = storage::size_of_file(path);
+  if (!size || *size <= offset_)
+    return std::string{};
+  std::string res(std::min<std::uint64_t>(piece_bytes, *size - offset_), '\0');
+  std::ifstream in{path, std::ios::binary};
+  if (!in.seekg(static_cast<std::streamoff>(offset_))
+         .read(res.data(), std::ssize(res)))
+    return failure(fault::corrupt, "cannot read " + path);
+  return res;
+}
+
+result<void> base_upload::run(archive& to, const run_id& by) {
+  while (file_ < base_file_count) {
+    const auto content = next_piece();
+    if (!content)
+      return content.error();
+    if (content->empty()) {
+      ++file_;
+      offset_ = 0;
+      continue;
+    }
+    if (auto done = to.add(by, base_piece{head_.base, head_.pieces, file_},
+                           previous_, *content);
+        !done)
+      return done;
+    ++head_.pieces;
+    offset_ += content->size();
+    previous_ = content_hash(*content);
+    sums_.add(static_cast<base_file>(file_), *content);
+  }
+  if (!sums_.matches(manifest_))
+    return failure(fault::corrupt,
+                   "the backup " + dir_
+                     + " is corrupt, or was deleted during its upload");
+  return to.add(by, head_, previous_, storage::render(manifest_));
+}
+
+result<storage::copy_manifest> base_download::run(archive& from,
+                                                  const stored_base& base,
+                                                  const piece_fun& each) {
+  for (; pieces_ < base.pieces.size(); ++pieces_) {
+    const auto& piece = *base.pieces[pieces_];
+    const auto content = from.get_after(piece.name, previous_);
+    if (!content)
+      return content.error();
+    const auto file = static_cast<base_file>(piece.as<base_piece>()->file);
+    if (auto done = each(file, *content); !done)
+      return done.error();
+    previous_ = content_hash(*content);
+    sums_.add(file, *content);
+  }
+  const auto text = from.get_after(base.object->name, previous_);
+  auto res = text ? storage::parse_manifest(*text) : text.error();
+  if (res && !sums_.matches(*res))
+    return failure(fault::corrupt,
+                   "the base " + base.object->name + " has a wrong checksum");
+  return res;
+}
+
+} // namespace jindou::app::offsite

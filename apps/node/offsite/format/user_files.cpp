@@ -1,0 +1,209 @@
+#include "apps/node/offsite/format/user_files.hpp"
+
+#include "apps/node/offsite/age/primitives.hpp"
+#include "apps/node/offsite/stores/local_files.hpp"
+#include "storage/backup_log/log_format.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <unistd.h>
+
+namespace jindou::app::offsite {
+
+namespace {
+
+constexpr std::size_t file_hash_digits = 32;
+
+/// An empty file has one piece too.
+std::uint64_t pieces_of_file(std::uint64_t bytes) {
+  return bytes == 0 ? 1 : ((bytes - 1) / piece_bytes) + 1;
+}
+
+/// Names go into URLs, so this skips what somebody else has put there.
+bool is_piece_of_file(std::string_view x) {
+  return x.find_first_not_of("0123456789abcdef") >= file_hash_digits
+         && x.size() >= file_hash_digits
+         && x.find_first_not_of("0123456789-.new", file_hash_digits)
+              == std::string_view::npos;
+}
+
+/// Passes the whole lines of `text` on, and leaves the rest in it.
+result<void> take_listed_files(std::string& text, const listed_file_fun& each) {
+  std::string_view rest{text};
+  for (auto end = rest.find('\n'); end != std::string_view::npos;
+       end = rest.find('\n')) {
+    const auto x = storage::parse_listed_file(rest.substr(0, end));
+    if (!x)
+      return failure(fault::corrupt, "a base has an invalid list of files");
+    if (auto done = each(*x); !done)
+      return done;
+    rest.remove_prefix(end + 1);
+  }
+  text.erase(0, text.size() - rest.size());
+  return {};
+}
+
+/// Returns the body of the next frame, and moves `frames` past it.
+byte_span take_frame_body(byte_span& frames) {
+  namespace log = storage::backup_log;
+  if (frames.size() < log::frame_head_bytes)
+    return frames = {};
+  const auto rest = frames.subspan(log::frame_head_bytes);
+  const auto size
+    = std::min<std::size_t>(log::head_of_frame(frames).body_bytes, rest.size());
+  frames = rest.subspan(size);
+  return rest.first(size);
+}
+
+} // namespace
+
+std::string user_files::hash_of(std::string_view key) const {
+  return archive_.keyed_hash("file " + std::string{key});
+}
+
+std::uint64_t user_files::id_of(std::string_view key) const {
+  return id_in(hash_of(key));
+}
+
+std::string user_files::piece_name(std::string_view key, std::uint64_t index,
+                                   std::uint64_t file_bytes) const {
+  const auto is_last = index + 1 == pieces_of_file(file_bytes);
+  return folder_ + hash_of(key) + (is_last ? "" : '-' + std::to_string(index));
+}
+
+result<file_ids> user_files::list(bool only_complete) const {
+  file_ids res;
+  const auto done
+    = archive_.list(folder_, [&](std::string_view name, std::uint64_t) {
+        name.remove_prefix(folder_.size());
+        if (is_piece_of_file(name)
+            && (!only_complete || name.size() == file_hash_digits))
+          res.insert(id_in(name));
+      });
+  if (!done)
+    return done.error();
+  return res;
+}
+
+result<bool> user_files::upload(const std::string& key,
+                                const storage::file_sum* sum,
+                                const std::vector<std::string>& folders) const {
+  for (const auto& folder : folders) {
+    const auto path = (folder + '/').append(key);
+    const auto found = storage::read_summed(path, {});
+    if (!found || (sum != nullptr && *found != *sum))
+      continue;
+    if (auto done = upload_from(path, key, found->bytes); !done)
+      return done.error();
+    return true;
+  }
+  return false;
+}
+
+result<void> user_files::upload_from(const std::string& path,
+                                     std::string_view key,
+                                     std::uint64_t bytes) const {
+  auto file = storage::plain_file::open(path, storage::plain_file::mode::read);
+  if (!file)
+    return file.error();
+  std::string previous;
+  for (std::uint64_t i = 0; i < pieces_of_file(bytes); ++i) {
+    const auto content = read_next(
+      *file, std::min<std::uint64_t>(piece_bytes, bytes - (i * piece_bytes)));
+    if (!content)
+      return content.error();
+    if (auto done = archive_.put(piece_name(key, i, bytes), previous, *content);
+        !done)
+      return done;
+    if (i + 1 < pieces_of_file(bytes))
+      previous = content_hash(*content);
+  }
+  return {};
+}
+
+result<void> user_files::download(const storage::listed_file& x,
+                                  const std::string& folder) const {
+  const auto path = folder + '/' + x.key;
+  ::unlink(path.c_str());
+  std::string previous;
+  for (std::uint64_t i = 0; i < pieces_of_file(x.sum.bytes); ++i) {
+    const auto content
+      = archive_.get_after(piece_name(x.key, i, x.sum.bytes), previous);
+    if (!content) {
+      ::unlink(path.c_str());
+      return is_loss(content.error()) ? result<void>{} : content.error();
+    }
+    if (auto done = append_to_file(path, *content); !done)
+      return done;
+    if (i + 1 < pieces_of_file(x.sum.bytes))
+      previous = content_hash(*content);
+  }
+  return {};
+}
+
+result<void> user_files::remove(const file_ids& these) const {
+  if (these.empty())
+    return {};
+  std::vector<std::string> names;
+  auto done = archive_.list(folder_, [&](std::string_view name, std::uint64_t) {
+    const auto last = name.substr(folder_.size());
+    if (is_piece_of_file(last) && these.contains(id_in(last)))
+      names.emplace_back(name);
+  });
+  // A file stops being complete before it loses its other pieces.
+  std::ranges::sort(names);
+  for (auto i = names.begin(); done && i != names.end(); ++i)
+    done = archive_.remove(*i);
+  return done;
+}
+
+void report_missing_files(std::size_t count) {
+  if (count > 0)
+    spdlog::warn("[offsite-files-missing] the off-site copy lacks {} files, "
+                 "which were gone or corrupt before their upload. The next "
+                 "base brings those that are still in use",
+                 count);
+}
+
+result<void> each_file_of_base(archive& from,
+                               const std::vector<const stored_object*>& pieces,
+                               const listed_file_fun& each) {
+  std::string text;
+  for (const auto* x : pieces) {
+    if (x->as<base_piece>()->file
+        != static_cast<std::uint64_t>(base_file::file_list))
+      continue;
+    const auto got = from.get(x->name);
+    if (!got)
+      return got.error();
+    if (auto done = take_listed_files(text += got->content, each); !done)
+      return done;
+  }
+  return {};
+}
+
+result<void> each_file_of_part(archive& from, const stored_object& part,
+                               const listed_file_fun& each) {
+  const auto got = from.get(part.name);
+  if (!got)
+    return got.error();
+  auto frames = as_bytes(got->content);
+  if (part.as<log_part>()->from == 0) {
+    frames = frames.subspan(
+      std::min(frames.size(), storage::backup_log::segment_magic.size()));
+    take_frame_body(frames);
+  }
+  while (!frames.empty()) {
+    const auto batch
+      = storage::backup_log::decode_batch(take_frame_body(frames));
+    if (!batch)
+      return batch.error();
+    for (const auto& x : batch->files)
+      if (auto done = each({x.key, {x.bytes, x.crc}}); !done)
+        return done;
+  }
+  return {};
+}
+
+} // namespace jindou::app::offsite

@@ -1,0 +1,370 @@
+#include "apps/node/offsite/offsite_source.hpp"
+
+#include "apps/node/offsite/age/primitives.hpp"
+#include "apps/node/offsite/format/base_transfer.hpp"
+#include "apps/node/offsite/format/log_parts.hpp"
+#include "apps/node/offsite/format/settings.hpp"
+#include "apps/node/offsite/format/user_files.hpp"
+#include "apps/node/offsite/stores/local_files.hpp"
+#include "storage/backup_log/log_folder.hpp"
+#include "storage/backup_log/segment_reader.hpp"
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <future>
+#include <optional>
+#include <utility>
+
+namespace jindou::app::offsite {
+
+namespace {
+
+/// A file can arrive after the message that names it.
+constexpr std::uint64_t late_file_ms = 3'600'000;
+
+/// The node replaces the parts of a segment once an hour.
+constexpr int listings_per_segment_max = 3;
+
+constexpr std::size_t download_threads = 8;
+constexpr std::size_t files_per_batch = 256;
+
+void warn_of_download(const std::string& text) {
+  std::fprintf(stderr, "warning: %s\n", text.c_str());
+}
+
+struct source_archives {
+  archive objects;
+  std::vector<archive> files;
+};
+
+/// Downloads the users' files in batches. A small file takes one round trip, so
+/// several threads work on a batch.
+class file_downloads {
+public:
+  file_downloads(std::vector<archive>& from, std::string data_uuid)
+      : from_(from), data_uuid_(std::move(data_uuid)) {
+    // nop
+  }
+
+  /// A large file ends its batch, which limits the memory.
+  result<void> add(const storage::listed_file& x, const std::string& folder) {
+    // Two threads must not write one file.
+    if (std::ranges::count(batch_, std::pair{x, folder}) == 0)
+      batch_.emplace_back(x, folder);
+    bytes_ += x.sum.bytes;
+    return batch_.size() < files_per_batch && bytes_ < piece_bytes
+             ? result<void>{}
+             : finish();
+  }
+
+  result<void> finish() {
+    std::vector<std::future<result<void>>> threads;
+    for (std::size_t i = 0; i < std::min(from_.size(), batch_.size()); ++i)
+      threads.push_back(std::async(std::launch::async,
+                                   [this, i] { return download_share(i); }));
+    result<void> res;
+    for (auto& x : threads)
+      if (auto done = x.get(); res)
+        res = std::move(done);
+    batch_.clear();
+    bytes_ = 0;
+    return res;
+  }
+
+private:
+  result<void> download_share(std::size_t thread) const {
+    const user_files files{from_[thread], data_uuid_};
+    result<void> res;
+    for (auto i = thread; res && i < batch_.size(); i += from_.size())
+      res = files.download(batch_[i].first, batch_[i].second);
+    return res;
+  }
+
+  std::vector<archive>& from_;
+  std::string data_uuid_;
+  std::vector<std::pair<storage::listed_file, std::string>> batch_;
+  std::uint64_t bytes_ = 0;
+};
+
+/// Downloads one base and its log into the layout of `backup.dir`.
+class span_download {
+public:
+  span_download(source_archives& from, const offsite_span& span,
+                std::uint64_t until_ms, const std::string& dir,
+                const storage::progress_fun& progress)
+      : from_(from.objects),
+        span_(span),
+        until_ms_(until_ms),
+        dirs_{dir + "/base", dir + "/log"},
+        history_{dirs_.log_dir, id_text(span.bases.front().head().history)},
+        files_{from.files, span.data_uuid()},
+        progress_(progress) {
+    // nop
+  }
+
+  const fetched_history& dirs() const {
+    return dirs_;
+  }
+
+  result<void> fetch_base(const stored_base& x) {
+    std::error_code ignored;
+    std::filesystem::remove_all(dirs_.base_dir, ignored);
+    for (const auto* piece : x.pieces)
+      total_ += piece->bytes;
+    for (const auto& segment : span_.segments)
+      total_ += segment.first().segment < x.head().segment ? 0 : segment.bytes;
+    auto piece = x.pieces.begin();
+    const auto manifest = base_download{}.run(
+      from_, x, [&](base_file file, std::string_view content) {
+        const auto done
+          = append_to_file(path_of(file, dirs_.base_dir), content);
+        return done ? advance((*piece++)->bytes) : done;
+      });
+    if (!manifest)
+      return manifest.error();
+    total_ += manifest->files.bytes;
+    const auto done = storage::each_listed_file(
+      dirs_.base_dir, manifest->files, [this](const storage::listed_file& y) {
+        return fetch_file(y, storage::copy_files_path(dirs_.base_dir));
+      });
+    return done ? append_to_file(storage::copy_manifest_path(dirs_.base_dir),
+                                 storage::render(*manifest))
+                : done;
+  }
+
+  /// The log after `until_ms` only tells the operator of later erasures.
+  result<void> fetch_log(std::uint64_t first) {
+    auto done = storage::make_folder(history_.path());
+    for (const auto& x : span_.segments) {
+      if (!done || x.first().segment < first)
+        continue;
+      done = fetch_segment(x);
+      if (done || (is_loss(done.error()) && reached_ms_ > until_ms_))
+        if (auto saved = fetch_files_of(x.first().segment); !saved)
+          return saved;
+    }
+    if (auto saved = files_.finish(); !saved)
+      return saved;
+    if (done || !is_loss(done.error()))
+      return done;
+    const auto text
+      = text_of(done.error()) + ". The log can be read up to "
+        + storage::utc_text(static_cast<std::int64_t>(reached_ms_ / 1'000),
+                            "%F %T UTC");
+    if (reached_ms_ <= until_ms_)
+      return failure(fault::corrupt, text);
+    warn_of_download(text + ", so later erasures and bans are not listed");
+    return {};
+  }
+
+private:
+  result<void> advance(std::uint64_t bytes) {
+    done_ += bytes;
+    total_ = std::max(total_, done_);
+    return !progress_ || progress_(done_, total_) ? result<void>{}
+                                                  : storage::cancelled_work();
+  }
+
+  result<void> fetch_file(const storage::listed_file& x,
+                          const std::string& folder) {
+    const auto done = files_.add(x, folder);
+    return done ? advance(x.sum.bytes) : done;
+  }
+
+  result<void> fetch_segment(const span_segment& x) {
+    auto done = write_segment(x.parts, x);
+    for (auto i = 1; i < listings_per_segment_max && !done
+                     && done.error().what == fault::not_found;
+         ++i) {
+      const auto all = from_.history();
+      if (!all)
+        return all.error();
+      const auto again = segment_in(*all, x);
+      if (!again)
+        break;
+      done = write_segment(again->parts, x);
+    }
+    return done;
+  }
+
+  result<void> write_segment(const object_refs& parts, const span_segment& x) {
+    const auto path = history_.segment_path(x.first().segment);
+    std::error_code ignored;
+    std::filesystem::remove(path, ignored);
+    running_hash hash;
+    auto part = parts.begin();
+    auto done = each_piece_of_log(
+      from_, parts, x.bytes, [&](const opened_object& got) -> result<void> {
+        const auto wanted = part == parts.begin() ? previous_ : hash.hex();
+        if (!wanted.empty() && got.previous != wanted)
+          return failure(fault::corrupt,
+                         "the object " + (*part)->name
+                           + " does not continue the one before it");
+        hash.add(got.content);
+        if (auto saved = append_to_file(path, got.content); !saved)
+          return saved;
+        reached_ms_ = (*part++)->as<log_part>()->until_ms;
+        return advance(got.content.size());
+      });
+    if (done)
+      previous_ = hash.hex();
+    return done;
+  }
+
+  result<void> fetch_files_of(std::uint64_t segment) {
+    auto in = storage::backup_log::segment_reader::open(
+      history_.segment_path(segment));
+    if (!in)
+      return is_loss(in.error()) ? result<void>{} : in.error();
+    for (;;) {
+      const auto batch = in->next();
+      if (!batch || !*batch)
+        return batch ? result<void>{} : batch.error();
+      if (const auto time = (*batch)->time_ms;
+          time > until_ms_ && time - until_ms_ > late_file_ms)
+        return {};
+      for (const auto& x : (*batch)->files)
+        if (auto done = fetch_file({x.key, {x.bytes, x.crc}},
+                                   history_.files_folder(segment));
+            !done)
+          return done;
+    }
+  }
+
+  archive& from_;
+  const offsite_span& span_;
+  std::uint64_t until_ms_;
+  fetched_history dirs_;
+  storage::backup_log::history_folder history_;
+  file_downloads files_;
+  const storage::progress_fun& progress_;
+  /// Units: bytes.
+  std::uint64_t done_ = 0, total_ = 0;
+  /// The hash of the last whole segment, or "".
+  std::string previous_;
+  std::uint64_t reached_ms_ = 0;
+};
+
+class offsite_source final : public backup_source {
+public:
+  explicit offsite_source(source_archives from) : from_(std::move(from)) {
+    // nop
+  }
+
+  result<std::vector<restorable_span>> spans() override {
+    auto listed = from_.objects.history();
+    if (!listed)
+      return listed.error();
+    objects_ = *std::move(listed);
+    spans_ = spans_in(objects_);
+    std::vector<restorable_span> res;
+    for (const auto& x : spans_) {
+      res.push_back({x.name,
+                     x.data_uuid(),
+                     static_cast<node_id>(x.bases.back().head().node),
+                     {},
+                     x.end_ms(),
+                     x.ends_at_gap});
+      for (const auto& base : x.bases)
+        res.back().bases_ms.push_back(base.head().made_ms);
+      std::ranges::sort(res.back().bases_ms);
+    }
+    return res;
+  }
+
+  result<fetched_history>
+  fetch(const restorable_span& wanted, std::uint64_t until_ms,
+        const std::string& work_dir,
+        const storage::progress_fun& progress) override {
+    const auto span
+      = std::ranges::find(spans_, wanted.history, &offsite_span::name);
+    if (span == spans_.end())
+      return failure(fault::not_found, "no history has that name");
+    span_download download{from_, *span, until_ms, work_dir, progress};
+    const auto base = fetch_newest_base(download, *span, until_ms);
+    const auto done = base ? download.fetch_log(*base) : base.error();
+    if (!done)
+      return done.error();
+    return with_settings(download.dirs(), *span, work_dir);
+  }
+
+private:
+  /// An earlier base and a longer log give the same state. Returns the first
+  /// segment after the base.
+  static result<std::uint64_t> fetch_newest_base(span_download& download,
+                                                 const offsite_span& span,
+                                                 std::uint64_t until_ms) {
+    std::optional<error> last;
+    for (auto x = span.bases.rbegin(); x != span.bases.rend(); ++x) {
+      if (x->head().made_ms > until_ms)
+        continue;
+      if (last)
+        warn_of_download(text_of(*last) + ". Trying an earlier base");
+      const auto done = download.fetch_base(*x);
+      if (done)
+        return x->head().segment;
+      if (!is_loss(done.error()))
+        return done.error();
+      last = done.error();
+    }
+    return last.value_or(failure(fault::not_found, "no base is that old"));
+  }
+
+  result<fetched_history> with_settings(fetched_history res,
+                                        const offsite_span& span,
+                                        const std::string& work_dir) {
+    const auto* object = settings_of(span, objects_);
+    const auto got = object != nullptr
+                       ? from_.objects.get(object->name)
+                       : failure(fault::not_found, "the copy has no secrets");
+    if (!got && !is_loss(got.error()))
+      return got.error();
+    if (!got) {
+      warn_of_download(text_of(got.error()) + ". The node makes new secrets");
+      return res;
+    }
+    res.secrets_dir = work_dir + "/secrets";
+    const auto configuration = work_dir + "/configuration";
+    if (auto done
+        = unpack_settings(got->content, res.secrets_dir, configuration);
+        !done)
+      return done.error();
+    if (std::error_code code; std::filesystem::exists(configuration, code))
+      res.configuration_dir = configuration;
+    return res;
+  }
+
+  source_archives from_;
+  object_list objects_;
+  std::vector<offsite_span> spans_;
+};
+
+} // namespace
+
+bool is_offsite_address(const std::string& x) {
+  std::error_code code;
+  return is_url(x)
+         || std::filesystem::is_directory(
+           std::filesystem::path{x} / history_root, code);
+}
+
+result<std::unique_ptr<backup_source>>
+open_source(const std::string& address, const configs::options& options) {
+  const auto access = access_to(address, options);
+  if (!access)
+    return access.error();
+  std::vector<archive> for_files;
+  while (!options.maintenance.without_files
+         && for_files.size() < download_threads)
+    for_files.emplace_back(*access);
+  return source_in(archive{*access}, std::move(for_files));
+}
+
+std::unique_ptr<backup_source> source_in(archive from,
+                                         std::vector<archive> for_files) {
+  return std::make_unique<offsite_source>(
+    source_archives{std::move(from), std::move(for_files)});
+}
+
+} // namespace jindou::app::offsite

@@ -1,0 +1,241 @@
+#include "apps/node/offsite/upload/chain_keeper.hpp"
+
+#include "apps/node/offsite/format/log_parts.hpp"
+#include "apps/node/offsite/upload/removal.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+namespace jindou::app::offsite {
+
+namespace {
+
+/// The alert ends this long after the operator has removed an old history.
+constexpr std::uint64_t old_history_look_ms = 300'000;
+constexpr std::uint64_t second_writer_look_ms = 3'600'000;
+
+} // namespace
+
+bool chain_keeper::is_due(const upkeep_facts& x) const {
+  // An active node begins a segment at least once an hour.
+  return state_.loss.empty()
+         && (archive_.now_ms() >= due_ms_ || x.tip.segment != listed_segment_
+             || x.pauses_deletions != listed_in_pause_ || wants_base(x)
+             || base_to_check(x) != nullptr);
+}
+
+result<void> chain_keeper::run_round(const upkeep_facts& x) {
+  has_changed_ = false;
+  auto res = survey(x);
+  if (res)
+    for (const auto task :
+         {&chain_keeper::upload_base, &chain_keeper::check_base,
+          &chain_keeper::delete_expired, &chain_keeper::join_parts}) {
+      if (has_changed_ || !state_.loss.empty())
+        break;
+      if (auto done = (this->*task)(x); res)
+        res = std::move(done);
+    }
+  if (!res || has_changed_)
+    due_ms_ = 0;
+  return res;
+}
+
+/// The tip is from before the listing, so the listing must reach it.
+result<void> chain_keeper::survey(const upkeep_facts& x) {
+  auto listed = archive_.history();
+  if (!listed)
+    return listed.error();
+  objects_ = *std::move(listed);
+  spans_ = spans_in(objects_);
+  span_ = nullptr;
+  for (const auto& y : spans_)
+    if (y.chain() == own_.chain && y.reaches(x.tip.end))
+      span_ = &y;
+  if (span_ == nullptr && state_.has_base)
+    state_.loss = "objects of the off-site copy have disappeared";
+  const auto now = archive_.now_ms();
+  state_.has_base = span_ != nullptr;
+  state_.is_checked = span_ != nullptr && span_->bases.back().is_checked;
+  state_.has_second_writer = has_second_writer(objects_, own_.run, now);
+  state_.oldest = oldest_in(objects_, spans_);
+  listed_ms_ = now;
+  listed_segment_ = x.tip.segment;
+  listed_in_pause_ = x.pauses_deletions;
+  due_ms_ = next_expiry(spans_, own_.run.data_uuid, now);
+  if (state_.oldest)
+    due_ms_
+      = std::min(due_ms_, std::max(state_.oldest->since_ms + history_age_max_ms,
+                                   now + old_history_look_ms));
+  if (state_.has_second_writer)
+    due_ms_ = std::min(due_ms_, now + second_writer_look_ms);
+  return {};
+}
+
+/// The place of a later base is known when the log has passed its time.
+bool chain_keeper::wants_base(const upkeep_facts& x) const {
+  if (!x.newest || x.newest->path == rejected_
+      || !x.tip.place_before(x.newest->segment))
+    return false;
+  const auto is_first = x.tip.end == log_place{} && span_ == nullptr;
+  return (is_first || x.tip.until_ms >= x.newest->seen_ms)
+         && (span_ == nullptr || is_base_due(*span_, *x.newest));
+}
+
+result<void> chain_keeper::upload_base(const upkeep_facts& x) {
+  if (!upload_ && !wants_base(x))
+    return {};
+  auto done = upload_ ? result<void>{} : begin_upload(x);
+  if (done)
+    done = upload_->run(archive_, own_.run);
+  if (!done && !is_loss(done.error()))
+    return done;
+  if (done) {
+    spdlog::info("[offsite-base-uploaded] the backup {} is in the off-site "
+                 "copy",
+                 upload_->dir());
+    has_changed_ = state_.has_base = true;
+    state_.is_checked = false;
+  } else {
+    rejected_ = upload_ ? upload_->dir() : x.newest->path;
+  }
+  upload_.reset();
+  return done;
+}
+
+result<void> chain_keeper::begin_upload(const upkeep_facts& x) {
+  const auto manifest = storage::read_manifest(x.newest->path);
+  if (!manifest)
+    return manifest.error();
+  upload_.emplace(
+    x.newest->path, *manifest,
+    base_head{.base = random_id(),
+              .made_ms = manifest->made,
+              .node = own_.node,
+              .history = own_.history,
+              .chain = own_.chain,
+              .segment = x.newest->segment,
+              .place = *x.tip.place_before(x.newest->segment),
+              .is_partial = manifest->files.is_partial ? 1U : 0U});
+  return {};
+}
+
+/// The files that arrived during a backup are in the log too. So the check
+/// waits until their own lane has them.
+const stored_base* chain_keeper::base_to_check(const upkeep_facts& x) const {
+  if (span_ == nullptr)
+    return nullptr;
+  const auto& last = span_->bases.back();
+  const auto time_ms = std::min(last.head().made_ms, listed_ms_);
+  return last.is_checked || x.tip.until_ms < time_ms ? nullptr : &last;
+}
+
+result<void> chain_keeper::check_base(const upkeep_facts& x) {
+  const auto* base = base_to_check(x);
+  if (base == nullptr)
+    return {};
+  if (std::exchange(checking_, base->head().base) != base->head().base)
+    check_ = {};
+  const auto read
+    = check_.run(archive_, *base,
+                 [](base_file, std::string_view) { return result<void>{}; });
+  if (!read && is_loss(read.error())) {
+    state_.loss = "a base has failed its check: " + text_of(read.error());
+    return may_delete(x) ? archive_.remove(base->object->name) : result<void>{};
+  }
+  auto done = read ? upload_files_of(*base, x) : read.error();
+  if (done)
+    done = archive_.add(own_.run, check_mark{checking_}, {}, {});
+  has_changed_ = static_cast<bool>(done);
+  return done;
+}
+
+result<void> chain_keeper::upload_files_of(const stored_base& base,
+                                           const upkeep_facts& x) {
+  const user_files files{archive_, own_.run.data_uuid};
+  auto known = files.list();
+  if (!known)
+    return known.error();
+  for (const auto& key : x.files_waiting)
+    known->insert(files.id_of(key));
+  std::size_t missing = 0;
+  auto done = each_file_of_base(
+    archive_, base.pieces, [&](const storage::listed_file& y) -> result<void> {
+      if (known->contains(files.id_of(y.key)))
+        return {};
+      const auto found = files.upload(y.key, &y.sum, x.file_folders);
+      missing += found && !*found ? 1 : 0;
+      return found ? result<void>{} : found.error();
+    });
+  if (done)
+    report_missing_files(missing);
+  return done;
+}
+
+bool chain_keeper::may_delete(const upkeep_facts& x) const {
+  return span_ != nullptr && !x.pauses_deletions && !state_.has_second_writer;
+}
+
+result<void> chain_keeper::delete_expired(const upkeep_facts& x) {
+  if (!may_delete(x))
+    return {};
+  auto plan = expired_objects(objects_, spans_, *span_, archive_.now_ms());
+  std::erase_if(plan.others, [this](const stored_object* y) {
+    const auto* piece = y->as<base_piece>();
+    return upload_ && piece != nullptr && piece->base == upload_->id();
+  });
+  if (plan.is_empty())
+    return {};
+  // A proxy can answer each deletion with a success.
+  const auto& first = (plan.heads.empty() ? plan.others : plan.heads)[0]->name;
+  if (std::exchange(deleted_, {}) == first)
+    return failure(fault::io, "the object " + first
+                                + " is still there after its deletion");
+  auto done = carry_out(archive_, plan);
+  if (done) {
+    deleted_ = first;
+    has_changed_ = true;
+  }
+  return done;
+}
+
+/// The next round deletes the parts.
+result<void> chain_keeper::join_parts(const upkeep_facts& x) {
+  if (!may_delete(x))
+    return {};
+  for (const auto& parts : parts_to_join(*span_)) {
+    if (auto done = join(parts); !done)
+      return done;
+    has_changed_ = true;
+  }
+  return {};
+}
+
+/// It reads the parts from the store, which also proves them.
+result<void> chain_keeper::join(const object_refs& parts) {
+  const auto whole = joined_part(parts);
+  opened_object sum;
+  auto done = each_piece_of_log(archive_, parts, whole.to,
+                                [&sum](const opened_object& x) {
+                                  if (sum.content.empty())
+                                    sum.previous = x.previous;
+                                  sum.content += x.content;
+                                  return result<void>{};
+                                });
+  if (!done && done.error().what == fault::corrupt)
+    state_.loss = text_of(done.error());
+  const auto name = archive_.new_name(own_.run, whole);
+  if (done)
+    done = archive_.put(name, sum.previous, sum.content);
+  if (!done)
+    return done;
+  // No later round may take an unproved object for the parts.
+  const auto read = archive_.get(name);
+  if (read)
+    return {};
+  done = archive_.remove(name);
+  return done ? read.error() : done;
+}
+
+} // namespace jindou::app::offsite

@@ -1,0 +1,105 @@
+#pragma once
+
+#include "apps/node/offsite/format/base_transfer.hpp"
+#include "apps/node/offsite/format/user_files.hpp"
+#include "apps/node/offsite/plan/upkeep_plan.hpp"
+#include "apps/node/offsite/upload/log_uploader.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::app::offsite {
+
+/// The erased text in an older history should be gone.
+constexpr std::uint64_t history_age_max_ms = 16 * day_ms;
+
+struct chain_identity {
+  run_id run;
+  std::uint64_t node = 0;
+  std::uint64_t history = 0;
+  std::uint64_t chain = 0;
+};
+
+/// What a round of upkeep needs to know of the node.
+struct upkeep_facts {
+  log_tip tip;
+  /// The newest backup of the history.
+  std::optional<local_base> newest;
+  bool pauses_deletions = false;
+  /// Where a user's file can be.
+  std::vector<std::string> file_folders = {};
+  /// The keys of the files that the lane of the log's files will upload.
+  std::vector<std::string> files_waiting = {};
+};
+
+/// What the last round has found.
+struct upkeep_state {
+  /// Whether the chain has a base, and whether its newest one is checked.
+  bool has_base = false;
+  bool is_checked = false;
+  bool has_second_writer = false;
+  std::optional<oldest_history> oldest = {};
+  /// Says why the chain cannot go on, or is empty.
+  std::string loss = {};
+};
+
+/// Does the slow work of a chain: it uploads and checks bases, joins the parts
+/// of the log, and deletes what is too old. Each round lists the objects first.
+class chain_keeper {
+public:
+  chain_keeper(archive in, chain_identity own, bool has_base)
+      : archive_(std::move(in)), own_(std::move(own)), state_{has_base} {
+    // nop
+  }
+
+  const upkeep_state& state() const {
+    return state_;
+  }
+
+  /// True if a round has something to do. It makes no request.
+  bool is_due(const upkeep_facts& x) const;
+
+  /// Blocks. After a failure of one task, it still tries the others.
+  result<void> run_round(const upkeep_facts& x);
+
+private:
+  result<void> survey(const upkeep_facts& x);
+  bool wants_base(const upkeep_facts& x) const;
+  result<void> upload_base(const upkeep_facts& x);
+  result<void> begin_upload(const upkeep_facts& x);
+  const stored_base* base_to_check(const upkeep_facts& x) const;
+  result<void> check_base(const upkeep_facts& x);
+  result<void> upload_files_of(const stored_base& base, const upkeep_facts& x);
+  result<void> delete_expired(const upkeep_facts& x);
+  result<void> join_parts(const upkeep_facts& x);
+  result<void> join(const object_refs& parts);
+  bool may_delete(const upkeep_facts& x) const;
+
+  archive archive_;
+  chain_identity own_;
+  upkeep_state state_;
+  object_list objects_;
+  std::vector<offsite_span> spans_;
+  /// The span that ends at the tip, or null before the first base.
+  const offsite_span* span_ = nullptr;
+  /// The facts of the last listing.
+  std::uint64_t listed_ms_ = 0;
+  std::uint64_t listed_segment_ = 0;
+  bool listed_in_pause_ = false;
+  /// When the next round is due on an idle node. Units: ms since 1970.
+  std::uint64_t due_ms_ = 0;
+  /// True if the round has changed the objects.
+  bool has_changed_ = false;
+  std::optional<base_upload> upload_;
+  /// The path of the last local backup that could not be read.
+  std::string rejected_;
+  /// The first object of the last deletion.
+  std::string deleted_;
+  std::uint64_t checking_ = 0;
+  base_download check_;
+};
+
+} // namespace jindou::app::offsite

@@ -1,0 +1,33 @@
+#include "apps/node/offsite/upload/file_uploader.hpp"
+
+namespace jindou::app::offsite {
+
+result<void> file_uploader::upload(const std::vector<arrived_file>& some,
+                                   std::vector<std::string> folders) {
+  done_ = 0;
+  const user_files files{archive_, data_uuid_};
+  if (!known_) {
+    auto listed = files.list();
+    if (!listed)
+      return listed.error();
+    known_ = *std::move(listed);
+  }
+  folders.emplace(folders.begin());
+  for (const auto& x : some) {
+    folders.front() = history_.files_folder(x.segment);
+    const auto id = files.id_of(x.key);
+    const auto found
+      = known_->contains(id)
+          ? result<bool>{true}
+          : files.upload(x.key, x.sum ? &*x.sum : nullptr, folders);
+    if (!found)
+      return found.error();
+    if (*found)
+      known_->insert(id);
+    report_missing_files(*found ? 0 : 1);
+    ++done_;
+  }
+  return {};
+}
+
+} // namespace jindou::app::offsite

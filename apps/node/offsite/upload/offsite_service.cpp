@@ -1,0 +1,392 @@
+#include "apps/node/offsite/upload/offsite_service.hpp"
+
+#include "messages/files/file_status.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <atomic>
+#include <utility>
+
+namespace jindou::app::offsite {
+
+namespace {
+
+constexpr std::chrono::seconds log_upload_interval{10};
+constexpr std::chrono::milliseconds offsite_poll_interval{500};
+
+/// A stop waits this long for the upload of the last part of the log.
+constexpr std::chrono::seconds last_upload_time_max{1};
+
+constexpr std::size_t files_per_job = 20;
+
+} // namespace
+
+std::chrono::seconds lane_failures::pause() const {
+  return std::min(std::chrono::seconds{1U << std::min(count, 16U)} / 2,
+                  pause_max);
+}
+
+/// What the jobs of the log's lane use.
+struct offsite_service::log_lane {
+  archive store;
+  std::string settings_hash = {};
+};
+
+offsite_service::offsite_service(actors::service_context& context,
+                                 offsite_parts parts)
+    : context_(context),
+      parts_(std::move(parts)),
+      lane_(std::make_shared<log_lane>(log_lane{archive{
+        parts_.access,
+        [stop = context.stop_token()] { return stop.stop_requested(); }}})),
+      report_(parts_.backups->offsite()) {
+  if (report_.started_ms == 0)
+    report_.started_ms = backup_clock_ms();
+  publish();
+}
+
+actors::waiting<void> offsite_service::run() {
+  context_.start(run_files());
+  context_.start(run_bases());
+  while (!context_.stop_token().stop_requested()) {
+    is_log_busy_ = true;
+    const auto done = co_await step_log();
+    is_log_busy_ = false;
+    note(log_failures_, done);
+    if (!done)
+      co_await context_.sleep_for(log_failures_.pause());
+    else if (!chain_ || !chain_->has_more)
+      co_await context_.sleep_for(offsite_poll_interval);
+  }
+}
+
+/// The service of the local log has stopped before, and has written all.
+actors::waiting<void> offsite_service::finish() {
+  const auto deadline = context_.now() + last_upload_time_max;
+  while (is_log_busy_ && context_.now() < deadline)
+    co_await context_.sleep_for(std::chrono::milliseconds{10});
+  if (is_log_busy_ || !chain_ || log_failures_.count > 0)
+    co_return;
+  const auto is_late = [deadline] { return clock::now() >= deadline; };
+  lane_ = std::make_shared<log_lane>(log_lane{archive{parts_.access, is_late}});
+  result<void> done;
+  for (chain_->has_more = true; done && chain_ && chain_->has_more;)
+    done = co_await upload_log(std::nullopt);
+  if (!done)
+    spdlog::warn("[offsite-stop-incomplete] the off-site copy lacks the last "
+                 "seconds until the next start: {}",
+                 text_of(done.error()));
+}
+
+// -- the lane of the log ------------------------------------------------------
+
+actors::waiting<result<void>> offsite_service::step_log() {
+  if (!run_)
+    co_return co_await begin_run();
+  const auto is_tick = context_.now() >= settings_due_;
+  if (is_tick)
+    if (auto done = co_await copy_settings(); !done)
+      co_return done;
+  const auto durable = parts_.backups->log();
+  if (durable.history.empty())
+    co_return result<void>{};
+  if (!chain_)
+    co_return co_await open_chain(durable);
+  if (durable.history != chain_->history) {
+    auto done = co_await upload_log(std::nullopt);
+    if (done && chain_ && !chain_->has_more)
+      end_chain({}, 0);
+    co_return done;
+  }
+  const auto has_news = durable.segment != chain_->uploaded.segment
+                        || durable.bytes != chain_->uploaded.bytes;
+  if (chain_->has_more || (has_news ? context_.now() >= log_due_ : is_tick)) {
+    if (has_news)
+      log_due_ = context_.now() + log_upload_interval;
+    co_return co_await upload_log(durable);
+  }
+  if (!has_news)
+    chain_->tip.until_ms = durable.complete_until_ms;
+  co_return result<void>{};
+}
+
+/// Its listing names a wrong address or key at the start.
+actors::waiting<result<void>> offsite_service::begin_run() {
+  auto job = [lane = lane_, uuid = parts_.data_uuid](
+               const std::stop_token&) -> result<run_id> {
+    const auto all = lane->store.history();
+    if (!all)
+      return all.error();
+    return run_id{uuid, start_of_run(*all, uuid, lane->store.now_ms()),
+                  random_id() >> 32, lane->store.key_id()};
+  };
+  const auto begun = co_await context_.run_blocking(std::move(job));
+  if (!begun)
+    co_return begun.error();
+  run_ = *begun;
+  co_return result<void>{};
+}
+
+actors::waiting<result<void>> offsite_service::copy_settings() {
+  auto job = [lane = lane_, paths = parts_.settings,
+              run = *run_](const std::stop_token&) -> result<void> {
+    const auto packed = pack_settings(paths);
+    auto hash = content_hash(packed);
+    if (hash == lane->settings_hash)
+      return {};
+    auto done = lane->store.add(run, settings_copy{}, {}, packed);
+    if (done)
+      lane->settings_hash = std::move(hash);
+    return done;
+  };
+  auto done = co_await context_.run_blocking(std::move(job));
+  if (done)
+    settings_due_ = context_.now() + log_upload_interval;
+  co_return done;
+}
+
+actors::waiting<result<void>>
+offsite_service::open_chain(log_progress durable) {
+  auto local = local_history_of(durable.history);
+  // The first scan of the local backups may not have ended yet.
+  if (local.bases.empty())
+    co_return result<void>{};
+  if (may_continue_) {
+    auto job
+      = [lane = lane_, local, uuid = parts_.data_uuid](
+          const std::stop_token&) -> result<std::optional<started_chain>> {
+      const auto all = lane->store.history();
+      if (!all)
+        return all.error();
+      return continued_chain(lane->store, *all, uuid, local);
+    };
+    auto found = co_await context_.run_blocking(std::move(job));
+    if (!found)
+      co_return found.error();
+    may_continue_ = false;
+    if (*found)
+      adopt(**std::move(found), durable.history);
+  }
+  if (!chain_ && context_.now() >= bases_due_)
+    adopt(new_chain(local), durable.history);
+  co_return result<void>{};
+}
+
+/// Without `durable`, it goes to the end of a history that nobody writes.
+actors::waiting<result<void>>
+offsite_service::upload_log(std::optional<log_progress> durable) {
+  const auto of = chain_;
+  auto job = [of, lane = lane_, run = *run_, durable](const std::stop_token&) {
+    return of->log.upload(lane->store, run,
+                          durable ? *durable : of->log.end_of_history());
+  };
+  auto files = co_await context_.run_blocking(std::move(job));
+  of->has_more = of->log.has_more();
+  if (!files && is_loss(files.error()) && chain_ == of)
+    end_chain(text_of(files.error()), of->log.next_segment() + 1);
+  if (!files)
+    co_return is_loss(files.error()) ? result<void>{} : files.error();
+  of->tip = of->log.tip();
+  if (durable && !of->has_more)
+    of->uploaded = *durable;
+  of->add_files(*std::move(files));
+  co_return result<void>{};
+}
+
+void offsite_service::adopt(started_chain x, const std::string& history) {
+  const auto is_over = std::make_shared<std::atomic<bool>>(false);
+  const auto is_cancelled = [is_over, stop = context_.stop_token()] {
+    return *is_over || stop.stop_requested();
+  };
+  const chain_identity own{*run_, parts_.config->node.id, id_in(history),
+                           x.log.chain()};
+  chain_ = std::make_shared<running_chain>(
+    running_chain{history,
+                  is_over,
+                  std::move(x.log),
+                  {archive{parts_.access, is_cancelled}, parts_.data_uuid,
+                   local_history_of(history).folder},
+                  {archive{parts_.access, is_cancelled}, own, x.is_continued}});
+  // The node has created its secrets before its first backup.
+  settings_due_ = {};
+  chain_->add_files(std::move(x.files));
+}
+
+void offsite_service::end_chain(const std::string& loss,
+                                std::uint64_t next_segment) {
+  if (!loss.empty()) {
+    spdlog::warn("[offsite-restarted] the off-site copy begins again with the "
+                 "next base: {}",
+                 loss);
+    usable_from_ = {chain_->history, next_segment};
+  }
+  *chain_->is_over = true;
+  chain_ = nullptr;
+}
+
+// -- the lanes of the files and of the bases ----------------------------------
+
+actors::waiting<void> offsite_service::run_files() {
+  while (!context_.stop_token().stop_requested()) {
+    const auto has_work = chain_ && !chain_->waiting.empty();
+    result<void> done;
+    if (has_work)
+      done = co_await upload_files(chain_);
+    if (has_work || file_failures_.count > 0)
+      note(file_failures_, done);
+    co_await context_.sleep_for(has_work ? file_failures_.pause()
+                                         : offsite_poll_interval);
+  }
+}
+
+actors::waiting<result<void>>
+offsite_service::upload_files(std::shared_ptr<running_chain> of) {
+  std::vector<arrived_file> some;
+  for (std::size_t i = 0; i < std::min(of->waiting.size(), files_per_job); ++i)
+    some.push_back(of->waiting[i].file);
+  auto job = [of, some, folders = file_folders()](const std::stop_token&) {
+    return of->files.upload(some, folders);
+  };
+  auto done = co_await context_.run_blocking(std::move(job));
+  of->drop_finished_files();
+  co_return of == chain_ ? done : result<void>{};
+}
+
+actors::waiting<void> offsite_service::run_bases() {
+  while (!context_.stop_token().stop_requested()) {
+    const auto of = chain_;
+    auto facts = of ? facts_of(*of) : upkeep_facts{};
+    if (!of || context_.now() < bases_due_ || !of->keeper.is_due(facts)) {
+      co_await context_.sleep_for(offsite_poll_interval);
+      continue;
+    }
+    for (const auto& x : of->waiting)
+      facts.files_waiting.push_back(x.file.key);
+    facts.file_folders = file_folders();
+    auto job = [of, x = std::move(facts)](const std::stop_token&) {
+      return of->keeper.run_round(x);
+    };
+    const auto done = co_await context_.run_blocking(std::move(job));
+    if (of == chain_)
+      end_round(done);
+  }
+}
+
+void offsite_service::end_round(const result<void>& done) {
+  const auto before = std::exchange(chain_->upkeep, chain_->keeper.state());
+  const auto found = chain_->upkeep;
+  if (found.has_base && !before.has_base)
+    spdlog::info("[offsite-ready] the off-site copy has a base of the history "
+                 "{}, and the log now follows every 10 seconds",
+                 chain_->history);
+  if (found.has_second_writer && !before.has_second_writer)
+    spdlog::warn("[offsite-second-writer] another node writes the off-site "
+                 "copy with the identity of this data directory, so this node "
+                 "deletes nothing there. Stop the copy of this node");
+  if (!found.loss.empty())
+    end_chain(found.loss, 0);
+  // A store that loses each base must not get the next one at once.
+  if (!done || !found.loss.empty() || found.is_checked)
+    note(base_failures_,
+         found.loss.empty() ? done : failure(fault::io, found.loss));
+  if (!done || !found.loss.empty())
+    bases_due_ = context_.now() + base_failures_.pause();
+  publish();
+}
+
+// -- what the node knows ------------------------------------------------------
+
+local_history offsite_service::local_history_of(const std::string& id) const {
+  const auto& config = *parts_.config;
+  local_history res{
+    {storage::backup_log::log_folder(config.backup.dir, config.node.id), id},
+    {}};
+  const auto first = usable_from_.history == id ? usable_from_.segment : 0;
+  // The upload verifies the checksum itself. An unverified backup can be
+  // partial.
+  if (const auto all = parts_.backups->last().all)
+    for (const auto& x : *all)
+      if (x.log.history == id && x.log.segment >= first
+          && (x.state == "good" || x.state == "partial"
+              || x.state == "unverified"))
+        res.bases.push_back({x.path, static_cast<std::uint64_t>(x.begun) * 1000,
+                             x.log.segment, x.state != "good"});
+  return res;
+}
+
+upkeep_facts offsite_service::facts_of(const running_chain& x) {
+  upkeep_facts res{x.tip, {}, parts_.backups->log().pauses_deletions};
+  if (const auto local = local_history_of(x.history); !local.bases.empty()) {
+    const auto seen_ms = local.bases.front().path == newest_.path
+                           ? newest_.seen_ms
+                           : backup_clock_ms();
+    newest_ = local.bases.front();
+    newest_.seen_ms = std::min(seen_ms, backup_clock_ms());
+    res.newest = newest_;
+  }
+  return res;
+}
+
+std::vector<std::string> offsite_service::file_folders() const {
+  std::vector<std::string> res;
+  if (auto own = files_folder_of(*parts_.config); !own.empty())
+    res.push_back(std::move(own));
+  if (const auto all = parts_.backups->last().all)
+    for (const auto& x : *all)
+      res.push_back(storage::copy_files_path(x.path));
+  return res;
+}
+
+void offsite_service::note(lane_failures& lane, const result<void>& done) {
+  if (context_.stop_token().stop_requested())
+    return;
+  const auto text = done ? "" : text_of(done.error());
+  const auto had_failure = !failure_text().empty();
+  if (!done && !had_failure)
+    spdlog::error("[offsite-failed] cannot write the off-site copy, the node "
+                  "tries again: {}",
+                  text);
+  // The end of an outage also ends the long pause of the bases.
+  if (done && &lane == &log_failures_ && lane.count > 0)
+    bases_due_ = {};
+  lane.count = done ? 0 : lane.count + 1;
+  lane.text = text;
+  publish();
+  if (!done)
+    context_.note_error(text);
+  if (!failure_text().empty())
+    return;
+  context_.note_success();
+  if (had_failure)
+    spdlog::info("[offsite-recovered] the node writes the off-site copy again");
+}
+
+std::string offsite_service::failure_text() const {
+  for (const auto* lane : {&log_failures_, &file_failures_, &base_failures_})
+    if (!lane->text.empty())
+      return lane->text;
+  return {};
+}
+
+std::string offsite_service::pause_text() const {
+  if (parts_.backups->log().pauses_deletions)
+    return "the node deletes nothing, because its data directory is a copy";
+  if (chain_ && chain_->upkeep.has_second_writer)
+    return "the node deletes nothing, because another node has written with "
+           "the identity of its data directory. Stop that node, and remove its "
+           "history";
+  return {};
+}
+
+void offsite_service::publish() {
+  report_.problem = failure_text().empty() ? pause_text() : failure_text();
+  report_.state = "waiting";
+  report_.files_waiting = 0;
+  if (chain_)
+    chain_->describe(report_);
+  context_.set_backlog(report_.files_waiting);
+  parts_.backups->publish(report_);
+}
+
+} // namespace jindou::app::offsite

@@ -1,0 +1,88 @@
+#pragma once
+
+#include "actors/services/supervision/service.hpp"
+#include "apps/node/backup/backup_status.hpp"
+#include "apps/node/offsite/format/settings.hpp"
+#include "apps/node/offsite/upload/chain_start.hpp"
+#include "apps/node/offsite/upload/running_chain.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace jindou::app::offsite {
+
+struct offsite_parts {
+  shared_options config;
+  offsite_access access;
+  std::string data_uuid;
+  settings_paths settings;
+  std::shared_ptr<backup_status> backups;
+};
+
+/// The failures of one lane, and the pauses between its attempts. Pure.
+struct lane_failures {
+  std::chrono::seconds pause_max;
+  unsigned count = 0;
+  /// The last one in words, or "" after a success.
+  std::string text = {};
+
+  std::chrono::seconds pause() const;
+};
+
+/// The service `offsite`. Its three lanes each have a connection and run one
+/// blocking job at a time: the log, the users' files, and the bases.
+class offsite_service final : public actors::service {
+public:
+  offsite_service(actors::service_context& context, offsite_parts parts);
+
+  actors::waiting<void> run() override;
+  actors::waiting<void> finish() override;
+
+private:
+  struct log_lane;
+  using clock = actors::service_context::clock;
+
+  actors::waiting<result<void>> step_log();
+  actors::waiting<result<void>> begin_run();
+  actors::waiting<result<void>> copy_settings();
+  actors::waiting<result<void>> open_chain(log_progress durable);
+  actors::waiting<result<void>> upload_log(std::optional<log_progress> durable);
+  actors::waiting<void> run_files();
+  actors::waiting<result<void>> upload_files(std::shared_ptr<running_chain> of);
+  actors::waiting<void> run_bases();
+  void end_round(const result<void>& done);
+  void adopt(started_chain x, const std::string& history);
+  void end_chain(const std::string& loss, std::uint64_t next_segment);
+  local_history local_history_of(const std::string& id) const;
+  upkeep_facts facts_of(const running_chain& x);
+  std::vector<std::string> file_folders() const;
+  std::string failure_text() const;
+  std::string pause_text() const;
+  void note(lane_failures& lane, const result<void>& done);
+  void publish();
+
+  actors::service_context& context_;
+  offsite_parts parts_;
+  std::shared_ptr<log_lane> lane_;
+  std::optional<run_id> run_;
+  std::shared_ptr<running_chain> chain_;
+  /// Only the first chain of a run can be that of an earlier run.
+  bool may_continue_ = true;
+  /// After a loss in a history, a new chain begins at this segment or later.
+  storage::log_start usable_from_;
+  /// The newest local backup, and when the service has first seen it.
+  local_base newest_;
+  bool is_log_busy_ = false;
+  clock::time_point log_due_, settings_due_;
+  lane_failures log_failures_{std::chrono::seconds{10}};
+  lane_failures file_failures_{std::chrono::seconds{60}};
+  lane_failures base_failures_{std::chrono::minutes{15}};
+  clock::time_point bases_due_;
+  actors::inspection::offsite_report report_;
+};
+
+} // namespace jindou::app::offsite

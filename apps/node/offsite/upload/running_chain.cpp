@@ -1,0 +1,45 @@
+#include "apps/node/offsite/upload/running_chain.hpp"
+
+#include "apps/node/backup/backup_state.hpp"
+
+#include <utility>
+
+namespace jindou::app::offsite {
+
+namespace {
+
+/// They take about 30 MB. The next base brings those that do not fit.
+constexpr std::size_t files_waiting_max = 100'000;
+
+} // namespace
+
+void running_chain::add_files(std::vector<arrived_file> some) {
+  for (auto& x : some)
+    if (waiting.size() < files_waiting_max)
+      waiting.push_back({std::move(x), backup_clock_ms()});
+    else
+      ++files_dropped;
+}
+
+void running_chain::drop_finished_files() {
+  waiting.erase(waiting.begin(),
+                waiting.begin() + static_cast<std::ptrdiff_t>(files.done()));
+  if (waiting.empty())
+    report_missing_files(std::exchange(files_dropped, 0));
+}
+
+void running_chain::describe(actors::inspection::offsite_report& to) const {
+  to.state = "uploading";
+  if (upkeep.has_base) {
+    to.state = upkeep.is_checked ? "ok" : "checking";
+    to.until_ms = tip.until_ms;
+  }
+  if (upkeep.oldest) {
+    to.oldest_ms = upkeep.oldest->since_ms;
+    to.oldest_name = upkeep.oldest->name;
+  }
+  to.files_waiting = waiting.size();
+  to.files_since_ms = waiting.empty() ? 0 : waiting.front().since_ms;
+}
+
+} // namespace jindou::app::offsite
