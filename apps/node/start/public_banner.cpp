@@ -50,9 +50,10 @@ std::string location_lines(const option_values& x, const banner_facts& node) {
   if (x.backup.dir.empty())
     return res;
   res += fmt::format("  backups   {}\n", x.backup.dir);
-  if (node.backups_share_disk && x.backup.command.empty())
+  if (node.backups_share_disk && x.backup.command.empty()
+      && x.backup.url.empty())
     res += "            warning: they share a disk with the data. Copy them to "
-           "another\n            machine with backup.command, or set "
+           "another\n            machine with backup.url, or set "
            "backup.dir\n";
   return res;
 }

@@ -40,6 +40,9 @@ TEST_F(public_banner_test, warns_of_backups_that_have_no_other_disk) {
   EXPECT_TRUE(has("share a disk"));
   x.backup.command = "copy";
   EXPECT_FALSE(has("share a disk"));
+  x.backup.command = "";
+  x.backup.url = "https://s3.example.org/chat-backups";
+  EXPECT_FALSE(has("share a disk"));
 }
 
 TEST_F(public_banner_test, names_a_proxy_only_if_users_need_one) {
