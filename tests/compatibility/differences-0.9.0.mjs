@@ -5,7 +5,15 @@ const pinsPage = (file, test, ...copy) => ({ file, test, copy,
 export const everywhere = [{
   // As entries of the list, many tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
-  replace: [['const newestFormat = 14;', 'const newestFormat = 15;', 'tests/e2e/storage/golden_data.test.mjs']] }];
+  replace: [['const newestFormat = 14;', 'const newestFormat = 15;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
+  reason: 'The tests pin the entries of backup.dir, which now also has the folder of the log.',
+  replace: [
+    ['readdirSync(dir).sort(),', "readdirSync(dir).filter((x) => !x.startsWith('log-node-')).sort(),",
+      'tests/e2e/storage/upkeep.test.mjs'],
+    ['every((x) => x > before)', "every((x) => x > before || x === 'log-node-1')",
+      'tests/e2e/storage/backup_files.test.mjs'],
+    ['readdirSync(backups)[0])', "readdirSync(backups).find((x) => x.endsWith('Z')))",
+      'tests/e2e/operation/public_url.test.mjs']] }];
 
 export default [
   pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
