@@ -32,6 +32,7 @@ idle            figures.sh       Memory per idle user over TCP
 storage         figures.sh       The log writer of the store alone
 actor           figures.sh       The overhead of the actor base class
 abuse           abuse.sh         Latency of normal users beside one who uses all limits
+backup-cost     backup-cost.sh   The whole product with and without the backup log and an off-site copy
 client-api      client-api.sh    History reads in the client API and in the manager API
 cluster         cluster.sh       One node and three nodes. Argument: sizing or replace
 console         console.sh       Pages of the web console. Argument: number of messages
