@@ -200,6 +200,9 @@ test('each restored moment equals the model', async (t) => {
     await changes.pop()();
     await service.noteMoment();
   }
+  // A stop must save a file that has only just arrived.
+  if (!isCluster)
+    await service.load.sendFile();
   await service.end();
 
   await assertRestores(service.sourceOf(0), service.load.chats);

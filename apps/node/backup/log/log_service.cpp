@@ -118,22 +118,27 @@ actors::waiting<void> log_service::write(bool is_last) {
 
 actors::waiting<void> log_service::stage_files() {
   while (!is_finishing_) {
-    if (progress_.history.empty() || !parts_.inlet->has_files()) {
+    if (!co_await stage_some_files())
       co_await context_.sleep_for(log_poll_interval);
-      continue;
-    }
-    file_stager job{parts_.inlet,
-                    parts_.files,
-                    parts_.space,
-                    {log_folder_of(*parts_.space.config), progress_.history}};
-    is_staging_ = true;
-    auto done = co_await context_.run_blocking(std::move(job));
-    is_staging_ = false;
-    staged_.insert(staged_.end(), done.staged.begin(), done.staged.end());
-    note_fault(file_fault_, std::move(done.fault));
-    if (!file_fault_.empty())
+    else if (!file_fault_.empty())
       co_await context_.sleep_for(log_retry_interval);
   }
+}
+
+/// Returns false if there was nothing to do.
+actors::waiting<bool> log_service::stage_some_files() {
+  if (progress_.history.empty() || !parts_.inlet->has_files())
+    co_return false;
+  file_stager job{parts_.inlet,
+                  parts_.files,
+                  parts_.space,
+                  {log_folder_of(*parts_.space.config), progress_.history}};
+  is_staging_ = true;
+  auto done = co_await context_.run_blocking(std::move(job));
+  is_staging_ = false;
+  staged_.insert(staged_.end(), done.staged.begin(), done.staged.end());
+  note_fault(file_fault_, std::move(done.fault));
+  co_return true;
 }
 
 actors::waiting<void> log_service::watch_copy() {
@@ -152,6 +157,11 @@ actors::waiting<void> log_service::finish() {
   is_finishing_ = true;
   while (is_writing_ || is_staging_)
     co_await context_.sleep_for(std::chrono::milliseconds{5});
+  // The entries do not wait for a large file, which can outlast the stop.
+  if (parts_.inlet->has_files()) {
+    co_await write(false);
+    co_await stage_some_files();
+  }
   co_await write(!parts_.inlet->has_files());
 }
 

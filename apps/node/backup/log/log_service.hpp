@@ -39,6 +39,7 @@ private:
   bool is_write_due() const;
   actors::waiting<void> write(bool is_last);
   actors::waiting<void> stage_files();
+  actors::waiting<bool> stage_some_files();
   actors::waiting<void> watch_copy();
   void note_fault(std::string& kept, std::string fault);
   void publish();
