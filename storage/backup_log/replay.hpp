@@ -21,7 +21,7 @@ struct replay_order {
 };
 
 struct replay_counts {
-  /// The applied entries that the base did not have.
+  /// The applied entries, including those in the tail of the base.
   std::uint64_t entries = 0;
   /// The recorded digests that were compared. All were equal.
   std::uint64_t digests = 0;

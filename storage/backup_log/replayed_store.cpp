@@ -161,7 +161,6 @@ result<void> replayed_store::add_entry(replica& to, const shared_bytes& bytes) {
                            shared_bytes{byte_vector{own.begin(), own.end()}}});
   to.accept({.entry = to.job.append.back()});
   slice_bytes_ += bytes.size();
-  ++counts_.entries;
   return {};
 }
 
@@ -224,6 +223,7 @@ result<void> replayed_store::apply_ready(replica& x) {
       return done.error();
     changed.clear();
     x.digests.add(x.state->mark().digest);
+    ++counts_.entries;
     ++x.unsaved_entries;
     x.unsaved_bytes += bytes.size();
   }

@@ -85,8 +85,8 @@ int report_files_of_backup(const storage::listed_files& wanted,
 int report_files_of_moment(const storage::restored_store& x, bool is_bucket) {
   if (x.unconfirmed_files != 0)
     complain(std::to_string(x.unconfirmed_files)
-             + " files in use were perhaps never uploaded, because the log "
-               "does not have their arrival");
+             + " files in use are absent. They were never uploaded, or have "
+               "arrived too late for the backup");
   if (x.files.corrupt == 0)
     return configs::exit_ok;
   return complain(

@@ -99,7 +99,7 @@ test('restores the moment before a mistake, and then another one', async (t) => 
   assert.ok(done.out.includes(`reached ${local(times.good).replace('.000', '')} +08:00 in history ${history}\n`));
   assert.match(done.out, /Repeat those .*\n.*00 {2}banned user mallory\n.* erased channel 2\/team\n.* erased user ben\n/);
   assert.doesNotMatch(done.out, /user gone/);
-  assert.match(done.err, /1 files in use were perhaps never uploaded/);
+  assert.match(done.err, /1 files in use are absent. They were never uploaded/);
   assert.ok(!existsSync(join(node.dataFolder, 'restore.work')));
   assert.ok(!existsSync(join(node.dataFolder, 'files', keys.gone)), 'the file of an erased user stays away');
   assert.match((await node.verb('--check-files')).out, /missing: 0, perhaps never uploaded: 1/);

@@ -86,7 +86,7 @@ TEST_F(replay_test, reaches_each_moment_in_all_groups) {
     ASSERT_EQ(x.failure, "");
     EXPECT_EQ((std::vector{x.digest(1), x.digest(2)}), wanted[i]);
     EXPECT_EQ(x.messages, i + 3);
-    EXPECT_EQ(x.report.counts.entries, i + 1);
+    EXPECT_EQ(x.report.counts.entries, i + 2);
   }
 }
 
@@ -101,7 +101,7 @@ TEST_F(replay_test, skips_the_entries_that_the_base_has) {
   const auto x = at(node.now_ms);
   EXPECT_EQ(x.digest(1), node.digest(1));
   EXPECT_EQ(x.messages, 3U);
-  EXPECT_EQ(x.report.counts.entries, 1U);
+  EXPECT_EQ(x.report.counts.entries, 2U);
 }
 
 TEST_F(replay_test, replaces_an_uncommitted_tail_and_raises_the_term) {
