@@ -289,18 +289,22 @@ public:
     return with_settings(download.dirs(), *span, work_dir);
   }
 
+  std::vector<std::string> damage() const override {
+    return damage_;
+  }
+
 private:
   /// An earlier base and a longer log give the same state. Returns the first
   /// segment after the base.
-  static result<std::uint64_t> fetch_newest_base(span_download& download,
-                                                 const offsite_span& span,
-                                                 std::uint64_t until_ms) {
+  result<std::uint64_t> fetch_newest_base(span_download& download,
+                                          const offsite_span& span,
+                                          std::uint64_t until_ms) {
     std::optional<error> last;
     for (auto x = span.bases.rbegin(); x != span.bases.rend(); ++x) {
       if (x->head().made_ms > until_ms)
         continue;
       if (last)
-        warn_of_download(text_of(*last) + ". Trying an earlier base");
+        damage_.push_back(text_of(*last));
       const auto done = download.fetch_base(*x);
       if (done)
         return x->head().segment;
@@ -338,6 +342,7 @@ private:
   source_archives from_;
   object_list objects_;
   std::vector<offsite_span> spans_;
+  std::vector<std::string> damage_;
 };
 
 } // namespace

@@ -53,7 +53,10 @@ private:
     if (!done)
       return done.error();
     say("{}", reached_text(moment, *done));
-    if (moment.precedes_gap && done->replayed)
+    // Without a named history, the choice leaves out a span that has a
+    // successor.
+    if (moment.precedes_gap && moment.span.ends_at_gap && done->replayed
+        && chosen_.maintenance.history.empty())
       note_damage("a gap follows this moment, and no later backup exists");
     const auto& files = done->files;
     if (files.corrupt != 0 && expects_files_)

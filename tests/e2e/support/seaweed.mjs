@@ -25,7 +25,8 @@ export async function startSeaweed(t) {
     rmSync(folder, { recursive: true });
   });
   await eventually(() => fetch(`http://${ip}:8333/status`).then((x) => x.ok, () => false), 'SeaweedFS', 300_000);
-  execFileSync('weed', ['shell', `-master=${ip}:9333`], { input: 's3.bucket.create -name backups\n', timeout: 120_000 });
+  execFileSync('weed', ['shell', `-master=${ip}:9333`],
+    { input: 's3.bucket.create -name backups\n', stdio: 'pipe', timeout: 120_000 });
   const url = `http://${ip}:8333/backups`;
   const accessOptions = [`--backup.key-file=${backupKey(folder)}`, `--backup.access-key-id=${keyId}`,
     `--backup.secret-access-key=${secret}`];

@@ -162,11 +162,13 @@ void name_spans(std::vector<offsite_span>& all) {
     }
 }
 
-/// A data directory that has begun another chain has gone on without this one.
+/// A history that has begun another chain has gone on without this one. Another
+/// history of the same UUID proves nothing, because it can be that of a copy.
 void mark_gaps_between_chains(std::vector<offsite_span>& all) {
   for (auto& x : all)
     for (const auto& y : all)
       if (y.data_uuid() == x.data_uuid() && y.chain() != x.chain()
+          && y.bases.front().head().history == x.bases.front().head().history
           && y.bases.front().head().made_ms > x.end_ms())
         x.ends_at_gap = true;
 }
