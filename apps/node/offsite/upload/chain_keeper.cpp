@@ -187,17 +187,15 @@ result<void> chain_keeper::delete_expired(const upkeep_facts& x) {
   });
   if (plan.is_empty())
     return {};
+  if (auto done = carry_out(archive_, plan); !done)
+    return done;
   // A proxy can answer each deletion with a success.
   const auto& first = (plan.heads.empty() ? plan.others : plan.heads)[0]->name;
-  if (std::exchange(deleted_, {}) == first)
+  if (std::exchange(deleted_, first) == first)
     return failure(fault::io, "the object " + first
                                 + " is still there after its deletion");
-  auto done = carry_out(archive_, plan);
-  if (done) {
-    deleted_ = first;
-    has_changed_ = true;
-  }
-  return done;
+  has_changed_ = true;
+  return {};
 }
 
 /// The next round deletes the parts.

@@ -371,7 +371,8 @@ std::string offsite_service::failure_text() const {
 
 std::string offsite_service::pause_text() const {
   if (parts_.backups->log().pauses_deletions)
-    return "the node deletes nothing, because its data directory is a copy";
+    return "the node deletes nothing, because its data directory is a copy. If "
+           "the original is gone, run `files resume`";
   if (chain_ && chain_->upkeep.has_second_writer)
     return "the node deletes nothing, because another node has written with "
            "the identity of its data directory. Stop that node, and remove its "

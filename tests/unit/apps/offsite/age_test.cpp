@@ -119,6 +119,17 @@ TEST_F(age_test, age_and_zstd_open_an_object) {
   }
 }
 
+TEST_F(age_test, opens_an_object_that_follows_the_released_format) {
+  const auto object
+    = piped(R"((printf '\120\052\115\030\045\0\0\0'; )"
+            R"(printf 'jindou-object 1\nname a/b\nprevious 12\n'; zstd -c in))"
+            " | age -r $(age-keygen -y key)",
+            "content");
+  const auto opened = open_object(key, "a/b", object);
+  ASSERT_TRUE(opened) << opened.error().context;
+  EXPECT_EQ(opened->previous + opened->content, "12content");
+}
+
 TEST(offsite_access_test, finds_the_region_in_a_host) {
   for (const auto& [host, region] :
        {std::pair{"s3.eu-west-1.amazonaws.com", "eu-west-1"},

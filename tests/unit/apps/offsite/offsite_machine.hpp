@@ -11,6 +11,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -151,7 +152,7 @@ public:
                              R"({"secrets":{},"configuration":{}})"));
     auto found = continued_chain(archive_, all, uuid_, local);
     const auto res = found.has_value();
-    log_.emplace(std::move(found ? found->log : new_chain(local).log));
+    log_.emplace(res ? std::move(found->log) : new_chain(local).log);
     keeper.emplace(
       site_.open(),
       chain_identity{run_, 1, id_in(local.folder.id()), log_->chain()}, res);
