@@ -224,12 +224,19 @@ private:
       if (const auto time = (*batch)->time_ms;
           time > until_ms_ && time - until_ms_ > late_file_ms)
         return {};
-      for (const auto& x : (*batch)->files)
-        if (auto done = fetch_file({x.key, {x.bytes, x.crc}},
-                                   history_.files_folder(segment));
-            !done)
-          return done;
+      if (auto done = fetch_files((*batch)->files, segment); !done)
+        return done;
     }
+  }
+
+  result<void>
+  fetch_files(const std::vector<storage::backup_log::saved_file>& all,
+              std::uint64_t segment) {
+    result<void> res;
+    for (auto x = all.begin(); res && x != all.end(); ++x)
+      res = fetch_file({x->key, {x->bytes, x->crc}},
+                       history_.files_folder(segment));
+    return res;
   }
 
   archive& from_;
@@ -300,14 +307,16 @@ private:
                                           const offsite_span& span,
                                           std::uint64_t until_ms) {
     std::optional<error> last;
-    for (auto x = span.bases.rbegin(); x != span.bases.rend(); ++x) {
-      if (x->head().made_ms > until_ms)
+    auto bases = span.bases;
+    std::ranges::reverse(bases);
+    for (const auto& x : bases) {
+      if (x.head().made_ms > until_ms)
         continue;
       if (last)
         damage_.push_back(text_of(*last));
-      const auto done = download.fetch_base(*x);
+      const auto done = download.fetch_base(x);
       if (done)
-        return x->head().segment;
+        return x.head().segment;
       if (!is_loss(done.error()))
         return done.error();
       last = done.error();

@@ -45,9 +45,10 @@ std::uint32_t bech32_checksum(const std::string& digits) {
     high += static_cast<char>(x >> 5);
     low += static_cast<char>(x & 31);
   }
+  const auto values
+    = high + '\0' + low + digits + std::string(bech32_checksum_digits, '\0');
   std::uint32_t res = 1;
-  for (const auto x :
-       high + '\0' + low + digits + std::string(bech32_checksum_digits, '\0')) {
+  for (const auto x : values) {
     const auto top = res >> 25;
     res = ((res & 0x1ffffff) << 5) ^ static_cast<unsigned char>(x);
     for (unsigned i = 0; i < generator.size(); ++i)

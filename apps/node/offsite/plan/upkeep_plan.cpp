@@ -178,6 +178,22 @@ deletion objects_of(const std::string& data_uuid, const object_list& all) {
   return res;
 }
 
+/// Adds the settings of the runs that lose all their other objects. Such a run
+/// then no longer counts as a second writer.
+void add_last_settings(deletion& to, const object_list& all) {
+  std::set<const stored_object*> gone{to.heads.begin(), to.heads.end()};
+  gone.insert(to.others.begin(), to.others.end());
+  std::set<run_id> runs;
+  for (const auto* x : gone)
+    runs.insert(x->run);
+  for (const auto& x : all)
+    if (x.as<settings_copy>() == nullptr && !gone.contains(&x))
+      runs.erase(x.run);
+  for (const auto& x : all)
+    if (x.as<settings_copy>() != nullptr && runs.contains(x.run))
+      add_to(to, x);
+}
+
 deletion objects_of(const offsite_span& span, const object_list& all,
                     const std::vector<offsite_span>& spans) {
   const auto every = [](const stored_base&) { return true; };
@@ -192,25 +208,15 @@ deletion objects_of(const offsite_span& span, const object_list& all,
     }
   if (is_alone)
     return objects_of(span.data_uuid(), all);
-  std::set<run_id> own_runs;
-  std::set<run_id> other_runs;
   deletion res{span.data_uuid(), {}, true};
   for (const auto& x : all) {
-    if (x.as<settings_copy>() != nullptr)
-      continue;
     const auto* part = x.as<log_part>();
-    const auto goes = part != nullptr ? its.has_segment_of(*part)
-                                          && !others.has_segment_of(*part)
-                                      : its.has(x) && !others.has(x);
-    (goes ? own_runs : other_runs).insert(x.run);
-    if (goes)
+    if (part != nullptr
+          ? its.has_segment_of(*part) && !others.has_segment_of(*part)
+          : its.has(x) && !others.has(x))
       add_to(res, x);
   }
-  // Without its last objects, a run no longer counts as a second writer.
-  for (const auto& x : all)
-    if (x.as<settings_copy>() != nullptr && own_runs.contains(x.run)
-        && !other_runs.contains(x.run))
-      add_to(res, x);
+  add_last_settings(res, all);
   return res;
 }
 

@@ -174,18 +174,24 @@ result<void> log_uploader::read_up_to(const archive& in, std::uint64_t limit,
   // The next start can continue a segment that has only its header.
   if (res.name.to == next_.from || (first_batch_end == 0 && !is_complete))
     return {};
-  auto content = read_next(open_->bytes, res.name.to - next_.from);
-  if (!content || content->size() != res.name.to - next_.from)
+  return read_content(in, std::move(res),
+                      first_batch_end == 0 ? batches.whole_bytes()
+                                           : first_batch_end);
+}
+
+result<void> log_uploader::read_content(const archive& in, read_part x,
+                                        std::uint64_t first_batch_end) {
+  auto content = read_next(open_->bytes, x.name.to - x.name.from);
+  if (!content || content->size() != x.name.to - x.name.from)
     return failure(fault::corrupt,
                    "cannot read " + folder_.segment_path(next_.segment));
-  res.content = *std::move(content);
+  x.content = *std::move(content);
   // Two machines with one disk image can share a header, but no later batch.
-  if (next_.from == 0)
-    res.name.segment_id = next_.segment_id
-      = id_in(in.keyed_hash(std::string_view{res.content}.substr(
-        0, first_batch_end == 0 ? res.name.to : first_batch_end)));
-  last_indexes_ = batches.last();
-  part_ = std::move(res);
+  if (x.name.from == 0)
+    x.name.segment_id = next_.segment_id = id_in(
+      in.keyed_hash(std::string_view{x.content}.substr(0, first_batch_end)));
+  last_indexes_ = open_->batches.last();
+  part_ = std::move(x);
   return {};
 }
 

@@ -95,6 +95,8 @@ private:
   result<void> find_part(const archive& in, const log_progress& durable);
   result<void> read_up_to(const archive& in, std::uint64_t limit,
                           bool is_complete);
+  result<void> read_content(const archive& in, read_part x,
+                            std::uint64_t first_batch_end);
   std::vector<arrived_file> pass_part();
 
   storage::backup_log::history_folder folder_;

@@ -93,12 +93,8 @@ actors::waiting<result<void>> offsite_service::step_log() {
     co_return result<void>{};
   if (!chain_)
     co_return co_await open_chain(durable);
-  if (durable.history != chain_->history) {
-    auto done = co_await upload_log(std::nullopt);
-    if (done && chain_ && !chain_->has_more)
-      end_chain({}, 0);
-    co_return done;
-  }
+  if (durable.history != chain_->history)
+    co_return co_await upload_ended_history();
   const auto has_news = durable.segment != chain_->uploaded.segment
                         || durable.bytes != chain_->uploaded.bytes;
   if (chain_->has_more || (has_news ? context_.now() >= log_due_ : is_tick)) {
@@ -109,6 +105,13 @@ actors::waiting<result<void>> offsite_service::step_log() {
   if (!has_news)
     chain_->tip.until_ms = durable.complete_until_ms;
   co_return result<void>{};
+}
+
+actors::waiting<result<void>> offsite_service::upload_ended_history() {
+  auto done = co_await upload_log(std::nullopt);
+  if (done && chain_ && !chain_->has_more)
+    end_chain({}, 0);
+  co_return done;
 }
 
 /// Its listing names a wrong address or key at the start.

@@ -47,6 +47,7 @@ private:
   using clock = actors::service_context::clock;
 
   actors::waiting<result<void>> step_log();
+  actors::waiting<result<void>> upload_ended_history();
   actors::waiting<result<void>> begin_run();
   actors::waiting<result<void>> copy_settings();
   actors::waiting<result<void>> open_chain(log_progress durable);
