@@ -4,6 +4,10 @@ import type { Phrase } from './phrase';
 export const purposes = {
   'admin-actions': ['Saves the list of admin actions', '保存管理操作列表'],
   offsite: ['Writes the off-site copy', '写入异地副本'],
+  'backup-log': [
+    'Saves the log and the new files between two backups',
+    '保存两次备份之间的日志和新文件',
+  ],
   backups: ['Makes, checks and removes backups', '创建、校验和删除备份'],
   retention: ['Removes old and deleted messages', '清理旧消息和已删除的消息'],
   'message-repair': ['Fetches corrupt messages from other members', '从其他成员获取已损坏的消息'],

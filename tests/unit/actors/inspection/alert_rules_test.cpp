@@ -6,6 +6,7 @@
 #include "actors/inspection/alerts/file_alerts.hpp"
 #include "actors/inspection/alerts/hang_alerts.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
+#include "actors/inspection/alerts/offsite_alerts.hpp"
 #include "actors/inspection/alerts/push_alerts.hpp"
 #include "actors/inspection/alerts/service_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
@@ -238,6 +239,8 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(filling_disk(0, 1, 1).at(0).rule);
   ours.emplace(failed_backup_command("failed").at(0).rule);
   ours.emplace(erasure_alerts({.blocked_checkpoints = 3}).at(0).rule);
+  for (const auto& x : offsite_alerts({.started_ms = 1, .oldest_ms = 1}, ~0U))
+    ours.emplace(x.rule);
   ours.merge(rules_about_files());
   ours.merge(rules_about_services());
   std::erase_if(ours,
@@ -247,7 +250,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 41U);
+  EXPECT_EQ(ours.size(), 43U);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }
