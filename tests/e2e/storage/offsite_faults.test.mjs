@@ -190,14 +190,19 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     await startTeam(node);
     await safeOffsite(node);
     await post(node, 'just before the stop');
+    const key = await upload(node, 'ann', 'the last picture');
+    await send(node, 'ann', key);
+    const texts = await textsOf(node);
     await node.stop();
-    assert.deepEqual(bucket.names(/^chat\/backups\/history\//), bucket.names());
+    assert.deepEqual(bucket.names(/^chat\/backups\/(history|files)\//), bucket.names());
     // On a starved machine, the stop does not wait for the last upload.
     if (node.output.includes('[offsite-stop-incomplete]')) {
       await node.run();
       await safeOffsite(node);
     }
-    assert.deepEqual(await textsOf(await restoredNode(t, bucket.accessOptions, url)), ['just before the stop']);
+    const restored = await restoredNode(t, bucket.accessOptions, url);
+    assert.deepEqual(await textsOf(restored), texts);
+    assert.equal(readFileSync(join(restored.dataFolder, 'files', key), 'utf8'), 'the last picture');
   });
 
   test('goes to a folder, and begins again if the local log is gone after an outage', async (t) => {

@@ -24,9 +24,12 @@ file_stager::operator()(const std::stop_token& stop) const {
   // An erasure must not delete a file that waits here.
   const file_backups::sweeper_pause pause{*status};
   const auto dir = files_folder_of(*space.config);
-  const auto go_on = [&stop](auto...) {
-    return stop.stop_requested() ? storage::cancelled_work()
-                                 : storage::result<void>{};
+  const auto end = std::chrono::steady_clock::now() + staging_time_max;
+  // The last job begins after the request to stop.
+  const auto go_on = [&stop, end](auto...) {
+    return stop.stop_requested() && std::chrono::steady_clock::now() >= end
+             ? storage::cancelled_work()
+             : storage::result<void>{};
   };
   outcome res;
   const auto stage = [&](const std::string& key) -> storage::result<void> {
@@ -38,7 +41,6 @@ file_stager::operator()(const std::stop_token& stop) const {
     return x ? go_on() : x.error();
   };
   auto todo = inlet->take_files();
-  const auto end = std::chrono::steady_clock::now() + staging_time_max;
   storage::result<void> done;
   while (!todo.keys.empty() && std::chrono::steady_clock::now() < end
          && (done = stage(todo.keys.front())))

@@ -22,6 +22,11 @@ public:
     // nop
   }
 
+  /// Saves the time of a listing. A file may then be uploaded a second time.
+  void skip_listing() {
+    known_.emplace();
+  }
+
   /// Blocks. It looks in `folders` for a file whose segment is gone.
   result<void> upload(const std::vector<arrived_file>& some,
                       std::vector<std::string> folders);

@@ -13,12 +13,9 @@ namespace jindou::app::offsite {
 namespace {
 
 constexpr std::chrono::seconds log_upload_interval{10};
-constexpr std::chrono::milliseconds offsite_poll_interval{500};
 
 /// A stop waits this long for the upload of the last part of the log.
 constexpr std::chrono::seconds last_upload_time_max{1};
-
-constexpr std::size_t files_per_job = 20;
 
 } // namespace
 
@@ -57,7 +54,7 @@ actors::waiting<void> offsite_service::run() {
     if (!done)
       co_await context_.sleep_for(log_failures_.pause());
     else if (!chain_ || !chain_->has_more)
-      co_await context_.sleep_for(offsite_poll_interval);
+      co_await context_.sleep_for(poll_interval);
   }
 }
 
@@ -73,6 +70,8 @@ actors::waiting<void> offsite_service::finish() {
   result<void> done;
   for (chain_->has_more = true; done && chain_ && chain_->has_more;)
     done = co_await upload_log(std::nullopt);
+  if (done && chain_ && !chain_->waiting.empty())
+    done = co_await upload_last_files();
   if (!done)
     spdlog::warn("[offsite-stop-incomplete] the off-site copy lacks the last "
                  "seconds until the next start: {}",
@@ -228,40 +227,14 @@ void offsite_service::end_chain(const std::string& loss,
   chain_ = nullptr;
 }
 
-// -- the lanes of the files and of the bases ----------------------------------
-
-actors::waiting<void> offsite_service::run_files() {
-  while (!context_.stop_token().stop_requested()) {
-    const auto has_work = chain_ && !chain_->waiting.empty();
-    result<void> done;
-    if (has_work)
-      done = co_await upload_files(chain_);
-    if (has_work || file_failures_.count > 0)
-      note(file_failures_, done);
-    co_await context_.sleep_for(has_work ? file_failures_.pause()
-                                         : offsite_poll_interval);
-  }
-}
-
-actors::waiting<result<void>>
-offsite_service::upload_files(std::shared_ptr<running_chain> of) {
-  std::vector<arrived_file> some;
-  for (std::size_t i = 0; i < std::min(of->waiting.size(), files_per_job); ++i)
-    some.push_back(of->waiting[i].file);
-  auto job = [of, some, folders = file_folders()](const std::stop_token&) {
-    return of->files.upload(some, folders);
-  };
-  auto done = co_await context_.run_blocking(std::move(job));
-  of->drop_finished_files();
-  co_return of == chain_ ? done : result<void>{};
-}
+// -- the lane of the bases ----------------------------------------------------
 
 actors::waiting<void> offsite_service::run_bases() {
   while (!context_.stop_token().stop_requested()) {
     const auto of = chain_;
     auto facts = of ? facts_of(*of) : upkeep_facts{};
     if (!of || context_.now() < bases_due_ || !of->keeper.is_due(facts)) {
-      co_await context_.sleep_for(offsite_poll_interval);
+      co_await context_.sleep_for(poll_interval);
       continue;
     }
     for (const auto& x : of->waiting)

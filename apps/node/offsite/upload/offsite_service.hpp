@@ -46,6 +46,8 @@ private:
   struct log_lane;
   using clock = actors::service_context::clock;
 
+  static constexpr std::chrono::milliseconds poll_interval{500};
+
   actors::waiting<result<void>> step_log();
   actors::waiting<result<void>> upload_ended_history();
   actors::waiting<result<void>> begin_run();
@@ -54,6 +56,7 @@ private:
   actors::waiting<result<void>> upload_log(std::optional<log_progress> durable);
   actors::waiting<void> run_files();
   actors::waiting<result<void>> upload_files(std::shared_ptr<running_chain> of);
+  actors::waiting<result<void>> upload_last_files() const;
   actors::waiting<void> run_bases();
   void end_round(const result<void>& done);
   void adopt(started_chain x, const std::string& history);
