@@ -3,6 +3,7 @@
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/commands/command_output.hpp"
 #include "apps/node/restore/backup_catalog.hpp"
+#include "apps/node/restore/open_source.hpp"
 #include "apps/node/restore/restore_report.hpp"
 #include "apps/node/start/temporary_folder.hpp"
 #include "messages/basics/visible_text.hpp"
@@ -143,6 +144,8 @@ int check_backup(const configs::options& chosen) {
   const auto all = catalog->spans().candidates(wanted_moment_of(chosen));
   if (!all)
     return catalog->reject(all.error());
+  say("checking {}\n",
+      visible(source_address(chosen, *chosen.maintenance.check_backup)));
   auto code = configs::exit_ok;
   for (const auto& moment : *all) {
     code = std::max(code,

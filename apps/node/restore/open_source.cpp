@@ -8,10 +8,16 @@
 
 namespace jindou::app {
 
+std::string source_address(const configs::options& chosen,
+                           const std::string& given) {
+  if (!given.empty())
+    return given;
+  return chosen.backup.url.empty() ? chosen.backup.dir : chosen.backup.url;
+}
+
 result<std::unique_ptr<backup_source>, start_error>
 open_backup_source(const configs::options& chosen, std::string address) {
-  if (address.empty())
-    address = chosen.backup.url.empty() ? chosen.backup.dir : chosen.backup.url;
+  address = source_address(chosen, address);
   if (address.empty())
     return start_error{configs::exit_config,
                        "name the place of the backups, or pass the options of "

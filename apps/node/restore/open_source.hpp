@@ -9,6 +9,10 @@
 
 namespace jindou::app {
 
+/// Returns `given`, or else `backup.url`, or else `backup.dir`.
+std::string source_address(const configs::options& chosen,
+                           const std::string& given);
+
 /// Returns the source at the address that a command names. An empty address
 /// stands for `backup.url`, or else `backup.dir`.
 result<std::unique_ptr<backup_source>, start_error>

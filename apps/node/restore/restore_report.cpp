@@ -66,8 +66,9 @@ std::string undone_text(const chosen_moment& x,
   if (const auto n = done.later.unlisted(); n != 0)
     res += fmt::format("  and {} more\n", n);
   if (const auto n = done.later.deletions(); n != 0)
-    res += fmt::format(
-      "{} later recalls and deletions of messages are undone\n", n);
+    res += fmt::format("{} later deletions of messages are undone, such as "
+                       "recalls or the steps of an erasure\n",
+                       n);
   return res;
 }
 

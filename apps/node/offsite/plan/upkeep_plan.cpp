@@ -313,7 +313,7 @@ jindou::result<deletion, std::string> removal_of(const std::string& name,
            + ". --list-backups shows the names";
   if (is_being_written(res, now_ms))
     return "a node has written the history " + name
-           + " in the last 5 minutes. Stop that node first";
+           + " in the last 5 minutes. Stop that node, or wait if it has ended";
   const auto is_current = [current_history](const stored_object* x) {
     return x->as<base_head>()->history == current_history;
   };
