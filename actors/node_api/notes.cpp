@@ -68,6 +68,15 @@ waiting<result<void>> finish_change_of_notes(node_call& call,
   co_return co_await list_notes_for(call, std::move(ticket), *std::move(staff));
 }
 
+waiting<result<void>> unlist_notes_for(node_call& call, channel_key ticket,
+                                       std::vector<std::string> uids) {
+  std::vector<staff_row> former;
+  former.reserve(uids.size());
+  for (auto& uid : uids)
+    former.push_back({ticket, std::move(uid)});
+  return list_notes_for(call, std::move(ticket), std::move(former));
+}
+
 waiting<result<void>> replace_staff(node_call& call, channel_key ticket,
                                     std::vector<std::string> uids) {
   auto former = co_await read_staff(call, ticket);

@@ -24,4 +24,8 @@ waiting<result<void>> finish_change_of_notes(node_call& call,
 waiting<result<void>> replace_staff(node_call& call, channel_key ticket,
                                     std::vector<std::string> uids);
 
+/// Deletes the conversations of the notes for users who have left the staff.
+waiting<result<void>> unlist_notes_for(node_call& call, channel_key ticket,
+                                       std::vector<std::string> uids);
+
 } // namespace jindou::actors

@@ -1,8 +1,10 @@
 #include "actors/node_api/repair_pass.hpp"
 
+#include "actors/node_api/due_alerts.hpp"
 #include "messages/log/commands/command.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -21,6 +23,21 @@ waiting<result<void>> propose_repairs(node_call& call,
     for (const auto& one : x.commands)
       proposals.add(data_owner::group(group_of(x)), one);
   co_return first_error(co_await call.propose_all(std::move(proposals)));
+}
+
+/// Returns false if the alerts of a group must wait, for example for space on
+/// the disk. The other repairs then still take place.
+waiting<bool> announce_all(node_call& call,
+                           std::vector<keyed::due_alert_row> all) {
+  static_assert(fetch_repairs::rows_max
+                <= command::announcements_put::items_max);
+  std::map<channel_key, std::vector<keyed::due_alert_row>> by_group;
+  for (auto& x : all)
+    by_group[x.channel].push_back(std::move(x));
+  for (auto& some : by_group)
+    if (!co_await announce(call, std::move(some.second)))
+      co_return false;
+  co_return true;
 }
 
 } // namespace
@@ -79,6 +96,8 @@ waiting<result<void>> repair_pass::step(node_call& call) {
   if (!page)
     co_return page.error();
   needs_sweep_ = page->needs_sweep;
+  if (!co_await announce_all(call, std::move(page->due_alerts)))
+    page->skipped = true;
   if (auto done = co_await propose_repairs(call, page->repairs); !done)
     co_return done;
   repaired_ += page->repairs.size();

@@ -186,6 +186,11 @@ private:
 /// Returns "" if the console is on.
 std::string why_console_is_off(const option_values& config);
 
+/// Returns the function behind /settle. It uses `shells` only while `is_built`.
+decltype(actors::http::node_functions::settle)
+settle_for_http(const std::atomic<bool>& is_built,
+                const std::unique_ptr<actors::inspection::shell_port>& shells);
+
 inline std::chrono::milliseconds ms(configs::duration d) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(d);
 }

@@ -18,7 +18,8 @@ enum class announced_by : std::uint8_t {
   nothing,
   /// The back end has turned `alert_observers` on.
   switch_on,
-  /// The user has become an observer while that was on.
+  /// The user has become an observer while that was on. `alert_again` treats
+  /// every observer as such a user.
   new_observer,
   /// The user has become a member by a `members_assign`.
   assignment,
@@ -94,6 +95,37 @@ struct announcement_row {
     f({"channel_type"}, x.what.channel.type);
     f({"channel_id", content::channel_id}, x.what.channel.id);
     alert_row::columns_after_key(x.what, f);
+  }
+};
+
+/// An announcement that waits until the user's conversation is unread. Another
+/// Raft group stores that. A `group_put` writes the row with a pending change,
+/// and an `announcements_put` deletes it.
+struct due_alert_row {
+  channel_key channel;
+  std::string uid;
+  announced_by cause = announced_by::nothing;
+  /// The messages after this one become unread.
+  message_seq read_to = 0;
+  /// The log index of the `group_put`.
+  std::uint64_t position = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(80),
+    .name = "due_alert",
+    .key_columns = 3,
+    .owned_by = owner::channel,
+    .level = ninth_feature_level,
+    .goes_at = message_stage::never,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"channel_type"}, x.channel.type);
+    f({"channel_id", content::channel_id}, x.channel.id);
+    f({"uid", content::other_uid}, x.uid);
+    f({.name = "cause", .most = 3}, x.cause);
+    f({"read_to_seq"}, x.read_to);
+    f({"position"}, x.position);
   }
 };
 

@@ -11,6 +11,7 @@
 #include "messages/tables/forwarded_file_row.hpp"
 #include "messages/tables/group_labels_row.hpp"
 #include "messages/tables/group_tables.hpp"
+#include "messages/tables/group_version_row.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/kept_unread_row.hpp"
@@ -75,7 +76,7 @@ using feature_tables = table_list<
   group_labels_row, erased_group_row, thread_reply_row, thread_row,
   reply_root_row, first_press_row, card_row, card_clue_row, press_row,
   outdated_press_row, promotion_row, alert_row, announcement_row, press_run_row,
-  staff_row>;
+  staff_row, group_version_row, due_alert_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -19,6 +19,12 @@ member_departure::member_departure(std::span<const command::any> commands) {
       uids_.insert(remove->uids.begin(), remove->uids.end());
     if (const auto* moved = std::get_if<command::observers_add>(&x))
       uids_.insert(moved->uids.begin(), moved->uids.end());
+    // The steps of a `group_put` can name the next owner themselves.
+    if (const auto* put = std::get_if<command::role_put>(&x);
+        put != nullptr && put->role == keyed::member_role::owner) {
+      uids_.clear();
+      return;
+    }
   }
 }
 

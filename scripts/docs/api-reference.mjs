@@ -5,10 +5,13 @@
 //   node scripts/docs/api-reference.mjs --check   fails if the page is out of date
 //
 // Conventions in the description:
-// - An operation appears under its last tag. `x-displayName` is the heading.
+// - An operation has one tag, or a generated Go client declares it twice.
+//   `x-displayName` is the heading.
 // - The example request is the `example` of the body or of the parameters.
 //   `x-example-response` of the operation is the shortened response. With
 //   several `examples`, each one has its own `x-example-response`.
+// - Code generators fail on `oneOf` with plain types. So such a schema describes
+//   one form, and `x-forms` lists all of them.
 // - `x-webhooks` has the requests that the node sends, by the name of the event.
 // - `docs/folder/page.md`, with or without an anchor, and `POST /path` in
 //   backticks become links.
@@ -22,6 +25,7 @@ import { fileURLToPath } from 'node:url';
  * @property {string} [type]
  * @property {string} [description]
  * @property {Schema[]} [allOf]
+ * @property {Schema[]} [anyOf]
  * @property {Schema[]} [oneOf]
  * @property {Schema} [items]
  * @property {Record<string, Schema>} [properties]
@@ -63,9 +67,9 @@ const pagePath = 'docs/reference/http-api.md';
 const columnsMax = 100;
 
 /** Schemas that the page describes once, at its end. Calls link to them. */
-const sharedObjects = ['Message', 'Header', 'NewHeader', 'EventMeta', 'Page', 'Conversation',
+const sharedObjects = ['Message', 'Header', 'SendHeader', 'EventMeta', 'Page', 'Conversation',
   'Addresses', 'Connection', 'MovedMessage', 'Imported', 'Health', 'Status',
-  'Refusal', 'WebhookMessage', 'MessageChange', 'Mention', 'Reply'];
+  'Refusal', 'WebhookMessage', 'MessageChange', 'Mention', 'Reply', 'Group'];
 
 /** @type {Record<string, string>} */
 const simpleTypes = { Flag: 'flag', StrictFlag: 'flag (0 or 1)', Payload: 'base64 string' };
@@ -73,8 +77,17 @@ const simpleTypes = { Flag: 'flag', StrictFlag: 'flag (0 or 1)', Payload: 'base6
 /** @param {string} path relative to the root of the repository */
 const fileAt = (path) => new URL(`../../${path}`, import.meta.url);
 
+/**
+ * Parses a description, and replaces each `x-forms` with a `oneOf`.
+ * @param {string} json
+ */
+export const parseWithAllForms = (json) => JSON.parse(json, (_, x) =>
+  x?.['x-forms'] ? { ...x.description && { description: x.description }, oneOf: x['x-forms'] } : x);
+
+export const descriptionText = readFileSync(fileAt(sourcePath), 'utf8');
+
 /** @type {Description} */
-export const description = JSON.parse(readFileSync(fileAt(sourcePath), 'utf8'));
+export const description = parseWithAllForms(descriptionText);
 
 /** @type {Call[]} */
 const allCalls = Object.entries(description.paths).flatMap(([path, methods]) =>
@@ -82,7 +95,7 @@ const allCalls = Object.entries(description.paths).flatMap(([path, methods]) =>
     ({ ...operation, method: method.toUpperCase(), path })));
 
 /** @param {Tag} tag */
-const callsOf = (tag) => allCalls.filter((x) => x.tags.at(-1) === tag.name);
+const callsOf = (tag) => allCalls.filter((x) => x.tags[0] === tag.name);
 
 /** The calls in the order of the page. Their examples run in this order. */
 export const calls = description.tags.flatMap(callsOf);
@@ -205,7 +218,7 @@ function typeOf(schema) {
     return linkTo(name) + (schema.allOf?.[1] ? ' with further fields' : '');
   if (simpleTypes[name])
     return simpleTypes[name];
-  const { type = 'any JSON', oneOf, items, minimum, maximum } = resolved(schema);
+  const { type = 'any JSON', anyOf, oneOf = anyOf, items, minimum, maximum } = resolved(schema);
   if (oneOf)
     return oneOf.map(typeOf).join(' or ');
   if (items)
@@ -228,7 +241,7 @@ function fieldsOf(schema, path = '') {
     return allOf.flatMap((x) => fieldsOf(x, path));
   if (sharedObjects.includes(nameOf(schema)))
     return [];
-  const { oneOf, items, properties = {}, required = [] } = resolved(schema);
+  const { anyOf, oneOf = anyOf, items, properties = {}, required = [] } = resolved(schema);
   if (oneOf)
     return oneOf.flatMap((x) => fieldsOf(x, path));
   if (items)

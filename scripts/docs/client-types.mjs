@@ -10,7 +10,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
 import { NodeProcess } from '../../tests/e2e/support/node_process.mjs';
-import { calls, linkTo } from './api-reference.mjs';
+import { calls, linkTo, parseWithAllForms } from './api-reference.mjs';
 
 /** @param {string} path relative to the root of the repository */
 const fileAt = (path) => new URL(`../../${path}`, import.meta.url);
@@ -20,7 +20,7 @@ const { default: openapiTS, astToString } = createRequire(fileAt(typesPath))('op
 
 const node = await NodeProcess.start();
 const description = await fetch(`http://${node.http}/docs/client-openapi.json`,
-  { headers: { token: node.token } }).then((x) => x.json()).finally(() => node.discard());
+  { headers: { token: node.token } }).then((x) => x.text()).then(parseWithAllForms).finally(() => node.discard());
 
 // A field with a default stays optional. The comments would repeat the manual.
 const types = await openapiTS(description,

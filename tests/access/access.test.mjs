@@ -51,7 +51,7 @@ const exempt = {
   'send as any user': ['/message/sendbatch', '/message/event', '/import/messages'],
   'name the staff, which checkHiddenNotes tests': ['/channel/notes_set'],
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],
-  'manage a group with all rights': ['/channel/create', '/channel/role', '/channel/silence',
+  'manage a group with all rights': ['/channel/set', '/channel/create', '/channel/role', '/channel/silence',
     '/channel/join'],
   'serve only the manager, whose login_uid only names a chat': ['/file/delete'],
   'serve the moderators, which checkReportsAreHidden tests': ['/report/list', '/report/dismiss'],

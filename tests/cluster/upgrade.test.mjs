@@ -530,6 +530,31 @@ if (old.level === 7)
     await expectEqualDigests(cluster);
   });
 
+if (old.level === 8)
+  test('a group is set in steps until the upgrade is finalized, and then at once', async (t) => {
+    const cluster = await Cluster.plan(chatOptions);
+    t.after(() => cluster.discard());
+    begin(cluster);
+    await cluster.run();
+    const [one, two, three] = cluster.nodes;
+    const upgrade = (node) => cluster.restart(Object.assign(node, { program: newer }).id);
+    await upgrade(one);
+    await upgrade(two);
+    const [ticket, team] = [{ channel_id: 'ticket', channel_type: 2 }, ['mara', 'omar']];
+    const assign = (agent, more) => ({ ...ticket, members: [agent, 'rita'], observers: team, notes: team, unread: 1, ...more });
+    assert.equal((await retry(() => one.must('/channel/set', assign('mara')))).atomic, 0);
+    assert.deepEqual(await three.must('/channel/subscribers', ticket), ['mara', 'rita']);
+    assert.equal((await two.post('/channel/set', assign('omar', { expected_version: 1 }))).body.code, 'needs_upgrade');
+    await expectEqualDigests(cluster);
+
+    await upgrade(three);
+    await order(one, 'upgrade finalize');
+    await retry(async () => assert.equal((await three.must('/channel/describe', ticket)).version, 1));
+    const { atomic, group } = await two.must('/channel/set', assign('omar', { expected_version: 1 }));
+    assert.deepEqual([atomic, await three.must('/channel/describe', ticket)], [1, group]);
+    await expectEqualDigests(cluster);
+  });
+
 test('a send with once is stored once while nodes of both releases run', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);
   t.after(() => cluster.discard());

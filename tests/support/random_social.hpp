@@ -88,7 +88,15 @@ inline command::any random_control_command(random_commands& from,
                                            const std::string& by) {
   const auto uid = "u" + std::to_string(from.below(4));
   const auto on = from.below(3) != 0;
-  switch (from.below(14)) {
+  switch (from.below(16)) {
+  case 14: {
+    const std::vector<command::any> steps{
+      command::members_assign{group, {uid}}, command::alerts_put{group, on},
+      command::staff_put{group, {uid}}, command::labels_put{group, uid}};
+    return *command::with_steps({.channel = group, .alerts_again = on}, steps);
+  }
+  case 15:
+    return command::announcements_put{group, {{uid, from.below(100)}}};
   case 8:
     return command::staff_put{group, {uid, on ? by : ""}};
   case 6:

@@ -15,6 +15,7 @@
 #include "messages/pools/session.hpp"
 #include "messages/raft/feature_level.hpp"
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -53,6 +54,14 @@ struct route_addresses {
 /// Polls for the response of another member. Call it until it returns a value,
 /// and not again. With `give_up`, it returns "" if no response has arrived.
 using member_response = std::function<std::optional<std::string>(bool give_up)>;
+
+/// A part of the node that has work left, from the shell command `settle`.
+struct unsettled_part {
+  std::string name;
+  std::string waits_for;
+  /// True if that work waits for a later time, such as a retry.
+  bool is_postponed = false;
+};
 
 /// What the endpoints need of the node besides stored data: its status, its
 /// sessions and its backups. Called on the HTTP thread; must not block.
@@ -93,6 +102,10 @@ struct node_functions {
     begin_backup;
   /// How far the last one is, as JSON.
   std::function<std::string()> backup_state;
+  /// Runs the shell command `settle` with this time, of 10 ms to 4 s.
+  std::function<void(std::chrono::milliseconds,
+                     const reply_ptr<std::vector<unsettled_part>>&)>
+    settle = [](auto, const auto& to) { to->answer(errc::unavailable); };
 };
 
 /// A command line of the shell, with the secret and the name of its caller.

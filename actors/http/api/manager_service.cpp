@@ -95,7 +95,7 @@ void log_call(const http_call& call, unsigned status) {
 }
 
 waiting<api_result> run_handler(const route& row, http_call& call) {
-  if (row.errors == error_form::coded
+  if (row.errors == error_form::coded && !row.takes_large_body
       && call.request.body.size() > coded_body_bytes_max)
     co_return invalid_request("the body is larger than 2 MiB");
   if (row.handler.plain != nullptr)

@@ -78,6 +78,8 @@ struct route {
   bool names_reader = false;
   /// True if it writes, but nothing that a move from WuKongIM v2 copies.
   bool runs_during_move = false;
+  /// True if a `coded` call takes a body as large as the other calls do.
+  bool takes_large_body = false;
   /// Has a value if the client API has the call.
   std::optional<user_rule> users = {};
   /// The path and the handler in the client API.
@@ -137,6 +139,10 @@ struct route {
 
   constexpr route with_reader() const {
     return with(&route::names_reader, true);
+  }
+
+  constexpr route with_large_body() const {
+    return with(&route::takes_large_body, true);
   }
 
   constexpr route also_during_move() const {

@@ -25,7 +25,8 @@ std::span<const route> routes() {
                       flag_routes(),           observer_routes(),
                       group_erase_routes(),    id_list_routes(),
                       thread_routes(),         choice_routes(),
-                      stop_routes(),           notes_routes()})
+                      stop_routes(),           notes_routes(),
+                      whole_group_routes(),    settle_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

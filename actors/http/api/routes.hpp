@@ -41,12 +41,14 @@ std::span<const route> reaction_routes();
 std::span<const route> report_routes();
 std::span<const route> retention_routes();
 std::span<const route> search_routes();
+std::span<const route> settle_routes();
 std::span<const route> social_routes();
 std::span<const route> state_routes();
 std::span<const route> system_account_routes();
 std::span<const route> text_search_routes();
 std::span<const route> token_routes();
 std::span<const route> user_routes();
+std::span<const route> whole_group_routes();
 
 /// The rows of all subjects.
 std::span<const route> routes();

@@ -75,7 +75,7 @@ waiting<table> with_announcement(shell_call& call, table res) {
     {"", ""},
     {"alert_observers", "The back end has turned alert_observers on"},
     {"new_observer", "The back end has added this observer while "
-                     "alert_observers was on"},
+                     "alert_observers was on, or has used alert_again"},
     {"assignment", "The back end has added this member with unread"},
   }};
   const auto x = asked_message_of(call.asked, res);

@@ -14,6 +14,36 @@
 
 namespace jindou::actors {
 
+namespace {
+
+bool is_group_put(const command::any& x) {
+  return std::holds_alternative<command::group_put>(x);
+}
+
+struct commands_with_results {
+  std::vector<command::any> commands;
+  std::vector<command::applied> results;
+};
+
+/// Replaces each `group_put` by those of its steps that were applied.
+commands_with_results applied_steps(std::span<const command::any> commands,
+                                    std::span<const command::applied> results) {
+  commands_with_results res;
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    if (const auto* put = std::get_if<command::group_put>(&commands[i])) {
+      auto steps = command::steps_of(*put);
+      steps.resize(std::min<std::size_t>(steps.size(), results[i].changed));
+      res.commands.insert(res.commands.end(), steps.begin(), steps.end());
+    } else {
+      res.commands.push_back(commands[i]);
+    }
+    res.results.resize(res.commands.size(), results[i]);
+  }
+  return res;
+}
+
+} // namespace
+
 void channel_follower::start(channel_actor::pointer self,
                              const channel_services_ptr& services,
                              channel_key key, lease& of) {
@@ -98,6 +128,10 @@ void channel_follower::edit(std::span<const command::any> commands,
   // Push the pending messages before the channel's lists change, so that they
   // go to the previous receivers.
   pushes.flush(lists);
+  if (std::ranges::any_of(commands, is_group_put)) {
+    const auto steps = applied_steps(commands, results);
+    return edit(steps.commands, steps.results);
+  }
   auto loaded = reader.has_lists();
   for (std::size_t i = 0; i < commands.size() && loaded; ++i) {
     if (results[i].error != errc::none)

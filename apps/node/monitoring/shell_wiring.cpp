@@ -307,4 +307,38 @@ void node::impl::answer_members() {
     });
 }
 
+namespace {
+
+void run_settle_command(
+  const inspection::shell_port* shells, std::chrono::milliseconds time,
+  const reply_ptr<std::vector<actors::http::unsettled_part>>& answer) {
+  if (shells == nullptr)
+    return answer->answer(errc::unavailable);
+  auto on_table = [answer](const result<std::string>& text) {
+    const auto table = inspection::decode_table(text ? *text : "");
+    if (!table || table->rows.empty())
+      return answer->answer(errc::unavailable);
+    std::vector<actors::http::unsettled_part> res;
+    // The columns are `part`, `state`, `waited` and `waits_for`.
+    for (const auto& row : table->rows)
+      if (row.at(1) != "done")
+        res.push_back({row.at(0), row.at(3), row.at(1) == "postponed"});
+    answer->answer(std::move(res));
+  };
+  shells->ask({.secret = shells->commands().keys().look,
+               .who = "the manager API",
+               .line = "settle --for " + std::to_string(time.count()) + "ms"},
+              make_reply<std::string>(std::move(on_table)));
+}
+
+} // namespace
+
+decltype(actors::http::node_functions::settle)
+settle_for_http(const std::atomic<bool>& is_built,
+                const std::unique_ptr<inspection::shell_port>& shells) {
+  return [&is_built, &shells](auto time, const auto& answer) {
+    run_settle_command(is_built ? shells.get() : nullptr, time, answer);
+  };
+}
+
 } // namespace jindou::app

@@ -273,6 +273,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.user_events = user_events_;
   x.port = port_.get();
   x.node = node_functions_of();
+  x.node.settle = settle_for_http(built_, shells_);
   if (member_)
     x.node.missing = [this] {
       return member_->with_reasons(replicas_->host()->snapshot()->missing);

@@ -8,6 +8,7 @@
 #include "messages/log/commands/conversation_commands.hpp"
 #include "messages/log/commands/group_commands.hpp"
 #include "messages/log/commands/group_erasure_commands.hpp"
+#include "messages/log/commands/group_put_command.hpp"
 #include "messages/log/commands/inbox_commands.hpp"
 #include "messages/log/commands/notes_command.hpp"
 #include "messages/log/commands/observer_commands.hpp"
@@ -116,6 +117,8 @@ enum class op : std::uint8_t {
   staff_put = 74,
   alerts_put = 75,
   members_assign = 76,
+  group_put = 77,
+  announcements_put = 78,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -298,7 +301,8 @@ struct any
         removal_keep, invitations_charge, push_options_put, upload_refund,
         uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
         draft_put, observers_add, observers_remove, group_freeze, labels_put,
-        group_erase, group_erase_end, staff_put, alerts_put, members_assign> {
+        group_erase, group_erase_end, staff_put, alerts_put, members_assign,
+        group_put, announcements_put> {
   using variant::variant;
 
   any() = default;

@@ -122,6 +122,8 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::staff_put, 8, notifies::channel, erased::never},
   {op::alerts_put, 8, notifies::nobody, erased::never},
   {op::members_assign, 8, notifies::channel, erased::never},
+  {op::group_put, 9, notifies::channel, erased::if_rejected},
+  {op::announcements_put, 9, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -173,6 +175,8 @@ constexpr auto essential_ops = std::to_array<op>({
   op::group_freeze,
   op::labels_put,
   op::group_disband,
+  op::group_put,
+  op::announcements_put,
   op::conversation_put,
   op::conversations_open,
   op::conversations_drop,

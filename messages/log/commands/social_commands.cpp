@@ -2,6 +2,7 @@
 
 #include "messages/log/commands/command.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::command {
@@ -52,15 +53,18 @@ std::uint32_t group_freeze::applied_to(std::uint32_t flags) const {
 std::span<const any> as_list_commands(std::span<const any> all,
                                       std::vector<any>& copy) {
   copy.clear();
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    auto plain = list_command_in(all[i]);
-    if (!plain)
-      continue;
-    if (copy.empty())
-      copy.assign(all.begin(), all.end());
-    copy[i] = *std::move(plain);
-  }
-  return copy.empty() ? all : copy;
+  const auto is_replaced = [](const any& x) {
+    return std::holds_alternative<group_put>(x) || list_command_in(x);
+  };
+  if (std::ranges::none_of(all, is_replaced))
+    return all;
+  for (const auto& x : all)
+    if (const auto* put = std::get_if<group_put>(&x))
+      for (const auto& step : steps_of(*put))
+        copy.push_back(list_command_in(step).value_or(step));
+    else
+      copy.push_back(list_command_in(x).value_or(x));
+  return copy;
 }
 
 } // namespace jindou::command

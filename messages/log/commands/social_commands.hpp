@@ -156,8 +156,9 @@ struct draft_put {
 
 /// Returns `all`, with each command of a user group and each `block_put`
 /// replaced by the `members_add`, `members_remove` or `channel_disband` that it
-/// performs. So code that follows the lists needs to know only those. If
-/// anything is replaced, the result points into `copy`.
+/// performs. So code that follows the lists needs to know only those. A
+/// `group_put` is replaced by its steps. If anything is replaced, the result
+/// points into `copy`.
 std::span<const any> as_list_commands(std::span<const any> all,
                                       std::vector<any>& copy);
 

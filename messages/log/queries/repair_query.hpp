@@ -4,6 +4,7 @@
 #include "messages/basics/reply.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/queries/data_owner.hpp"
+#include "messages/tables/alert_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -43,6 +44,8 @@ struct repair_page {
   /// True if the group has data from before feature level 4 that no sweep has
   /// checked yet.
   bool needs_sweep = false;
+  /// The announcements that the calls of these changes have not made.
+  std::vector<keyed::due_alert_row> due_alerts = {};
 };
 
 /// Checks the next rows of a Raft group against the other groups. The applier

@@ -1404,7 +1404,7 @@ export interface operations {
                 readonly "application/json": {
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
-                    readonly extra?: Record<string, unknown>;
+                    readonly extra?: Record<string, unknown> | null;
                     readonly hide_presence?: components["schemas"]["StrictFlag"];
                     readonly logo?: string;
                     readonly name?: string;

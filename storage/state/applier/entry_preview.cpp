@@ -1,9 +1,11 @@
 #include "storage/state/applier/entry_preview.hpp"
 
 #include "messages/log/commands/command_traits.hpp"
+#include "storage/state/reads/group_reads.hpp"
 
 #include <algorithm>
 #include <iterator>
+#include <span>
 #include <utility>
 
 namespace jindou::storage {
@@ -75,6 +77,34 @@ subscriber_change subscriber_change_of(state& of, const command::any& x,
   return {};
 }
 
+/// No user is in two steps of a `group_put`, so each one can read the state
+/// from before the entry.
+subscriber_change subscriber_change_of(state& of,
+                                       std::span<const command::any> steps,
+                                       std::uint64_t old_max) {
+  subscriber_change res;
+  for (const auto& x : steps) {
+    auto one = subscriber_change_of(of, x, old_max);
+    if (one.channel.id.empty())
+      continue;
+    res.channel = std::move(one.channel);
+    res.too_many = res.too_many || one.too_many;
+    std::ranges::move(one.joining, std::back_inserter(res.joining));
+    std::ranges::move(one.leaving, std::back_inserter(res.leaving));
+  }
+  return res;
+}
+
+/// Simultaneous calls cause such entries, which must not look like changes.
+bool is_outdated_put(state& of, const command::any& x) {
+  const auto* put = std::get_if<command::group_put>(&x);
+  if (put == nullptr || put->read_version == command::group_put::any_version
+      || of.mark().feature_level < ninth_feature_level)
+    return false;
+  const auto version = stored_version_of(of, put->channel);
+  return version && *version != put->read_version;
+}
+
 } // namespace
 
 void preview_entry(state& of, group_id group, byte_span entry,
@@ -89,11 +119,11 @@ void preview_entry(state& of, group_id group, byte_span entry,
   if (command::traits_of(code).notifies != command::notifies::channel)
     return;
   auto decoded = command::decode(entry);
-  if (!decoded)
+  if (!decoded || is_outdated_put(of, *decoded))
     return;
   std::vector<command::any> copy;
   const auto plain = command::as_list_commands({&*decoded, 1}, copy);
-  auto change = subscriber_change_of(of, plain.front(), to.replaced_list_max());
+  auto change = subscriber_change_of(of, plain, to.replaced_list_max());
   if (change.joining.empty() && change.leaving.empty() && !change.too_many)
     return;
   if (const auto* in = previewed_channel(of, change.channel))

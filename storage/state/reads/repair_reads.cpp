@@ -317,7 +317,8 @@ private:
   chan_t chan_no_ = 0;
 };
 
-/// The row of a ticket also stands for its notes, if the user is in the staff.
+/// The row of a ticket also stands for its notes. A `group_put` can take its
+/// user out of the staff too.
 result<void> add_repair_of_notes(pending_change_row x,
                                  const state_of_owner& find,
                                  std::vector<repair>& to) {
@@ -331,12 +332,31 @@ result<void> add_repair_of_notes(pending_change_row x,
   if (((*ticket)->row.flags & command::channel_flags::has_notes) == 0)
     return {};
   const auto is_staff = in.rows().has<keyed::staff_row>(x.channel, x.uid);
-  if (!is_staff || !*is_staff)
-    return is_staff ? result<void>{} : is_staff.error();
+  if (!is_staff)
+    return is_staff.error();
   x.channel = notes_channel_of(x.channel);
-  if (x.check != pending_check::unlisted)
-    x.check = pending_check::subscriber_listed;
+  x.check = *is_staff && x.check != pending_check::unlisted
+              ? pending_check::subscriber_listed
+              : pending_check::unlisted;
   return change_check{x, find}.add_repair(to);
+}
+
+/// Like each repair, it leaves a row that takes a wrong conversation back.
+result<void> add_due_alert(const pending_change_row& x,
+                           const state_of_owner& find, repair_page& to) {
+  auto& in = *find(data_owner::channel(x.channel));
+  if (x.channel.type != channel_type::group
+      || in.mark().feature_level < ninth_feature_level)
+    return {};
+  auto found = in.rows().find<keyed::due_alert_row>(x.channel, x.uid);
+  if (!found)
+    return found.error();
+  if (auto& row = *found; row && row->position == x.position) {
+    to.due_alerts.push_back(*std::move(row));
+    const command::pending_put again{x.channel, x.uid, pending_check::unlisted};
+    to.repairs.push_back({data_owner::user(x.uid), {again}});
+  }
+  return {};
 }
 
 } // namespace
@@ -356,6 +376,7 @@ result<repair_page> find_repairs(const fetch_repairs& what, state& own,
     }
     auto done = check.add_repair(res.repairs);
     done = done ? add_repair_of_notes(x, find, res.repairs) : done;
+    done = done ? add_due_alert(x, find, res) : done;
     if (!done)
       return done.error();
   }

@@ -14,6 +14,7 @@
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
+#include "storage/state/rules/social/apply_group_put.hpp"
 #include "storage/state/rules/social/apply_notes.hpp"
 #include "storage/state/rules/social/apply_observers.hpp"
 #include "storage/state/rules/social/apply_reports.hpp"
@@ -79,12 +80,11 @@ struct rule_list {
     = (applies<First, Command> || ... || applies<Others, Command>);
 
   template <class Command>
-  static result<void> apply(const Command& x, state& in,
-                            const record::head& head, applied& res) {
+  static result<void> apply(const Command& x, auto&... context) {
     if constexpr (applies<First, const Command&>)
-      return First{in, head, res}.on(x);
+      return First{context...}.on(x);
     else
-      return rule_list<Others...>::apply(x, in, head, res);
+      return rule_list<Others...>::apply(x, context...);
   }
 };
 
@@ -94,7 +94,25 @@ using plain_rules
               pin_rules, inbox_rules, report_rules, push_rules, reminder_rules,
               file_rules, table_rules>;
 
+/// The rules that also change records and lists through `applying`.
+using list_rules = rule_list<observer_rules, group_erasure_rules,
+                             group_put_rules, notes_rules, social_rules>;
+
 } // namespace
+
+result<void> rule_dispatch::run(applying& to, const command::any& x) {
+  auto by_its_rules = [&to]<class Command>(const Command& cmd) {
+    if constexpr (plain_rules::has<Command>)
+      return plain_rules::apply(cmd, to.state_, to.head_, to.res_);
+    else if constexpr (applies<pending_changes, Command>)
+      return to.pending_.on(cmd);
+    else if constexpr (list_rules::has<Command>)
+      return list_rules::apply(cmd, to.state_, to.head_, to.res_, to);
+    else
+      return to.on(cmd);
+  };
+  return std::visit(by_its_rules, x);
+}
 
 result<applied> applying::run(byte_span rec) {
   auto finish = [this](const done& x) -> result<applied> {
@@ -114,26 +132,14 @@ result<applied> applying::run(byte_span rec) {
   notes_rules notes{state_, head_, res_, *this};
   if (auto ok = notes.prepare(*x); !ok || res_.error != errc::none)
     return finish(ok);
-  social_rules social{state_, head_, res_, *this};
-  auto by_its_rules = [this, &social, &notes](const auto& cmd) {
-    if constexpr (plain_rules::has<decltype(cmd)>)
-      return plain_rules::apply(cmd, state_, head_, res_);
-    else if constexpr (requires(pending_changes rules) { rules.on(cmd); })
-      return pending_.on(cmd);
-    else if constexpr (applies<observer_rules, decltype(cmd)>)
-      return observer_rules{state_, head_, res_, *this}.on(cmd);
-    else if constexpr (applies<group_erasure_rules, decltype(cmd)>)
-      return group_erasure_rules{state_, head_, res_, *this}.on(cmd);
-    else if constexpr (applies<notes_rules, decltype(cmd)>)
-      return notes.on(cmd);
-    else if constexpr (requires { social.on(cmd); })
-      return social.on(cmd);
-    else
-      return on(cmd);
-  };
-  auto outcome = std::visit(by_its_rules, *x);
-  outcome = outcome ? social.review_roles() : outcome;
-  return finish(outcome ? notes.follow(*x) : outcome);
+  auto outcome = rule_dispatch::run(*this, *x);
+  if (outcome)
+    outcome = social_rules{state_, head_, res_, *this}.review_roles();
+  outcome = outcome ? notes.follow(*x) : outcome;
+  const auto* group = res_.changed != 0 ? group_changed_by(*x) : nullptr;
+  return finish(outcome && group != nullptr
+                  ? raise_version(state_, head_, *group)
+                  : outcome);
 }
 
 // -- the replica's own --------------------------------------------------------

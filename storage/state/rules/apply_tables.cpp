@@ -2,10 +2,12 @@
 
 #include "messages/basics/hash.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/tables/staff_row.hpp"
 #include "storage/state/rules/files/file_holds.hpp"
 #include "storage/state/rules/history/apply_pins.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
+#include "storage/state/rules/social/apply_group_put.hpp"
 #include "storage/state/rules/social/report_evidence.hpp"
 
 #include <algorithm>
@@ -143,6 +145,10 @@ result<void> table_rules::after_drop(const keyed::description& in,
   // The erasure of a user removes that user's pins.
   if (in.id == keyed::pin_row::declared.id)
     return note_changed_pins(state_, head_.index, keyed::channel_in(row, 1));
+  // It also takes the user out of the staff of a ticket.
+  if (in.id == keyed::staff_row::declared.id
+      || in.id == keyed::role_row::declared.id)
+    return raise_version(state_, head_, keyed::channel_in(row, 1));
   if (in.id == keyed::left_chat_row::declared.id
       && state_.mark().feature_level >= seventh_feature_level)
     return marks_.forgotten(std::get<std::string>(row[0]),

@@ -9,6 +9,14 @@
 
 namespace jindou::storage {
 
+class applying;
+struct deferred_alerts;
+
+/// Applies a command with the rules of its family, and with nothing else.
+struct rule_dispatch {
+  static result<void> run(applying& to, const command::any& x);
+};
+
 /// One command on its way into the state.
 class applying {
 public:
@@ -27,9 +35,11 @@ public:
 
 private:
   friend class group_erasure_rules;
+  friend class group_put_rules;
   friend class notes_rules;
   friend class observer_rules;
   friend class social_rules;
+  friend struct rule_dispatch;
 
   // Each returns a fault of the store; what else goes wrong is in `res_`.
   using done = result<void>;
@@ -108,6 +118,10 @@ private:
   pending_changes pending_{state_, head_};
   command::applied res_;
   message_seq stored_seq_ = 0;
+  /// The change numbers of this entry that earlier steps may have used.
+  std::size_t earlier_events_ = 0;
+  /// Null unless the command is a step of a `group_put`.
+  deferred_alerts* deferred_ = nullptr;
 };
 
 } // namespace jindou::storage

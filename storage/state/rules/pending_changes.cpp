@@ -144,6 +144,10 @@ result<void> pending_changes::notes_changed(const channel_key& notes,
   return {};
 }
 
+void pending_changes::alert_due(const channel_key& in, const std::string& uid) {
+  add(pending_check::subscriber_listed, in, uid);
+}
+
 result<void> pending_changes::before_clear(const channel_row& of,
                                            command::list list) {
   if (list != command::list::deny || !are_kept())

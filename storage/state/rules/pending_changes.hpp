@@ -46,6 +46,9 @@ public:
   result<void> notes_changed(const channel_key& notes, const std::string& uid,
                              bool gains);
 
+  /// Call it when `uid` gets a `due_alert_row`.
+  void alert_due(const channel_key& in, const std::string& uid);
+
   /// Call it before a list is emptied.
   result<void> before_clear(const channel_row& of, command::list list);
 

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { calls, description, examplesOf } from '../../../scripts/docs/api-reference.mjs';
+import { calls, description, descriptionText, examplesOf } from '../../../scripts/docs/api-reference.mjs';
 import { Api, group, messageIdField } from '../support/api.mjs';
 import { BackEnd } from '../support/back_end.mjs';
 import { unusedBucket } from '../support/bucket.mjs';
@@ -50,7 +50,15 @@ function holds(found, shown, where) {
 }
 
 test('the node serves the description from the source tree', async () => {
-  assert.deepEqual(await api.ok('/docs/openapi.json'), description);
+  assert.deepEqual(await api.ok('/docs/openapi.json'), JSON.parse(descriptionText));
+});
+
+test('each field has one plain type, so that code generators work', () => {
+  JSON.parse(descriptionText, (name, x) => {
+    if (name === 'oneOf' || name === 'anyOf')
+      assert.deepEqual(x.filter((form) => resolved(form).items || typesOf(form).some((type) => type !== 'object')), [], 'use x-forms');
+    return x;
+  });
 });
 
 test('each call has an example that gives the documented response', async (t) => {

@@ -2,7 +2,6 @@
 
 usage: generated_clients.py MANAGER_URL CLIENT_URL, with JINDOU_TOKEN set
 """
-import base64
 import importlib
 import json
 import os
@@ -45,7 +44,7 @@ def main(folder):
     manager = Generated(folder, "manager", "openapi.json", manager_url, token)
     manager.call("set_user_token", "SetUserTokenBody", uid="zoe", token="t", device_flag=1)
     sent = manager.call("send_message", "SendMessageBody", from_uid="zoe", channel_id="yan",
-                        channel_type=1, payload=base64.b64encode(b"{}").decode())
+                        channel_type=1, payload={"type": 1})
     lines = manager.call("export_user", "ExportUserBody", uid="zoe").splitlines()
     types = [json.loads(line)["type"] for line in lines]
     assert "message" in types and types[-1] == "end", types

@@ -2,18 +2,27 @@
 // tries generated clients. See scripts/checks/api-fuzz.sh.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { description } from '../../../scripts/docs/api-reference.mjs';
 import { unusedBucket } from '../support/bucket.mjs';
-import { clientApiOn, storedToken } from '../support/client_api.mjs';
+import { clientApiOn, clientDescription, storedToken } from '../support/client_api.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 
 const [venv, what, examples, ...more] = process.argv.slice(2);
 const here = fileURLToPath(new URL('.', import.meta.url));
 
-const schemathesis = (node, description, address, headers) => ['schemathesis',
-  'run', `http://${node.http}/docs/${description}`, `--url=http://${address}`,
+/** The served descriptions have only one form of each field. */
+function fileWith(allForms) {
+  const path = resolve(venv, 'all-forms.json');
+  writeFileSync(path, JSON.stringify(allForms));
+  return path;
+}
+
+const schemathesis = (node, allForms, address, headers) => ['schemathesis',
+  'run', fileWith(allForms), `--url=http://${address}`,
   '--checks=not_a_server_error,response_schema_conformance,refusal_is_clean',
   ...Object.entries({ token: node.token, ...headers }).map(([name, x]) => `--header=${name}: ${x}`),
   // With one worker, each new Raft log entry belongs to one request.
@@ -31,10 +40,10 @@ async function prepareUser(node) {
 }
 
 const commands = {
-  manager: (node) => schemathesis(node, 'openapi.json', node.http),
+  manager: (node) => schemathesis(node, description, node.http),
   async client(node) {
     await prepareUser(node);
-    return schemathesis(node, 'client-openapi.json', node.clientApi, storedToken('ann'));
+    return schemathesis(node, await clientDescription(node), node.clientApi, storedToken('ann'));
   },
   generated: (node) => ['python', `${here}generated_clients.py`, `http://${node.http}`,
     `http://${node.clientApi}`],

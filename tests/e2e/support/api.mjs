@@ -80,8 +80,9 @@ export class Api {
     const res = await this.unchecked(target, body);
     const path = target.split('?')[0].replace(
       /^(\/cluster\/channels)\/[^/]*\/[^/]*/, '$1/{channel_id}/{channel_type}');
-    const place = ['paths', path, body ? 'post' : 'get', 'responses',
-      res.status < 300 ? String(res.status) : '4XX'];
+    const method = body ? 'post' : 'get';
+    const isNamed = res.status < 300 || res.status === 409 && description.paths[path][method].responses[409];
+    const place = ['paths', path, method, 'responses', isNamed ? String(res.status) : '4XX'];
     const { $ref } = place.reduce((x, name) => x[name], description);
     Api.check(res.body, ...$ref?.split('/').slice(1) ?? place, 'content',
       res.type);

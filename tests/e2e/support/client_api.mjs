@@ -3,6 +3,7 @@
 import Ajv from 'ajv';
 import assert from 'node:assert/strict';
 
+import { parseWithAllForms } from '../../../scripts/docs/api-reference.mjs';
 import { httpCall } from './http_call.mjs';
 
 export const clientApiOn = '--client-api.addr=127.0.0.1:0';
@@ -15,7 +16,7 @@ export const storedToken = (uid, token = `${uid}-token`) => ({
 export async function clientDescription(node) {
   const { text } = await httpCall(node.http, '/docs/client-openapi.json',
     { headers: { token: node.token } });
-  return JSON.parse(text);
+  return parseWithAllForms(text);
 }
 
 let validator;

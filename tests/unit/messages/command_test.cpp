@@ -148,6 +148,10 @@ std::vector<golden> goldens() {
     {staff_put{g1, {"u"}}, "0102020067310100010075"},
     {alerts_put{g1, true}, "01020200673101"},
     {members_assign{g1, {"u"}}, "0102020067310100010075"},
+    {group_put{g1, 3, {{{std::byte{7}}}}, true},
+     "0102020067310300000000000000010001000000070100"},
+    {announcements_put{g1, {{"u", 3}}},
+     "01020200673101000100750300000000000000"},
     {group_freeze{g1, true}, "01020200673101"},
     {labels_put{g1, "a b"}, "0102020067310300612062"},
     {group_erase{g1}, "010202006731"},
@@ -251,7 +255,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 76U);
+  EXPECT_EQ(command::op_count, 78U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

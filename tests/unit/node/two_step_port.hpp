@@ -3,6 +3,7 @@
 #include "actors/node_api/node_port.hpp"
 #include "actors/pools/channel/list_change.hpp"
 #include "messages/actors.hpp"
+#include "storage/state/reads/group_reads.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/push_reads.hpp"
 #include "storage/state/reads/repair_reads.hpp"
@@ -82,6 +83,8 @@ public:
 
   void deliver_channel(const channel_delivery_ptr& x) override {
     const std::lock_guard guard{mx_};
+    if (before_order)
+      std::exchange(before_order, nullptr)();
     actors::list_change change{x, 0};
     auto view = *storage::view_of(
       fetch_channel{change.change().channel, {}, true}, replica());
@@ -121,6 +124,8 @@ public:
   write_deadline last_deadline = 0;
   /// Runs once, before the next proposal of the node API.
   std::function<void()> before_proposal;
+  /// Runs once, before the next request to a channel actor.
+  std::function<void()> before_order;
   /// Repairs cannot read the data of this owner.
   std::optional<data_owner> down;
 
@@ -175,6 +180,12 @@ private:
     x.answer->answer(group_positions(x.groups, replica().mark().applied));
   }
 
+  /// The response has no messages.
+  void respond(const history_request& x) {
+    const fetch_channel query{x.range.channel, {}, true};
+    x.answer->answer(history{{}, storage::view_of(query, replica())->last_seq});
+  }
+
   void respond(const fetch_mark_facts& x) {
     const auto& chat = x.chats.at(0);
     const auto row = *replica().rows().find<storage::conversation_row>(
@@ -183,7 +194,7 @@ private:
       replica(), chat, x.members_max, row.value().read_to)});
   }
 
-  template <listed_in<fetch_rows, fetch_push_owner> Query>
+  template <listed_in<fetch_rows, fetch_push_owner, fetch_member_facts> Query>
   void respond(const fetch_each<Query>& x) {
     std::vector<answer_of<Query>> res;
     res.reserve(x.queries.size());
@@ -197,7 +208,7 @@ private:
     if constexpr (listed_in<Query, fetch_channel, fetch_members, fetch_rows,
                             fetch_member_facts, fetch_settings, fetch_user,
                             fetch_successors, fetch_push_owner,
-                            fetch_old_push_rows>)
+                            fetch_old_push_rows, fetch_group>)
       x.answer->answer(*storage::view_of(x, replica()));
     else
       ADD_FAILURE() << "the port does not know this query";

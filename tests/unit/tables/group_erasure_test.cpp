@@ -141,7 +141,8 @@ TEST_F(group_erasure_test, deletes_the_rows_of_every_table_that_names_it) {
   erase_team();
   EXPECT_EQ(tables_with(team),
             (std::set<std::string_view>{"channel_change", "erased_group",
-                                        "pin_state", "reaction_state"}));
+                                        "group_version", "pin_state",
+                                        "reaction_state"}));
   EXPECT_EQ(tables_with(kept), filled);
 }
 

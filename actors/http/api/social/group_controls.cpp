@@ -68,8 +68,7 @@ json_response put_group_settings(http_call& call,
   auto& x = request.flags;
   x.by = acting_user(call);
   if (x.open.value_or(false) && call.options.config->client_api.closed_on)
-    co_return not_allowed("no group can be open, because client-api.closed-on "
-                          "is on");
+    co_return no_open_groups();
   const auto has_rules = request.rules != keyed::chosen_rules{};
   // The newest settings are first, so that `needs_upgrade` changes nothing.
   result<std::string, api_error> done = ok_json();

@@ -1,7 +1,6 @@
 #include "actors/http/api/social/line_writes.hpp"
 
 #include "actors/http/api/messages/outgoing.hpp"
-#include "actors/http/api/social/group_lines.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/writes.hpp"
@@ -105,8 +104,8 @@ waiting<void> drop_repeats(http_call& call, channel_key group,
   std::erase_if(lines, [&](const auto& x) { return repeats_line(x, recent); });
 }
 
-/// Of two equal calls at the same time, both plan a line. Only one of them
-/// changes something, which `done` shows.
+} // namespace
+
 waiting<result<void>> write_lines(http_call& call, channel_key group,
                                   group_lines lines,
                                   const result<applied_list>& done) {
@@ -134,8 +133,6 @@ waiting<result<void>> write_lines(http_call& call, channel_key group,
   call.renew_deadline();
   co_return outcome;
 }
-
-} // namespace
 
 waiting<result<void>> carry_out_with_lines(http_call& call,
                                            channel_order order) {

@@ -43,9 +43,7 @@ json_response put_staff(http_call& call, command::staff_put x) {
   const auto done
     = co_await replace_staff(call, std::move(x.channel), std::move(x.uids));
   if (!done && done.error() == errc::not_allowed)
-    co_return api_error{409, "notes_id_taken",
-                        "an ordinary group has the id that the notes need. "
-                        "Erase that group first"};
+    co_return notes_id_taken();
   if (!done)
     co_return social_failure(call, done.error());
   co_return ok_json();

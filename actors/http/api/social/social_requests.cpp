@@ -70,26 +70,6 @@ bool is_portable_json(std::string_view json) {
   return wire::read_json(json, check).is == wire::json_extent::verdict::good;
 }
 
-command::profile_change read_profile(json_fields& x) {
-  command::profile_change res;
-  res.name = x.optional_text("name", profile_row::name_bytes_max);
-  x.refuse_if(x.is_from_user() && res.name && has_controls(*res.name),
-              "field name must not contain control characters");
-  // A back end passes on names from its own database, and cannot ask the user.
-  if (res.name)
-    res.name = without_controls(*res.name);
-  res.logo = x.optional_text("logo", profile_row::logo_bytes_max);
-  if (auto extra = x.json("extra", profile_row::extra_bytes_max);
-      !extra.empty()) {
-    x.refuse_if(!extra.starts_with('{'), "field extra must be an object");
-    x.refuse_if(!is_portable_json(extra),
-                "field extra must have at most 32 levels, and only numbers "
-                "that fit into a double");
-    res.extra = extra == "{}" ? "" : std::move(extra);
-  }
-  return res;
-}
-
 /// Reads a channel under the id that the request gives it.
 channel_key read_named_channel(json_fields& x) {
   auto res = read_channel(x);
@@ -135,6 +115,26 @@ std::vector<std::string> read_group_members(json_fields& x,
 }
 
 } // namespace
+
+command::profile_change read_profile(json_fields& x) {
+  command::profile_change res;
+  res.name = x.optional_text("name", profile_row::name_bytes_max);
+  x.refuse_if(x.is_from_user() && res.name && has_controls(*res.name),
+              "field name must not contain control characters");
+  // A back end passes on names from its own database, and cannot ask the user.
+  if (res.name)
+    res.name = without_controls(*res.name);
+  res.logo = x.optional_text("logo", profile_row::logo_bytes_max);
+  if (auto extra = x.json("extra", profile_row::extra_bytes_max);
+      !extra.empty()) {
+    x.refuse_if(!extra.starts_with('{'), "field extra must be an object");
+    x.refuse_if(!is_portable_json(extra),
+                "field extra must have at most 32 levels, and only numbers "
+                "that fit into a double");
+    res.extra = extra == "{}" ? "" : std::move(extra);
+  }
+  return res;
+}
 
 command::profile_put parse_profile(json_fields& x) {
   command::profile_put res{read_named_channel(x), {}, read_profile(x)};
@@ -311,6 +311,17 @@ api_error social_error_of(errc e, std::string_view limit) {
       return {409, "limit_reached", std::string{limit}};
     return unavailable_for(e);
   }
+}
+
+api_error no_open_groups() {
+  return not_allowed("no group can be open, because client-api.closed-on is "
+                     "on");
+}
+
+api_error notes_id_taken() {
+  return {409, "notes_id_taken",
+          "an ordinary group has the id that the notes need. Erase that group "
+          "first"};
 }
 
 void move_to_first_part(std::vector<command::any>& commands,

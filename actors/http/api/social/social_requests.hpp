@@ -16,6 +16,9 @@ namespace jindou::actors::http {
 /// The maximum number of channels in /channel/get, and of members in one page.
 constexpr std::size_t social_rows_max = 100;
 
+/// Reads `name`, `logo` and `extra`.
+command::profile_change read_profile(json_fields& x);
+
 /// POST /channel/profile.
 command::profile_put parse_profile(json_fields& x);
 
@@ -91,6 +94,11 @@ settings_request parse_settings(json_fields& x);
 /// Returns the error for a rejection of one of these commands, or a failure of
 /// the node. `limit` is the sentence for `errc::too_large`.
 api_error social_error_of(errc e, std::string_view limit = {});
+
+/// Return the errors for a group that `client-api.closed-on` keeps closed, and
+/// for a ticket whose notes cannot get their id.
+api_error no_open_groups();
+api_error notes_id_taken();
 
 /// Moves the users in `first` to the first command of a reset of subscribers.
 /// Such a reset empties the list and adds one part after the other, so a user

@@ -1,8 +1,7 @@
 #include "actors/http/api/social/unread_arrival.hpp"
 
-#include "actors/node_api/reads.hpp"
+#include "actors/node_api/due_alerts.hpp"
 #include "actors/node_api/social_reads.hpp"
-#include "actors/node_api/unread.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/options.hpp"
 #include "messages/users/erased_chat.hpp"
@@ -16,12 +15,6 @@
 namespace jindou::actors::http {
 
 namespace {
-
-/// A user who gets the chat unread after the message `read_to`.
-struct arriving_reader {
-  std::string uid;
-  message_seq read_to = 0;
-};
 
 /// Returns nobody if the group will reject the command.
 waiting<result<std::vector<arriving_reader>>>
@@ -52,34 +45,6 @@ observer_among(const std::vector<keyed::observer_row>& all,
   const auto res
     = std::ranges::lower_bound(all, uid, {}, &keyed::observer_row::uid);
   return res != all.end() && res->uid == uid ? &*res : nullptr;
-}
-
-/// A user who has written the last message has nothing unread, and gets the
-/// mark instead.
-waiting<result<void>> put_unread(http_call& call, channel_key group,
-                                 std::vector<arriving_reader> all) {
-  std::vector<history_range> ranges;
-  ranges.reserve(all.size());
-  for (const auto& x : all)
-    ranges.push_back(deciding_range(x.uid, {group, x.read_to}, 0, 1));
-  const auto found = co_await read_applied_all(call, ranges);
-  proposal_list writes;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const auto& [uid, read_to] = all[i];
-    if (!found[i])
-      co_return found[i].error();
-    const auto& chat = *found[i];
-    const auto owner = data_owner::user(uid);
-    writes.add(owner, command::conversation_put{
-                        uid, group, command::conversation_kind::chat, read_to,
-                        0, command::conversation_put::mode::overwrite});
-    command::inbox_marks_put marks{uid, group, chat.last_seq, false};
-    if (chat.own_seq != 0 && reading_of({group, read_to}, chat).unread == 0)
-      marks.unread = true;
-    if (chat.last_seq != 0)
-      writes.add(owner, marks);
-  }
-  co_return first_error(co_await call.propose_all(std::move(writes)));
 }
 
 } // namespace

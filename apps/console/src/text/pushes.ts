@@ -9,8 +9,9 @@ export const announcements: Record<string, Phrase> = {
     '后端在该消息之后开启了 alert_observers，因此会通知观察者尚未阅读的消息。',
   ],
   new_observer: [
-    'The user has become an alerted observer after this message. That announces the chat.',
-    '该用户在该消息之后成为接收提醒的观察者，因此会收到该会话的通知。',
+    'The user has become an alerted observer after this message, or was alerted again. ' +
+      'That announces the chat.',
+    '该用户在该消息之后成为接收提醒的观察者，或被再次提醒，因此会收到该会话的通知。',
   ],
   assignment: [
     'The back end has assigned the chat to the user after this message. That announces the chat.',

@@ -7,6 +7,7 @@
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/files/file_holds.hpp"
 #include "storage/state/rules/history/apply_retention.hpp"
+#include "storage/state/rules/social/apply_group_put.hpp"
 
 #include <utility>
 
@@ -75,7 +76,8 @@ result<void> group_erasure_rules::begin_generation(channel& of) {
   const auto job = start_of_group_erasure(row.key.id, generation);
   put_control(state_.rows(), job.name, job.value);
   // The members get their notices when the job deletes their conversations.
-  const auto marked = marks_.profile(row.key);
+  auto marked = marks_.profile(row.key);
+  marked = marked ? raise_version(state_, head_, row.key) : marked;
   return marked ? marks_.removal(row.key, {}) : marked;
 }
 

@@ -12,6 +12,7 @@
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/pending_changes.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
+#include "storage/state/rules/social/apply_group_put.hpp"
 #include "storage/state/rules/social/membership_periods.hpp"
 
 #include <algorithm>
@@ -38,25 +39,6 @@ bool is_about_description(command::op x) {
   return x == command::op::profile_put || x == command::op::labels_put;
 }
 
-/// Returns the group whose record, lists, roles or description `x` changes, or
-/// null. The commands of an erasure do not count.
-const channel_key* group_changed_by(const command::any& x) {
-  using command::op;
-  const auto code = command::op_of(x);
-  const auto changes
-    = command::traits_of(code).notifies == command::notifies::channel
-      || is_about_description(code) || code == op::role_put
-      || code == op::group_rules_put || code == op::alerts_put;
-  const auto channel_of = []<class Command>(const Command& cmd) {
-    if constexpr (waits_for_erasure<Command>)
-      return &cmd.channel;
-    else
-      return static_cast<const channel_key*>(nullptr);
-  };
-  const auto* res = changes ? std::visit(channel_of, x) : nullptr;
-  return res != nullptr && res->type == channel_type::group ? res : nullptr;
-}
-
 /// True if `x` adds to or removes from a deny list. Such a command can count no
 /// change, and still turn a silence into an exclusion.
 bool names_deny_list(const command::any& x) {
@@ -80,10 +62,40 @@ std::string name_of_notes(const channel_key& ticket, const std::string& name) {
 
 } // namespace
 
+const channel_key* group_changed_by(const command::any& x) {
+  using command::op;
+  const auto code = command::op_of(x);
+  const auto changes
+    = command::traits_of(code).notifies == command::notifies::channel
+      || is_about_description(code) || code == op::role_put
+      || code == op::group_rules_put || code == op::alerts_put;
+  const auto channel_of = []<class Command>(const Command& cmd) {
+    if constexpr (waits_for_erasure<Command>)
+      return &cmd.channel;
+    else
+      return static_cast<const channel_key*>(nullptr);
+  };
+  const auto* res = changes ? std::visit(channel_of, x) : nullptr;
+  return res != nullptr && res->type == channel_type::group ? res : nullptr;
+}
+
 bool is_kept_for_notes(const state& in, std::uint8_t type, std::string_view id,
                        const channel* stored) {
   return in.mark().feature_level >= eighth_feature_level
          && is_unused_channel(stored) && !ticket_of_notes(type, id).empty();
+}
+
+result<errc> objection_to_notes(state& in, const channel_key& ticket) {
+  namespace flags = command::channel_flags;
+  const auto notes = notes_channel_of(ticket);
+  const auto found = in.channels().find(notes.type, notes.id);
+  if (!found || *found == nullptr)
+    return found ? result<errc>{errc::none} : found.error();
+  if (flags::is_erasing((*found)->row.flags))
+    return errc::group_erasing;
+  return is_unused_channel(*found) || ((*found)->row.flags & flags::notes) != 0
+           ? errc::none
+           : errc::not_allowed;
 }
 
 // -- the commands of others ---------------------------------------------------
@@ -118,9 +130,13 @@ result<void> notes_rules::follow(const command::any& x) {
   if (!flags || (*flags & command::channel_flags::has_notes) == 0)
     return flags ? result<void>{} : flags.error();
   const auto notes = notes_channel_of(*ticket);
-  return is_about_description(command::op_of(x))
-           ? copy_description(*ticket, notes)
-           : follow_lists(*ticket, notes);
+  const auto code = command::op_of(x);
+  if (is_about_description(code))
+    return copy_description(*ticket, notes);
+  if (code == command::op::group_put)
+    if (auto done = copy_description(*ticket, notes); !done)
+      return done;
+  return follow_lists(*ticket, notes);
 }
 
 /// One entry erases both groups, so no crash can leave the notes to the next
@@ -132,7 +148,8 @@ result<void> notes_rules::prepare_erasure(const channel_key& erased) {
   if (const auto id = ticket_of_notes(erased, *flags); !id.empty()) {
     const channel_key ticket{erased.type, std::string{id}};
     state_.rows().drop<staff_row>(ticket);
-    const auto done = follow_lists(ticket, erased);
+    auto done = follow_lists(ticket, erased);
+    done = done ? raise_version(state_, head_, ticket) : done;
     return done ? set_flag(ticket, command::channel_flags::has_notes, false)
                 : done;
   }

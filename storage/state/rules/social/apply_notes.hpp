@@ -54,6 +54,14 @@ private:
   applying& lists_;
 };
 
+/// Returns the group whose record, lists, roles or description `x` changes, or
+/// null. The commands of an erasure do not count.
+const channel_key* group_changed_by(const command::any& x);
+
+/// Returns the error with which another group at the id of the notes would
+/// reject a `staff_put`, or `errc::none`.
+result<errc> objection_to_notes(state& in, const channel_key& ticket);
+
 /// True if only the notes of a ticket can get this id, and they do not
 /// exist. `stored` is the channel with that id, or null. An id that a group of
 /// an earlier release uses is not reserved.

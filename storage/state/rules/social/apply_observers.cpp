@@ -7,6 +7,7 @@
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/social/announcements.hpp"
+#include "storage/state/rules/social/apply_group_put.hpp"
 #include "storage/state/rules/social/membership_periods.hpp"
 
 #include <set>
@@ -19,6 +20,13 @@ result<channel*> observer_rules::find_group(const channel_key& key) {
   if (key.type != channel_type::group || is_command_channel(key.id))
     return nullptr;
   return state_.channels().find(key.type, key.id);
+}
+
+result<void> observer_rules::announce(announcements& by, const std::string& uid,
+                                      keyed::announced_by cause) const {
+  auto* later = lists_.deferred_;
+  return later != nullptr && later->defer(uid, cause) ? result<void>{}
+                                                      : by.add(uid, cause);
 }
 
 result<void> observer_rules::on(const command::observers_add& x) {
@@ -78,7 +86,8 @@ result<bool> observer_rules::add(channel& to, const std::string& uid) {
     lists_.pending_.added(like_member, uid);
     announcements news{state_, head_, to};
     if (alerts_observers(to.row))
-      if (const auto done = news.add(uid, keyed::announced_by::new_observer);
+      if (const auto done
+          = announce(news, uid, keyed::announced_by::new_observer);
           !done)
         return done.error();
   }
@@ -120,8 +129,9 @@ result<void> observer_rules::on(const command::alerts_put& x) {
     return all.error();
   announcements news{state_, head_, group};
   for (auto& one : *all) {
-    if (auto done = x.on ? news.add(one.uid, keyed::announced_by::switch_on)
-                         : news.end_period(one.uid);
+    if (auto done = x.on
+                      ? announce(news, one.uid, keyed::announced_by::switch_on)
+                      : news.end_period(one.uid);
         !done)
       return done;
     one.position = head_.index;
@@ -147,7 +157,7 @@ result<void> observer_rules::on(const command::members_assign& x) {
       return is_member.error();
     if (*is_member || uid.empty())
       continue;
-    if (auto done = news.add(uid, keyed::announced_by::assignment); !done)
+    if (auto done = announce(news, uid, keyed::announced_by::assignment); !done)
       return done;
     // The user has got the conversation before, and could not read it then.
     marks_.observer(chat_change::kind::listing, x.channel, uid);

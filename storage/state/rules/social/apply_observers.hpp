@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/tables/alert_tables.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 #include <span>
@@ -8,6 +9,7 @@
 
 namespace jindou::storage {
 
+class announcements;
 class applying;
 
 /// Applies the commands of `observer_commands.hpp`. A change that concerns only
@@ -36,6 +38,8 @@ public:
 
 private:
   result<channel*> find_group(const channel_key& key);
+  result<void> announce(announcements& by, const std::string& uid,
+                        keyed::announced_by cause) const;
   result<bool> add(channel& to, const std::string& uid);
   result<void> drop_row(channel& from, const std::string& uid);
 

@@ -335,7 +335,7 @@ result<void> social_rules::choose_owner(const channel_key& of, chan_t chan_no) {
 
 // -- events -------------------------------------------------------------------
 
-/// `x.event` is the place of the event within this entry. Each new event
+/// `x.event` is the place of the event within its command. Each new event
 /// deletes up to two old ones, so the table shrinks after a burst.
 result<void> social_rules::add_event(keyed::channel_event_row x,
                                      const uid_list& uids) {
@@ -348,7 +348,7 @@ result<void> social_rules::add_event(keyed::channel_event_row x,
       break;
     state_.rows().drop<row>(first->front().event);
   }
-  x.event = change_number_of(head_.index, x.event);
+  x.event = change_number_of(head_.index, lists_.earlier_events_ + x.event);
   x.time = head_.log_time;
   if (uids.empty())
     state_.rows().put(x);

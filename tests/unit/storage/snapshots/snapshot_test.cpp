@@ -116,6 +116,7 @@ protected:
         keyed::line_run_row{group, n, n}, keyed::press_run_row{group, n, n},
         keyed::card_clue_row{group, n}, keyed::promotion_row{group, "ben", 1});
     source.run(source.make(command::members_assign{group, {"eve"}}));
+    put(keyed::due_alert_row{group, "eve"});
   }
 
   void put(const auto&... rows) {
@@ -130,8 +131,7 @@ protected:
                            1,
                            {{{keyed::report_place::target, "ann"}}}}));
     source.run(source.make(command::report_erase{"new", "ann"}));
-    source.run(
-      source.make(keyed::put_row(keyed::kept_removal_row{group, "1"})));
+    put(keyed::kept_removal_row{group, "1"});
   }
 
   void add_files(const channel_key& group) {

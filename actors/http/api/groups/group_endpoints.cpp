@@ -1,0 +1,229 @@
+#include "actors/basics/steady_ms.hpp"
+#include "actors/http/api/files/logo_links.hpp"
+#include "actors/http/api/groups/group_json.hpp"
+#include "actors/http/api/groups/group_writes.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/due_alerts.hpp"
+#include "actors/node_api/reads.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <chrono>
+#include <optional>
+#include <utility>
+
+// The calls that set and read a whole group. Only the manager has them, because
+// even the version would reveal changes of the observers and the notes.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Errors: `errc::version_conflict` if the group changes between two pages.
+waiting<result<group_state>> read_for_request(http_call& call,
+                                              const group_request& x) {
+  fetch_group query{x.channel, {}, users_named_in(x)};
+  const auto needs_all
+    = x.members || query.named.size() > fetch_group::members_max;
+  if (needs_all)
+    query.named.clear();
+  auto res = co_await call.read(query);
+  if (!res || !needs_all || res->page_end.empty())
+    co_return res;
+  auto all = co_await read_members(call, x.channel, command::list::subscriber);
+  if (!all)
+    co_return all.error();
+  const auto later = co_await call.read(query);
+  if (!later || later->stored_version != res->stored_version)
+    co_return later ? errc::version_conflict : later.error();
+  res->page_end.clear();
+  res->members.clear();
+  for (auto& one : *all)
+    res->members.push_back(std::move(one.uid));
+  co_return res;
+}
+
+/// One call of /channel/set. Each *round* reads, plans and writes.
+class group_setter {
+public:
+  /// It has no value if another call has changed the group meanwhile.
+  using outcome = result<std::optional<http_answer>, api_error>;
+
+  group_setter(http_call& call, const group_request& request)
+      : call_(call), request_(request) {
+    // nop
+  }
+
+  waiting<outcome> run_round() {
+    const auto before = co_await read_for_request(call_, request_);
+    if (!before)
+      co_return failure(before.error());
+    if (auto why = objection_to_options(*before))
+      co_return *std::move(why);
+    const auto plan = plan_group(
+      request_, *before, call_.options.config->client_api.group_lines_on);
+    if (!plan)
+      co_return counted(plan.error());
+    if (plan->steps.empty())
+      co_return co_await finish_earlier_call(*before);
+    if (request_.expected_version
+        && request_.expected_version != version_of_group(*before))
+      co_return conflict(*before);
+    co_return co_await write(*before, *plan);
+  }
+
+private:
+  std::optional<api_error> objection_to_options(const group_state& x) const {
+    if (!x.stored_version && request_.expected_version)
+      return needs_finalize("expected_version");
+    if (!x.stored_version && request_.alert_again)
+      return needs_finalize("alert_again");
+    if (request_.unread && !x.stored_version
+        && !call_.options.node.has_level(eighth_feature_level))
+      return needs_finalize("unread");
+    if ((request_.flags_on & command::channel_flags::open) != 0
+        && call_.options.config->client_api.closed_on)
+      return no_open_groups();
+    return std::nullopt;
+  }
+
+  /// Finds what would stop the steps after the first of them.
+  std::optional<api_error> objection_to_steps(const group_state& before,
+                                              const group_plan& plan) const {
+    if (request_.expected_version)
+      return counted(social_error_of(
+        errc::too_large,
+        "with expected_version, a call changes at most 1000 users and 20 "
+        "roles, whose uids have at most 900 KB"));
+    if (before.stored_version)
+      return std::nullopt;
+    for (const auto& x : plan.steps)
+      if (auto ready = need_level_of(call_, command::op_of(x), "this change");
+          !ready)
+        return ready.error();
+    return std::nullopt;
+  }
+
+  /// This call can be the retry of one that has failed after its entry.
+  waiting<outcome> finish_earlier_call(const group_state& group) {
+    if (group.has_due_alerts && !request_.is_dry_run)
+      if (auto done = co_await announce_due_alerts(call_, request_.channel);
+          !done)
+        co_return failure(done.error());
+    co_return success(group, group.stored_version && !has_stepped_);
+  }
+
+  waiting<outcome> write(const group_state& before, const group_plan& plan) {
+    const auto& group = request_.channel;
+    auto entry = entry_for_plan(call_, group, before, plan);
+    if (auto why = entry ? std::nullopt : objection_to_steps(before, plan))
+      co_return *std::move(why);
+    has_stepped_ = has_stepped_ || !entry;
+    if (request_.is_dry_run) {
+      has_changed_ = true;
+      co_return success(before, !has_stepped_);
+    }
+    // A logo can be any text, which then gets no address.
+    if (const auto held
+        = co_await hold_logo(call_, group, request_.profile.logo.value_or(""));
+        !held && held.error() != errc::not_found)
+      co_return failure(held.error());
+    auto writing = entry ? write_at_once(call_, *std::move(entry), before, plan)
+                         : write_in_steps(call_, group, plan);
+    const auto after = co_await std::move(writing);
+    if (!after)
+      co_return failure(after.error());
+    has_changed_ = true;
+    co_return success(*after, !has_stepped_);
+  }
+
+  std::string json_of(const group_state& x) const {
+    return group_json(request_.channel, x, *call_.options.config);
+  }
+
+  outcome success(const group_state& x, bool is_atomic) const {
+    return std::optional{http_answer{
+      200, json_object{}
+             .number("changed", has_changed_ || has_stepped_ ? 1 : 0)
+             .number("atomic", is_atomic ? 1 : 0)
+             .json("group", json_of(x))
+             .end()}};
+  }
+
+  outcome conflict(const group_state& x) const {
+    constexpr unsigned status = 409;
+    return std::optional{
+      http_answer{status, json_object{}
+                            .number("status", status)
+                            .text("code", "version_conflict")
+                            .text("msg", "the group has another version")
+                            .text("outcome", "final")
+                            .json("group", json_of(x))
+                            .end()}};
+  }
+
+  outcome failure(errc e) const {
+    if (e == errc::version_conflict)
+      return std::optional<http_answer>{};
+    if (e == errc::not_allowed)
+      return notes_id_taken();
+    return group_failure(call_, request_.channel, e);
+  }
+
+  api_error counted(api_error x) const {
+    if (x.code == "limit_reached")
+      call_.options.counters->add(counter::social_limits_reached);
+    return x;
+  }
+
+  http_call& call_;
+  const group_request& request_;
+  bool has_changed_ = false;
+  /// True if a round has written single steps.
+  bool has_stepped_ = false;
+};
+
+/// Each further round needs another call that has succeeded meanwhile. The
+/// random pauses keep many such calls from filling the log with rejections.
+waiting<api_result> set_whole_group(http_call& call, group_request request) {
+  constexpr std::int64_t rounds_max = 50;
+  constexpr std::int64_t pause_us_per_round = 4'000;
+  // The change of an earlier attempt may not be visible on all nodes yet.
+  if (!request.is_dry_run)
+    call.note_change(data_owner::channel(request.channel));
+  group_setter setter{call, request};
+  for (std::int64_t round = 1; round <= rounds_max; ++round) {
+    auto done = co_await setter.run_round();
+    if (!done)
+      co_return done.error();
+    if (auto& answer = *done)
+      co_return *std::move(answer);
+    co_await call.pause(
+      std::chrono::microseconds{steady_ns() % (round * pause_us_per_round)});
+  }
+  co_return api_error{503, "conflict", "other calls keep changing the group"};
+}
+
+json_response describe_whole_group(http_call& call, fetch_group query) {
+  const auto found = co_await call.read(query);
+  if (!found)
+    co_return social_failure(call, found.error());
+  co_return group_json(query.channel, *found, *call.options.config);
+}
+
+} // namespace
+
+std::span<const route> whole_group_routes() {
+  static constexpr route rows[]{
+    route::write("/channel/set", steps<parse_group_request, set_whole_group>)
+      .coded()
+      .with_large_body(),
+    route::read("/channel/describe",
+                steps<parse_group_page, describe_whole_group>)
+      .coded(),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,75 @@
+#include "actors/node_api/due_alerts.hpp"
+
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/unread.hpp"
+#include "messages/log/commands/command.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <utility>
+
+namespace jindou::actors {
+
+waiting<result<void>> put_unread(node_call& call, channel_key group,
+                                 std::vector<arriving_reader> all) {
+  std::vector<history_range> ranges;
+  ranges.reserve(all.size());
+  for (const auto& x : all)
+    ranges.push_back(deciding_range(x.uid, {group, x.read_to}, 0, 1));
+  const auto found = co_await read_applied_all(call, ranges);
+  proposal_list writes;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const auto& [uid, read_to] = all[i];
+    if (!found[i])
+      co_return found[i].error();
+    const auto& chat = *found[i];
+    const auto owner = data_owner::user(uid);
+    writes.add(owner, command::conversation_put{
+                        uid, group, command::conversation_kind::chat, read_to,
+                        0, command::conversation_put::mode::overwrite});
+    command::inbox_marks_put marks{uid, group, chat.last_seq, false};
+    if (chat.own_seq != 0 && reading_of({group, read_to}, chat).unread == 0)
+      marks.unread = true;
+    if (chat.last_seq != 0)
+      writes.add(owner, marks);
+  }
+  co_return first_error(co_await call.propose_all(std::move(writes)));
+}
+
+waiting<result<void>> announce(node_call& call,
+                               std::vector<keyed::due_alert_row> all) {
+  if (all.empty())
+    co_return result<void>{};
+  command::announcements_put put{all.front().channel};
+  std::vector<arriving_reader> readers;
+  for (auto& x : all) {
+    put.items.push_back({x.uid, x.position});
+    readers.push_back({std::move(x.uid), x.read_to});
+  }
+  if (auto done = co_await put_unread(call, put.channel, std::move(readers));
+      !done)
+    co_return done;
+  const std::vector<command::any> one{put};
+  const auto done
+    = first_error(co_await call.propose(data_owner::channel(put.channel), one));
+  // An erasure has deleted the rows.
+  co_return !done && done.error() == errc::group_erasing ? result<void>{}
+                                                         : done;
+}
+
+waiting<result<void>> announce_due_alerts(node_call& call, channel_key group) {
+  using keyed::due_alert_row;
+  constexpr auto most = command::announcements_put::items_max;
+  for (std::string last;;) {
+    auto query = keyed::query_rows(
+      keyed::rows_with<due_alert_row>(group).after(last), most);
+    auto found = co_await call.read(std::move(query));
+    if (!found)
+      co_return found.error();
+    const auto rows = keyed::rows_as<due_alert_row>(*std::move(found));
+    if (auto done = co_await announce(call, rows); !done || rows.size() < most)
+      co_return done;
+    last = rows.back().uid;
+  }
+}
+
+} // namespace jindou::actors

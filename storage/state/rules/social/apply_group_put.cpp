@@ -1,0 +1,170 @@
+#include "storage/state/rules/social/apply_group_put.hpp"
+
+#include "messages/log/commands/command_traits.hpp"
+#include "messages/tables/group_version_row.hpp"
+#include "messages/tables/join_row.hpp"
+#include "storage/state/reads/group_reads.hpp"
+#include "storage/state/reads/observer_reads.hpp"
+#include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/social/announcements.hpp"
+#include "storage/state/rules/social/apply_notes.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// False for the commands that never cause the webhook `channel.changed`.
+bool can_have_event(const command::any& x) {
+  using command::op;
+  constexpr std::array silent{op::channel_put,    op::members_add,
+                              op::members_remove, op::members_assign,
+                              op::observers_add,  op::observers_remove,
+                              op::alerts_put,     op::staff_put};
+  return std::ranges::count(silent, command::op_of(x)) == 0;
+}
+
+bool names_staff(const command::any& x) {
+  const auto* put = std::get_if<command::staff_put>(&x);
+  return put != nullptr && !put->uids.empty();
+}
+
+} // namespace
+
+bool deferred_alerts::defer(const std::string& uid, keyed::announced_by cause) {
+  const auto is_switch = cause == keyed::announced_by::switch_on;
+  if (!is_switch || again)
+    causes[uid] = is_switch ? keyed::announced_by::new_observer : cause;
+  return !is_switch || again;
+}
+
+result<void> raise_version(state& in, const record::head& head,
+                           const channel_key& group) {
+  using keyed::group_version_row;
+  if (in.mark().feature_level < ninth_feature_level)
+    return {};
+  const auto old = stored_version_of(in, group);
+  if (!old)
+    return old.error();
+  in.rows().put(
+    group_version_row{group, group_version_row::next(*old, head.time)});
+  return {};
+}
+
+// -- the steps ----------------------------------------------------------------
+
+result<void> group_put_rules::on(const command::group_put& x) {
+  const auto steps = command::steps_of(x);
+  if (const auto e = check(x, steps); !e || *e != errc::none)
+    return e ? refuse(*e) : e.error();
+  deferred_alerts alerts{x.alerts_again};
+  const auto done = apply_steps(steps, alerts);
+  return done ? store_due_alerts(x, alerts) : done;
+}
+
+/// The version does not cover the id of the notes, which is another channel.
+result<errc> group_put_rules::check(const command::group_put& x,
+                                    std::span<const command::any> steps) {
+  const auto is_step = [this, &x](const command::any& one) {
+    const auto* group = group_changed_by(one);
+    return group != nullptr && *group == x.channel
+           && command::traits_of(command::op_of(one)).level
+                <= state_.mark().feature_level;
+  };
+  if (steps.empty() || !std::ranges::all_of(steps, is_step)
+      || std::cmp_greater(std::ranges::count_if(steps, can_have_event),
+                          command::group_put::steps_with_events_max))
+    return errc::invalid_argument;
+  const auto version = stored_version_of(state_, x.channel);
+  if (!version)
+    return version.error();
+  if (x.read_version != *version
+      && x.read_version != command::group_put::any_version)
+    return errc::version_conflict;
+  return std::ranges::any_of(steps, names_staff)
+           ? objection_to_notes(state_, x.channel)
+           : errc::none;
+}
+
+/// Each step has a result of its own, because the rules read it.
+result<void> group_put_rules::apply_steps(std::span<const command::any> steps,
+                                          deferred_alerts& alerts) {
+  for (const auto& x : steps) {
+    applying step{state_, head_, lists_.pos_, lists_.changed_};
+    step.earlier_events_ = lists_.earlier_events_;
+    step.deferred_ = &alerts;
+    if (auto done = rule_dispatch::run(step, x); !done)
+      return done;
+    if (step.res_.error != errc::none)
+      return res_.changed == 0 ? refuse(step.res_.error) : result<void>{};
+    ++res_.changed;
+    res_.changes_notes = res_.changes_notes || step.res_.changes_notes;
+    lists_.earlier_events_ += can_have_event(x) ? 1 : 0;
+  }
+  return {};
+}
+
+// -- the announcements --------------------------------------------------------
+
+/// Returns the last message from before a member or an observer has joined.
+result<message_seq> group_put_rules::first_position(const channel_key& group,
+                                                    const std::string& uid) {
+  const auto observer = state_.rows().find<keyed::observer_row>(group, uid);
+  const auto member = state_.rows().find<keyed::join_row>(group, uid);
+  if (!observer || !member)
+    return observer ? member.error() : observer.error();
+  const auto& row = *observer;
+  return row ? row->after_seq : member->value_or(keyed::join_row{}).after_seq;
+}
+
+/// It also sets the number of the channel, which some steps leave out.
+result<void> group_put_rules::store_due_alerts(const command::group_put& x,
+                                               const deferred_alerts& alerts) {
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  res_.chan_no = (*found)->row.chan_no;
+  if ((*found)->head.last_seq == 0)
+    return {};
+  for (const auto& [uid, cause] : alerts.causes) {
+    const auto start
+      = x.history_since_join ? first_position(x.channel, uid) : message_seq{0};
+    if (!start)
+      return start.error();
+    state_.rows().put(
+      keyed::due_alert_row{x.channel, uid, cause, *start, head_.index});
+    lists_.pending_.alert_due(x.channel, uid);
+  }
+  return {};
+}
+
+result<void> group_put_rules::on(const command::announcements_put& x) {
+  using keyed::due_alert_row;
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  announcements news{state_, head_, **found};
+  for (const auto& [uid, position] : x.items) {
+    const auto due = state_.rows().find<due_alert_row>(x.channel, uid);
+    const auto place = place_of_reader(state_, (*found)->row, uid);
+    if (!due || !place)
+      return due ? place.error() : due.error();
+    const auto& row = *due;
+    if (!row || row->position != position)
+      continue;
+    state_.rows().drop<due_alert_row>(x.channel, uid);
+    ++res_.changed;
+    if (!place->subscribed && !place->observer)
+      continue;
+    if (auto done = news.add(uid, row->cause); !done)
+      return done;
+    // A device takes a lower read position only with the whole conversation.
+    marks_.observer(chat_change::kind::listing, x.channel, uid);
+  }
+  return {};
+}
+
+} // namespace jindou::storage
