@@ -104,7 +104,6 @@ def uids_in(name: str, values: object) -> list[str]:
 
 
 def labels_in(values: object) -> list[str]:
-    """The node would reject a label only after the first changes of the group."""
     labels = _names_in("label", "labels", values)
     for label in labels:
         if re.search(NOT_IN_LABEL, label) or len(label.encode()) > LABEL_BYTES_MAX:
@@ -114,6 +113,10 @@ def labels_in(values: object) -> list[str]:
     if len(labels) > LABELS_MAX:
         raise ValueError(f"a group has at most {LABELS_MAX} labels")
     return labels
+
+
+def is_never_stored(uid: str) -> bool:
+    return "\0" in uid or len(uid.encode()) > UID_BYTES_MAX
 
 
 def check_can_log_in(uids: Iterable[str]) -> None:

@@ -14,7 +14,7 @@ NEEDS: dict[Feature, str] = {
              "moderation.reserved-types",
     "once": "idempotency_key and keep_unread need release 0.7.0 and `upgrade finalize`",
     "stream_stop": "stoppable_by needs release 0.8.0 and `upgrade finalize`",
-    "team_inbox": "alert_observers, notes and unread need release 0.9.0 and `upgrade finalize`",
+    "team_inbox": "unread needs release 0.9.0 and `upgrade finalize`",
     "threads": "threads need release 0.8.0 and `upgrade finalize`",
 }
 

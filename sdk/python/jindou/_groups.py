@@ -1,24 +1,25 @@
+import math
 from collections.abc import AsyncIterator, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ._arguments import check_can_log_in, checked, labels_in, optional_flag, read_once, uids_in
+from ._arguments import check_can_log_in, checked, count_or, is_never_stored, labels_in
+from ._arguments import optional_flag, read_once, uids_in
 from ._channels import group_channel
 from ._encoding import Json
 from ._errors import JindouError
 from ._features import need_feature
 from ._listing import list_ids
-from ._members import change_members, change_observers, read_members, read_observers
-from ._members import read_staff, write_staff
+from ._members import change_members
 from ._modes import Mode, iterator, method
-from ._profiles import Profile, differences, profile_fields_of, read_profile, write_profile
+from ._profiles import Profile, profile_fields_of, read_profile
 from ._transport import Call, Subject
 from ._users import ErasureState
 
-MEMBER, OWNER, ADMIN = 0, 1, 2
-ADMINS_MAX = 100
-OBSERVERS_MAX = 500
 STAFF_MAX = 500
+
+# The node can need many seconds for more members than these.
+QUICK_MEMBERS_MAX = 1000
 
 
 @dataclass(frozen=True)
@@ -42,161 +43,48 @@ class Group(Profile):
     """The id of the group that has the notes."""
     notes_of: str | None = None
     """If this group has the notes of another one, the id of that one."""
+    version: int | None = None
+    """It changes with the group, but not with its messages. It needs `upgrade finalize`."""
 
 
-@dataclass(frozen=True)
-class _Wanted:
-    """The checked arguments of `set`."""
-
-    profile: Json
-    settings: Json
-    members: list[str] | None
-    admins: list[str] | None
-    owner: str | None
-    observers: list[str] | None
-    labels: list[str] | None
-    frozen: int | None
-    alert_observers: int | None
-    notes: list[str] | None
-    unread: bool
+def _users_in(owner: str | None, **lists: object) -> Json:
+    """Returns the fields of `/channel/set` that name users."""
+    users = {x: uids_in(x, y) for x, y in lists.items() if y is not None}
+    if len(users.get("notes", [])) > STAFF_MAX:
+        raise ValueError(f"notes has at most {STAFF_MAX} uids")
+    owners = [] if owner in (None, "") else [checked("owner", owner)]
+    # Only the node knows which other uids are new, and a user who is already there can stay.
+    check_can_log_in(x for some in (owners, *users.values()) for x in some if is_never_stored(x))
+    return {**users, "owner": owner}
 
 
-@dataclass(frozen=True)
-class _Moves:
-    """The changes of the members and the observers."""
-
-    added: list[str]
-    removed: list[str]
-    promoted: list[str]
-    """The observers who become members. They are not in `added`."""
-    new_observers: list[str]
-    """They can be members now, and are then not in `removed`."""
-    old_observers: list[str]
+def _version_in(value: object) -> int | None:
+    if value == math.inf:
+        raise ValueError("expected_version must be a version")
+    return None if value is None else int(count_or(0, "expected_version", value))
 
 
-def _moves_of(wanted: _Wanted, members: list[str], observers: list[str]) -> _Moves:
-    """`members` and `observers` are the present ones."""
-    owners = [wanted.owner] if wanted.owner else []
-    kept = members if wanted.members is None else wanted.members
-    inside = dict.fromkeys([*kept, *(wanted.admins or []), *owners])
-    watching = dict.fromkeys(x for x in (observers if wanted.observers is None
-                                         else wanted.observers) if x not in inside)
-    # The node would reject the new observers only after the old ones are removed.
-    if len(watching) > OBSERVERS_MAX:
-        raise ValueError(f"a group has at most {OBSERVERS_MAX} observers")
-    were_inside, were_watching = set(members), set(observers)
-    return _Moves(
-        added=[x for x in inside if x not in were_inside and x not in were_watching],
-        removed=[x for x in members if x not in inside and x not in watching],
-        promoted=[x for x in inside if x in were_watching],
-        new_observers=[x for x in watching if x not in were_watching],
-        old_observers=[x for x in observers if x not in inside and x not in watching])
-
-
-def _role_changes(row: Json, admins: list[str] | None, owner: str | None) -> list[tuple[str, int]]:
-    """Returns the roles to set. Demotions come before the administrators, which have a limit."""
-    now = dict.fromkeys(row.get("admin_uids", []), ADMIN)
-    if row.get("owner_uid"):
-        now[row["owner_uid"]] = OWNER
-    wanted = {uid: held if (admins if held == ADMIN else owner) is None else MEMBER
-              for uid, held in now.items()}
-    wanted.update(dict.fromkeys(admins or [], ADMIN))
-    if owner:
-        wanted[owner] = OWNER
-    # The owner of a user group loses the role only to a new owner, who must therefore be first.
-    return [(uid, role) for role in (OWNER, MEMBER, ADMIN) for uid in wanted
-            if wanted[uid] == role != now.get(uid)]
-
-
-async def _write_roles(call: Call, channel: Json, row: Json, wanted: _Wanted) -> bool:
-    """Returns False if a role was rejected only because another call has changed the group."""
-    admins, owner = wanted.admins, wanted.owner
-    for uid, role in _role_changes(row, admins, owner):
-        try:
-            await call.write("/channel/role", {**channel, "member_uid": uid, "role": role})
-        except JindouError as error:
-            # The other call has removed the member, added administrators, or made this member
-            # the owner.
-            if (error.code == "member_not_found"
-                    or (error.code == "limit_reached" and admins and len(admins) <= ADMINS_MAX)
-                    or (error.code == "invalid_request"
-                        and (owner or uid != row.get("owner_uid")))):
-                return False
+async def _write_group(call: Call, body: Json) -> bool:
+    span = math.inf if len(body.get("members", [])) > QUICK_MEMBERS_MAX else None
+    try:
+        # A failed read needs no wait for a late write, and its retry has the same result.
+        if (await call.read("/channel/set", {**body, "dry_run": 1}))["changed"]:
+            await call.request("repeatable", "/channel/set", body, span)
+    except JindouError as error:
+        if error.code != "invalid_list":
             raise
-    return True
+        raise ValueError(str(error)) from None
+    return call.has_written
 
 
-async def _write_moves(call: Call, channel: Json, row: Json, wanted: _Wanted,
-                       moves: _Moves) -> bool:
-    """Returns False if it must begin again."""
-    # These two come first, because the observers have a limit.
-    await change_observers(call, "remove", channel, moves.old_observers)
-    await change_members(call, "add", channel, moves.promoted, wanted.unread)
-    # The alert must not reach the users above. New observers need it to get the chat unread.
-    if wanted.alert_observers == 1 and not row.get("alert_observers"):
-        await call.write("/channel/settings", {**channel, "alert_observers": 1})
-    # An observer leaves the members before a new member can see them. Only the owner waits for
-    # the roles, so that nobody else inherits the group.
-    late = [x for x in moves.new_observers if x == row.get("owner_uid")]
-    early = [x for x in moves.new_observers if x not in late]
-    await change_observers(call, "add", channel, early)
-    await change_members(call, "add", channel, moves.added, wanted.unread)
-    admins = [x for x in row.get("admin_uids", []) if x not in early]
-    if not await _write_roles(call, channel, {**row, "admin_uids": admins}, wanted):
-        return False
-    await change_observers(call, "add", channel, late)
-    await change_members(call, "remove", channel, moves.removed)
-    return True
-
-
-async def _write_group(call: Call, channel: Json, wanted: _Wanted) -> bool:
-    """Reads the group, and writes what differs. Returns False if it must begin again."""
-    row = await read_profile(call, channel)
-    if row["disband"]:
-        raise JindouError("the group is disbanded", "final", "channel_disbanded")
-    if wanted.alert_observers or wanted.notes or wanted.unread:
-        await need_feature(call, "team_inbox")
-    settings = differences(row, wanted.settings)
-    if wanted.alert_observers == 0 and row.get("alert_observers"):
-        settings["alert_observers"] = 0
-    if wanted.labels is not None and set(wanted.labels) != set(row.get("labels", [])):
-        settings["labels"] = wanted.labels
-    freezes = wanted.frozen == 1 and not row.get("frozen")
-    needs_new_node = freezes or "labels" in settings or bool(wanted.observers)
-    observers: list[str] | None = []
-    # A node that lacks this call would ignore `frozen` and `labels`, and report success.
-    if needs_new_node or wanted.observers is not None:
-        observers = await read_observers(call, channel)
-    if needs_new_node and observers is None:
-        raise JindouError("labels, observers and frozen need release 0.8.0", "final",
-                          "needs_upgrade")
-    names_users = wanted.members is not None or wanted.admins or wanted.owner or wanted.observers
-    members = await read_members(call, channel) if names_users else []
-    moves = _moves_of(wanted, members, observers or [])
-    staff = [] if wanted.notes is None else await read_staff(call, channel, row)
-    notes = wanted.notes or []
-    kept_staff = [x for x in notes if x in staff]
-    check_can_log_in([*moves.added, *moves.new_observers, *(x for x in notes if x not in staff)])
-
-    if row.get("exists") == 0:
-        await call.write("/channel", channel)
-    # Freezing is the first change and lifting it is the last, so no failure lets a user write.
-    if freezes:
-        await call.write("/channel/settings", {**channel, "frozen": 1})
-    # Staff read the notes while they can read the group. So their list shrinks before the group
-    # gains users, and grows after it has lost users.
-    await write_staff(call, channel, staff, kept_staff)
-    # The name comes before the settings, so that no system line calls a new group renamed.
-    await write_profile(call, channel, row, wanted.profile)
-    # The settings come before the members, so that nobody can write in a new read-only group.
-    if settings:
-        await call.write("/channel/settings", {**channel, **settings})
-    if not await _write_moves(call, channel, row, wanted, moves):
-        return False
-    await write_staff(call, channel, kept_staff, notes)
-    if wanted.frozen == 0 and row.get("frozen"):
-        await call.write("/channel/settings", {**channel, "frozen": 0})
-    return True
+async def _read_group(call: Call, channel: Json) -> Json:
+    """The other fields are those of the first page, so the version is never newer than a member."""
+    group: Json = await call.read("/channel/describe", channel)
+    page = group
+    while page["more"]:
+        page = await call.read("/channel/describe", {**channel, "after": page["members"][-1]})
+        group["members"] += page["members"]
+    return group
 
 
 class Groups(Subject[Mode]):
@@ -212,9 +100,10 @@ class Groups(Subject[Mode]):
         system_lines: bool | None = None, observers: Iterable[str] | None = None,
         labels: Iterable[str] | None = None, frozen: bool | None = None,
         alert_observers: bool | None = None, notes: Iterable[str] | None = None,
-        unread: bool | None = None,
+        unread: bool | None = None, alert_again: bool | None = None,
+        expected_version: int | None = None,
     ) -> bool:
-        """Creates or changes a group, and returns True if it has written anything.
+        """Creates or changes a group in one step, and returns True if it has written anything.
 
         It writes only what differs, so you can call it at each page view. An argument that you
         omit stays as it is. All flags are off in a new group.
@@ -229,35 +118,32 @@ class Groups(Subject[Mode]):
 
         With `alert_observers`, the observers get unread counts, pushes and reminders. `notes` is
         the staff of a second group, which is hidden from all other users. With `unread`, the
-        members that this call adds get the chat unread, with one push.
+        members that this call adds get the chat unread, with one push. With `alert_again`, all
+        observers get it so, if this call turns `alert_observers` on.
+
+        If the group differs and its `version` is not `expected_version`, the call fails with the
+        code "version_conflict".
         """
         members, admins, observers, labels, notes = read_once(
             members=members, admins=admins, observers=observers, labels=labels, notes=notes)
+        channel = group_channel(group)
+        if group.endswith("____cmd"):
+            raise ValueError("this is not the id of a user or a group")
         flags = {
-            "read_only": read_only, "open": open, "admins_change_members": admins_change_members,
+            "frozen": frozen, "alert_observers": alert_observers, "alert_again": alert_again,
+            "unread": unread, "read_only": read_only, "open": open,
+            "admins_change_members": admins_change_members,
             "admins_change_profile": admins_change_profile, "members_leave": members_leave,
             "owner_sets_roles": owner_sets_roles, "owner_disbands": owner_disbands,
             "succession": succession, "system_lines": system_lines}
-        channel, wanted = group_channel(group), _Wanted(
-            profile=profile_fields_of(name, picture, extra),
-            settings={x: optional_flag(x, y) for x, y in flags.items()},
-            members=None if members is None else uids_in("members", members),
-            admins=None if admins is None else uids_in("admins", admins),
-            owner=owner if owner in (None, "") else checked("owner", owner),
-            observers=None if observers is None else uids_in("observers", observers),
-            labels=None if labels is None else labels_in(labels),
-            frozen=optional_flag("frozen", frozen),
-            alert_observers=optional_flag("alert_observers", alert_observers),
-            notes=None if notes is None else uids_in("notes", notes),
-            unread=optional_flag("unread", unread) == 1)
-        if len(wanted.notes or []) > STAFF_MAX:
-            raise ValueError(f"notes has at most {STAFF_MAX} uids")
+        fields = {
+            **channel, **profile_fields_of(name, picture, extra),
+            **_users_in(owner, members=members, admins=admins, observers=observers, notes=notes),
+            **{x: optional_flag(x, y) for x, y in flags.items()},
+            "labels": None if labels is None else labels_in(labels),
+            "expected_version": _version_in(expected_version)}
         async with Call(self._nodes) as call:
-            rounds = 0
-            while not await _write_group(call, channel, wanted):
-                if not await call.pause(rounds := rounds + 1):
-                    raise JindouError("other calls keep changing the group", "unknown", "conflict")
-            return call.has_written
+            return await _write_group(call, {x: y for x, y in fields.items() if y is not None})
 
     @method
     async def get(self, group: str) -> Group | None:
@@ -265,18 +151,16 @@ class Groups(Subject[Mode]):
         channel = group_channel(group)
         async with Call(self._nodes) as call:
             row = await read_profile(call, channel)
-            if row.get("exists") == 0:
+            if row.get("exists") == 0 or not (x := await _read_group(call, channel))["exists"]:
                 return None
             return Group(
-                id=group, name=row["name"], picture=row["logo"], extra=row["extra"],
-                members=await read_members(call, channel),
-                admins=row.get("admin_uids", []), owner=row.get("owner_uid") or None,
-                read_only=row.get("read_only") == 1, disbanded=row["disband"] == 1, raw=row,
-                observers=await read_observers(call, channel) or [],
-                labels=row.get("labels", []), frozen=row.get("frozen") == 1,
-                alert_observers=row.get("alert_observers") == 1,
-                notes=await read_staff(call, channel, row),
-                notes_group=row.get("notes_group"), notes_of=row.get("notes_of"))
+                id=group, name=x["name"], picture=x["logo"], extra=x["extra"],
+                members=x["members"], admins=x["admins"], owner=x["owner"] or None,
+                read_only=x["read_only"] == 1, disbanded=x["disband"] == 1, raw=row,
+                observers=x["observers"], labels=x["labels"], frozen=x["frozen"] == 1,
+                alert_observers=x["alert_observers"] == 1, notes=x["notes"],
+                notes_group=x.get("notes_group"), notes_of=x.get("notes_of"),
+                version=x.get("version"))
 
     @iterator
     def list(self, prefix: str) -> AsyncIterator[str]:

@@ -25,7 +25,7 @@ async def read_profile(call: Call, channel: Json) -> Json:
     return rows[0]
 
 
-def differences(row: Json, wanted: Json) -> Json:
+def _differences(row: Json, wanted: Json) -> Json:
     """Returns the wanted fields that `row` does not have yet."""
     return {name: value for name, value in wanted.items()
             if value is not None and to_json(value) != to_json(row.get(name, 0))}
@@ -39,5 +39,5 @@ def profile_fields_of(name: object, picture: object, extra: object) -> Json:
 
 
 async def write_profile(call: Call, channel: Json, row: Json, fields: Json) -> None:
-    if changed := differences(row, fields):
+    if changed := _differences(row, fields):
         await call.write("/channel/profile", {**channel, **changed})

@@ -32,6 +32,9 @@ SILENCE_SHARE = 1 / 3
 # After these errors, no byte has left the process.
 UNSENT = (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout)
 
+# The calls of release 0.10.0. During an upgrade, only some nodes have them.
+NEW_PATHS = ("/channel/set", "/channel/describe")
+
 
 @dataclass
 class Failure:
@@ -185,6 +188,7 @@ class Call:
         """An attempt can be silent for a part of `span`, which is the timeout by default."""
         nodes, content = self.nodes, None if body is None else to_json(body)
         silence = (span or self._timeout) * (1 if kind == "single" else SILENCE_SHARE)
+        old_nodes: set[int] = set()
 
         def read(response: httpx.Response) -> Any:
             self.content_epoch = response.headers.get("x-wk-content-epoch", self.content_epoch)
@@ -196,6 +200,11 @@ class Call:
             result = await nodes.attempt(request, seconds, read, silence)
             if not isinstance(result, Failure):
                 return result
+            if result.status == 404 and not result.code and path in NEW_PATHS:
+                old_nodes.add(at)
+                result = Failure("this needs release 0.10.0",
+                                 "not_done" if len(old_nodes) < len(nodes.urls) else "final",
+                                 "needs_upgrade", 404)
             if result.outcome != "final" and nodes.current == at:
                 nodes.current = (at + 1) % len(nodes.urls)
             if result.outcome == "unknown" and kind != "read":

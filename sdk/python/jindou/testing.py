@@ -12,8 +12,6 @@ from collections.abc import Sequence
 from queue import Empty, Queue
 from typing import IO
 
-import httpx
-
 from ._arguments import checked, optional_flag
 from ._client import AsyncJindou, Jindou
 from ._encoding import Json, object_in
@@ -22,7 +20,7 @@ from ._transport import timeout_or
 __all__ = ["ThrowAwayNode", "start_node"]
 
 TIMEOUT = 60
-PAUSE = 0.02
+SETTLE_SECONDS_MAX = 30
 LOG_LINES_MAX = 20
 
 
@@ -84,9 +82,8 @@ class _Process:
                     sys.stderr.write(text)
 
 
-def _advice_for(left: list[list[str]]) -> str:
-    """Says what the caller can do about the rows of `settle` that have work left."""
-    causes = [f"{row[0]}: {row[3]}" for row in left]
+def _advice_for(causes: list[str]) -> str:
+    """Says what the caller can do about the work that is left."""
     if any(x.startswith(("webhooks: ", "reminders: a retry ")) for x in causes):
         return " Does your back end respond with status 200?"
     if "reminders: the time of a reminder" in causes:
@@ -100,7 +97,6 @@ class ThrowAwayNode:
     def __init__(self, process: _Process) -> None:
         facts = process.wait_until_ready()
         self._process = process
-        self._shell_secret: str = facts["shell_secret"]
         self.public_url: str = facts["public_url"]
         """The `server` of the element and of the JavaScript client."""
         self.manager_url: str = facts["manager_url"]
@@ -123,23 +119,17 @@ class ThrowAwayNode:
         With `reminders`, it also waits for `webhook.unread-delay`, so make that short. It blocks,
         so use `asyncio.to_thread` in the event loop that serves the webhook.
         """
-        parts = ["input", "webhooks", *["reminders"] * (optional_flag("reminders", reminders) or 0)]
+        flag = optional_flag("reminders", reminders) or 0
         end = time.monotonic() + self._process.timeout
-        with httpx.Client(trust_env=False, timeout=TIMEOUT) as client:
-            while True:
-                settled = client.post(
-                    f"{self.monitor_url}/console/api/shell", json={"line": "settle"},
-                    headers={"authorization": f"Bearer {self._shell_secret}"})
-                settled.raise_for_status()
-                table = settled.json()
-                left = [x for x in table["rows"]
-                        if x[1] == "lags" or (x[1] == "postponed" and x[0] in parts)]
-                if table["outcome"] == "ok" and not left:
-                    return
-                if time.monotonic() > end:
-                    raise TimeoutError(
-                        f"the node still has webhooks to send.{_advice_for(left)} {settled.text}")
-                time.sleep(PAUSE)
+        while True:
+            seconds = min(max(end - time.monotonic(), 0), SETTLE_SECONDS_MAX)
+            body = {"reminders": flag, "timeout_ms": int(1000 * seconds) + 1}
+            left = self.chat.call("/settle", body, timeout=TIMEOUT)["waits_for"]
+            if not (causes := [f"{x['part']}: {x['work']}" for x in left]):
+                return
+            if time.monotonic() >= end:
+                raise TimeoutError("the node still has webhooks to send."
+                                   f"{_advice_for(causes)} {'. '.join(causes)}")
 
     def stop(self) -> None:
         """Ends the node, which removes its directory. The end of your process does that too."""

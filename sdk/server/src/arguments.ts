@@ -101,7 +101,6 @@ export const optionalUids = optional(uidsIn);
 
 const [labelsMax, labelBytesMax] = [10, 64];
 
-/** The node would reject a label only after the first changes of the group. */
 export const optionalLabels = optional((name, values) => {
   const labels = namesIn('label')(name, values);
   const wrong = labels.find((x) => /[\s\p{Cc}]/u.test(x) || utf8(x).length > labelBytesMax);
@@ -115,6 +114,8 @@ export const optionalLabels = optional((name, values) => {
 });
 
 const uidBytesMax = 1024;
+
+export const isNeverStored = (uid: string) => uid.includes('\0') || utf8(uid).length > uidBytesMax;
 
 /** The node would store such a member, who could then never log in. */
 export function checkCanLogIn(uid: string): void {

@@ -11,7 +11,7 @@ const needs = {
     'moderation.reserved-types',
   once: 'idempotencyKey and keepUnread need release 0.7.0 and `upgrade finalize`',
   stream_stop: 'stoppableBy needs release 0.8.0 and `upgrade finalize`',
-  team_inbox: 'alertObservers, notes and unread need release 0.9.0 and `upgrade finalize`',
+  team_inbox: 'unread needs release 0.9.0 and `upgrade finalize`',
   threads: 'threads need release 0.8.0 and `upgrade finalize`',
 };
 

@@ -1,14 +1,12 @@
-import { checkCanLogIn, checked, checkKeys, optionalFlag, optionalLabels } from './arguments.js';
-import { optionalUids, readOnce, uidsIn } from './arguments.js';
+import { checkCanLogIn, checked, checkKeys, isNeverStored, optionalCount } from './arguments.js';
+import { optionalFlag, optionalLabels, optionalUids, readOnce, uidsIn } from './arguments.js';
 import { type Channel, groupChannel } from './channels.js';
-import { type Json, toJson } from './encoding.js';
-import { JindouError } from './errors.js';
+import type { Json } from './encoding.js';
+import { hasCode, JindouError } from './errors.js';
 import { needFeature } from './features.js';
 import { listIds } from './listing.js';
-import { changeMembers, changeObservers, readMembers, readObservers } from './members.js';
-import { readStaff, writeStaff } from './members.js';
-import { differences, type Profile, profileOf, type ProfileRow } from './profiles.js';
-import { profileFieldsOf, profileKeys, readProfile, writeProfile } from './profiles.js';
+import { changeMembers } from './members.js';
+import { type Profile, profileFieldsOf, profileKeys, profileOf, readProfile } from './profiles.js';
 import type { Call, Nodes } from './transport.js';
 import type { ErasureState } from './users.js';
 
@@ -29,6 +27,8 @@ export interface GroupOptions extends Partial<Profile>, AddOptions {
   observers?: Iterable<string>;
   /** The observers get unread counts, pushes and reminders. */
   alertObservers?: boolean;
+  /** If this call turns `alertObservers` on, all observers get the chat unread, with a push. */
+  alertAgain?: boolean;
   /** The staff of a second group, which is hidden from all other users. */
   notes?: Iterable<string>;
   /** They filter the lists of chats. Each member can read them. */
@@ -48,6 +48,8 @@ export interface GroupOptions extends Partial<Profile>, AddOptions {
   succession?: boolean;
   /** The chat shows a line for each change, such as a new member. */
   systemLines?: boolean;
+  /** If the group has another `version` and differs, the call fails with `version_conflict`. */
+  expectedVersion?: number;
 }
 
 export interface Group extends Profile {
@@ -68,18 +70,45 @@ export interface Group extends Profile {
   frozen: boolean;
   readOnly: boolean;
   disbanded: boolean;
+  /** It changes with the group, but not with its messages. It needs `upgrade finalize`. */
+  version?: number;
   /** The row of `/channel/get`, which has the other flags. */
   raw: Json;
 }
 
-const role = { member: 0, owner: 1, admin: 2 };
+/** A response of `/channel/describe`. */
+interface GroupPage {
+  exists: number;
+  version?: number;
+  name: string;
+  logo: string;
+  extra: Json;
+  members: string[];
+  more: number;
+  admins: string[];
+  owner: string;
+  observers: string[];
+  notes: string[];
+  notes_group?: string;
+  notes_of?: string;
+  labels: string[];
+  alert_observers: number;
+  frozen: number;
+  read_only: number;
+  disband: number;
+}
 
-const adminsMax = 100;
-const observersMax = 500;
 const staffMax = 500;
 
-/** The flags of `GroupOptions`, with their names in `/channel/settings`. */
-const settingNames = {
+/** The node can need many seconds for more members than these. */
+const quickMembersMax = 1000;
+
+/** The flags of `GroupOptions`, with their names in `/channel/set`. */
+const flagNames = {
+  frozen: 'frozen',
+  alertObservers: 'alert_observers',
+  alertAgain: 'alert_again',
+  unread: 'unread',
   readOnly: 'read_only',
   open: 'open',
   adminsChangeMembers: 'admins_change_members',
@@ -91,189 +120,51 @@ const settingNames = {
   systemLines: 'system_lines',
 };
 
-/** The checked options of `set`. */
-interface Wanted {
-  profile: Json;
-  settings: Json;
-  members?: string[];
-  admins?: string[];
-  owner?: string;
-  observers?: string[];
-  labels?: string[];
-  frozen?: number;
-  alertObservers?: number;
-  notes?: string[];
-  unread: boolean;
-}
-
-/** The changes of the members and the observers. */
-interface Moves {
-  added: string[];
-  removed: string[];
-  /** The observers who become members. They are not in `added`. */
-  promoted: string[];
-  /** They can be members now, and are then not in `removed`. */
-  newObservers: string[];
-  oldObservers: string[];
-}
-
-function wantedIn(options: GroupOptions): Wanted {
-  const keys = ['members', 'admins', 'owner', 'observers', 'labels', 'frozen'];
-  const inboxKeys = ['alertObservers', 'notes', 'unread'];
-  checkKeys(options, [...profileKeys, ...keys, ...inboxKeys, ...Object.keys(settingNames)]);
-  const { owner, frozen, alertObservers, unread } = options;
-  const lists = readOnce(options, ['members', 'admins', 'observers', 'labels', 'notes']);
-  const { members, admins, observers, labels } = lists;
-  const notes = optionalUids('notes', lists.notes);
-  if (notes && notes.length > staffMax) throw new TypeError(`notes has at most ${staffMax} uids`);
-  const flags = Object.entries(settingNames).map(
+/** Returns the body of `/channel/set`. */
+function requestOf(id: string, options: GroupOptions) {
+  const channel = groupChannel(id);
+  if (id.endsWith('____cmd')) throw new TypeError('this is not the id of a user or a group');
+  const listKeys = ['members', 'admins', 'observers', 'labels', 'notes'] as const;
+  const otherKeys = ['owner', 'expectedVersion', ...Object.keys(flagNames)];
+  checkKeys(options, [...profileKeys, ...listKeys, ...otherKeys]);
+  const lists = readOnce(options, [...listKeys]);
+  const { owner } = options;
+  const users = {
+    members: optionalUids('members', lists.members),
+    admins: optionalUids('admins', lists.admins),
+    owner: owner === undefined || owner === '' ? owner : checked('owner', owner),
+    observers: optionalUids('observers', lists.observers),
+    notes: optionalUids('notes', lists.notes),
+  };
+  if (users.notes && users.notes.length > staffMax)
+    throw new TypeError(`notes has at most ${staffMax} uids`);
+  // Only the node knows which other uids are new, and a user who is already there can stay.
+  for (const uid of Object.values(users).flat()) if (uid && isNeverStored(uid)) checkCanLogIn(uid);
+  const flags = Object.entries(flagNames).map(
     ([key, name]) => [name, optionalFlag(key, (options as Json)[key])] as const,
   );
+  const version = optionalCount('expectedVersion', options.expectedVersion);
+  if (version === Infinity) throw new TypeError('expectedVersion must be a version');
   return {
-    profile: profileFieldsOf(options),
-    settings: Object.fromEntries(flags),
-    members: optionalUids('members', members),
-    admins: optionalUids('admins', admins),
-    owner: owner === undefined || owner === '' ? owner : checked('owner', owner),
-    observers: optionalUids('observers', observers),
-    labels: optionalLabels('labels', labels),
-    frozen: optionalFlag('frozen', frozen),
-    alertObservers: optionalFlag('alertObservers', alertObservers),
-    notes,
-    unread: optionalFlag('unread', unread) === 1,
+    ...channel,
+    ...profileFieldsOf(options),
+    ...users,
+    ...Object.fromEntries(flags),
+    labels: optionalLabels('labels', lists.labels),
+    expected_version: version,
   };
 }
 
-function without(uids: string[], ...others: string[][]): string[] {
-  const excluded = new Set(others.flat());
-  return uids.filter((x) => !excluded.has(x));
-}
-
-/** `members` and `observers` are the present ones. */
-function movesOf(wanted: Wanted, members: string[], observers: string[]): Moves {
-  const { members: kept = members, admins = [], owner } = wanted;
-  const inside = [...new Set([...kept, ...admins, ...(owner ? [owner] : [])])];
-  const watching = without(wanted.observers ?? observers, inside);
-  // The node would reject the new observers only after the old ones are removed.
-  if (watching.length > observersMax)
-    throw new TypeError(`a group has at most ${observersMax} observers`);
-  const added = without(inside, members, observers);
-  return {
-    added,
-    removed: without(members, inside, watching),
-    promoted: without(inside, members, added),
-    newObservers: without(watching, observers),
-    oldObservers: without(observers, inside, watching),
-  };
-}
-
-/** Returns the roles to set. Demotions come first, because the administrators have a limit. */
-function roleChanges(row: ProfileRow, admins?: string[], owner?: string): [string, number][] {
-  const now = new Map((row.admin_uids ?? []).map((x) => [x, role.admin]));
-  if (row.owner_uid) now.set(row.owner_uid, role.owner);
-  const wanted = new Map(now);
-  for (const [uid, held] of now)
-    if ((held === role.admin ? admins : owner) !== undefined) wanted.set(uid, role.member);
-  for (const uid of admins ?? []) wanted.set(uid, role.admin);
-  if (owner) wanted.set(owner, role.owner);
-  // The owner of a user group loses the role only to a new owner, who must therefore be first.
-  const order = [role.owner, role.member, role.admin];
-  return [...wanted]
-    .filter(([uid, x]) => x !== now.get(uid))
-    .sort(([, a], [, b]) => order.indexOf(a) - order.indexOf(b));
-}
-
-/** Returns false if a role was rejected only because another call has changed the group. */
-async function writeRoles(call: Call, channel: Channel, row: ProfileRow, wanted: Wanted) {
-  const { admins, owner } = wanted;
-  for (const [uid, given] of roleChanges(row, admins, owner)) {
-    try {
-      await call.write('/channel/role', { ...channel, member_uid: uid, role: given });
-    } catch (error) {
-      const code = error instanceof JindouError ? error.code : undefined;
-      // The other call has removed the member, added administrators, or made this member the owner.
-      if (code === 'member_not_found') return false;
-      if (code === 'limit_reached' && admins && admins.length <= adminsMax) return false;
-      if (code === 'invalid_request' && (owner || uid !== row.owner_uid)) return false;
-      throw error;
-    }
+/** The other fields are those of the first page, so the version is never newer than a member. */
+async function readGroup(call: Call, channel: Channel): Promise<GroupPage> {
+  const res = await call.read<GroupPage>('/channel/describe', channel);
+  for (let { more } = res; more;) {
+    const body = { ...channel, after: res.members.at(-1) };
+    const page = await call.read<GroupPage>('/channel/describe', body);
+    res.members.push(...page.members);
+    more = page.more;
   }
-  return true;
-}
-
-/** Returns false if it must begin again. */
-async function writeMoves(
-  call: Call,
-  channel: Channel,
-  row: ProfileRow,
-  wanted: Wanted,
-  moves: Moves,
-): Promise<boolean> {
-  // These two come first, because the observers have a limit.
-  await changeObservers(call, 'remove', channel, moves.oldObservers);
-  await changeMembers(call, 'add', channel, moves.promoted, wanted.unread);
-  // The alert must not reach the users above. New observers need it to get the chat unread.
-  if (wanted.alertObservers === 1 && !row.alert_observers)
-    await call.write('/channel/settings', { ...channel, alert_observers: 1 });
-  // An observer leaves the members before a new member can see them. Only the owner waits for the
-  // roles, so that nobody else inherits the group.
-  const late = moves.newObservers.filter((x) => x === row.owner_uid);
-  const early = without(moves.newObservers, late);
-  await changeObservers(call, 'add', channel, early);
-  await changeMembers(call, 'add', channel, moves.added, wanted.unread);
-  const admins = without(row.admin_uids ?? [], early);
-  if (!(await writeRoles(call, channel, { ...row, admin_uids: admins }, wanted))) return false;
-  await changeObservers(call, 'add', channel, late);
-  await changeMembers(call, 'remove', channel, moves.removed);
-  return true;
-}
-
-/** Reads the group, and writes what differs. It returns false if it must begin again. */
-async function writeGroup(call: Call, channel: Channel, wanted: Wanted): Promise<boolean> {
-  const row = await readProfile(call, channel);
-  if (row.disband) throw new JindouError('the group is disbanded', 'final', 'channel_disbanded');
-  if (wanted.alertObservers || wanted.notes?.length || wanted.unread)
-    await needFeature(call, 'team_inbox');
-  const textOf = (labels: string[] = []) => toJson([...labels].sort());
-  const relabels = wanted.labels && textOf(wanted.labels) !== textOf(row.labels);
-  const settings = differences(row, {
-    ...wanted.settings,
-    labels: relabels ? wanted.labels : undefined,
-    alert_observers: wanted.alertObservers === 0 ? 0 : undefined,
-  });
-  const freezes = wanted.frozen === 1 && !row.frozen;
-  const needsNewNode = freezes || relabels || wanted.observers?.length;
-  // A node that lacks this call would ignore `frozen` and `labels`, and report success.
-  const observers = needsNewNode || wanted.observers ? await readObservers(call, channel) : [];
-  if (needsNewNode && !observers) {
-    const text = 'labels, observers and frozen need release 0.8.0';
-    throw new JindouError(text, 'final', 'needs_upgrade');
-  }
-  const namesUsers =
-    wanted.members || wanted.admins?.length || wanted.owner || wanted.observers?.length;
-  const members = namesUsers ? await readMembers(call, channel) : [];
-  const moves = movesOf(wanted, members, observers ?? []);
-  const staff = wanted.notes ? await readStaff(call, channel, row) : [];
-  const notes = wanted.notes ?? [];
-  const newStaff = without(notes, staff);
-  const keptStaff = without(notes, newStaff);
-  [...moves.added, ...moves.newObservers, ...newStaff].forEach(checkCanLogIn);
-
-  if (row.exists === 0) await call.write('/channel', channel);
-  // Freezing is the first change and lifting it is the last, so no failure lets a user write.
-  if (freezes) await call.write('/channel/settings', { ...channel, frozen: 1 });
-  // Staff read the notes while they can read the group. So their list shrinks before the group
-  // gains users, and grows after it has lost users.
-  await writeStaff(call, channel, staff, keptStaff);
-  // The name comes before the settings, so that no system line calls a new group renamed.
-  await writeProfile(call, channel, row, wanted.profile);
-  // The settings come before the members, so that nobody can write in a new read-only group.
-  if (settings) await call.write('/channel/settings', { ...channel, ...settings });
-  if (!(await writeMoves(call, channel, row, wanted, moves))) return false;
-  await writeStaff(call, channel, keptStaff, notes);
-  if (wanted.frozen === 0 && row.frozen)
-    await call.write('/channel/settings', { ...channel, frozen: 0 });
-  return true;
+  return res;
 }
 
 export class Groups {
@@ -284,41 +175,49 @@ export class Groups {
   }
 
   /**
-   * Creates or changes a group, and returns true if it has written anything. It writes only what
-   * differs, so you can call it at each page view.
+   * Creates or changes a group in one step, and returns true if it has written anything. It writes
+   * only what differs, so you can call it at each page view.
    */
   async set(id: string, options: GroupOptions = {}): Promise<boolean> {
-    const [channel, wanted] = [groupChannel(id), wantedIn(options)];
-    return this.#nodes.run(async (call) => {
-      for (let round = 1; !(await writeGroup(call, channel, wanted)); round += 1)
-        if (!(await call.pause(round)))
-          throw new JindouError('other calls keep changing the group', 'unknown', 'conflict');
-      return call.hasWritten;
-    });
+    const path = '/channel/set';
+    const body = requestOf(id, options);
+    const spanMs = (body.members?.length ?? 0) > quickMembersMax ? Infinity : undefined;
+    try {
+      return await this.#nodes.run(async (call) => {
+        // A failed read needs no wait for a late write, and its retry has the same result.
+        const { changed } = await call.read<Json>(path, { ...body, dry_run: 1 });
+        if (changed) await call.request('repeatable', path, body, spanMs);
+        return call.hasWritten;
+      });
+    } catch (error) {
+      throw hasCode(error, 'invalid_list') ? new TypeError(error.message) : error;
+    }
   }
 
   /** Returns nothing if the group does not exist. */
   async get(id: string): Promise<Group | undefined> {
     const channel = groupChannel(id);
     return this.#nodes.run(async (call) => {
-      const row = await readProfile(call, channel);
-      if (row.exists === 0) return undefined;
+      const raw = await readProfile(call, channel);
+      const group = raw.exists === 0 ? undefined : await readGroup(call, channel);
+      if (!group?.exists) return undefined;
       return {
         id,
-        ...profileOf(row),
-        members: await readMembers(call, channel),
-        admins: row.admin_uids ?? [],
-        owner: row.owner_uid || undefined,
-        observers: (await readObservers(call, channel)) ?? [],
-        alertObservers: row.alert_observers === 1,
-        notes: await readStaff(call, channel, row),
-        notesGroup: row.notes_group,
-        notesOf: row.notes_of,
-        labels: row.labels ?? [],
-        frozen: row.frozen === 1,
-        readOnly: row.read_only === 1,
-        disbanded: row.disband === 1,
-        raw: row,
+        ...profileOf(group),
+        members: group.members,
+        admins: group.admins,
+        owner: group.owner || undefined,
+        observers: group.observers,
+        alertObservers: group.alert_observers === 1,
+        notes: group.notes,
+        notesGroup: group.notes_group,
+        notesOf: group.notes_of,
+        labels: group.labels,
+        frozen: group.frozen === 1,
+        readOnly: group.read_only === 1,
+        disbanded: group.disband === 1,
+        version: group.version,
+        raw,
       };
     });
   }

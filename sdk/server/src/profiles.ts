@@ -11,17 +11,12 @@ export interface Profile {
   extra: Json;
 }
 
-/** A row of `/channel/get`. Nodes before release 0.7.0 lack all optional fields. */
+/** A row of `/channel/get`. Nodes before release 0.7.0 lack `exists`. */
 export interface ProfileRow extends Json {
   name: string;
   logo: string;
   extra: Json;
   exists?: number;
-  owner_uid?: string;
-  admin_uids?: string[];
-  labels?: string[];
-  notes_group?: string;
-  notes_of?: string;
 }
 
 /** The node removes these from a name, which would then differ at each call. */
@@ -35,14 +30,14 @@ export async function readProfile(call: Call, channel: Channel): Promise<Profile
   return channels[0];
 }
 
-export const profileOf = (row: ProfileRow): Profile => ({
+export const profileOf = (row: Pick<ProfileRow, 'name' | 'logo' | 'extra'>): Profile => ({
   name: row.name,
   picture: row.logo,
   extra: row.extra,
 });
 
 /** Returns the wanted fields that `row` does not have yet, or nothing if there is none. */
-export function differences(row: Json, wanted: Json): Json | undefined {
+function differences(row: Json, wanted: Json): Json | undefined {
   const changed = Object.entries(wanted).filter(
     ([name, value]) => value !== undefined && toJson(value) !== toJson(row[name] ?? 0),
   );

@@ -4,10 +4,9 @@ import { spawn } from 'node:child_process';
 import { env, stderr } from 'node:process';
 
 import { checked, checkKeys, optionalFlag, optionalText } from './arguments.js';
-import { fetchDirectly, mayUseProxy } from './direct.js';
 import { objectIn } from './encoding.js';
 import { Jindou } from './index.js';
-import { checkTimeout, sleep } from './transport.js';
+import { checkTimeout } from './transport.js';
 
 export interface NodeOptions {
   /** Further options of the node, such as `--client-api.closed-on=true`. */
@@ -41,13 +40,13 @@ export interface ThrowAwayNode {
 }
 
 type Address = 'public_url' | 'manager_url' | 'monitor_url' | 'tcp_addr' | 'ws_url' | 'data_dir';
-type Secret = 'manager_token' | 'jwt_secret' | 'webhook_secret' | 'shell_secret';
+type Secret = 'manager_token' | 'jwt_secret' | 'webhook_secret';
 
 /** The line that the node prints when it is ready. */
 type Facts = Record<Address | Secret, string>;
 
 const defaultTimeoutMs = 60_000;
-const pauseMs = 20;
+const settleMsMax = 30_000;
 const logLengthMax = 4000;
 
 /** Returns nothing if `promise` takes longer than `ms`. */
@@ -98,12 +97,13 @@ async function run(program: string, flags: string[], timeoutMs: number) {
   return { facts, stop };
 }
 
-/** A row of `settle`. */
-type Part = [name: string, state: string, waited: unknown, waitsFor: string];
+/** The response of `/settle`. */
+interface Settled {
+  waits_for: { part: string; work: string }[];
+}
 
-/** Says what the caller can do about the parts that have work left. */
-function adviceFor(left: Part[]): string {
-  const causes = left.map(([name, , , waitsFor]) => `${name}: ${waitsFor}`);
+/** Says what the caller can do about the work that is left. */
+function adviceFor(causes: string[]): string {
   if (causes.some((x) => /^(webhooks: |reminders: a retry )/.test(x)))
     return ' Does your back end respond with status 200?';
   return causes.includes('reminders: the time of a reminder')
@@ -111,29 +111,17 @@ function adviceFor(left: Part[]): string {
     : '';
 }
 
-/** Repeats the shell command `settle` until none of these parts of the node has work left. */
-async function settle(facts: Facts, parts: string[], timeoutMs: number): Promise<void> {
-  const [url, end] = [`${facts.monitor_url}/console/api/shell`, performance.now() + timeoutMs];
-  for (;;) {
-    const response = await (mayUseProxy() ? fetchDirectly : fetch)(url, {
-      method: 'POST',
-      headers: {
-        'authorization': `Bearer ${facts.shell_secret}`,
-        'content-type': 'application/json',
-      },
-      body: JSON.stringify({ line: 'settle' }),
-      signal: AbortSignal.timeout(defaultTimeoutMs),
-    });
-    const text = await response.text();
-    if (!response.ok) throw new Error(`settle: status ${response.status}: ${text}`);
-    const { outcome, rows } = JSON.parse(text) as { outcome: string; rows: Part[] };
-    const left = rows.filter(
-      ([name, state]) => state === 'lags' || (state === 'postponed' && parts.includes(name)),
-    );
-    if (outcome === 'ok' && left.length === 0) return;
-    if (performance.now() > end)
-      throw new Error(`the node still has webhooks to send.${adviceFor(left)} ${text}`);
-    await sleep(pauseMs);
+async function settle(chat: Jindou, reminders: number, timeoutMs: number): Promise<void> {
+  for (const end = performance.now() + timeoutMs; ;) {
+    const ms = Math.ceil(Math.min(Math.max(end - performance.now(), 1), settleMsMax));
+    const body = { reminders, timeout_ms: ms };
+    const left = await chat.call<Settled>('/settle', body, { timeoutMs: defaultTimeoutMs });
+    const causes = left.waits_for.map((x) => `${x.part}: ${x.work}`);
+    if (causes.length === 0) return;
+    if (performance.now() >= end)
+      throw new Error(
+        `the node still has webhooks to send.${adviceFor(causes)} ${causes.join('. ')}`,
+      );
   }
 }
 
@@ -147,8 +135,9 @@ export async function startNode(options: NodeOptions = {}): Promise<ThrowAwayNod
   const args = flags.map((x) => checked('each flag', x));
   const { facts, stop } = await run(program, args, timeoutMs);
   const secrets = { jwtSecret: facts.jwt_secret, webhookSecret: facts.webhook_secret };
+  const chat = new Jindou(facts.manager_url, { token: facts.manager_token, ...secrets });
   return {
-    chat: new Jindou(facts.manager_url, { token: facts.manager_token, ...secrets }),
+    chat,
     publicUrl: facts.public_url,
     managerUrl: facts.manager_url,
     monitorUrl: facts.monitor_url,
@@ -159,8 +148,7 @@ export async function startNode(options: NodeOptions = {}): Promise<ThrowAwayNod
     ...secrets,
     async waitForWebhooks(wanted = {}) {
       checkKeys(wanted, ['reminders']);
-      const more = optionalFlag('reminders', wanted.reminders) ? ['reminders'] : [];
-      await settle(facts, ['input', 'webhooks', ...more], timeoutMs);
+      await settle(chat, optionalFlag('reminders', wanted.reminders) ?? 0, timeoutMs);
     },
     stop,
   };

@@ -29,6 +29,9 @@ const silenceShare = 1 / 3;
 /** After these errors of Node.js and Bun, no byte has left the process. */
 const unsent = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|ConnectionRefused)$/;
 
+/** The calls of release 0.10.0. During an upgrade, only some nodes have them. */
+const newPaths = ['/channel/set', '/channel/describe'];
+
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** `time` is one of `performance.now()`. A timer can fire a little early by that clock. */
@@ -272,11 +275,16 @@ export class Call {
       this.contentEpoch = response.headers.get('x-wk-content-epoch') ?? this.contentEpoch;
       return readJson(response, content);
     };
+    const oldNodes = new Set<number>();
     return (await this.#retry(kind, path.split('?')[0] ?? '', async (ms) => {
       const at = nodes.current;
       const url = `${nodes.urls[at]}${path}`;
       const result = await nodes.attempt(url, init, ms, read, silenceMs);
       if ('value' in result) return result;
+      if (result.error.status === 404 && !result.error.code && newPaths.includes(path)) {
+        const outcome = oldNodes.add(at).size < nodes.urls.length ? 'not_done' : 'final';
+        result.error = new JindouError('this needs release 0.10.0', outcome, 'needs_upgrade', 404);
+      }
       if (result.error.outcome !== 'final' && nodes.current === at)
         nodes.current = (at + 1) % nodes.urls.length;
       if (result.error.outcome === 'unknown' && kind !== 'read') {

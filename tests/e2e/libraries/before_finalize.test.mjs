@@ -46,6 +46,17 @@ it('in the manager API', async () => {
   }
 });
 
+it('sets a group in steps, and writes nothing if one of them needs the upgrade', async () => {
+  const set = async (fields) => (await node.post('/channel/set', { channel_id: 'in-steps', ...fields })).body;
+  const wanted = { name: 'Class', members: ['ann'], admins: ['tess'], read_only: 1, labels: [], observers: [], frozen: 0 };
+  const { changed, atomic, group: made } = await set(wanted);
+  assert.deepEqual([changed, atomic, made.version, made.members, made.admins, made.read_only],
+    [1, 0, undefined, ['ann', 'tess'], ['tess'], 1]);
+  for (const more of [{ frozen: 1 }, { notes: ['ann'] }, { expected_version: 0 }])
+    assert.equal((await set({ name: 'Other', ...more })).code, 'needs_upgrade');
+  assert.deepEqual(await set(wanted), { changed: 0, atomic: 0, group: made });
+});
+
 it('in the client API', async () => {
   const uma = new ClientApi(node, 'uma');
   assert.equal(await uma.outcome('/message/thread', { ...channel, message_seq: 1 }), '503 needs_upgrade');
@@ -58,6 +69,7 @@ for (const library of libraries)
     for (const call of [
       ...[{ labels: ['open'] }, { frozen: true }, { observers: ['omar'] }].map((x) => () => chat.groups.set(group, x)),
       ...[{ alertObservers: true }, { notes: ['omar'] }, { unread: true }].map((x) => () => chat.groups.set(group, x)),
+      ...[{ alertAgain: true }, { expectedVersion: 1 }].map((x) => () => chat.groups.set(group, x)),
       () => chat.groups.add(group, ['omar'], { unread: true }),
       () => chat.groups.erase(group),
       () => chat.send({ group, text: 'Refund?', buttons: [{ id: 'yes', label: 'Yes' }] }),

@@ -73,24 +73,18 @@ for (const library of libraries) describe(library.name, () => {
     await Promise.all(times(2 * callsMax, () => chat.call('/features', {}, { timeoutMs: 120_000 })));
   });
 
-  it('sets a group although another call changes it before each kind of role', async (t) => {
-    const other = await libraries[0].open(`http://${node.http}`, { token: node.token, timeoutMs: 120_000 });
-    const many = times(100, (i) => `admin-${i}`);
-    for (const [i, [passed, theirs]] of [
-      [0, { members: ['dan'] }], [1, { admins: many }], [1, { owner: 'ben', succession: true }],
-    ].entries()) {
-      let roles = 0;
-      const { chat, group } = await setUp(t, async ({ path }) => {
-        if (path === '/channel/role' && roles++ === passed)
-          await other.groups.set(group + i, theirs);
-      });
-      assert.equal(await chat.groups.set(group + i, { members: [], owner: 'ann', admins: ['ben'] }), true);
-      const { members, owner, admins } = await chat.groups.get(group + i);
-      assert.deepEqual([members, owner, admins], [['ann', 'ben'], 'ann', ['ben']]);
-    }
+  it('leaves one of two simultaneous assignments, and no mix', async (t) => {
+    const { chat, group } = await setUp(t, () => undefined);
+    const team = ['mara', 'omar'];
+    await Promise.all(times(10, async (i) => {
+      await Promise.all(team.map((agent) => chat.groups.set(group + i,
+        { members: ['rita', agent], observers: team, notes: team, unread: true, labels: [agent] })));
+      const { members, observers, labels: [agent] } = await chat.groups.get(group + i);
+      assert.deepEqual([members, observers], [[agent, 'rita'], team.filter((x) => x !== agent)]);
+    }));
   });
 
-  it('still reports a role that no other call has made impossible', async (t) => {
+  it('reports a role that is impossible', async (t) => {
     const { chat, group } = await setUp(t, () => undefined);
     await chat.groups.set(group, { owner: 'ann', succession: true });
     await assert.rejects(chat.groups.set(group, { owner: '' }), { outcome: 'final', code: 'invalid_request' });

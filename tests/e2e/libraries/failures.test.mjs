@@ -123,8 +123,8 @@ for (const library of libraries) describe(library.name, () => {
     await assert.rejects(chat.send({ group, text: 'hi' }), { outcome: 'not_done', status: 503 });
     assert.ok(performance.now() - start > 990);
     assert.equal(proxy.count(send), 4);
-    proxy.rule = ({ path }) => path === '/channel/subscriber_add' ? busy(600) : undefined;
-    await assert.rejects(chat.groups.set(group, { name: 'Half', members: ['ann'] }), { outcome: 'unknown' });
+    proxy.rule = first('/channel/subscriber_add', undefined, busy(600), busy(600));
+    await assert.rejects(chat.groups.add(group, Array.from({ length: 1001 }, (_, i) => `u${i}`)), { outcome: 'unknown' });
   });
 
   // An attempt ends after a silence of a third of the timeout.

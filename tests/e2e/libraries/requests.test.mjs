@@ -1,4 +1,4 @@
-// The requests with which each library sets and lists groups, and their order.
+// The requests with which each library sets and lists groups.
 // Part of `make test`.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
@@ -15,15 +15,6 @@ after(() => {
   libraries.forEach((x) => x.close());
   return node.discard();
 });
-
-const reads = ['get', 'subscribers', 'observers', 'notes', 'features'];
-
-/** Returns a request as its last word and its own values, such as `observer_add mara`. */
-function summaryOf({ path, text }) {
-  const fields = Object.entries(JSON.parse(text)).filter(([name]) => !name.startsWith('channel'));
-  const values = fields.map(([name, x]) => typeof x === 'number' ? `${name}=${x}` : x);
-  return [path.split('/').at(-1), ...values].join(' ');
-}
 
 it('causes one push and one reminder for each user whom a change of a ticket concerns', async (t) => {
   const world = await Alerted.start();
@@ -53,52 +44,35 @@ for (const library of libraries) describe(library.name, () => {
     const proxy = await LossyProxy.start(t, node.http);
     const chat = await library.open(proxy.url, { token: node.token, timeoutMs: 120_000 });
     const group = `${library.name} ${t.name}`;
-    const requestsOf = async (options) => {
-      proxy.requests = [];
-      await chat.groups.set(group, options);
-      return proxy.requests.map(summaryOf);
-    };
-    const writesOf = async (options) => (await requestsOf(options)).filter((x) => !reads.includes(x));
-    return { chat, proxy, group, requestsOf, writesOf };
+    return { chat, proxy, group };
   }
 
-  it('makes no further request for a plain group', async (t) => {
-    const { requestsOf } = await setUp(t);
-    assert.deepEqual(await requestsOf({ name: 'A', members: ['ann'], labels: [], frozen: false,
-      alertObservers: false, notes: [], unread: false }), ['get', 'subscribers', 'channel', 'profile A', 'subscriber_add ann']);
-    assert.deepEqual(await requestsOf({ name: 'A', members: ['ann'] }), ['get', 'subscribers']);
+  it('sets a group with one write, and only reads if nothing differs', async (t) => {
+    const { chat, proxy, group } = await setUp(t);
+    const options = { name: 'A', members: ['ann'], labels: [], alertObservers: false, notes: ['ann'], readOnly: true };
+    assert.deepEqual([await chat.groups.set(group, options), await chat.groups.set(group, options)], [true, false]);
+    const body = { channel_id: group, channel_type: 2, name: 'A', members: ['ann'], labels: [], alert_observers: 0,
+      notes: ['ann'], read_only: 1 };
+    assert.deepEqual(proxy.requests.map((x) => [x.path, JSON.parse(x.text)]),
+      [{ ...body, dry_run: 1 }, body, { ...body, dry_run: 1 }].map((x) => ['/channel/set', x]));
   });
 
-  it('freezes first, hides observers before it adds members, and lifts the freeze last', async (t) => {
-    const { writesOf } = await setUp(t);
-    assert.deepEqual(await writesOf({ name: 'A', members: ['rita'], admins: ['mara'], observers: ['omar', 'pia'],
-      labels: ['closed'], frozen: true }), ['channel', 'settings frozen=1', 'profile A', 'settings closed',
-      'observer_add omar,pia', 'subscriber_add rita,mara', 'role mara role=2']);
-    assert.deepEqual(await writesOf({ members: ['ron'], admins: ['omar'], observers: ['mara', 'omar'],
-      labels: ['open'], frozen: false }), ['settings open', 'observer_remove pia', 'subscriber_add omar',
-      'observer_add mara', 'subscriber_add ron', 'role omar role=2', 'subscriber_remove rita', 'settings frozen=0']);
+  it('sets a group only at the expected version', async (t) => {
+    const { chat, group } = await setUp(t);
+    assert.equal(await chat.groups.set(group, { members: ['rita'], expectedVersion: 0 }), true);
+    const { version } = await chat.groups.get(group);
+    const take = (agent) => chat.groups.set(group, { members: ['rita', agent], expectedVersion: version });
+    assert.deepEqual([await take('mara'), await take('mara')], [true, false]);
+    await assert.rejects(take('omar'), { code: 'version_conflict', outcome: 'final', status: 409 });
+    await assert.rejects(chat.groups.set(group, { expectedVersion: '1' }), { name: 'TypeError' });
+    assert.deepEqual((await chat.groups.get(group)).members, ['mara', 'rita']);
   });
 
-  it('gives a group its new owner before the old one becomes an observer', async (t) => {
-    const { chat, group, writesOf } = await setUp(t);
-    await chat.groups.set(group, { members: ['rita'], owner: 'mara', succession: true });
-    assert.deepEqual(await writesOf({ members: ['rita'], owner: 'omar', observers: ['mara'] }),
-      ['subscriber_add omar', 'role omar role=1', 'role mara role=0', 'observer_add mara']);
-    assert.deepEqual(await writesOf({ members: ['rita', 'mara'] }), ['subscriber_add mara', 'subscriber_remove omar']);
-  });
-
-  it('alerts only those who stay or become observers, and assigns without an alert', async (t) => {
-    const { writesOf } = await setUp(t);
-    const team = { observers: ['mara', 'omar'], notes: ['mara', 'omar'] };
-    assert.deepEqual(await writesOf({ ...team, members: ['rita'], labels: ['waiting'], alertObservers: true }), ['channel',
-      'settings waiting', 'settings alert_observers=1', 'observer_add mara,omar', 'subscriber_add rita', 'notes_set mara,omar']);
-    const taken = { ...team, members: ['rita', 'mara', 'pia'], labels: ['open'], alertObservers: false, unread: true };
-    assert.deepEqual(await writesOf(taken),
-      ['settings alert_observers=0 open', 'subscriber_add mara unread=1', 'subscriber_add pia unread=1']);
-    assert.deepEqual(await writesOf(taken), []);
-    await writesOf({ observers: ['omar', 'quinn'] });
-    assert.deepEqual(await writesOf({ members: ['rita', 'pia', 'omar'], observers: ['mara'], alertObservers: true }),
-      ['observer_remove quinn', 'subscriber_add omar', 'settings alert_observers=1', 'observer_add mara']);
+  it('reads all pages of a large group', async (t) => {
+    const { chat, group } = await setUp(t);
+    const members = Array.from({ length: 2001 }, (_, i) => `u${1000 + i}`);
+    await chat.groups.set(group, { members });
+    assert.deepEqual((await chat.groups.get(group)).members, members);
   });
 
   it('assigns more members than one request can name', async (t) => {
@@ -107,37 +81,19 @@ for (const library of libraries) describe(library.name, () => {
     assert.equal((await chat.groups.get(group)).members.length, 501);
   });
 
-  it('takes the notes away before it adds members, and grants them after it removes members', async (t) => {
-    const { chat, group, writesOf, requestsOf } = await setUp(t);
-    await chat.groups.set(group, { members: ['mara', 'pia'], notes: ['mara', 'omar'] });
-    // Neither Omar nor Pia may read the notes, before or after this call.
-    assert.deepEqual(await writesOf({ members: ['mara', 'omar'], notes: ['mara', 'pia'] }),
-      ['notes_set mara', 'subscriber_add omar', 'subscriber_remove pia', 'notes_set mara,pia']);
-    assert.deepEqual(await writesOf({ notes: ['pia', 'mara'] }), []);
-    assert.deepEqual(await requestsOf({ members: ['mara', 'omar'] }), ['get', 'subscribers']);
-    assert.deepEqual(await writesOf({ notes: [] }), ['notes_set ']);
-  });
-
-  it('writes nothing that a node of 0.8.0 would ignore', async (t) => {
-    const { chat, proxy, group } = await setUp(t);
-    proxy.rule = ({ path }) => path === '/features' ? [200, { threads: 1 }] : undefined;
+  it('tries the other nodes before it reports an old release', async (t) => {
+    const { chat: old, proxy, group } = await setUp(t);
+    proxy.rule = ({ path }) => /^.channel.(set|describe|erase)$/.test(path) ? [404, { status: 404, outcome: 'final' }]
+      : path === '/features' && [200, { threads: 1 }];
+    const open = (...urls) => library.open(urls, { token: node.token, timeoutMs: 120_000 });
     const missing = { code: 'needs_upgrade', outcome: 'final' };
-    for (const options of [{ alertObservers: true }, { notes: ['mara'] }, { unread: true }])
-      await assert.rejects(chat.groups.set(group, { members: ['mara'], ...options }), missing);
-    await assert.rejects(chat.groups.add(group, ['mara'], { unread: true }), missing);
-    assert.equal(await chat.groups.get(group), undefined);
-  });
-
-  it('writes nothing that a node of 0.7.0 would ignore', async (t) => {
-    const { chat, proxy, group } = await setUp(t);
-    proxy.rule = ({ path }) => /^.channel.(observer|erase)/.test(path) ? [404, ''] : undefined;
-    await assert.rejects(chat.groups.erase(group), { code: 'needs_upgrade', outcome: 'final' });
-    for (const options of [{ frozen: true }, { labels: ['open'] }, { observers: ['mara'] }])
-      await assert.rejects(chat.groups.set(group, options), { code: 'needs_upgrade', outcome: 'final' });
-    assert.equal(await chat.groups.get(group), undefined);
-    await chat.groups.set(group, { members: ['ann'], observers: [], labels: [], frozen: false });
-    const { members, observers, labels, frozen } = await chat.groups.get(group);
-    assert.deepEqual([members, observers, labels, frozen], [['ann'], [], [], false]);
+    await assert.rejects((await open(proxy.url, proxy.url)).groups.set(group, { members: ['ann'] }), missing);
+    assert.equal(proxy.count('/channel/set'), 2);
+    assert.equal(await (await open(proxy.url, `http://${node.http}`)).groups.set(group, { members: ['ann'] }), true);
+    assert.deepEqual((await (await open(proxy.url, `http://${node.http}`)).groups.get(group)).members, ['ann']);
+    for (const call of [() => old.groups.get(group), () => old.groups.erase(group),
+      () => old.groups.add(group, ['mara'], { unread: true })])
+      await assert.rejects(call, missing);
   });
 
   it('lists all pages, also after an empty or a failed one', async (t) => {

@@ -14,7 +14,7 @@ import { all, nodeProgram as program, python, pythonEnv, repository } from '../s
 import { packedLibraries } from '../support/packed_libraries.mjs';
 
 const block = (text) => codeBlock('docs/back-end/tickets.md', text);
-const functions = ['save_ticket', 'return_ticket', 'tabs_of', 'add_note', 'for_each', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
+const functions = ['save_ticket', 'take_ticket', 'tabs_of', 'add_note', 'for_each', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
 const flags = [...block('bin/jindou-node').match(/--client-api\S+/g), '--cluster.groups=2'];
 
 const run = async (file, args, options) => (await promisify(execFile)(file, args, { maxBuffer: Infinity, ...options })
@@ -43,11 +43,11 @@ it('takes a ticket through its states with plain HTTP calls', async (t) => {
   const { chat, managerUrl, managerToken } = await nodeFor(t);
   const call = codeBlock('docs/back-end/integration.md', 'call() {').split('\n')[0]
     .replace('http://127.0.0.1:5001', managerUrl).replace('$(cat data/manager.token)', managerToken);
-  const [, variables] = block('/channel/notes_set').split('\n');
+  const [, variables] = block('# Mara takes over').split('\n');
   const [group, mara, omar, rita] = ['acme:t-1001', 'acme:mara', 'acme:omar', 'acme.rita'];
   const tabs = JSON.parse(/tabs='(.*?)'/s.exec(block('<jindou-chat'))[1]);
   const states = [];
-  for (const step of block('/channel/notes_set').split('\n\n')) {
+  for (const step of block('# Mara takes over').split('\n\n')) {
     assert.doesNotMatch(await run('bash', ['-ec', [call, variables, step, step].join('\n')]), /"outcome"/);
     if (states.length === 0)
       await chat.send({ group, sender: rita, text: 'It is cold' });
@@ -66,7 +66,8 @@ it('takes a ticket through its states with plain HTTP calls', async (t) => {
     [[rita], [mara, omar], false, [1, 0, 1], [mara, omar]],
     [[rita, mara], [omar], false, [0, 1, 1], [mara]],
     [[rita, omar], [mara], false, [0, 0, 1], [omar]],
-    [[rita, omar], [mara], true, [0, 0, 1], []]]);
+    [[rita, omar], [mara], true, [0, 0, 1], []],
+    [[rita], [mara, omar], false, [1, 0, 1], [mara, omar]]]);
 });
 
 it('alerts the team again, also on the day of a reminder, but not for a greeting', async (t) => {
@@ -92,8 +93,20 @@ it('alerts the team again, also on the day of a reminder, but not for a greeting
   const own = { uid: mara, channel_id: group, channel_type: 2 };
   await chat.call('/conversations/clearUnread', own);
   await chat.call('/conversation/settings', { ...own, archived: 1 });
-  assert.deepEqual(await after('save_ticket(chat, closed=True); save_ticket(chat)'), [0, 0, []]);
-  assert.deepEqual(await after('save_ticket(chat, closed=True); return_ticket(chat)'), [1, 1, [mara, omar]]);
+  assert.deepEqual(await after('save_ticket(chat)'), [0, 0, []]);
+  assert.deepEqual(await after('save_ticket(chat, closed=True); save_ticket(chat)'), [1, 1, [mara, omar]]);
+});
+
+it('lets one of two agents take a ticket', async (t) => {
+  const node = await nodeFor(t);
+  const printed = await runWith(node, `from concurrent.futures import ThreadPoolExecutor
+for _ in range(5):
+    save_ticket(chat)
+    team = ["acme:mara", "acme:omar"]
+    taken = ThreadPoolExecutor().map(lambda x: take_ticket(chat, x), team)
+    winners = [x for x, won in zip(team, taken) if won]
+    print(len(winners), chat.groups.get("acme:t-1001").members[1:] == winners)`);
+  assert.equal(printed, '1 True\n'.repeat(5));
 });
 
 it('exports and erases one customer', async (t) => {
