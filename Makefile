@@ -3,7 +3,8 @@
 .PHONY: build run test test-all check format lint cluster docs bench deb clean help sanitize tsan vectors \
   crash power cluster-campaign model-campaign restore-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
-  frameworks-test expo-test hosts-test archive archive-test libraries release release-check pauses-test customer-test
+  frameworks-test expo-test hosts-test archive archive-test libraries release release-check pauses-test customer-test \
+  generated-clients
 
 ##@ Every day
 
@@ -109,6 +110,9 @@ fuzz: ## Give every decoder invalid input. SECONDS=60 TARGETS="NAME ..."
 
 api-fuzz: ## Send generated requests to each HTTP call. EXAMPLES=100
 	@scripts/checks/api-fuzz.sh $(EXAMPLES)
+
+generated-clients: ## Run a ticket with generated clients for Java and Go. Needs mvn and go
+	@scripts/checks/generated-clients.sh $(ARGS)
 
 deb-test: ## Install, run, upgrade and remove the Debian package in a clean system. PACKAGE=FILE
 	@scripts/checks/deb-test.sh

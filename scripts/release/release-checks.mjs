@@ -21,6 +21,7 @@ export const tools = {
     advice: 'Install Docker Compose 2.24.4 or later, or set COMPOSE to its program.'
       + ' It needs no Docker engine.' },
   Maven: { probe: 'command -v mvn', advice: 'Run `apt-get install maven default-jdk-headless`.' },
+  Go: { probe: 'command -v go', advice: 'Run `apt-get install golang-go`.' },
   Dart: { probe: 'command -v dart || command -v micromamba',
     advice: 'Put Dart 3.7 or later on the PATH, or micromamba, which then installs it.' },
   'x86-64': { probe: '[ "$(uname -m)" = x86_64 ]',
@@ -141,6 +142,8 @@ export const checks = {
     inputs: runs('scripts/checks/customer-test.sh', 'tests/e2e/libraries/leaving_customer.test.mjs', 'docs/back-end/tickets.md') },
   'api-fuzz': { minutes: 60, needs: ['programs'], run: 'scripts/checks/api-fuzz.sh 12',
     inputs: runs('scripts/checks/api-fuzz.sh', 'tests/e2e/api_fuzz') },
+  'generated-clients': { minutes: 20, needs: ['programs', 'Maven', 'Go'], run: 'scripts/checks/generated-clients.sh',
+    inputs: runs('scripts/checks/generated-clients.sh', 'tests/generated_clients') },
   push: { minutes: 20, needs: ['programs', 'root', 'caddy', 'nginx'], run: 'scripts/checks/push-test.sh',
     inputs: follows('scripts/checks/push-test.sh', 'tests/e2e/firefox') },
   frameworks: { minutes: 20, needs: ['programs'], locks: ['npm'], run: 'scripts/checks/frameworks-test.sh',
