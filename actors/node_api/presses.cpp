@@ -22,29 +22,19 @@ using maybe_press = std::optional<checked_press>;
 /// Only an edit that ends the presses needs another attempt.
 constexpr int press_attempts_max = 3;
 
-struct press_cause {
-  std::string_view name;
-  std::string_view text;
-};
-
 /// In the order of `press_verdict`.
-constexpr auto press_causes = std::to_array<press_cause>({
-  {"first", "No valid press came before it."},
-  {"late", "Another valid press came first."},
-  {"hidden_card", "The user joined after the card, and could not see it."},
-  {"unreadable", "Its payload is not ordinary JSON."},
-  {"no_button", "The card had no such button."},
-  {"card_changed", "The user saw another version of the card."},
-  {"version_unknown",
-   "The press names no version, and the card has changed before it."},
-  {"no_user", "No user has sent it."},
-  {"no_card", "The message that it answers is gone."},
+constexpr auto press_cause_texts = std::to_array<std::string_view>({
+  "No valid press came before it.",
+  "Another valid press came first.",
+  "The user joined after the card, and could not see it.",
+  "Its payload is not ordinary JSON.",
+  "The card had no such button.",
+  "The user saw another version of the card.",
+  "The press names no version, and the card has changed before it.",
+  "No user has sent it.",
+  "The message that it answers is gone.",
+  "The card names other users in pressable_by.",
 });
-
-const press_cause& cause_of_verdict(press_verdict x) {
-  return press_causes.at(
-    std::min(static_cast<std::size_t>(x), press_causes.size() - 1));
-}
 
 /// Returns the first press of each of the card's buttons by `uid`. Below level
 /// 8, the empty uid stands for all users.
@@ -221,16 +211,27 @@ waiting<result<maybe_press>> check_stored_press(node_call& call,
   co_return co_await check_press(call, std::move(query));
 }
 
-std::string_view result_name(press_verdict x) {
-  return is_valid(x) ? cause_name(x) : "invalid";
+waiting<result<press_verdict>> read_local_verdict(node_call& call,
+                                                  const channel_key& channel,
+                                                  const stored_message& x) {
+  if (x.body.reply.choice == 0)
+    co_return press_verdict::no_card;
+  auto query = keyed::query_rows(keyed::row_with<press_row>(
+    channel, message_seq{x.body.reply.parent_seq}, x.seq));
+  auto rows = co_await call.read_local(std::move(query));
+  if (!rows)
+    co_return rows.error();
+  const auto all = keyed::rows_as<press_row>(*std::move(rows));
+  co_return all.empty() ? press_verdict::no_card : all.front().verdict;
 }
 
-std::string_view cause_name(press_verdict x) {
-  return cause_of_verdict(x).name;
+std::string_view result_name(press_verdict x) {
+  return is_valid(x) ? name_of_verdict(x) : "invalid";
 }
 
 std::string_view cause_text(press_verdict x) {
-  return cause_of_verdict(x).text;
+  return press_cause_texts.at(
+    std::min(static_cast<std::size_t>(x), press_cause_texts.size() - 1));
 }
 
 } // namespace jindou::actors

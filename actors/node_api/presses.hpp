@@ -52,12 +52,14 @@ waiting<result<std::optional<checked_press>>>
 check_stored_press(node_call& call, const channel_key& channel,
                    const stored_message& x, bool since_join);
 
+/// Returns the verdict on a message that this node has applied. It is `no_card`
+/// if there is none.
+waiting<result<press_verdict>> read_local_verdict(node_call& call,
+                                                  const channel_key& channel,
+                                                  const stored_message& x);
+
 /// Returns "first", "late" or "invalid".
 std::string_view result_name(press_verdict x);
-
-/// Returns the name of the value, such as "card_changed". It is released as
-/// JSON of the shell, so never change it.
-std::string_view cause_name(press_verdict x);
 
 /// Returns a sentence for support.
 std::string_view cause_text(press_verdict x);

@@ -60,6 +60,7 @@ export class Desk {
       title: `Offer: ${listing.title}`,
       text: `€${price} instead of €${listing.price}`,
       buttons: [{ id: 'accept', label: 'Accept' }, { id: 'decline', label: 'Decline' }],
+      pressableBy: [ticket.buyer],
       payload: { offer: { listing: listing.id, buyer: ticket.buyer, price } },
     });
     return true;
@@ -71,9 +72,9 @@ export class Desk {
     if (message.group && message.seq === 1)
       await this.change(shopOf(message.group), message.group, { asked: true });
     const choice = await this.#chat.choice(message);
-    // The price comes from the stored card. The agent can press too, so `first` would be wrong.
+    // The price comes from the stored card.
     const offer = choice?.card.payload.offer;
-    if (!offer || choice.uid !== offer.buyer || !choice.firstOfUser)
+    if (!offer || !choice.first)
       return;
     // The buyer has answered another text, so the card asks again.
     if (choice.textChanged)

@@ -47,6 +47,8 @@ std::string_view to_string(errc e) {
     return "too_many_contacts";
   case errc::frozen:
     return "frozen";
+  case errc::final_messages:
+    return "final_messages";
   case errc::reserved_for_notes:
     return "reserved_for_notes";
   case errc::busy:

@@ -56,6 +56,8 @@ enum class errc : std::uint8_t {
   frozen,
   /// Only the node creates and changes the notes of a ticket.
   reserved_for_notes,
+  /// No user can edit or remove a message of the group.
+  final_messages,
 
   // -- the pools
   // -----------------------------------------------------------------

@@ -44,6 +44,16 @@ struct rules {
   const member_facts& member = facts.member;
 
   decision result() const {
+    const auto res = of_action();
+    const auto changes_message = what == action::edit || what == action::recall
+                                 || what == action::recall_any;
+    return res.why == errc::none && changes_message
+               && member.has_final_messages()
+             ? decision{{errc::final_messages}}
+             : res;
+  }
+
+  decision of_action() const {
     if (what < action::search)
       return granted;
     if (what == action::create_group)

@@ -21,6 +21,8 @@ std::string_view word_for(const ruling& x, bool is_like_send) {
     return "disbanded";
   case errc::frozen:
     return "frozen";
+  case errc::final_messages:
+    return "final_messages";
   case errc::denied:
     return "silenced";
   case errc::not_allowed:

@@ -57,6 +57,7 @@ struct submit_item {
   // --------------------------------------------------------------
   errc verdict = errc::none;
   rejection_cause cause = rejection_cause::none;
+  judged_press press = {};
   /// For `errc::forbidden_word`, the line of the word list that has matched.
   std::uint32_t word_line = 0;
   /// Given even to refused messages.

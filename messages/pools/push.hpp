@@ -29,6 +29,7 @@ struct push_item {
   /// For a quiet press, the `sender_digest` of the only user for whom it is
   /// unread. Otherwise 0.
   std::uint64_t card_sender = 0;
+  judged_press press = {};
 };
 
 /// The fields of an EVENT.

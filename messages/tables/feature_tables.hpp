@@ -4,6 +4,7 @@
 #include "messages/reminders/reminder_tables.hpp"
 #include "messages/tables/alert_tables.hpp"
 #include "messages/tables/catch_up_tables.hpp"
+#include "messages/tables/change_author_row.hpp"
 #include "messages/tables/command_tables.hpp"
 #include "messages/tables/declaration.hpp"
 #include "messages/tables/erased_group_row.hpp"
@@ -76,7 +77,8 @@ using feature_tables = table_list<
   group_labels_row, erased_group_row, thread_reply_row, thread_row,
   reply_root_row, first_press_row, card_row, card_clue_row, press_row,
   outdated_press_row, promotion_row, alert_row, announcement_row, press_run_row,
-  staff_row, group_version_row, due_alert_row>;
+  staff_row, group_version_row, due_alert_row, card_terms_row, card_edit_row,
+  change_author_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

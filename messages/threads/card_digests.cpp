@@ -58,6 +58,8 @@ public:
       found_.quote = quote_digest(x);
     else if (is_in_button() && open_.back().name == digest_of_token(':', "id"))
       id_ = x;
+    else if (is_in_button() && open_.back().name == digest_of_token(':', "url"))
+      is_link_ = true;
     return add(digest_of_token('"', x));
   }
 
@@ -80,6 +82,8 @@ public:
 
   bool end() override {
     const auto digest = open_.back().digest;
+    if (is_in_button() && std::exchange(is_link_, false))
+      found_.links += digest;
     if (is_in_button())
       by_id_[std::exchange(id_, {})] += digest;
     open_.pop_back();
@@ -118,9 +122,14 @@ private:
   std::map<std::string, std::uint64_t> by_id_;
   std::string outer_name_;
   std::string id_;
+  bool is_link_ = false;
 };
 
 } // namespace
+
+std::uint64_t card_digests::payload_with_links() const {
+  return links == 0 ? payload : joined_digest(payload, links);
+}
 
 std::optional<card_digests> digests_of_card(const command::append_message& x) {
   const auto buttons = buttons_of(x);

@@ -31,6 +31,11 @@ struct card_digests {
   std::vector<button_digests> buttons = {};
   /// The `sender_digest`.
   std::uint64_t sender = 0;
+  /// It covers the buttons with a `url`, and is 0 without any.
+  std::uint64_t links = 0;
+
+  /// Returns `payload` for feature level 9, where it also covers the links.
+  std::uint64_t payload_with_links() const;
 };
 
 /// Returns nothing if `x` is no card.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/basics/press_verdict.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/tables/declaration.hpp"
 
@@ -10,35 +11,6 @@
 /// The feature tables that tie a press to a version of its card. Only the rules
 /// of `apply` write them. All rows belong to the card, so a user who recalls a
 /// press changes nothing. They have digests, and no texts.
-namespace jindou {
-
-/// What the replicas found when they stored a press. The values are written to
-/// disk, so never renumber them.
-enum class press_verdict : std::uint8_t {
-  /// No valid press of the card came before it.
-  first = 0,
-  late = 1,
-  /// The user has joined after the card, and cannot see it.
-  hidden_card = 2,
-  /// The parser of a back end could fail, or read something else.
-  unreadable = 3,
-  no_button = 4,
-  /// The user has pressed a version whose offer differs.
-  card_changed = 5,
-  /// The press names no version, and the button has had several offers.
-  version_unknown = 6,
-  /// The sender is the system account.
-  no_user = 7,
-  /// This value is never stored, because the rows go with their card.
-  no_card = 8,
-};
-
-constexpr bool is_valid(press_verdict x) {
-  return x <= press_verdict::late;
-}
-
-} // namespace jindou
-
 namespace jindou::keyed {
 
 /// A `card_state`. A card from before feature level 8 gets this row with its
@@ -154,6 +126,69 @@ struct outdated_press_row {
     f({"card_seq"}, x.seq);
     f({"uid", content::uid}, x.uid);
     f({"press_seq"}, x.press);
+  }
+};
+
+/// What feature level 9 adds to a `card_row`. An earlier card gets this row
+/// with its next press or edit.
+struct card_terms_row {
+  channel_key channel;
+  message_seq seq = 0;
+  /// The result of `encode_pressers`.
+  std::string pressers = {};
+  /// The `card_state` before the last edit that has closed the card, or "".
+  std::string last_open = {};
+  /// The last edit that has ended presses and has left the card open, or 0.
+  std::uint32_t ended_version = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(81),
+    .name = "card_terms",
+    .key_columns = 3,
+    .owned_by = owner::channel,
+    .level = ninth_feature_level,
+    .goes_at = message_stage::purge,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({"card_seq"}, x.seq);
+    f({.name = "pressers", .holds = content::plain, .most = 20'000},
+      x.pressers);
+    f({.name = "last_open", .holds = content::plain, .most = 2'048},
+      x.last_open);
+    f({"ended_version"}, x.ended_version);
+  }
+};
+
+/// Identifies one edit of a card. After a restore from a backup, another edit
+/// gets the version of a lost one.
+struct card_edit_row {
+  channel_key channel;
+  message_seq seq = 0;
+  std::uint32_t version = 0;
+  /// The low bits of the edit's time in ms.
+  std::uint32_t time = 0;
+  /// The `quote_digest` of the text.
+  std::uint32_t quote = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(82),
+    .name = "card_edit",
+    .key_columns = 4,
+    .owned_by = owner::channel,
+    .level = ninth_feature_level,
+    .goes_at = message_stage::purge,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({"card_seq"}, x.seq);
+    f({"version"}, x.version);
+    f({"time_bits"}, x.time);
+    f({"quote_digest"}, x.quote);
   }
 };
 

@@ -63,14 +63,19 @@ command::message_details details_of_press(const command::append_message& x,
                                           const reply_claim& claim,
                                           bool since_join) {
   using namespace command::detail_flags;
-  const auto version
-    = claim.card_version
-        ? claim.card_version
-        : version_in_number(x.client_msg_no, claim.link.parent_id);
+  const auto numbered
+    = version_in_number(x.client_msg_no, claim.link.parent_id);
+  const auto version = claim.card_version ? claim.card_version : numbered;
   command::message_details res{0, version.value_or(0), claim.label,
                                claim.quote};
   if (version)
     res.flags |= names_version;
+  if (version && claim.card_time != 0) {
+    res.flags |= names_edit_time;
+    res.quote = static_cast<std::uint32_t>(claim.card_time);
+  } else if (numbered && (x.flags & command::append_flags::replaced) == 0) {
+    res.flags |= quotes_exactly;
+  }
   if (since_join)
     res.flags |= history_since_join;
   if (!reads_alike_everywhere(x.payload, claim))

@@ -63,6 +63,8 @@ public:
     found_.is_unusual |= digits.size() > usual_number_bytes_max;
     if (next_ == member::version)
       found_.card_version = claimed_version(digits);
+    else if (next_ == member::time)
+      found_.card_time = claimed_number<std::uint64_t>(digits);
     else if (next_ == member::seq)
       found_.link.parent_seq = claimed_number<std::uint32_t>(digits);
     else if (next_ == member::id)
@@ -128,6 +130,7 @@ private:
     keep_unread,
     choice,
     version,
+    time,
     label,
     quote,
     type
@@ -147,6 +150,7 @@ private:
     in_reply_ = x == "reply";
     if (in_reply_) {
       found_ = {.card_version = found_.card_version,
+                .card_time = found_.card_time,
                 .label = found_.label,
                 .is_unusual = found_.is_unusual};
     } else if (x == "choice") {
@@ -154,6 +158,8 @@ private:
       choice_ = 0;
     } else if (x == "card_version") {
       next_ = member::version;
+    } else if (x == "card_updated_at_ms") {
+      next_ = member::time;
     } else if (x == "content") {
       next_ = member::label;
       is_short_ = false;

@@ -26,6 +26,8 @@ struct reply_claim {
   /// The member `card_version`. A value that is no version becomes one that no
   /// card has.
   std::optional<std::uint32_t> card_version = {};
+  /// The member `card_updated_at_ms`, or 0.
+  std::uint64_t card_time = 0;
   /// The `quote_digest` of `content`, and of `reply.payload.content`.
   std::uint32_t label = 0;
   std::uint32_t quote = 0;

@@ -33,7 +33,8 @@ constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
   return put | exists
          | (before
             & (lost_conversations | was_erased | read_only | open | frozen
-               | observed | alerts_observers | labelled | has_notes));
+               | observed | alerts_observers | labelled | has_notes
+               | final_messages));
 }
 
 } // namespace jindou::command::channel_flags

@@ -65,6 +65,10 @@ struct member_facts {
     return (flags & command::channel_flags::frozen) != 0;
   }
 
+  bool has_final_messages() const {
+    return (flags & command::channel_flags::final_messages) != 0;
+  }
+
   bool alerts_observers() const {
     return (flags & command::channel_flags::alerts_observers) != 0;
   }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/basics/press_verdict.hpp"
+
 #include <cstdint>
 #include <string_view>
 #include <variant>
@@ -113,6 +115,7 @@ struct sendack_frame {
   std::uint32_t client_seq = 0;
   std::uint32_t message_seq = 0;
   std::uint8_t reason = 0;
+  judged_press press = {}; // only in JSON-RPC
 
   friend bool operator==(const sendack_frame&, const sendack_frame&) = default;
 };
@@ -136,6 +139,7 @@ struct recv_frame {
   std::string_view payload;
   bool keeps_unread = false; // only in JSON-RPC
   bool quiet = false;        // only in JSON-RPC
+  judged_press press = {};   // only in JSON-RPC
 
   friend bool operator==(const recv_frame&, const recv_frame&) = default;
 };

@@ -68,6 +68,13 @@ void add_number(json_writer& w, std::string_view name,
     w.number(name, value);
 }
 
+void add_press(json_writer& w, judged_press x) {
+  if (x.exists())
+    w.text("pressVerdict", name_of_verdict(x.verdict));
+  if (x.has_other_text)
+    w.truth("pressOtherText");
+}
+
 void add_members(json_writer& w, const connack_frame& f) {
   add_number(w, "serverVersion", f.server_version);
   add_text(w, "serverKey", f.server_key);
@@ -82,6 +89,7 @@ void add_members(json_writer& w, const sendack_frame& f) {
   w.number_text("messageId", f.message_id);
   w.number("messageSeq", f.message_seq);
   w.number("reasonCode", f.reason);
+  add_press(w, f.press);
 }
 
 void add_members(json_writer&, const pong_frame&) {
@@ -105,6 +113,7 @@ void add_members(json_writer& w, const recv_frame& f) {
   w.number("channelType", f.channel_type);
   add_text(w, "topic", f.topic);
   w.text("fromUid", f.from_uid);
+  add_press(w, f.press);
   w.base64("payload", f.payload);
 }
 

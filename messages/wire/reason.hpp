@@ -48,6 +48,7 @@ constexpr reason reason_of(errc e) {
   case errc::vetoed:
   case errc::too_many_contacts:
   case errc::frozen:
+  case errc::final_messages:
   case errc::reserved_for_notes:
   case errc::forbidden_payload:
   case errc::bad_name:

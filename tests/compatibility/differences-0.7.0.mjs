@@ -28,6 +28,8 @@ export default [
     test: 'the first load is below 120 kB, and Markdown and emojis load when they are needed',
     reason: 'The test pins the size of the sources of its release, which lack cards and threads.',
     replace: [['< 120_000', '< 125_000']] },
+  pinsPage('webhooks/described.test.mjs', 'sends each webhook and each standard payload as described',
+    'actors/http/api/openapi.json'),
   pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
     'docs/reference/shell-commands.md'),
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',

@@ -7,7 +7,11 @@ const cardField = '      "properties": {\n       "card": {';
 const pressShownTwice = "The test expects the user's own press as a bubble too, although its card shows it.";
 const lacksCounts = 'The test makes each call that the node describes, but has no request for /conversation/counts.';
 
+const pressFields = ['press_verdict', 'press_state', 'press_other_text', 'press_checked_version', 'presses_ended_version'];
+
 export const everywhere = [{
+  reason: 'The tests compare messages with a closed schema, which lacks the verdict on a press.',
+  replace: [['     "own_choices": {', `${pressFields.map((x) => `"${x}": {},`).join('')}     "own_choices": {`, 'actors/http/api/openapi.json']] }, {
   // Later tests of the file need the chat that this test hands over.
   reason: pressShownTwice,
   replace: [["ann.endsWith('Talk to a person', note)", 'ann.endsWith(note)', 'tests/e2e/clients/support.test.mjs']] }, {
@@ -23,6 +27,8 @@ export default [
   pinsPage('js_client/types.test.mjs', 'has the types of the calls that the node describes',
     'sdk/client/src/openapi.ts', 'docs/reference/client-calls.md', 'actors/http/api/openapi.json',
     'scripts/docs/api-reference.mjs', 'scripts/docs/client-types.mjs'),
+  pinsPage('webhooks/described.test.mjs', 'sends each webhook and each standard payload as described',
+    'actors/http/api/openapi.json'),
   pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
     'docs/reference/shell-commands.md'),
   pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date',
@@ -53,6 +59,6 @@ export default [
     reason: 'The test pins the list of parts of its release, which lacks the HTTP threads and further appliers.',
     replace: [['rows.map((x) => x.part)', 'rows.map((x) => x.part).filter((x) => !/-api-|-http-|^applier-/.test(x))']] },
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
-    reason: 'The test pins the list of features of its release, which lacks card_versions and team_inbox.',
-    replace: [['cards: 0, lines: 0,', 'cards: 0, card_versions: 1, team_inbox: 1, lines: 0,']] },
+    reason: 'The test pins the list of features of its release, which lacks the later ones.',
+    replace: [['cards: 0, lines: 0,', 'cards: 0, card_versions: 1, team_inbox: 1, final_messages: 1, pressable_by: 1, lines: 0,']] },
 ];

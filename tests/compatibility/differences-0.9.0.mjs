@@ -2,7 +2,11 @@
 const pinsPage = (file, test, ...copy) => ({ file, test, copy,
   reason: 'The test pins a description of its release, which lacks the additions.' });
 
+const pressFields = ['press_verdict', 'press_state', 'press_other_text', 'press_checked_version', 'presses_ended_version'];
+
 export const everywhere = [{
+  reason: 'The tests compare messages with a closed schema, which lacks the verdict on a press.',
+  replace: [['     "own_choices": {', `${pressFields.map((x) => `"${x}": {},`).join('')}     "own_choices": {`, 'actors/http/api/openapi.json']] }, {
   // As entries of the list, many tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
   replace: [['const newestFormat = 14;', 'const newestFormat = 15;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
@@ -21,8 +25,13 @@ export default [
   pinsPage('js_client/types.test.mjs', 'has the types of the calls that the node describes',
     'sdk/client/src/openapi.ts', 'docs/reference/client-calls.md', 'actors/http/api/openapi.json',
     'scripts/docs/api-reference.mjs', 'scripts/docs/client-types.mjs'),
+  pinsPage('webhooks/described.test.mjs', 'sends each webhook and each standard payload as described',
+    'actors/http/api/openapi.json'),
   pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
     'docs/reference/shell-commands.md'),
   pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date',
     'docs/reference/metrics.md', 'scripts/docs/metrics-reference.mjs'),
+  { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
+    reason: 'The test pins the list of features of its release, which lacks the later ones.',
+    replace: [['card_versions: 1,', 'card_versions: 1, final_messages: 1, pressable_by: 1,']] },
 ];

@@ -112,6 +112,8 @@ std::vector<command::any> some_commands() {
     c::observers_remove{made, {"u5"}},
     c::group_freeze{made, true},
     c::group_freeze{made, false},
+    c::finality_put{made, true},
+    c::finality_put{made, false},
     c::labels_put{made, "a b"},
     c::group_join{made, "u4"},
     c::group_silence{made, "u1", "u4", true},

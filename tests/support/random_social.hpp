@@ -108,6 +108,8 @@ inline command::any random_control_command(random_commands& from,
   case 11:
     return command::observers_remove{group, {uid}};
   case 12:
+    if (uid == "u0")
+      return command::finality_put{group, on};
     return command::group_freeze{group, !on};
   case 13:
     return command::labels_put{group, on ? uid : ""};

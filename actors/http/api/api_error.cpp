@@ -111,6 +111,12 @@ api_error channel_frozen() {
                     to_string(errc::frozen));
 }
 
+api_error messages_are_final() {
+  return with_cause(
+    {403, "final_messages", "the messages of the group are final"},
+    to_string(errc::final_messages));
+}
+
 api_error moderation_off() {
   return {403, "moderation_off", "this call needs the option moderation.on"};
 }
@@ -145,6 +151,8 @@ api_error error_of(errc e) {
     return needs_finalize("this call");
   if (e == errc::frozen)
     return channel_frozen();
+  if (e == errc::final_messages)
+    return messages_are_final();
   if (e == errc::reserved_for_notes)
     return {409, "reserved_for_notes",
             "the id is reserved for the notes of a ticket. Only "
@@ -167,6 +175,8 @@ api_error message_error_of(errc e) {
     return not_accessible();
   case errc::frozen:
     return channel_frozen();
+  case errc::final_messages:
+    return messages_are_final();
   case errc::version_conflict:
     return {409, "version_conflict", "the message has another version"};
   case errc::request_reused:

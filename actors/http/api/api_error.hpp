@@ -78,6 +78,9 @@ api_error not_allowed(std::string text);
 /// The response to a user who tries to change a frozen group.
 api_error channel_frozen();
 
+/// The response to a user who tries to edit or remove a final message.
+api_error messages_are_final();
+
 /// Returns the error with status 403 for a call that needs `moderation.on`.
 api_error moderation_off();
 

@@ -140,10 +140,10 @@ void offline_feed::on_page(const log_page& page) {
   for (const auto& one : page.messages) {
     if (!offline_.may_have_any(one))
       continue;
-    const auto& [group, index, channel, stored] = one;
-    auto x = report_of(channel, sent_id_of(channel, stored.body), stored);
+    auto x = report_of(one.channel, sent_id_of(one.channel, one.stored.body),
+                       one.stored);
     x->in = log_.open(one);
-    x->index = index;
+    x->index = one.index;
     keep(x);
   }
   while (!fresh_.empty() && shed(*fresh_.front()))

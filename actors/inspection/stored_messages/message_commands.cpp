@@ -12,6 +12,7 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/options.hpp"
 #include "messages/search/search_payload.hpp"
+#include "messages/tables/change_author_row.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
@@ -133,6 +134,23 @@ waiting<errc> add_pin_facts(shell_call& call, const channel_key& channel,
   co_return errc::none;
 }
 
+/// Both facts are empty for a message that nobody has changed.
+waiting<errc> add_change_facts(shell_call& call, const channel_key& channel,
+                               const stored_message& x, table& to) {
+  using keyed::change_author_row;
+  auto query
+    = keyed::query_rows(keyed::rows_with<change_author_row>(channel, x.seq));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  const auto by = keyed::author_of_change(
+    x, keyed::rows_as<change_author_row>(*std::move(found)));
+  to.facts.push_back(
+    {"changed_by", std::string{keyed::name_of_changer(by.kind)}});
+  to.facts.push_back({"operator_uid", by.uid});
+  co_return errc::none;
+}
+
 /// Adds nothing for a message that is no press. The id and the label of the
 /// button are left out, because they are part of a payload.
 waiting<errc> add_press_facts(shell_call& call, const channel_key& channel,
@@ -147,7 +165,8 @@ waiting<errc> add_press_facts(shell_call& call, const channel_key& channel,
   const auto state = result_name(press->verdict);
   const auto has_other_text = press->counts && press->text_changed;
   to.facts.push_back({"press", std::string{state}});
-  to.facts.push_back({"press_cause", std::string{cause_name(press->verdict)}});
+  to.facts.push_back(
+    {"press_cause", std::string{name_of_verdict(press->verdict)}});
   to.facts.push_back({"press_counts", press->counts ? "yes" : "no"});
   to.facts.push_back(
     {"press_card", unless_zero(press->card.seq), kind::number});
@@ -177,6 +196,8 @@ waiting<table> run_message(shell_call& call, const channel_key& channel) {
     if (x->streamed)
       x->streamed->add_state(x->facts, 0);
     auto e = co_await add_pin_facts(call, channel, found->seq, x->facts);
+    if (e == errc::none)
+      e = co_await add_change_facts(call, channel, *found, x->facts);
     if (e == errc::none)
       e = co_await add_press_facts(call, channel, *found, x->facts);
     if (e != errc::none)

@@ -53,6 +53,8 @@ struct report_resolution {
   std::string note = {};
   /// Marks a mute or a ban as a moderator's. It needs feature level 5.
   bool marks_flags = false;
+  /// True from feature level 9 on, when a deletion says who has made it.
+  bool names_moderator = false;
 };
 
 struct resolved_report {

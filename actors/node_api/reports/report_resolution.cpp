@@ -50,8 +50,12 @@ report_actions actions_that_fit(const report& x) {
 /// Runs the actions for the reports of one call, each once for its target.
 class action_runner {
 public:
-  action_runner(node_call& call, metrics& stats, bool marks_flags)
-      : call_(call), stats_(stats), marks_flags_(marks_flags) {
+  action_runner(node_call& call, metrics& stats, bool marks_flags,
+                bool names_moderator)
+      : call_(call),
+        stats_(stats),
+        marks_flags_(marks_flags),
+        names_moderator_(names_moderator) {
     // nop
   }
 
@@ -90,7 +94,8 @@ private:
     const auto found = co_await find_messages(call_, wanted);
     if (!found || found->empty())
       co_return found ? result<void>{} : found.error();
-    message_removal removal{std::string{found->front().body.from_uid}};
+    message_removal removal{std::string{found->front().body.from_uid},
+                            names_moderator_};
     removal.add(x.channel, found->front());
     const auto done = co_await removal.run(call_, stats_);
     co_return done ? result<void>{} : done.error();
@@ -99,7 +104,8 @@ private:
   waiting<result<void>> purge_target(const report& x, resolved_report& to) {
     if (!purged_.contains(x.target)) {
       call_.renew_deadline();
-      const auto done = co_await purge_user(call_, stats_, x, budget_);
+      const auto done
+        = co_await purge_user(call_, stats_, x, budget_, names_moderator_);
       if (!done)
         co_return done.error();
       to.purged = done->messages;
@@ -130,6 +136,7 @@ private:
   node_call& call_;
   metrics& stats_;
   bool marks_flags_;
+  bool names_moderator_;
   std::set<std::pair<channel_key, std::uint32_t>> raised_;
   purge_budget budget_;
   /// Says for each purged user whether more messages can be left.
@@ -165,7 +172,7 @@ resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
   if (found->size() != x.ids.size())
     co_return errc::not_found;
   std::vector<resolved_report> res;
-  action_runner runner{call, *stats, x.marks_flags};
+  action_runner runner{call, *stats, x.marks_flags, x.names_moderator};
   for (const auto& one : *found) {
     const report_actions chosen = x.actions & actions_that_fit(one);
     auto done = co_await runner.run(one, chosen);

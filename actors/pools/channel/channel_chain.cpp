@@ -27,6 +27,14 @@ bool has_lost_conversations(const channel_follower& of) {
   return (of.lists.flags() & command::channel_flags::lost_conversations) != 0;
 }
 
+/// A lifetime would let a user remove a final message.
+void drop_lifetimes(submit_batch& x, const channel_follower& of) {
+  if (!x.system_device && of.owns_lists()
+      && (of.lists.flags() & command::channel_flags::final_messages) != 0)
+    for (auto& item : x.items)
+      item.expire = 0;
+}
+
 /// Returns what the channel actor knows about a sender without a read.
 policy::chat_facts cached_facts_of(distribution& x, const channel_follower& of,
                                    const channel_services& services) {
@@ -225,6 +233,7 @@ step channel_state::build_records(distribution& x) {
   const auto& of = self.follower_;
   const auto has_version = !of.owns_lists() && !has_two_ends(of.key())
                            && self.services_->takes_list_versions();
+  drop_lifetimes(x.batch(), of);
   x.build(*self.services_, of.chan_no(),
           has_version ? of.lists.assigned_version() : 0, to.block);
   return step::next();

@@ -168,7 +168,7 @@ void channel_follower::push_entries(const channel_news& x,
     auto& to = pushes.place_for(
       {key_, sent_id_of(key_, *body), foreign, bytes.size()}, lists);
     add_item(to, {bytes, *body, x.results[i].seq, x.results[i].time},
-             own ? origin_of(x.first + i) : 0, x.results[i].card_sender);
+             own ? origin_of(x.first + i) : 0, x.results[i]);
   }
 }
 

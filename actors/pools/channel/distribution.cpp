@@ -143,8 +143,7 @@ shared_bytes cut(const mutable_block& block,
 void push_record(push_content& out, shared_bytes record,
                  const command::applied& as, connection_id origin) {
   if (auto body = command::decode_append(record.span()))
-    add_item(out, {std::move(record), *body, as.seq, as.time}, origin,
-             as.card_sender);
+    add_item(out, {std::move(record), *body, as.seq, as.time}, origin, as);
 }
 
 } // namespace
@@ -273,6 +272,7 @@ void distribution::settle(const applied_ptr& x,
     items[n].verdict = res.error;
     items[n].seq = res.seq;
     items[n].message_id = res.message_id;
+    items[n].press = res.press;
   }
 }
 

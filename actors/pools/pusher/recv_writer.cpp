@@ -37,6 +37,7 @@ wire::recv_frame recv_for(const push_content& content, const push_item& item,
   if (receiver == body.from_uid || f.quiet)
     f.flags.red_dot = false;
   f.keeps_unread = (body.flags & command::append_flags::keeps_unread) != 0;
+  f.press = item.press;
   f.setting = body.setting;
   f.from_uid = body.from_uid == well_known::system_uid ? std::string_view{}
                                                        : body.from_uid;

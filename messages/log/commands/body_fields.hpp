@@ -19,7 +19,8 @@
 // out where it is 0, so that bodies from before it stay valid. A trailing pair
 // is such a u64: a u32, then an optional u32 plus 1. Items are u16 count + the
 // `fields` of each. A `maybe` is a flag, and if that is 1, a value or a flag.
-// A trailing flag is a trailing u64 that is at most 1.
+// A trailing flag is a trailing u64 that is at most 1. If it can have an item,
+// bit 1 says that the `fields` of that item follow.
 
 namespace jindou::command {
 
@@ -54,6 +55,14 @@ public:
 
   writer& trailing_flag(bool x) {
     return trailing(x ? 1U : 0U);
+  }
+
+  template <class Item>
+  writer& trailing_flag(bool x, const std::optional<Item>& item) {
+    trailing((x ? 1U : 0U) | (item ? 2U : 0U));
+    if (item)
+      Item::fields(*item, *this);
+    return *this;
   }
 
   writer& flag(bool x) {
@@ -177,6 +186,18 @@ public:
     if (found > 1)
       in_.refuse();
     x = found != 0;
+    return *this;
+  }
+
+  template <class Item>
+  body_reader& trailing_flag(bool& x, std::optional<Item>& item) {
+    std::uint64_t found = 0;
+    trailing(found);
+    if (found > 3)
+      in_.refuse();
+    x = (found & 1) != 0;
+    if ((found & 2) != 0)
+      Item::fields(item.emplace(), *this);
     return *this;
   }
 

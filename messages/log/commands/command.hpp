@@ -119,6 +119,7 @@ enum class op : std::uint8_t {
   members_assign = 76,
   group_put = 77,
   announcements_put = 78,
+  finality_put = 79,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -302,7 +303,7 @@ struct any
         uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
         draft_put, observers_add, observers_remove, group_freeze, labels_put,
         group_erase, group_erase_end, staff_put, alerts_put, members_assign,
-        group_put, announcements_put> {
+        group_put, announcements_put, finality_put> {
   using variant::variant;
 
   any() = default;

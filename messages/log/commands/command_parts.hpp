@@ -2,6 +2,7 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/basics/press_verdict.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/log/state/message_event.hpp"
 
@@ -94,6 +95,11 @@ constexpr std::uint16_t history_since_join = 32;
 constexpr std::uint16_t unreadable = 64;
 /// The press has another type than a text, or a longer text than any label.
 constexpr std::uint16_t other_content = 128;
+/// The press also names the time of the edit that has made its version. Such a
+/// press needs no quote, so `quote` has the low bits of that time in ms.
+constexpr std::uint16_t names_edit_time = 256;
+/// The press is from our client, whose quote and label are those of the card.
+constexpr std::uint16_t quotes_exactly = 512;
 } // namespace detail_flags
 
 /// What the proposer has found in a payload or in its options. The replicas
@@ -235,6 +241,9 @@ constexpr std::uint32_t observed = 16'384;
 constexpr std::uint32_t alerts_observers = 131'072;
 /// The group has labels, so the reads of other groups need not look for any.
 constexpr std::uint32_t labelled = 4'096;
+/// No user can edit or remove a message of the group. Only `finality_put`
+/// changes this flag.
+constexpr std::uint32_t final_messages = 1'048'576;
 
 /// Returns the marks that belong to the bits of `flags`.
 constexpr std::uint32_t marks_of(std::uint32_t flags) {
@@ -300,6 +309,8 @@ struct applied {
   /// For a quiet press, that of its `press_run_row`. It is not part of the
   /// digest either.
   std::uint64_t card_sender = 0;
+  /// Nor is this.
+  judged_press press = {};
 
   friend bool operator==(const applied&, const applied&) = default;
 };

@@ -124,6 +124,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::members_assign, 8, notifies::channel, erased::never},
   {op::group_put, 9, notifies::channel, erased::if_rejected},
   {op::announcements_put, 9, notifies::nobody, erased::never},
+  {op::finality_put, 9, notifies::channel, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -173,6 +174,7 @@ constexpr auto essential_ops = std::to_array<op>({
   op::group_settings,
   op::group_rules_put,
   op::group_freeze,
+  op::finality_put,
   op::labels_put,
   op::group_disband,
   op::group_put,

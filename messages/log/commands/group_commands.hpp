@@ -95,6 +95,23 @@ struct group_freeze {
   bool operator==(const group_freeze&) const = default;
 };
 
+/// Makes the messages of a group final or ends that, for the back end. It needs
+/// feature level 9.
+/// Errors: `unsupported` unless the channel is a group that exists.
+struct finality_put {
+  channel_key channel;
+  bool on = false;
+
+  /// Returns the `channel_flags` after this command.
+  std::uint32_t applied_to(std::uint32_t flags) const;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).flag(x.on);
+  }
+
+  bool operator==(const finality_put&) const = default;
+};
+
 /// Replaces the labels of a group, for the back end. Unlike a setting, they
 /// give a group with its own id no roles. A disbanded group takes them too,
 /// because it stays in the lists. It needs feature level 7.

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,7 +19,7 @@ namespace jindou::command {
 /// `changed`. It is marked as `duplicate` if the request was applied before.
 /// Errors: `not_found` if the message is not readable, `version_conflict`,
 ///         `request_reused`, `too_large` if no version number is left, and
-///         `frozen` unless the back end edits.
+///         `frozen` or `final_messages` unless the back end edits.
 struct message_edit {
   channel_key channel;
   message_seq seq = 0;
@@ -40,6 +41,31 @@ struct message_edit {
   }
 
   bool operator==(const message_edit&) const = default;
+};
+
+/// Who has edited or deleted a message. The values are written to disk, so
+/// never renumber them.
+enum class changer : std::uint8_t {
+  /// The change is from before feature level 9.
+  unknown = 0,
+  author = 1,
+  /// It includes the owner of a group.
+  administrator = 2,
+  moderator = 3,
+  back_end = 4,
+  erasure = 5,
+};
+
+struct change_author {
+  changer kind = changer::unknown;
+  /// Only an administrator has a uid.
+  std::string uid = {};
+
+  static void fields(auto& x, auto& f) {
+    f.up_to(x.kind, changer::erasure).name(x.uid);
+  }
+
+  bool operator==(const change_author&) const = default;
 };
 
 /// One message that `messages_delete` names.
@@ -74,13 +100,16 @@ struct messages_delete {
 
   channel_key channel;
   std::vector<deleted_message> messages;
-  /// A user recalls them, which fails with `errc::frozen` in a frozen group. It
-  /// needs feature level 7.
+  /// A user recalls them, which can fail with `errc::frozen` or
+  /// `errc::final_messages`. It needs feature level 7.
   bool by_user = false;
+  /// It needs feature level 9. An administrator counts as the author of the
+  /// administrator's own messages.
+  std::optional<change_author> by = {};
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).items(x.messages, messages_max);
-    f.trailing_flag(x.by_user);
+    f.trailing_flag(x.by_user, x.by);
   }
 
   bool operator==(const messages_delete&) const = default;

@@ -50,6 +50,11 @@ std::uint32_t group_freeze::applied_to(std::uint32_t flags) const {
                 : flags & ~channel_flags::frozen;
 }
 
+std::uint32_t finality_put::applied_to(std::uint32_t flags) const {
+  return on ? flags | channel_flags::final_messages
+            : flags & ~channel_flags::final_messages;
+}
+
 std::span<const any> as_list_commands(std::span<const any> all,
                                       std::vector<any>& copy) {
   copy.clear();

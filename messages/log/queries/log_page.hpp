@@ -47,6 +47,8 @@ struct logged_message {
   record::log_index index = 0;
   channel_key channel;
   stored_message stored;
+  /// It is `no_card` unless the message is a press whose card still exists.
+  press_verdict verdict = press_verdict::no_card;
 };
 
 /// An announcement that the log entry `index` has made for one user.

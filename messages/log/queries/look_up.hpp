@@ -204,6 +204,8 @@ struct message_change {
   change_number change = 0;
   channel_key channel;
   stored_message message;
+  /// Only a query for a whole Raft group reads it.
+  command::change_author by = {};
 };
 
 struct revision_page {

@@ -995,6 +995,11 @@ export interface components {
             }[];
             readonly payload: components["schemas"]["Payload"];
             readonly payload_size?: number;
+            readonly press_checked_version?: number;
+            readonly press_other_text?: number;
+            readonly press_state?: string;
+            readonly press_verdict?: string;
+            readonly presses_ended_version?: number;
             readonly quiet?: number;
             readonly reaction_counts?: readonly components["schemas"]["ReactionCount"][];
             readonly reaction_total?: number;
@@ -1162,6 +1167,7 @@ export interface operations {
                             readonly draft: string;
                             readonly exists?: number;
                             readonly extra: Record<string, unknown>;
+                            readonly final_messages?: number;
                             readonly frozen?: number;
                             readonly generation?: number;
                             readonly hide_presence: number;
@@ -2008,6 +2014,7 @@ export interface operations {
                         readonly edit_age_seconds: number;
                         readonly edits: number;
                         readonly files: number;
+                        readonly final_messages?: number;
                         readonly group_controls?: number;
                         readonly group_roles?: number;
                         readonly groups: number;
@@ -2021,6 +2028,7 @@ export interface operations {
                         readonly only_contacts_add?: number;
                         readonly pins?: number;
                         readonly presence: number;
+                        readonly pressable_by?: number;
                         readonly privacy: number;
                         readonly profiles: number;
                         readonly reactions: number;

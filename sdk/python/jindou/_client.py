@@ -87,7 +87,8 @@ class Client(Part[Mode]):
                    sender: str | None = None, text: str | None = None,
                    payload: Mapping[str, Any] | None = None, idempotency_key: str | None = None,
                    red_dot: bool = True, keep_unread: bool = False, buttons: Buttons | None = None,
-                   title: str | None = None, reply_to: Message | str | None = None) -> str:
+                   title: str | None = None, reply_to: Message | str | None = None,
+                   pressable_by: Iterable[str] | None = None) -> str:
         """Stores and delivers a message, and returns its id.
 
         It goes to a `group`, or from `sender` `to` one user. In a group, the system can send.
@@ -95,14 +96,16 @@ class Client(Part[Mode]):
         its id. The new message quotes it, and joins its thread.
 
         Up to 10 `buttons` make the message a card, which can have a `title`. Each button has a
-        "label", and either an "id" or a "url".
+        "label", and either an "id" or a "url". Only the users in `pressable_by` may answer it, if
+        you give that list. All readers of the chat can see the list.
 
         A message with the same chat, sender, `idempotency_key` and content is stored once.
         Without `red_dot`, it causes no push notification and no reminder. `keep_unread` leaves
         the sender's own unread messages unread. Use it for automatic replies.
         """
+        fields = fields_of(text, buttons, title, pressable_by)
         return await Outgoing(
-            address_of(group, to, sender), payload_of(payload, fields_of(text, buttons, title)),
+            address_of(group, to, sender), payload_of(payload, fields),
             idempotency_key, red_dot, keep_unread, feature=None if buttons is None else "cards",
             parent=parent_of(reply_to, group, to, sender)).send(self._nodes)
 
@@ -198,17 +201,19 @@ class Client(Part[Mode]):
     async def edit(self, message: Message | str, *, group: str | None = None,
                    between: Sequence[str] | None = None, text: str | None = None,
                    payload: Mapping[str, Any] | None = None, buttons: Buttons | None = None,
-                   title: str | None = None, keep_presses: bool | None = None) -> None:
+                   title: str | None = None, keep_presses: bool | None = None,
+                   pressable_by: Iterable[str] | None = None) -> None:
         """Changes the given fields of a message. An id needs `group` or `between`.
 
         The other fields stay, unless `payload` has a "type". `buttons=[]` closes a card.
 
-        By default, a new title or payload ends all presses of a card, and a new label ends those
-        of its button. `keep_presses=True` keeps the presses of the buttons that stay, and `False`
-        ends all presses.
+        By default, a new title, payload or link ends all presses of a card, and a new label ends
+        those of its button. `keep_presses=True` keeps the presses of the buttons that stay, and
+        `False` ends all presses.
         """
         await Stored(message, group, between).edit(
-            self._nodes, optional_object("payload", payload), fields_of(text, buttons, title),
+            self._nodes, optional_object("payload", payload),
+            fields_of(text, buttons, title, pressable_by),
             optional_flag("keep_presses", keep_presses))
 
     @method

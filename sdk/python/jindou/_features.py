@@ -4,7 +4,8 @@ from typing import Literal
 from ._errors import JindouError
 from ._transport import Call
 
-Feature = Literal["card_versions", "cards", "lines", "once", "stream_stop", "team_inbox", "threads"]
+Feature = Literal["card_versions", "cards", "lines", "once", "pressable_by", "stream_stop",
+                  "team_inbox", "threads"]
 
 NEEDS: dict[Feature, str] = {
     "card_versions": "keep_presses=False needs release 0.9.0 and `upgrade finalize`",
@@ -13,6 +14,7 @@ NEEDS: dict[Feature, str] = {
     "lines": "a line to one user needs release 0.8.0, `upgrade finalize`, and 1100 in "
              "moderation.reserved-types",
     "once": "idempotency_key and keep_unread need release 0.7.0 and `upgrade finalize`",
+    "pressable_by": "pressable_by needs release 0.10.0 and `upgrade finalize`",
     "stream_stop": "stoppable_by needs release 0.8.0 and `upgrade finalize`",
     "team_inbox": "unread needs release 0.9.0 and `upgrade finalize`",
     "threads": "threads need release 0.8.0 and `upgrade finalize`",

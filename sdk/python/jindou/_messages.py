@@ -40,6 +40,11 @@ class Message:
     """For the root of a thread, the number of its replies."""
     notes_of: str | None = None
     """For a note, the id of the group that it is about. Do not pass it on to a customer."""
+    press_verdict: str | None = None
+    """For a press, the verdict from that time: "first", "late", or why it was invalid.
+
+    An edit can have ended the press since, so call `choice` before you act.
+    """
 
 
 def payload_in(row: Json) -> Json | None:
@@ -72,6 +77,7 @@ def message_of(row: Json) -> Message:
         thread_root=row.get("thread_root_seq"),
         reply_count=row.get("reply_count", 0),
         notes_of=row.get("notes_of"),
+        press_verdict=row.get("press_verdict"),
         raw=row)
 
 

@@ -2,9 +2,9 @@
 import base64
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
-from ._arguments import checked, optional_object, optional_text
+from ._arguments import checked, optional_object, optional_text, uids_in
 from ._encoding import Json, to_json
 
 # Each has a "label", and either an "id" or a "url".
@@ -15,6 +15,7 @@ LINE_TYPE = 1100
 CARD_TYPE = 1200
 
 BUTTONS_MAX = 10
+PRESSERS_MAX = 1000
 LABEL_LENGTH_MAX = 80
 BUTTON_ID_BYTES_MAX = 64
 
@@ -53,11 +54,17 @@ def _checked_buttons(values: object) -> list[Json]:
     return buttons
 
 
-def fields_of(text: str | None, buttons: Buttons | None, title: str | None) -> Json:
+def fields_of(text: str | None, buttons: Buttons | None, title: str | None,
+              pressable_by: Iterable[str] | None) -> Json:
     """Checks the arguments, and returns the fields of a payload that they set."""
     fields: Json = {"content": optional_text("text", text), "title": optional_text("title", title)}
     if buttons is not None:
         fields.update(type=CARD_TYPE, buttons=_checked_buttons(buttons))
+    if pressable_by is not None:
+        # The same users in another order must give the same content, which ends no press.
+        fields["pressable_by"] = sorted(uids_in("pressable_by", pressable_by))
+        if len(fields["pressable_by"]) > PRESSERS_MAX:
+            raise ValueError(f"pressable_by has at most {PRESSERS_MAX} users")
     return {name: x for name, x in fields.items() if x is not None}
 
 
@@ -68,6 +75,8 @@ def with_fields(payload: Json | None, fields: Json) -> Json:
         whole.setdefault("type", TEXT_TYPE)
     if "title" in fields and whole.get("type") != CARD_TYPE:
         raise TypeError("a title needs buttons")
+    if "pressable_by" in fields and whole.get("type") != CARD_TYPE:
+        raise TypeError("only a card can name who may press it")
     if "buttons" in fields:
         if (payload or {}).get("type") not in (None, TEXT_TYPE, CARD_TYPE):
             raise TypeError("only a text or a card can have buttons")
@@ -80,6 +89,11 @@ def payload_of(payload: object, fields: Json) -> Json:
     if payload is None and "content" not in fields:
         raise TypeError("give a string as text, or a payload")
     return with_fields(optional_object("payload", payload), fields)
+
+
+def names_pressers(payload: Json) -> bool:
+    """A node of an earlier release would store such a card, and let everybody answer it."""
+    return payload.get("type") == CARD_TYPE and payload.get("pressable_by") is not None
 
 
 def line_of(text: str) -> Json:

@@ -5,7 +5,7 @@ from ._encoding import Json
 from ._features import Feature, has_feature, need_feature
 from ._lanes import LaneName
 from ._messages import Message
-from ._payloads import TEXT_TYPE, encode_payload
+from ._payloads import TEXT_TYPE, encode_payload, names_pressers
 from ._stored import Stored, users_of
 from ._transport import Call, Nodes
 
@@ -35,6 +35,8 @@ class Outgoing:
         self.payload = payload
         keeps = optional_flag("keep_unread", keep_unread) or 0
         self._features: list[Feature] = [feature] if feature else []
+        if names_pressers(payload):
+            self._features.append("pressable_by")
         if key is not None or keeps:
             self._features.append("once")
         self._parent = parent

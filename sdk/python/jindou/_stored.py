@@ -9,7 +9,7 @@ from ._encoding import Json
 from ._errors import JindouError
 from ._features import need_feature
 from ._messages import STREAM_BIT, Message, message_of
-from ._payloads import encode_payload, with_fields
+from ._payloads import encode_payload, names_pressers, with_fields
 from ._transport import Call, Nodes
 
 
@@ -92,7 +92,10 @@ class Stored:
         new = old.raw["payload"]
         if payload is not None or fields:
             kept = {} if "type" in (payload or {}) else old.payload or {}
-            new = encode_payload(with_fields({**kept, **(payload or {})}, fields))
+            whole = with_fields({**kept, **(payload or {})}, fields)
+            if names_pressers(whole):
+                await need_feature(call, "pressable_by")
+            new = encode_payload(whole)
         if new == old.raw["payload"] and keep_presses != 0:
             return
         # A late copy of this request is a known repetition, or has an outdated version.

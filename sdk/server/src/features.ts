@@ -10,6 +10,7 @@ const needs = {
     'a line to one user needs release 0.8.0, `upgrade finalize`, and 1100 in ' +
     'moderation.reserved-types',
   once: 'idempotencyKey and keepUnread need release 0.7.0 and `upgrade finalize`',
+  pressable_by: 'pressableBy needs release 0.10.0 and `upgrade finalize`',
   stream_stop: 'stoppableBy needs release 0.8.0 and `upgrade finalize`',
   team_inbox: 'unread needs release 0.9.0 and `upgrade finalize`',
   threads: 'threads need release 0.8.0 and `upgrade finalize`',

@@ -30,6 +30,11 @@ export interface Message {
   replyCount: number;
   /** For a note, the id of the group that it is about. Do not pass it on to a customer. */
   notesOf?: string;
+  /**
+   * For a press, the verdict from that time: `first`, `late`, or why it was invalid. An edit can
+   * have ended the press since, so call `choice` before you act.
+   */
+  pressVerdict?: string;
   /** The message as the node has sent it. */
   raw: Json;
 }
@@ -58,6 +63,7 @@ export interface MessageRow extends Channel, Json {
   thread_root_seq?: number;
   reply_count?: number;
   notes_of?: string;
+  press_verdict?: string;
   is_deleted?: number;
 }
 
@@ -86,6 +92,7 @@ export function messageOf(row: MessageRow): Message {
     threadRoot: row.thread_root_seq,
     replyCount: row.reply_count ?? 0,
     notesOf: row.notes_of,
+    pressVerdict: row.press_verdict,
     raw: row,
   };
 }

@@ -1,5 +1,6 @@
 // Builds the payloads of texts, cards and status lines.
-import { checked, checkedObject, checkKeys, optionalObject, optionalText } from './arguments.js';
+import { checked, checkedObject, checkKeys, optionalObject } from './arguments.js';
+import { optionalText, optionalUids } from './arguments.js';
 import { type Json, toBase64, toJson, utf8 } from './encoding.js';
 
 /** A press of a button with an `id` is a message. A button with a `url` only opens that link. */
@@ -14,17 +15,20 @@ export interface ContentFields {
   buttons?: readonly Button[];
   /** Only a card has one. */
   title?: string;
+  /** The users who may answer a card. All readers of the chat can see this list. */
+  pressableBy?: Iterable<string>;
 }
 
 export type Content = ContentFields & ({ text: string } | { text?: undefined; payload: Json });
 
-export const contentKeys = ['text', 'payload', 'buttons', 'title'];
+export const contentKeys = ['text', 'payload', 'buttons', 'title', 'pressableBy'];
 
 export const textType = 1;
 const lineType = 1100;
 const cardType = 1200;
 
 const buttonsMax = 10;
+const pressersMax = 1000;
 const labelLengthMax = 80;
 export const buttonIdBytesMax = 64;
 
@@ -61,10 +65,15 @@ function checkedButtons(values: unknown): Button[] {
   return buttons;
 }
 
-/** Checks the options, and returns the fields that `text`, `buttons` and `title` set. */
-export function fieldsOf({ text, payload, buttons, title }: ContentFields): Json {
+/** Checks the options, and returns the fields that those other than `payload` set. */
+export function fieldsOf({ text, payload, buttons, title, pressableBy }: ContentFields): Json {
   optionalObject('payload', payload);
+  // The same users in another order must give the same content, which ends no press.
+  const pressers = optionalUids('pressableBy', pressableBy)?.sort();
+  if (pressers && pressers.length > pressersMax)
+    throw new TypeError(`pressableBy has at most ${pressersMax} users`);
   return {
+    ...(pressers && { pressable_by: pressers }),
     ...(optionalText('text', text) !== undefined && { content: text }),
     ...(optionalText('title', title) !== undefined && { title }),
     ...(buttons !== undefined && { type: cardType, buttons: checkedButtons(buttons) }),
@@ -75,6 +84,8 @@ export function fieldsOf({ text, payload, buttons, title }: ContentFields): Json
 export function withFields(payload: Json | undefined, fields: Json): Json {
   const all: Json = { ...('content' in fields && { type: textType }), ...payload, ...fields };
   if ('title' in fields && all.type !== cardType) throw new TypeError('a title needs buttons');
+  if ('pressable_by' in fields && all.type !== cardType)
+    throw new TypeError('only a card can name who may press it');
   if (!('buttons' in fields)) return all;
   const type = payload?.type ?? textType;
   if (type !== textType && type !== cardType)
@@ -92,6 +103,10 @@ export function payloadOf(content: Content): Json {
   if (content.payload && Object.keys(fields).length === 0) return content.payload;
   return withFields(content.payload, fields);
 }
+
+/** A node of an earlier release would store such a card, and let everybody answer it. */
+export const namesPressers = (payload: Json): boolean =>
+  payload.type === cardType && (payload.pressable_by ?? undefined) !== undefined;
 
 export const lineOf = (text: string): Json => ({
   type: lineType,

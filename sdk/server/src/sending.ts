@@ -3,7 +3,7 @@ import { addressOf, type Target, targetKeys } from './channels.js';
 import type { Json } from './encoding.js';
 import { type Feature, hasFeature, needFeature } from './features.js';
 import type { Message, MessageRow } from './messages.js';
-import { encodePayload, lineOf, textType } from './payloads.js';
+import { encodePayload, lineOf, namesPressers, textType } from './payloads.js';
 import { randomId } from './secrets.js';
 import { chatOf, placeOf, readMessage } from './stored.js';
 import type { Call, Nodes } from './transport.js';
@@ -67,6 +67,7 @@ export async function sendMessage(
   };
   const send = async (call: Call) => {
     if (feature) await needFeature(call, feature);
+    if (namesPressers(payload)) await needFeature(call, 'pressable_by');
     if (key !== undefined || keepUnread) await needFeature(call, 'once');
     if (parent) body.payload = encodePayload({ ...payload, reply: quoteOf(await parent(call)) });
     const kind = (await hasFeature(call, 'once')) ? 'harmless' : 'single';

@@ -10,6 +10,7 @@ import {
   contentKeys,
   encodePayload,
   fieldsOf,
+  namesPressers,
   withFields,
 } from './payloads.js';
 import { randomId } from './secrets.js';
@@ -20,8 +21,8 @@ export type ChatOfId = Partial<Chat>;
 
 interface PressOptions {
   /**
-   * By default, a new title or payload ends all presses of a card, and a new label ends those of
-   * its button. `true` keeps the presses of the buttons that stay, and `false` ends all presses.
+   * By default, a new title, payload or link ends all presses of a card, and a new label ends
+   * those of its button. `true` keeps the presses of the buttons that stay, and `false` ends all.
    */
   keepPresses?: boolean;
 }
@@ -97,9 +98,9 @@ export async function edit(
     if (Number(old.raw.setting) & streamBit)
       throw new JindouError('a stream cannot be edited', 'final', 'message_not_updatable', 422);
     const kept = options.payload?.type === undefined ? old.payload : {};
-    const payload = hasContent
-      ? encodePayload(withFields({ ...kept, ...options.payload }, fields))
-      : old.raw.payload;
+    const whole = hasContent && withFields({ ...kept, ...options.payload }, fields);
+    if (whole && namesPressers(whole)) await needFeature(call, 'pressable_by');
+    const payload = whole ? encodePayload(whole) : old.raw.payload;
     if (payload === old.raw.payload && keepPresses !== 0) return;
     // A late copy of this request is a known repetition, or has an outdated version.
     await call.request('harmless', '/message/update', {

@@ -2,6 +2,7 @@
 
 #include "messages/tables/observer_row.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/threads/thread_reads.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -135,8 +136,13 @@ result<void> add_to_page(state& of, channel& in, logged_message x,
                 : true;
   if (!kept)
     return kept.error();
-  if (*kept)
-    to.page.messages.push_back(std::move(x));
+  if (!*kept)
+    return {};
+  const auto verdict = verdict_on(of, in, x.stored.seq, x.stored.body);
+  if (!verdict)
+    return verdict.error();
+  x.verdict = *verdict;
+  to.page.messages.push_back(std::move(x));
   return {};
 }
 

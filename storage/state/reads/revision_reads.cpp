@@ -1,5 +1,6 @@
 #include "storage/state/reads/revision_reads.hpp"
 
+#include "messages/tables/change_author_row.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 
 #include <algorithm>
@@ -48,6 +49,20 @@ result<std::size_t> add_change(state& in, const revision_key& key,
   x->body.chan_no = key.chan_no;
   to.changes.push_back({key.change, (*of)->row.key, *std::move(x)});
   return to.changes.back().message.record.size();
+}
+
+result<void> add_authors(state& in, revision_page& to) {
+  using keyed::change_author_row;
+  if (in.mark().feature_level < ninth_feature_level)
+    return {};
+  for (auto& x : to.changes) {
+    const auto all
+      = in.rows().list(rows_with<change_author_row>(x.channel, x.message.seq));
+    if (!all)
+      return all.error();
+    x.by = keyed::author_of_change(x.message, *all);
+  }
+  return {};
 }
 
 result<void> add_changes(state& of, revision_range range, revision_page& res) {
@@ -200,7 +215,10 @@ result<revision_page> view_of(const fetch_revisions& what, state& of) {
   }
   if (what.after >= res.latest || range.limit == 0)
     return res;
-  if (auto done = add_changes(of, range, res); !done)
+  auto done = add_changes(of, range, res);
+  if (done && what.channel.id.empty())
+    done = add_authors(of, res);
+  if (!done)
     return done.error();
   return res;
 }

@@ -47,6 +47,12 @@ bool has_user_flag(const command::any& x) {
          || (reaction != nullptr && reaction->by_user);
 }
 
+/// True if a deletion has its field `by` of feature level 9.
+bool names_its_author(const command::any& x) {
+  const auto* deletion = std::get_if<command::messages_delete>(&x);
+  return deletion != nullptr && deletion->by.has_value();
+}
+
 /// Earlier releases cannot decode later commands, and all replicas must agree.
 jindou::result<command::any>
 decode_at_level(const cut_row& mark, const record::head& head, byte_span rec) {
@@ -54,6 +60,8 @@ decode_at_level(const cut_row& mark, const record::head& head, byte_span rec) {
     return errc::corrupt;
   auto res = command::decode(rec);
   if (res && mark.feature_level < seventh_feature_level && has_user_flag(*res))
+    return errc::corrupt;
+  if (res && mark.feature_level < ninth_feature_level && names_its_author(*res))
     return errc::corrupt;
   return res;
 }

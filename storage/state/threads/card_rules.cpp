@@ -2,11 +2,14 @@
 
 #include "messages/threads/card.hpp"
 #include "messages/threads/card_state.hpp"
+#include "messages/threads/card_terms.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/threads/card_terms_rules.hpp"
+#include "storage/state/threads/thread_reads.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -141,9 +144,9 @@ result<void> keep_clues(keyed_tables& rows, const keyed::card_row& card,
   return {};
 }
 
-result<press_judgement> judge_press(state& in, const channel& of,
+result<press_judgement> judge_press(state& in, channel& of,
                                     const command::append_message& x,
-                                    const card_state& card) {
+                                    card_state& card) {
   using namespace command::detail_flags;
   if (x.from_uid.empty() || x.from_uid == well_known::system_uid)
     return press_judgement{press_verdict::no_user};
@@ -155,8 +158,13 @@ result<press_judgement> judge_press(state& in, const channel& of,
     if (x.reply.parent_seq <= *joined)
       return press_judgement{press_verdict::hidden_card};
   }
+  const auto terms = load_terms(in, of, x.reply.parent_seq, card);
+  if (!terms)
+    return terms.error();
+  if (!may_press(*terms, x.from_uid))
+    return press_judgement{press_verdict::not_named};
   if ((x.details.flags & names_version) != 0)
-    return card.judge(x.reply.choice, x.details, {});
+    return judge_named_version(in, of, x, card);
   const auto earlier = find_clues(
     in.rows(), {of.row.key, x.reply.parent_seq},
     clues_of_press(x.reply.choice, x.details.label, x.details.quote));
@@ -218,21 +226,29 @@ result<void> store_verdict(keyed_tables& rows, const keyed::press_row& x,
                           button->ended_to);
 }
 
+result<bool> has_known_label(keyed_tables& rows, const channel_key& channel,
+                             const command::append_message& x,
+                             const card_state& card) {
+  if (shows_label(card, x.reply.choice, x.details, false))
+    return true;
+  const auto had
+    = rows.has<card_clue_row>(channel, message_seq{x.reply.parent_seq},
+                              label_clue(x.reply.choice, x.details.label));
+  if (!had)
+    return had;
+  return shows_label(card, x.reply.choice, x.details, *had);
+}
+
 /// True if the valid press `x` shows only a label that its button has had.
 /// Otherwise a user could pass any message off as a press. As for a quiet line,
 /// a lifetime would make the unread counts wrong.
 result<bool> is_plain_press(keyed_tables& rows, const channel_key& channel,
                             const command::append_message& x,
                             const card_state& card) {
-  const auto* button = card.find(x.reply.choice);
-  if (button == nullptr || x.expire != 0 || !x.mentions.empty()
-      || !x.file_keys.empty() || (x.setting & wire::setting::stream) != 0
-      || (x.details.flags & command::detail_flags::other_content) != 0)
+  if (x.expire != 0 || !x.mentions.empty() || !x.file_keys.empty()
+      || (x.setting & wire::setting::stream) != 0)
     return false;
-  if (x.details.label == button->label)
-    return true;
-  return rows.has<card_clue_row>(channel, message_seq{x.reply.parent_seq},
-                                 label_clue(x.reply.choice, x.details.label));
+  return has_known_label(rows, channel, x, card);
 }
 
 /// The size of the group decides once, so that no count changes later.
@@ -271,17 +287,22 @@ std::optional<command::append_message> intact_message(byte_span rec) {
 
 void add_card(state& in, channel& of, const command::append_message& x) {
   const auto seq = of.head.last_seq;
-  if (const auto card = judges_presses(in) ? digests_of_card(x) : std::nullopt)
+  const auto card = judges_presses(in) ? digests_at_level(in, x) : std::nullopt;
+  if (!card)
+    return;
+  in.rows().put(
+    keyed::card_row{of.row.key, seq, card_state::of(*card, 0, seq).encode()});
+  if (has_card_terms(in))
     in.rows().put(
-      keyed::card_row{of.row.key, seq, card_state::of(*card, 0, seq).encode()});
+      keyed::card_terms_row{of.row.key, seq, encode_pressers(x.payload)});
 }
 
-result<void> edit_card(state& in, channel& of, message_seq seq,
-                       std::uint32_t version,
+result<void> edit_card(state& in, channel& of, const message_version& edit,
                        const command::append_message& x) {
   if (!judges_presses(in))
     return {};
-  const auto now = digests_of_card(x);
+  const auto seq = edit.seq;
+  const auto now = digests_at_level(in, x);
   const auto last = of.head.last_seq;
   auto before = stored_card(in, of, seq);
   if (before && !*before) {
@@ -294,11 +315,22 @@ result<void> edit_card(state& in, channel& of, message_seq seq,
   }
   if (!before)
     return before.error();
-  auto card = before->value_or(card_state{.judged_after = last});
-  if (auto done = keep_clues(in.rows(), {of.row.key, seq}, card); !done)
+  auto old = before->value_or(card_state{.judged_after = last});
+  auto terms = load_terms(in, of, seq, old);
+  if (!terms)
+    return terms.error();
+  if (auto done = keep_clues(in.rows(), {of.row.key, seq}, old); !done)
     return done;
-  card.edit({now.value_or(card_digests{}), version, last, x.details.flags});
+  auto card = old;
+  card.edit(
+    {now.value_or(card_digests{}), edit.version, last, x.details.flags});
   in.rows().put(keyed::card_row{of.row.key, seq, card.encode()});
+  if (has_card_terms(in)) {
+    note_card_edit(*terms, old, card);
+    terms->pressers = encode_pressers(x.payload);
+    in.rows().put(*terms);
+    store_edit_of_card(in, of, edit, card);
+  }
   return {};
 }
 
@@ -328,6 +360,23 @@ result<void> add_press(state& in, channel& of, const command::append_message& x,
                        {of.row.key, x.reply.parent_seq, seq, judged->verdict,
                         x.reply.choice, card->first, judged->seen_text},
                        std::string{x.from_uid}, *card);
+}
+
+result<judged_press> report_press(state& in, const channel& of,
+                                  const command::append_message& x) {
+  const auto verdict = verdict_on(in, of, of.head.last_seq, x);
+  if (!verdict)
+    return verdict.error();
+  if (!is_valid(*verdict))
+    return judged_press{*verdict};
+  const auto card = stored_card(in, of, x.reply.parent_seq);
+  if (!card)
+    return card.error();
+  const auto is_label
+    = has_known_label(in.rows(), of.row.key, x, card->value_or(card_state{}));
+  if (!is_label)
+    return is_label.error();
+  return judged_press{*verdict, !*is_label};
 }
 
 result<std::optional<std::string>>

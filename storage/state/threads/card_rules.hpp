@@ -18,15 +18,27 @@ std::optional<command::append_message> intact_message(byte_span rec);
 /// Does nothing unless the channel's last message, `x`, is a card.
 void add_card(state& in, channel& of, const command::append_message& x);
 
-/// Takes the edit that gives the message `seq` the version `version`.
+/// The version that an edit gives a message.
+struct message_version {
+  message_seq seq = 0;
+  std::uint32_t version = 0;
+  /// Units: ms since 1970.
+  std::uint64_t time = 0;
+};
+
+/// Takes an edit, after which the message is `x`.
 /// Shape: call it before the new revision is stored.
-result<void> edit_card(state& in, channel& of, message_seq seq,
-                       std::uint32_t version, const command::append_message& x);
+result<void> edit_card(state& in, channel& of, const message_version& edit,
+                       const command::append_message& x);
 
 /// Takes the channel's last message, `x`, which has a `choice`.
 /// Shape: `parent` is the current record of the message that it answers.
 result<void> add_press(state& in, channel& of, const command::append_message& x,
                        byte_span parent);
+
+/// Returns what clients learn of the channel's last message, `x`.
+result<judged_press> report_press(state& in, const channel& of,
+                                  const command::append_message& x);
 
 /// Returns nothing unless the message `press` is a quiet press. Otherwise
 /// returns the sender of its card, which is empty for the system account and

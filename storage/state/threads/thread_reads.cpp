@@ -1,5 +1,6 @@
 #include "storage/state/threads/thread_reads.hpp"
 
+#include "messages/threads/card_tables.hpp"
 #include "messages/threads/thread_tables.hpp"
 #include "storage/state/formats/feature_mark.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
@@ -166,6 +167,18 @@ result<thread_page> view_of(const fetch_thread& what, state& of,
   if (*in == nullptr)
     return thread_page{what.seq};
   return thread_reader{of, **in, lifetimes, what.hidden_to}.page_of(what);
+}
+
+result<press_verdict> verdict_on(state& in, const channel& of, message_seq seq,
+                                 const command::append_message& x) {
+  if (x.reply.choice == 0 || in.mark().feature_level < eighth_feature_level)
+    return press_verdict::no_card;
+  const auto found = in.rows().find<keyed::press_row>(
+    of.row.key, message_seq{x.reply.parent_seq}, seq);
+  if (!found)
+    return found.error();
+  const auto& row = *found;
+  return row ? row->verdict : press_verdict::no_card;
 }
 
 } // namespace jindou::storage

@@ -21,4 +21,9 @@ result<thread_page> view_of(const fetch_thread& what, state& of,
                             message_lifetimes* lifetimes);
 result<reply_receivers> view_of(const fetch_reply_receivers& what, state& of);
 
+/// Returns the stored verdict on the message `seq`, whose body is `x`. It is
+/// `no_card` if there is none.
+result<press_verdict> verdict_on(state& in, const channel& of, message_seq seq,
+                                 const command::append_message& x);
+
 } // namespace jindou::storage

@@ -1,6 +1,7 @@
 // The rows of the table. The name of a call's row begins with its path.
 //
 // `body` returns the fields of a request besides the chat, and `whole` all of them. `frame` returns an acknowledgement.
+// `counts` says whether a stored press is a choice.
 // `shows` says whether a success has revealed the chat. `right` names the entry of `rights` that predicts the result.
 // After a success of a row that `spoils`, the next cell gets a new chat. A row with `fill` has a chat of its own,
 // in which each user changes only what is the user's own.
@@ -50,12 +51,27 @@ const send = (payload, options, number) => (client, { of }) =>
 const command = (cmd, entry) => (client, chat) => client.send(
   JSON.stringify({ type: 99, cmd, param: { channels: [{ ...chat.of, ...entry(chat) }] } }), '____system', 1, noPersist);
 
+/** A press on a card for the users that `pressersFor` returns. The card is the second message of a chat of its own. */
+const press = (pressersFor) => ({
+  async fill(node, chat) {
+    chat.card ??= say(node, chat.author, chat.ofAuthor, '', { payload: textPayload('Accept?',
+      { type: 1200, buttons: [{ id: 'yes', label: 'Yes' }], pressable_by: pressersFor(chat) }) });
+    return (await chat.card).message_id;
+  },
+  frame: (client, chat) => send({ type: 1, content: 'Yes', choice: 'yes',
+    reply: { message_id: filled(chat, client.uid), message_seq: 2 } })(client, chat),
+  counts: async (node, chat, uid) => 'card' in await node.must('/message/choice',
+    { ...chat.of, login_uid: uid, uid, message_id: filled(chat, uid), choice: 'yes' }),
+});
+
 /** The number of the message of the row SEND, for the shell's `why`. */
 export const sendNumber = 'plain';
 
 export const changes = {
   SEND: { frame: send({ type: 1, content: 'Text' }, {}, sendNumber), right: 'send' },
   'SEND mention of all': { frame: send({ type: 1, content: 'All', mention: { all: 1 } }), right: 'mention_all' },
+  'SEND press, named': { ...press((x) => Object.values(x.uids)), right: 'send' },
+  'SEND press, not named': press((x) => [x.author]),
   'SEND typing': { frame: send({ type: 99, cmd: 'typing', param: {} }, noPersist), right: 'send' },
   'SEND markRead': { frame: command('markRead', () => ({ read_seq: 1 })) },
   'SEND watchPresence': { frame: command('watchPresence', ({ author }) => ({ uid: author })) },

@@ -85,6 +85,7 @@ export const states = {
   open: { steps: [allRules] },
   'read-only': { like: 'open', steps: [allRules, readOnly] },
   frozen: { like: 'open', steps: [allRules, frozen] },
+  'final messages': { like: 'open', steps: [allRules, settings({ final_messages: 1 })] },
   banned: { like: 'open', steps: [allRules, banned] },
   disbanded: { like: 'banned', steps: [allRules, disbanded] },
   'being erased': { steps: [allRules, erased], lasts: isHiding },

@@ -39,8 +39,10 @@ async function call({ node, uids }, role, path, body) {
 }
 
 async function resultOf(cast, role, chat, name, action) {
-  if (action.frame)
-    return `reason ${(await action.frame(cast.clients[role], chat)).reason}`;
+  if (action.frame) {
+    const { reason } = await action.frame(cast.clients[role], chat);
+    return reason === 1 && await action.counts?.(cast.node, chat, cast.uids[role]) === false ? 'no choice' : `reason ${reason}`;
+  }
   const request = action.whole?.(chat) ?? { ...chat.of, ...action.body(chat, cast.uids[role]) };
   const attempt = async () => {
     const res = await call(cast, role, name.split(' ')[0], request);

@@ -14,6 +14,7 @@ import { InterruptedCalls } from './interrupted_calls.mjs';
 import { Channel, Model } from './model.mjs';
 import { TicketNotes } from './notes.mjs';
 import { deck, Operations } from './operations.mjs';
+import { Records } from './records.mjs';
 import { markersIn, ownText } from './texts.mjs';
 import { compareThreads } from './threads.mjs';
 
@@ -27,7 +28,8 @@ const cases = ['new labels', 'an unread chat in a filter by labels', 'a member b
   'an observer becomes a member', 'an unread chat of an observer', 'a freeze during SENDs',
   'a SEND to a frozen group on each node', 'the erasure of a group with messages', 'the reuse of an id',
   'a recalled root', 'a recalled reply', 'the reply of an erased user', 'a root that retention has hidden',
-  'a purged thread', 'replies before and after a join'];
+  'a purged thread', 'replies before and after a join', 'a press that is first', 'a press that is late',
+  'a press that is not_named', 'a change of a final message', 'a change after the end of a record'];
 
 /** The failures. Each gets a promise for the end of the round's operations. */
 const failures = {
@@ -96,6 +98,7 @@ export class Run {
     this.abandoned = new AbandonedCalls(this);
     this.interrupted = new InterruptedCalls(this);
     this.notes = new TicketNotes(this);
+    this.records = new Records(this);
   }
 
   async restart(node) {
@@ -117,6 +120,7 @@ export class Run {
       await this.addUser(uid);
     await this.abandoned.setUp();
     await this.notes.setUp();
+    await this.records.setUp();
   }
 
   /** Adds a user to the groups, and opens a chat with each earlier user. */
@@ -190,7 +194,7 @@ export class Run {
       }
     }));
     const start = this.done + dice.between(0.1, 0.6) * open.length * deck.length;
-    return this.withFailure(`round ${number}`, Promise.all([work, this.notes.round()]), eventually(() =>
+    return this.withFailure(`round ${number}`, Promise.all([work, this.notes.round(), this.records.round()]), eventually(() =>
       this.done >= start || this.driver.stopped, 'the operations', 120_000));
   }
 
@@ -255,6 +259,7 @@ export class Run {
       cursors[1] = await this.cursorOf(channel);
     await this.abandoned.compare();
     await this.notes.compare();
+    await this.records.compare();
   }
 
   /** Checks that removed texts leave all files, and that nothing else does. */

@@ -37,7 +37,7 @@ after(() => {
 
 it('in the manager API', async () => {
   for (const [path, fields] of [
-    ['/channel/settings', { labels: ['open'] }], ['/channel/settings', { frozen: 1 }],
+    ['/channel/settings', { labels: ['open'] }], ['/channel/settings', { frozen: 1 }], ['/channel/settings', { final_messages: 1 }],
     ['/channel/observer_add', { observers: ['omar'] }], ['/channel/erase', {}], ['/message/thread', { message_seq: 1 }],
     ['/message/stop', message], ['/message/choice', { ...message, choice: 'yes', uid: 'uma' }]]) {
     const { status, code, outcome, msg } = (await node.post(path, { ...channel, ...fields })).body;
@@ -52,9 +52,19 @@ it('sets a group in steps, and writes nothing if one of them needs the upgrade',
   const { changed, atomic, group: made } = await set(wanted);
   assert.deepEqual([changed, atomic, made.version, made.members, made.admins, made.read_only],
     [1, 0, undefined, ['ann', 'tess'], ['tess'], 1]);
-  for (const more of [{ frozen: 1 }, { notes: ['ann'] }, { expected_version: 0 }])
+  for (const more of [{ frozen: 1 }, { final_messages: 1 }, { notes: ['ann'] }, { expected_version: 0 }])
     assert.equal((await set({ name: 'Other', ...more })).code, 'needs_upgrade');
   assert.deepEqual(await set(wanted), { changed: 0, atomic: 0, group: made });
+});
+
+it('for a card that names who may answer', async () => {
+  const payload = btoa('{"type":1200,"content":"Refund?","buttons":[],"pressable_by":["uma"]}');
+  const edit = { ...message, request_id: 'r', expected_version: '0', expected_content_epoch: '0' };
+  for (const [path, fields] of [['/message/send', {}], ['/message/update', edit],
+    ['/message/sendbatch', { from_uid: 'shop', subscribers: ['uma'] }]]) {
+    const { code, outcome } = (await node.post(path, { ...channel, payload, ...fields })).body;
+    assert.deepEqual({ code, outcome }, missing, path);
+  }
 });
 
 it('in the client API', async () => {
@@ -73,6 +83,7 @@ for (const library of libraries)
       () => chat.groups.add(group, ['omar'], { unread: true }),
       () => chat.groups.erase(group),
       () => chat.send({ group, text: 'Refund?', buttons: [{ id: 'yes', label: 'Yes' }] }),
+      () => chat.send({ group, payload: { type: 1200, buttons: [], pressable_by: ['uma'] } }),
       () => chat.edit(message.message_id, { group, keepPresses: false }),
       () => chat.sendLine({ sender: 'uma', to: 'omar', text: 'Paid' }),
       () => chat.stream({ group, stoppableBy: ['uma'] }),

@@ -45,6 +45,23 @@ export const messageScenarios = {
     assert.deepEqual(await choices(), Array(4).fill(undefined));
   },
 
+  async 'lets only the named users answer a card'({ chat, login, named }) {
+    const [group, ann, ben] = ['approval', 'ann', 'ben'].map(named);
+    await chat.groups.add(group, [ann, ben]);
+    await chat.send({ group, text: 'Refund?', buttons: [yes], pressableBy: [ben, 'cat'] });
+    const card = await newestOf(chat, { group });
+    const press = async (uid, card_version) => {
+      await say(await login(uid), { ...pressOf(card, 'yes'), card_version }, group);
+      const pressed = await newestOf(chat, { group });
+      return [pressed.pressVerdict, (await chat.choice(pressed))?.first];
+    };
+    assert.deepEqual([await press(ann, 0), await press(ben, 0)], [['not_named', undefined], ['first', true]]);
+    await chat.edit(card, { pressableBy: [ann] });
+    assert.deepEqual([await press(ben, 1), await press(ann, 1)], [['not_named', undefined], ['first', true]]);
+    await assert.rejects(chat.send({ group, text: 'No card', pressableBy: [ann] }), /only a card/);
+    await assert.rejects(chat.send({ group, text: 'Refund?', buttons: [yes], pressableBy: ann }), /pressable_?by/i);
+  },
+
   async 'gives no choice for a changed offer, unless the edit keeps the presses'({ chat, login, named }) {
     const [group, ann] = ['offer', 'ann'].map(named);
     await chat.groups.add(group, [ann]);

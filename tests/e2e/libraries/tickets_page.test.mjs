@@ -14,7 +14,7 @@ import { all, nodeProgram as program, python, pythonEnv, repository } from '../s
 import { packedLibraries } from '../support/packed_libraries.mjs';
 
 const block = (text) => codeBlock('docs/back-end/tickets.md', text);
-const functions = ['save_ticket', 'take_ticket', 'tabs_of', 'add_note', 'for_each', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
+const functions = ['save_ticket', 'take_ticket', 'tabs_of', 'add_note', 'ask_for_approval', 'for_each', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
 const flags = [...block('bin/jindou-node').match(/--client-api\S+/g), '--cluster.groups=2'];
 
 const run = async (file, args, options) => (await promisify(execFile)(file, args, { maxBuffer: Infinity, ...options })
@@ -37,6 +37,19 @@ it('passes its test with the fixture of the installed wheel, and runs its JavaSc
   assert.match(await run('bash', ['-ec', `${python} -m zipfile -e "$LIBRARIES"/jindou-*.whl installed
     PYTHONPATH=installed ${python} -m pytest -q`], { cwd, env }), /1 passed/);
   await run(process.execPath, ['--input-type=module', '-e', block('startNode')], { cwd: join(repository, 'sdk'), env });
+});
+
+it('takes only the approval of the resident, and keeps it as a record', async (t) => {
+  const node = await nodeFor(t);
+  const { chat } = node;
+  const group = 'acme:t-1001';
+  await runWith(node, 'save_ticket(chat, "acme:mara")\nask_for_approval(chat)');
+  const [replyTo] = await all(chat.history({ group }));
+  for (const sender of ['acme:mara', 'acme.rita'])
+    await chat.send({ group, sender, replyTo, text: 'Accept', payload: { choice: 'yes' } });
+  assert.deepEqual((await all(chat.history({ group, after: 1 }))).map((x) => x.pressVerdict), ['not_named', 'first']);
+  const { channels } = await chat.call('/channel/get', { login_uid: 'acme.rita', channels: [{ channel_id: group, channel_type: 2 }] });
+  assert.equal(channels[0].rights.recall, 'final_messages');
 });
 
 it('takes a ticket through its states with plain HTTP calls', async (t) => {

@@ -189,3 +189,21 @@ it('knows the ended presses after a kill, and in a backup', async (t) => {
       await result(await press(ben.at(x), 0)), await result(await press(ben.at(x), 1))], ['none', 'changed', 'none', firstOfAll]);
   }
 });
+
+it('takes no press on an edit that a restore has undone', async (t) => {
+  const { back, ann, card, result } = await withOffer();
+  const [lost, restored] = await restartedAndRestored(t, node);
+  const show = async (at, payload) => {
+    const expected_content_epoch = (await fetch(`http://${at.http}/messages`, { method: 'POST', headers: { token: at.token },
+      body: JSON.stringify({ ...back.chat, message_ids: [card.id] }) })).headers.get('X-WK-Content-Epoch');
+    assert.equal(await back.at(at).edit(card, payload, { expected_content_epoch }), '200');
+    return (await back.at(at).read(card)).updated_at_ms;
+  };
+  const [before, now] = [await show(lost, { ...offer, content: 'For 20?' }), await show(restored, { ...dearer, content: 'For 2,000?' })];
+  const user = ann.at(restored);
+  const press = { ...pressOf(card, 'yes'), card_version: 1 };
+  const ofOldClient = (quote) => [{ ...press, reply: { ...press.reply, payload: text(quote) } }, { clientMsgNo: `${card.id}-1-0abcdef1234567` }];
+  for (const [sent, expected] of [[[{ ...press, card_updated_at_ms: before }], 'none'], [ofOldClient('For 20?'), 'none'],
+    [ofOldClient('For 2,000?'), firstOfAll], [[{ ...press, card_updated_at_ms: now }], '']])
+    assert.equal(await result({ user, choice: 'yes', ...await user.send(...sent) }), expected);
+});

@@ -183,6 +183,15 @@ test('a change of the profile names the mute of a moderator', async () => {
   assert.deepEqual([call.split(':')[0], cause], ['/channel/profile', 'muted_by_moderator']);
 });
 
+test('a recall names the cause final_messages', async () => {
+  const user = await newUser('driver');
+  const group = await backEndGroup(user);
+  const { message_id } = await post(user, group);
+  await node.must('/channel/settings', { ...group, final_messages: 1 });
+  assert.equal(await user.outcome('/message/delete', { ...group, message_ids: [message_id] }), '403 final_messages');
+  assert.equal((await newest(user.uid)).cause, 'final_messages');
+});
+
 test('a block in a one-to-one chat is no silence', async () => {
   const user = await newUser('pest');
   await owner.ok('/user/block', { target_uid: user.uid, blocked: 1 });
@@ -212,7 +221,7 @@ test('a SEND names the cause other_tenant', async (t) => {
 
 test('the manual has no other cause of a message', () => {
   assert.deepEqual([...causesIn('Messages').keys()].sort(),
-    [...Object.keys({ ...rights, ...sends, ...rates }), 'other_tenant'].sort());
+    [...Object.keys({ ...rights, ...sends, ...rates }), 'final_messages', 'other_tenant'].sort());
 });
 
 test("the console's texts and the manual's tables follow causes.def", () => {

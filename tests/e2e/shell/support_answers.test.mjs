@@ -138,9 +138,22 @@ test('the shell and the console say why a press was first, late or invalid', asy
   assert.match(out, /It no longer counts/);
 });
 
+test('the console says who has removed a message, and that the messages of a group are final', async () => {
+  const { back, ann, ben } = await newGroup(node);
+  await back.ok('/channel/role', { member_uid: ben.uid, role: 2 });
+  const message = await ann.send();
+  assert.equal(await ben.recall(message), '200');
+  await back.ok('/channel/settings', { final_messages: 1 });
+  const page = await openMessage(back, message, 'look');
+  await sees(page, '[data-fact=changed_by]', 'An administrator');
+  await sees(page, '[data-fact=operator_uid] a', ben.uid);
+  await page.click(`a:has-text("${back.chat.channel_id}")`);
+  await sees(page, '[data-fact=final_messages]', 'Yes');
+});
+
 test('the console explains each cause of a press', () => {
   const source = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
-  const causes = [...source('actors/node_api/presses.cpp').matchAll(/^ {2}\{"(\w+)",/gm)];
+  const causes = [...source('messages/basics/press_verdict.hpp').matchAll(/^ {2}(\w+) = \d+,/gm)];
   assert.ok(causes.length > 5);
   for (const [, name] of causes)
     assert.ok(source('apps/console/src/text/answers.ts').includes(`  ${name}: [`), name);

@@ -285,7 +285,7 @@ export class Client {
     const w = new Writer().u8(options.setting ?? 0).u32(seq).str(number)
       .str(channelId).u8(channelType);
     if (this.version >= 3)
-      w.u32(0);
+      w.u32(options.expire ?? 0);
     return w.str(key).raw(payload).frame(type.send, options.flags ?? 0)
       .subarray(0);
   }

@@ -153,6 +153,7 @@ std::vector<golden> goldens() {
     {announcements_put{g1, {{"u", 3}}},
      "01020200673101000100750300000000000000"},
     {group_freeze{g1, true}, "01020200673101"},
+    {finality_put{g1, true}, "01020200673101"},
     {labels_put{g1, "a b"}, "0102020067310300612062"},
     {group_erase{g1}, "010202006731"},
     {group_erase_end{g1, 3}, "0102020067310300000000000000"},
@@ -255,7 +256,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 78U);
+  EXPECT_EQ(command::op_count, 79U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {
@@ -268,6 +269,18 @@ TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {
   x.offset = 0;
   EXPECT_EQ(load_le<std::uint64_t>(&encoded(x).at(plain)), 1ULL << 32);
   EXPECT_EQ(std::get<command::event_put>(*command::decode(encoded(x))), x);
+}
+
+TEST(command_test, appends_who_has_deleted_messages) {
+  command::messages_delete x;
+  const auto plain = encoded(x).size();
+  x.by_user = true;
+  EXPECT_EQ(hex_of(byte_span{encoded(x)}.subspan(plain)), "0100000000000000");
+  x.by = command::change_author{command::changer::administrator, "u"};
+  EXPECT_EQ(hex_of(byte_span{encoded(x)}.subspan(plain)),
+            "030000000000000002010075");
+  EXPECT_EQ(std::get<command::messages_delete>(*command::decode(encoded(x))),
+            x);
 }
 
 TEST(command_test, refuses_every_shortened_and_every_lengthened_record) {

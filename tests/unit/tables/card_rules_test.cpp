@@ -1,5 +1,6 @@
 #include "messages/tables/feature_tables.hpp"
 #include "messages/threads/card_state.hpp"
+#include "messages/threads/card_terms.hpp"
 #include "messages/threads/message_details.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/threads/card_rules.hpp"
@@ -22,14 +23,20 @@ struct test_card {
   std::string text = "Repair?";
   std::string ids = "yn";
   std::string label = "Accept";
+  std::string url = {};
+  /// The value of `pressable_by`.
+  std::string pressers = "null";
 
   std::string json() const {
     std::string buttons;
     for (const auto id : ids)
       buttons += R"({"id":")" + std::string(1, id) + R"(","label":")"
                  + (id == 'y' ? label : "Other") + R"("},)";
+    if (!url.empty())
+      buttons += R"({"label":"Quote","url":")" + url + R"("},)";
     return R"({"type":1200,"price":)" + std::to_string(price)
-           + R"(,"content":")" + text + R"(","buttons":[)" + buttons + "0]}";
+           + R"(,"pressable_by":)" + pressers + R"(,"content":")" + text
+           + R"(","buttons":[)" + buttons + "0]}";
   }
 };
 
@@ -45,8 +52,8 @@ struct card_world : revision_world {
     return x;
   }
 
-  void send_card() {
-    const auto payload = test_card{}.json();
+  void send_card(const test_card& first = {}) {
+    const auto payload = first.json();
     auto x = message("shop", payload);
     x.flags = command::append_flags::no_duplicate_check;
     run(x);
@@ -68,6 +75,7 @@ struct card_world : revision_world {
                          + R"(","reply":{"message_id":101,"message_seq":1)"
                          + more + '}';
     auto x = message(uid, payload);
+    x.client_msg_no = number;
     const auto claim = reply_in(payload);
     x.flags = command::append_flags::has_reply;
     x.reply = claim.link;
@@ -146,6 +154,19 @@ struct card_world : revision_world {
     return res;
   }
 
+  /// Lists how the presses look: accepted, ended, rejected or unknown.
+  std::string looks() {
+    const message_seq seq = 1;
+    const auto terms = *rows().find<keyed::card_terms_row>(a, seq);
+    const auto open
+      = last_open_state(card(), terms.value_or(keyed::card_terms_row{}));
+    const auto all = *rows().list(keyed::rows_with<keyed::press_row>(a, seq));
+    std::string res;
+    for (const auto& x : all)
+      res += "?aer"[static_cast<int>(state_of_press(open, x))];
+    return res;
+  }
+
   bool has_level() {
     return node.replica().mark().feature_level >= eighth_feature_level;
   }
@@ -156,6 +177,8 @@ struct card_world : revision_world {
 
   message_id last_id = 100;
   bool since_join = false;
+  /// The client message number of the next presses.
+  std::string number;
 };
 
 struct card_rules_test : testing::Test, card_world {
@@ -164,6 +187,14 @@ struct card_rules_test : testing::Test, card_world {
   card_rules_test() {
     begin_at_level(eighth_feature_level);
     send_card();
+  }
+};
+
+struct card_terms_test : testing::Test, card_world {
+  using enum press_verdict;
+
+  card_terms_test() {
+    begin_at_level(ninth_feature_level);
   }
 };
 
@@ -312,6 +343,89 @@ TEST_F(card_rules_test, keeps_a_vote_quiet_that_saw_an_earlier_tally) {
   EXPECT_EQ(unread_for("member0"), 0U);
   vote("Rude", 140);
   EXPECT_EQ(unread_for("member0"), 1U);
+}
+
+TEST_F(card_terms_test, lets_only_the_named_users_take_the_first_place) {
+  send_card({.pressers = R"(["ann","cat"])"});
+  EXPECT_EQ(press("ben", "y", 0), not_named);
+  EXPECT_EQ(press("an", "y", 0), not_named);
+  EXPECT_EQ(shown_to("ben"), "");
+  EXPECT_EQ(press("ann", "n", 0), first);
+  change({.pressers = R"(["ben"])"});
+  EXPECT_EQ(press("ann", "y", 1), not_named);
+  EXPECT_EQ(press("ben", "y", 1), first);
+  change({});
+  EXPECT_EQ(press("eve", "y", 2), first);
+}
+
+TEST_F(card_terms_test, lets_nobody_press_if_the_list_has_no_uid) {
+  send_card();
+  int version = 0;
+  for (const auto* list :
+       {"[]", R"("ann")", R"([["ann"]])", R"({"a":"ann"})"}) {
+    change({.pressers = list});
+    EXPECT_EQ(press("ann", "y", ++version), not_named) << list;
+  }
+}
+
+TEST_F(card_terms_test, ends_the_presses_when_a_link_changes) {
+  send_card({.url = "cheap"});
+  press("ann", "y", 0);
+  change({.text = "Other", .url = "cheap"});
+  EXPECT_EQ(looks(), "a");
+  change({.text = "Other", .url = "dear"});
+  EXPECT_EQ(press("ben", "y", 1), card_changed);
+  EXPECT_EQ(press_quoting("y", "Other"), version_unknown);
+  EXPECT_EQ(press("ben", "y", 2), first);
+  change({.url = "tally"}, true);
+  EXPECT_EQ(looks(), "erra");
+}
+
+TEST_F(card_terms_test, keeps_the_look_of_the_presses_of_a_closed_card) {
+  send_card();
+  press("ann", "y", 0);
+  press("ben", "n", 0);
+  change({.label = "Pay"});
+  change({.ids = "", .url = "receipt"});
+  change({.text = "Done", .ids = ""});
+  press("cat", "n", 1);
+  EXPECT_EQ(looks(), "ear");
+  change({});
+  EXPECT_EQ(looks(), "eer");
+}
+
+TEST_F(card_terms_test, rejects_a_press_on_an_edit_that_a_restore_has_undone) {
+  send_card();
+  change({.text = "For 200?"});
+  const auto time = at(1).updated;
+  change({.text = "For 200? Hurry"});
+  const auto press_at = [this](std::uint64_t ms) {
+    return send_press("ann", "y",
+                      R"(},"card_version":1,"card_updated_at_ms":)"
+                        + std::to_string(ms))
+      .verdict;
+  };
+  EXPECT_EQ(press_at(time + 1), card_changed);
+  EXPECT_EQ(press_at(time + (std::uint64_t{1} << 32)), first);
+  // The clients of 0.8.0 and 0.9.0 name no time.
+  number = "101-1-0abcdef1234567";
+  EXPECT_EQ(press_quoting("y", "For 20?"), card_changed);
+  EXPECT_EQ(press_quoting("y", "For 200?"), late);
+}
+
+TEST(card_level_test, ignores_links_and_pressers_below_level_9) {
+  card_world x;
+  const std::string only_ann = R"(["ann"])";
+  x.begin_at_level(eighth_feature_level);
+  x.send_card({.url = "cheap", .pressers = only_ann});
+  EXPECT_EQ(x.press("ben", "y", 0), press_verdict::first);
+  x.change({.url = "dear", .pressers = only_ann});
+  x.begin_at_level(ninth_feature_level);
+  EXPECT_EQ(x.press("cat", "y", 1), press_verdict::not_named);
+  x.change({.text = "Other", .url = "dear", .pressers = only_ann});
+  EXPECT_EQ(x.looks(), "ar");
+  x.change({.text = "Other", .url = "dearer", .pressers = only_ann});
+  EXPECT_EQ(x.looks(), "er");
 }
 
 TEST(card_level_test, counts_each_press_as_unread_below_level_8) {

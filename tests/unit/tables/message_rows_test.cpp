@@ -186,6 +186,7 @@ TEST_F(message_rows_test, drops_the_rows_of_a_purged_channel) {
 TEST_F(message_rows_test, drops_the_rows_of_a_deleted_message) {
   auto x = deletion({1});
   x.messages[0].streamed = "1";
+  x.by = command::change_author{command::changer::back_end};
   expect_stage(message_stage::deletion, {x});
 }
 

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <optional>
 #include <span>
 #include <utility>
 
@@ -141,6 +142,16 @@ prepare_deletion(http_call& call, const delete_request& request) {
   co_return all.commands();
 }
 
+/// The replicas find out which of the messages are a user's own.
+std::optional<command::change_author> deleting_party(const http_call& call) {
+  using enum command::changer;
+  if (!call.options.node.has_level(ninth_feature_level))
+    return std::nullopt;
+  if (call.caller.is_user())
+    return command::change_author{administrator, call.caller.user().uid};
+  return command::change_author{back_end};
+}
+
 std::string deleted_json(const std::vector<command::deleted_message>& all,
                          id_form ids) {
   const auto json_of = [ids](const command::deleted_message& x) {
@@ -172,6 +183,7 @@ json_response delete_messages(http_call& call, delete_request request) {
   for (auto& x : *commands) {
     x.by_user = call.caller.is_user()
                 && call.options.node.has_level(seventh_feature_level);
+    x.by = deleting_party(call);
     all.add(channel, x);
   }
   // A retry that finds nothing waits too, because the first call may not have.

@@ -6,6 +6,7 @@
 #include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/threads/card_checks.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/files/payload_keys.hpp"
 #include "messages/log/state/revision.hpp"
@@ -35,6 +36,9 @@ waiting<result<void, api_error>> admit_edit(http_call& call,
   if (!request.keep_presses.value_or(true)
       && !call.options.node.has_level(eighth_feature_level))
     co_return needs_finalize("ending the presses of a card");
+  if (call.caller.is_manager())
+    if (auto ok = check_pressers(call, request.payload); !ok)
+      co_return ok;
   auto epoch = co_await read_epoch(call);
   if (!epoch)
     co_return message_error_of(epoch.error());

@@ -119,6 +119,15 @@ std::string message_json(const channel_key& channel, const stored_message& x,
   return message_object(x, form, streams);
 }
 
+std::string notified_json(const channel_key& channel, const stored_message& x,
+                          press_verdict verdict) {
+  shown_streams more;
+  if (verdict != press_verdict::no_card)
+    more[x.seq]
+      = json_object{}.text("press_verdict", name_of_verdict(verdict)).end();
+  return message_json(channel, x, more);
+}
+
 std::string feed_row_json(const channel_key& named, const stored_message& x) {
   return message_object(
     x, {shown_sender(x), named.id, named.type, id_form::text, true}, {});

@@ -33,6 +33,10 @@ std::string message_json(const channel_key& channel, const stored_message& x,
                          std::string_view reader = {},
                          id_form ids = id_form::number);
 
+/// Writes a message for `msg.notify`, with the verdict if it is a press.
+std::string notified_json(const channel_key& channel, const stored_message& x,
+                          press_verdict verdict);
+
 /// Writes a row of the update feed. It has the channel as given, and the id and
 /// the sequence number as strings.
 std::string feed_row_json(const channel_key& named, const stored_message& x);

@@ -4,6 +4,7 @@
 #include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
+#include "actors/http/api/threads/shown_presses.hpp"
 #include "actors/http/api/threads/shown_threads.hpp"
 
 #include <algorithm>
@@ -53,6 +54,8 @@ prepare_messages(http_call& call, const channel_key& channel,
     done = co_await add_own_choices(call, channel, messages, *members);
   if (done && call.caller.is_user())
     done = co_await mark_quiet_presses(call, channel, messages, *members);
+  if (done)
+    done = co_await add_press_states(call, channel, messages, *members);
   if (done && long_bytes != 0)
     done = co_await shorten_payloads(call, messages, most, long_bytes);
   if (!done)

@@ -4,6 +4,7 @@
 #include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
 #include "actors/http/api/streams/event_owner.hpp"
+#include "actors/http/api/threads/card_checks.hpp"
 #include "actors/node_api/message_search.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/commands/command.hpp"
@@ -28,12 +29,14 @@ bool has_failed(const send_request& request, errc verdict) {
   return verdict != errc::none && (request.once || !is_refusal(verdict));
 }
 
-/// Nodes of release 0.6.0 would take such a message for an answer.
+/// Nodes of release 0.6.0 would take a message with `keep_unread` for an
+/// answer.
 result<void, api_error> need_level_for(const http_call& call,
                                        const send_request& request) {
   const auto& node = call.options.node;
-  if (!request.keep_unread)
-    return {};
+  if (auto ok = check_pressers(call, request.payload);
+      !ok || !request.keep_unread)
+    return ok;
   if (node.awaits_level(sixth_feature_level))
     return error_of(errc::unavailable);
   if (!node.has_level(sixth_feature_level))

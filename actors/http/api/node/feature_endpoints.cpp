@@ -37,6 +37,13 @@ void add_sixth_level(json_object& to, const node_functions& node) {
     to.number(name, has_level);
 }
 
+/// Adds the features that need only feature level 9.
+void add_ninth_level(json_object& to, const node_functions& node) {
+  const auto has_level = node.has_level(ninth_feature_level) ? 1U : 0U;
+  for (const auto* name : {"final_messages", "pressable_by"})
+    to.number(name, has_level);
+}
+
 /// A client can trust a card or a line only if no user can send its type.
 void add_cards_and_threads(json_object& to, const http_call& call) {
   const auto on = call.options.node.has_level(seventh_feature_level) ? 1U : 0U;
@@ -65,6 +72,7 @@ std::string features_json(const http_call& call) {
     res.text("uid", call.caller.user().uid);
   add_channel_types(res, config->moderation);
   add_sixth_level(res, call.options.node);
+  add_ninth_level(res, call.options.node);
   add_cards_and_threads(res, call);
   return res.number("blocks", bit(privacy && config->moderation.on))
     .number("catch_up", bit(social))

@@ -151,6 +151,7 @@ std::string describe_resolution(const report_resolution& x) {
 json_response resolve_as_manager(http_call& call, report_resolution x) {
   call.order = describe_resolution(x);
   x.marks_flags = call.options.node.has_level(fifth_feature_level);
+  x.names_moderator = call.options.node.has_level(ninth_feature_level);
   const auto done
     = co_await resolve_reports(call, call.options.counters, std::move(x));
   if (!done)

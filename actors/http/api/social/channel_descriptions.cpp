@@ -220,6 +220,8 @@ std::string description_json(const http_call& call, const logo_links& links,
     .text("draft", x.settings.draft);
   if (x.facts.is_frozen())
     res.number("frozen", 1);
+  if (x.facts.has_final_messages())
+    res.number("final_messages", 1);
   if (x.of.stored.type == channel_type::group)
     add_rules_and_roles(call, x, res);
   add_labels(res, x.labels);

@@ -37,6 +37,18 @@ json_response freeze_group(http_call& call, command::group_freeze x) {
   co_return social_failure(call, done.error());
 }
 
+/// Until `upgrade finalize`, no group has final messages, so ending that
+/// succeeds.
+json_response switch_finality(http_call& call, command::finality_put x) {
+  const auto done
+    = co_await change_group(call, x.channel, event_type::channel_update, x);
+  if (done || (done.error() == errc::needs_upgrade && !x.on))
+    co_return ok_json();
+  if (done.error() == errc::unsupported)
+    co_return not_allowed("only a group that exists can have final messages");
+  co_return social_failure(call, done.error());
+}
+
 /// Until `upgrade finalize`, no group has labels, so removing them succeeds.
 json_response label_group(http_call& call, channel_key group,
                           std::string labels) {
@@ -72,7 +84,9 @@ json_response put_group_settings(http_call& call,
   const auto has_rules = request.rules != keyed::chosen_rules{};
   // The newest settings are first, so that `needs_upgrade` changes nothing.
   result<std::string, api_error> done = ok_json();
-  if (request.alert_observers.has_value())
+  if (request.final_messages.has_value())
+    done = co_await switch_finality(call, {x.channel, *request.final_messages});
+  if (done && request.alert_observers.has_value())
     done = co_await switch_alerts(call, {x.channel, *request.alert_observers});
   if (done && request.labels)
     done = co_await label_group(call, x.channel, *request.labels);
@@ -83,7 +97,8 @@ json_response put_group_settings(http_call& call,
       call, data_owner::channel(x.channel),
       command::group_rules_put{x.channel, request.rules});
   const auto has_others = request.labels || request.frozen.has_value()
-                          || request.alert_observers.has_value() || has_rules;
+                          || request.alert_observers.has_value() || has_rules
+                          || request.final_messages.has_value();
   if (!done || (has_others && !x.read_only && !x.open))
     co_return done;
   co_return co_await control_group(call, x.channel, event_type::channel_update,

@@ -231,6 +231,9 @@ group_settings_request parse_group_settings(json_fields& x) {
   res.frozen = read_setting(x, "frozen");
   x.refuse_if(x.is_from_user() && res.frozen.has_value(),
               "only the back end can set frozen");
+  res.final_messages = read_setting(x, "final_messages");
+  x.refuse_if(x.is_from_user() && res.final_messages.has_value(),
+              "only the back end can set final_messages");
   res.labels = read_label_list(x, keyed::group_labels_row::labels_max);
   x.refuse_if(x.is_from_user() && res.labels,
               "only the back end can change the labels of a group");
@@ -302,6 +305,7 @@ api_error social_error_of(errc e, std::string_view limit) {
     return invalid_request("the owner keeps the role until another member "
                            "becomes the owner");
   case errc::disk_full:
+  case errc::final_messages:
   case errc::reserved_for_notes:
     return error_of(e);
   default:

@@ -68,6 +68,7 @@ struct group_settings_request {
   std::optional<bool> frozen = {};
   std::optional<std::string> labels = {};
   std::optional<bool> alert_observers = {};
+  std::optional<bool> final_messages = {};
 };
 
 group_settings_request parse_group_settings(json_fields& x);

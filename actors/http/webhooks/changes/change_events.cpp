@@ -5,6 +5,7 @@
 #include "actors/http/api/reports/report_json.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/tables/change_author_row.hpp"
 #include "messages/users/notes_json.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -31,6 +32,10 @@ std::string change_json(const message_change& x) {
     .text("version", std::to_string(x.message.version))
     .number("updated_at_ms", x.message.updated);
   add_notes_of(out, x.channel.type, x.channel.id);
+  if (x.by.kind != command::changer::unknown)
+    out.text("changed_by", keyed::name_of_changer(x.by.kind));
+  if (!x.by.uid.empty())
+    out.text("operator_uid", x.by.uid);
   if (!x.message.deleted)
     out.text("client_msg_no", body.client_msg_no)
       .base64("payload", body.payload);

@@ -102,8 +102,9 @@ void channel_probe::send(const logged_message& x) {
     on_accepted_(group_, sent_ms);
   };
   busy_ = true;
-  services_.post(which_, '[' + http::message_json(x.channel, x.stored) + ']',
-                 std::move(done));
+  services_.post(
+    which_, '[' + http::notified_json(x.channel, x.stored, x.verdict) + ']',
+    std::move(done));
 }
 
 } // namespace jindou::actors::webhooks

@@ -96,10 +96,10 @@ void notify_feed::send() {
                  ? 1
                  : std::min(page_->request_size, page_->current_count());
   page_->current_to.clear();
-  auto body = http::json_array(std::span{page_->unsent}.first(count),
-                               [](const logged_message& x) {
-                                 return http::message_json(x.channel, x.stored);
-                               });
+  auto body = http::json_array(
+    std::span{page_->unsent}.first(count), [](const logged_message& x) {
+      return http::notified_json(x.channel, x.stored, x.verdict);
+    });
   if (page_->read_for == purpose::retry && !slow_retry_) {
     const auto& blocked = held_of(page_->unsent.front())->blocked;
     if (blocked && blocked->is_slow())

@@ -2,6 +2,7 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/node_api/presses.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
 #include "messages/basics/number_list.hpp"
 #include "messages/metrics/counter.hpp"
@@ -214,9 +215,13 @@ skipped_list::resend(const skipped_message& x) {
     co_return entry_outcome{"unreadable"};
   if (found->messages.empty() || found->messages[0].body.message_id != x.id)
     co_return entry_outcome{"removed", true};
+  const auto& message = found->messages[0];
+  const auto verdict = co_await read_local_verdict(call, x.channel, message);
+  if (!verdict)
+    co_return entry_outcome{"unreadable"};
   const auto posted = call.expect<response>();
   services_.post(which,
-                 '[' + http::message_json(x.channel, found->messages[0]) + ']',
+                 '[' + http::notified_json(x.channel, message, *verdict) + ']',
                  posted.receiver());
   const auto answer = co_await posted.one();
   if (answer->taken()) {

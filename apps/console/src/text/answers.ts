@@ -81,6 +81,11 @@ export const pressCauses: Record<string, Explanation> = {
     ],
     'bad',
   ],
+  not_named: [
+    ['Invalid: card is for others', '无效：卡片面向其他用户'],
+    ['The card names other users in pressable_by.', '卡片的 pressable_by 中没有该用户。'],
+    'bad',
+  ],
   hidden_card: [
     ['Invalid: card was hidden', '无效：卡片不可见'],
     [

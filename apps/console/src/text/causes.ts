@@ -36,6 +36,7 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   silenced: [["Silenced in the group","在群内被禁言"],["The owner, an administrator or the back end has silenced the user in this group, and can undo that.","群主、管理员或后端在该群内禁言了该用户，也可以解除禁言。"]],
   read_only: [["Group is read-only","群为只读"],["Only the owner and the administrators may write. They can change that in the settings of the group.","只有群主和管理员可以发言。他们可以在群设置中更改。"]],
   frozen: [["Group is frozen","群已冻结"],["No user can change anything in this group. Only the back end can lift that.","任何用户都不能在该群内做任何更改。只有后端可以解除冻结。"]],
+  final_messages: [["Messages are final","消息不可更改"],["No user can edit or remove a message in this group. Only the back end and moderators can remove one.","任何用户都不能在该群内编辑或移除消息。只有后端和审核员可以移除。"]],
   observer_only: [["User only observes","用户仅为观察者"],["An observer can only read the group. To let the user write, the back end makes the user a member.","观察者只能阅读该群。要让该用户发言，后端需要将其设为成员。"]],
   not_staff: [["No access to the notes","无权访问内部备注"],["The group is the notes of a ticket. The user must be in its staff, and must be a member or an observer of the ticket.","该群是某个工单的内部备注。用户必须在其员工名单中，并且是该工单的成员或观察者。"]],
   not_a_member: [["Sender is not a member","发送者不是成员"],["The sender is not in this channel, or the channel does not exist.","发送者不在该频道中，或该频道不存在。"]],

@@ -82,17 +82,21 @@ bool was_sent_alike(const command::append_message& x,
   return x.payload == y.payload;
 }
 
-/// Tells the channel actor if the channel's last message, `x`, is a quiet
-/// press.
-result<void> report_quiet_press(state& in, channel& of,
-                                const command::append_message& x,
-                                command::applied& to) {
+/// Gives the channel actor the verdict on the channel's last message, `x`, and
+/// says whether that is a quiet press.
+result<void> add_press_results(state& in, channel& of,
+                               const command::append_message& x,
+                               command::applied& to) {
   if (x.reply.choice == 0)
     return {};
   const auto run = line_runs{in, of.row}.press_run_of(of.head.last_seq);
   if (!run)
     return run.error();
   to.card_sender = run->card_sender;
+  const auto press = report_press(in, of, x);
+  if (!press)
+    return press.error();
+  to.press = *press;
   return {};
 }
 
@@ -117,7 +121,7 @@ result<void> add_rows_of_message(state& in, const record::head& head,
   if ((x.setting & wire::setting::stream) != 0)
     if (auto done = begin_stream(in, to.row.chan_no, seq, x); !done)
       return done;
-  return report_quiet_press(in, to, x, res);
+  return add_press_results(in, to, x, res);
 }
 
 /// Returns why `x` cannot be stored in `to`, which is null for a new channel.

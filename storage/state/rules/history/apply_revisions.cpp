@@ -1,5 +1,6 @@
 #include "storage/state/rules/history/apply_revisions.hpp"
 
+#include "messages/tables/change_author_row.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/channel_status.hpp"
@@ -46,6 +47,44 @@ byte_vector tombstone_record(const channel_row& of,
   body.from_uid = x.from_uid;
   byte_vector res;
   command::encode(body, res); // a name always fits
+  return res;
+}
+
+/// The policy has checked this, but perhaps before the setting changed.
+errc objection_to_user_change(const channel_row& x) {
+  if (is_frozen(x))
+    return errc::frozen;
+  return (x.flags & command::channel_flags::final_messages) != 0
+           ? errc::final_messages
+           : errc::none;
+}
+
+/// Replaces the rows that say who has last changed the message `seq`.
+result<void> note_change_author(state& in, const channel_key& channel,
+                                message_seq seq,
+                                const command::change_author& by) {
+  using keyed::change_author_row;
+  if (in.mark().feature_level < ninth_feature_level)
+    return {};
+  auto& rows = in.rows();
+  if (by.kind != command::changer::unknown) {
+    rows.put(change_author_row{channel, seq, {}, by.kind});
+    if (!by.uid.empty())
+      rows.put(change_author_row{channel, seq, by.uid, by.kind});
+    return {};
+  }
+  // Only an edit can have come before, and its row has no uid.
+  const auto found = rows.has<change_author_row>(channel, seq, std::string{});
+  if (found && *found)
+    rows.drop<change_author_row>(channel, seq, std::string{});
+  return found ? result<void>{} : found.error();
+}
+
+command::change_author author_of_deletion(const command::messages_delete& x,
+                                          std::size_t item) {
+  auto res = x.by.value_or(command::change_author{});
+  if (!res.uid.empty() && res.uid == x.messages[item].from_uid)
+    return {command::changer::author};
   return res;
 }
 
@@ -138,8 +177,10 @@ result<void> revision_rules::repeat_edit(const command::message_edit& x,
 
 result<void> revision_rules::edit(channel& in, const command::message_edit& x,
                                   const command::append_message& body) {
-  if (is_frozen_for(in.row, body))
-    return refuse(errc::frozen);
+  const auto by_user = (body.flags & command::append_flags::of_back_end) == 0;
+  if (const auto e = objection_to_user_change(in.row);
+      by_user && e != errc::none)
+    return refuse(e);
   auto old = state_.rows().find<revision_row>(in.row.chan_no, x.seq);
   if (!old)
     return old.error();
@@ -148,15 +189,18 @@ result<void> revision_rules::edit(channel& in, const command::message_edit& x,
     return refuse(errc::version_conflict);
   if (version >= UINT32_MAX - 1) // the last version is for a deletion
     return refuse(errc::too_large);
-  if (auto done = replace_mentions(state_, in, x.seq, body); !done)
-    return done;
-  if (auto done = file_holds{state_, head_}.replace_uses(in.row, x.seq, body);
-      !done)
-    return done;
-  if (auto done = note_edit_of_pin(state_, head_.index, in.row.key, x.seq);
-      !done)
-    return done;
-  if (auto done = edit_card(state_, in, x.seq, version + 1, body); !done)
+  using enum command::changer;
+  auto done = replace_mentions(state_, in, x.seq, body);
+  if (done)
+    done = file_holds{state_, head_}.replace_uses(in.row, x.seq, body);
+  if (done)
+    done = note_edit_of_pin(state_, head_.index, in.row.key, x.seq);
+  if (done)
+    done = edit_card(state_, in, {x.seq, version + 1, head_.time}, body);
+  if (done)
+    done = note_change_author(state_, in.row.key, x.seq,
+                              {by_user ? author : back_end});
+  if (!done)
     return done;
   res_.changed = version + 1;
   state_.rows().put(edit_request_row{in.row.chan_no, x.seq, x.request_id,
@@ -175,12 +219,18 @@ result<void> revision_rules::on(const command::messages_delete& x) {
     return found.error();
   if (*found == nullptr)
     return refuse(errc::not_found);
-  if (x.by_user && is_frozen((*found)->row))
-    return refuse(errc::frozen);
+  if (const auto e = objection_to_user_change((*found)->row);
+      x.by_user && e != errc::none)
+    return refuse(e);
   res_.chan_no = (*found)->row.chan_no;
-  for (std::size_t i = 0; i < x.messages.size(); ++i)
-    if (auto done = delete_message(**found, x.messages[i], i); !done)
+  for (std::size_t i = 0; i < x.messages.size(); ++i) {
+    auto done = delete_message(**found, x.messages[i], i);
+    if (done && (res_.changed >> i & 1U) != 0)
+      done = note_change_author(state_, x.channel, x.messages[i].seq,
+                                author_of_deletion(x, i));
+    if (!done)
       return done;
+  }
   return {};
 }
 

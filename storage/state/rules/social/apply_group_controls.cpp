@@ -201,6 +201,18 @@ result<void> social_rules::on(const command::group_freeze& x) {
            : store_flags(x.channel, x.applied_to(group->flags), {});
 }
 
+/// Like a freeze, it gives the group no roles.
+result<void> social_rules::on(const command::finality_put& x) {
+  const auto group = member_facts_of(state_, x.channel, {});
+  if (!group)
+    return group.error();
+  if (!group->user_group && !group->takes_roles)
+    return refuse(errc::unsupported);
+  return group->has_final_messages() == x.on
+           ? result<void>{}
+           : store_flags(x.channel, x.applied_to(group->flags), {});
+}
+
 /// Shape: the group exists.
 result<void> social_rules::store_flags(const channel_key& of,
                                        std::uint32_t flags,

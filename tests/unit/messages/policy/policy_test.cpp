@@ -264,6 +264,19 @@ TEST_F(policy_test, lets_an_observer_and_a_frozen_group_only_be_read) {
   }
 }
 
+TEST_F(policy_test, lets_no_user_change_a_final_message) {
+  member.role = member_role::owner;
+  member.flags = bit::final_messages;
+  for (auto i = static_cast<int>(action::send);
+       i <= static_cast<int>(action::disband); ++i) {
+    const auto what = static_cast<action>(i);
+    const auto changes = what == action::edit || what == action::recall
+                         || what == action::recall_any;
+    EXPECT_EQ(ask(what) == errc::final_messages, changes) << i;
+  }
+  EXPECT_EQ(shown(action::recall), "final_messages");
+}
+
 TEST_F(policy_test, leaves_a_retry_to_the_replicas_but_does_not_show_it) {
   EXPECT_EQ(ask(action::set_roles), errc::none);
   EXPECT_EQ(shown(action::set_roles), "needs_role");

@@ -56,6 +56,7 @@ struct page_state {
 constexpr page_state page_states[]{
   {"Normally", 0},
   {"Read-only", command::channel_flags::read_only},
+  {"Final messages", command::channel_flags::final_messages},
   {"Frozen", command::channel_flags::frozen},
   {"Banned", command::channel_flags::ban},
   {"Disbanded", command::channel_flags::disband},

@@ -54,8 +54,9 @@ TEST(message_details_test, reads_what_the_sender_of_a_press_saw) {
 
 TEST(message_details_test, takes_the_version_from_the_number_of_an_old_client) {
   EXPECT_EQ(press_details("}}", "7-12-0123456abcdefg"),
-            (command::message_details{detail_flags::names_version, 12,
-                                      quote_digest("L")}));
+            (command::message_details{detail_flags::names_version
+                                        | detail_flags::quotes_exactly,
+                                      12, quote_digest("L")}));
   for (const auto* x : {"8-12-0123456abcdefg", "7-12-a", "7--0123456abcdefg"})
     EXPECT_EQ(press_details("}}", x).flags, 0) << x;
 }

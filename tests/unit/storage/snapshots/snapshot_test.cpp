@@ -66,33 +66,29 @@ protected:
 
   /// Fills the tables that random commands do not reach.
   void add_feature_rows() {
+    using namespace keyed;
     const auto group = new_user_group("ann", "1");
     source.run(source.make(
       command::group_create{group, "ann", "ann", {"ann", "ben"}, 1, {"Team"}}));
     source.run(source.make(command::settings_put{"ben", group, true}));
-    put(keyed::muted_row{group, "ben"}, keyed::upload_row{"ann", 1, 2, 3},
-        keyed::receipt_row{group, "ben", 1, 1},
-        keyed::receipt_change_row{group, 1}, keyed::last_seen_row{"ann", 5},
-        keyed::removed_member_row{group, "cat"},
-        keyed::successor_row{group, "ben"}, keyed::group_rules_row{group},
-        keyed::silence_by_user_row{group, "ben"},
-        keyed::silenced_member_row{group, "ben"},
-        keyed::membership_row{group, "cat", 0, 1},
-        keyed::acknowledged_row{"ben", group, 3, 4},
-        keyed::reaction_row{group, 1, false, "ben", 1, "+", 1},
-        keyed::reaction_feed_row{group, 1, 1, false, "ben"},
-        keyed::reaction_count_row{group, 1, 1},
-        keyed::mention_row{group, "ben", 1, 1}, keyed::staff_row{group, "b", 1},
-        keyed::mentioned_user_row{group, 1, "ben"},
-        keyed::blocked_group_row{"cat", group}, keyed::privacy_row{"ben", true},
-        keyed::new_contact_row{"ann", "ben", 1},
-        keyed::reaction_state_row{group, 1}, keyed::invitation_rule_row{"ben"},
-        keyed::invitation_row{"ann", "ben", group, 1},
-        keyed::pin_state_row{group, 1, 1}, keyed::pin_row{group, 1, 1, "ann"},
-        keyed::kept_unread_row{group, "ben", 1}, keyed::erased_group_row{group},
-        keyed::inbox_mark_row{"ben", group, 1, 1},
-        keyed::draft_reply_row{"ben", group, 1},
-        keyed::forwarded_file_row{group, "key", "ben"});
+    put(muted_row{group, "ben"}, upload_row{"ann", 1, 2, 3},
+        receipt_row{group, "ben", 1, 1}, receipt_change_row{group, 1},
+        last_seen_row{"ann", 5}, removed_member_row{group, "cat"},
+        successor_row{group, "ben"}, group_rules_row{group},
+        silence_by_user_row{group, "ben"}, silenced_member_row{group, "ben"},
+        membership_row{group, "cat", 0, 1},
+        acknowledged_row{"ben", group, 3, 4},
+        reaction_row{group, 1, false, "ben", 1, "+", 1},
+        reaction_feed_row{group, 1, 1, false, "ben"},
+        reaction_count_row{group, 1, 1}, mention_row{group, "ben", 1, 1},
+        staff_row{group, "b", 1}, mentioned_user_row{group, 1, "ben"},
+        blocked_group_row{"cat", group}, privacy_row{"ben", true},
+        new_contact_row{"ann", "ben", 1}, reaction_state_row{group, 1},
+        invitation_rule_row{"ben"}, invitation_row{"ann", "ben", group, 1},
+        pin_state_row{group, 1, 1}, pin_row{group, 1, 1, "ann"},
+        kept_unread_row{group, "ben", 1}, erased_group_row{group},
+        inbox_mark_row{"ben", group, 1, 1}, draft_reply_row{"ben", group, 1},
+        forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::push_options_put{{"ben", "id"}, {true}}));
     source.run(source.make(command::push_claim{{"id", "ben"}}));
     source.run(source.make(command::reminders_put{{{"ben", group, 0, 5}}}));
@@ -111,10 +107,13 @@ protected:
     x.reply.parent_seq = source.run(source.make(x)).seq & UINT32_MAX;
     x.flags = command::append_flags::has_reply;
     const auto n = source.run(source.make(x)).seq;
-    put(keyed::first_press_row{group, n, "ben"}, keyed::card_row{group, n},
-        keyed::outdated_press_row{group, n, "ben"}, keyed::press_row{group, n},
-        keyed::line_run_row{group, n, n}, keyed::press_run_row{group, n, n},
-        keyed::card_clue_row{group, n}, keyed::promotion_row{group, "ben", 1});
+    using namespace keyed;
+    put(first_press_row{group, n, "ben"}, card_row{group, n},
+        outdated_press_row{group, n, "ben"}, press_row{group, n},
+        line_run_row{group, n, n}, press_run_row{group, n, n},
+        card_clue_row{group, n}, promotion_row{group, "ben", 1},
+        card_terms_row{group, n}, card_edit_row{group, n},
+        change_author_row{group, n, "ben"});
     source.run(source.make(command::members_assign{group, {"eve"}}));
     put(keyed::due_alert_row{group, "eve"});
   }

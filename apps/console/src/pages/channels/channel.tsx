@@ -107,6 +107,7 @@ export function ChannelPage({ name = '' }: Params) {
                     'send_ban',
                     'read_only',
                     'frozen',
+                    'final_messages',
                     'alert_observers',
                     'large',
                     'allow_stranger',

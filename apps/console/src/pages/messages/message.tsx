@@ -64,6 +64,7 @@ function Stored({ channel = '', seq = '', to }: Params) {
                 'expires',
                 'version',
                 'updated',
+                ...(['changed_by', 'operator_uid'] as const).filter((x) => table.facts[x]),
                 { name: 'message_id', wide: true },
                 { name: 'number', wide: true },
               ]}

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "actors/http/api/http_call.hpp"
+#include "actors/http/api/json/message_json.hpp"
+
+#include <span>
+
+namespace jindou::actors::http {
+
+/// Adds the verdict and the state to each press. For a user, it also adds
+/// `presses_ended_version` to each edited card, so that a client knows when to
+/// read its presses again.
+waiting<result<void>> add_press_states(http_call& call,
+                                       const channel_key& channel,
+                                       std::span<const stored_message> messages,
+                                       shown_streams& to);
+
+} // namespace jindou::actors::http
