@@ -17,7 +17,9 @@ export interface Card {
   readonly chosen?: { readonly id: string; readonly state: 'sending' | 'sent' };
   /** Is true if a change of the card has ended the user's press. Ask the user to choose again. */
   readonly changed: boolean;
-  /** Is false after a choice, and if the user may not write in the chat. */
+  /** The users who may answer. It is undefined if everybody may. */
+  readonly pressableBy?: readonly string[];
+  /** Is false after a choice, and if the user may not answer, or may not write in the chat. */
   readonly canPress: boolean;
 }
 
@@ -26,6 +28,12 @@ function stateOf(chat: Chat, card: ChatMessage) {
   const { state } = session.list.of(card.chat);
   const unsent = [...state.pending.values()].filter((x) => x.choice && x.reply?.seq === card.seq);
   return { session, state, unsent };
+}
+
+/** As for the node, a value that is no list names nobody. */
+function pressersIn(value: unknown): string[] | undefined {
+  if (value === undefined || value === null) return undefined;
+  return Array.isArray(value) ? value.filter((x) => typeof x === 'string') : [];
 }
 
 /** Returns undefined if the message is no card. It works like the getters of `Chat`. */
@@ -42,12 +50,15 @@ export function cardOf(chat: Chat, message: ChatMessage): Card | undefined {
         x.state === 'failed' ? [] : { id: x.choice ?? '', state: x.state },
       ),
     ].find(({ id }) => buttons.some((x) => x.id === id));
+    const pressableBy = pressersIn(payload.pressable_by);
+    const isNamed = pressableBy?.includes(chat.uid) ?? true;
     return {
+      ...(pressableBy && { pressableBy }),
       title: typeof payload.title === 'string' ? payload.title : '',
       buttons,
       chosen,
-      changed: changed && !chosen && buttons.some((x) => x.id),
-      canPress: !chosen && chat.rights(message.chat).send === 'allowed',
+      changed: changed && isNamed && !chosen && buttons.some((x) => x.id),
+      canPress: isNamed && !chosen && chat.rights(message.chat).send === 'allowed',
     };
   });
 }

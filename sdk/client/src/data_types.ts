@@ -110,6 +110,12 @@ export interface Upload {
   readonly memoryOnly: boolean;
 }
 
+/**
+ * A press is `accepted` if it counts, or counted when its card was closed. It has `ended` if an
+ * edit of the card has ended it, and is `rejected` if it has never counted.
+ */
+export type PressState = 'accepted' | 'ended' | 'rejected';
+
 export interface ChatMessage {
   /** Is unique in its chat, and stays the same when a message is acknowledged. */
   readonly key: string;
@@ -143,6 +149,10 @@ export interface ChatMessage {
   readonly replyCount?: number;
   /** The id of the button that the sender claims to have pressed. A press cannot be edited. */
   readonly choice?: string;
+  /** The node's verdict on a press, if it is known. Events and previews do not follow edits. */
+  readonly pressState?: PressState;
+  /** Is true for a valid press whose text is no label of its button, and so not the answer. */
+  readonly pressOtherText?: boolean;
   readonly mention?: Mention;
   /** Is true if another user mentions this user, or all members. */
   readonly mentionsMe: boolean;
@@ -158,6 +168,8 @@ export interface ChatMessage {
   /** An own message has this in place of `file`, until the file is uploaded. */
   readonly upload?: Upload;
   readonly edited: boolean;
+  /** The time of the last edit, in milliseconds since 1970. */
+  readonly editedAt?: number;
   readonly recalled: boolean;
   /** Counts the edits and the recall. */
   readonly version: number;
@@ -199,6 +211,8 @@ export interface Profile {
   readonly disbanded: boolean;
   /** Is true if no user can change anything in the group. */
   readonly frozen: boolean;
+  /** Is true if no user can edit or remove a message in the group. */
+  readonly finalMessages: boolean;
 }
 
 export type ProfileChanges = Partial<Pick<Profile, 'name' | 'logo' | 'extra' | 'hidePresence'>>;

@@ -10,6 +10,7 @@ export type Verdict =
   | 'channel_banned'
   | 'disbanded'
   | 'frozen'
+  | 'final_messages'
   | 'observer'
   | 'silenced'
   | 'read_only'

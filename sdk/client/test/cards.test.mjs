@@ -64,6 +64,30 @@ it('knows which presses count, in whatever order rows and presses arrive', () =>
   assert.deepEqual(view(), [[4], false, false]);
 });
 
+it('names the time of the edit that the user saw', () => {
+  const { payload } = pressOf(message(1, 'Refund?', { version: '1', updated_at_ms: 77 }), button('a'), 'me');
+  assert.equal(payload.card_updated_at_ms, 77);
+});
+
+it('shows no verdict that an edit can have ended, and reads that press again', () => {
+  const { state } = chatState();
+  const card = (version, more) => state.read(row(1, { type: 1200, buttons: [button('a')] }, { version: `${version}`, ...more }));
+  const press = (press_state, press_checked_version) => state.read(row(2,
+    { choice: 'a', reply: { message_id: '701', message_seq: 1 } }, { press_state, press_checked_version, thread_root_seq: 1 }));
+  const pressed = press('accepted', 0);
+  const view = () => [state.replies.complete(pressed).pressState, state.replies.settle()];
+  state.window.replace([card(0), pressed], false, 2);
+  card(1);
+  assert.deepEqual(view(), ['accepted', []]);
+  card(2, { presses_ended_version: 2 });
+  assert.deepEqual(view(), [undefined, [2]]);
+  press('ended', 2);
+  press('accepted', 1);
+  assert.deepEqual(view(), ['ended', []]);
+  state.replies.recall(1);
+  assert.deepEqual(view(), [undefined, []]);
+});
+
 it('trusts a card or a line only if it is stored, and the node reserves its type', () => {
   const [card, line] = [{ type: 1200, buttons: [] }, { type: 1100, action: 'status' }];
   const [on, off] = [true, false].map((x) => ({ cards: x, lines: x }));

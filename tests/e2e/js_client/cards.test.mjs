@@ -181,6 +181,64 @@ it('takes a new press on a card that was closed during the first one', async (t)
   await becomes(() => [chat.heard.length, chosen(chat)], [2, 'yes sent']);
 });
 
+it('shows the same verdicts live, after a reload and on another device', async (t) => {
+  await post(to('pia'), { ...card, pressable_by: ['pia'] });
+  const browser = new Browser();
+  const tab = await tabOf(t, 'pia', browser);
+  const { chat } = tab;
+  const other = await online(t, node.url, 'shop');
+  await other.open(person('pia'));
+  const statesOf = (x) => x.timeline(x.uid === 'pia' ? shop : person('pia')).messages.slice(1).map((y) => y.pressState);
+  const allShow = (chats, ...states) => becomes(() => chats.map(statesOf), chats.map(() => states));
+  const theirs = first(other, person('pia'));
+  assert.deepEqual([cardOf(other, theirs).pressableBy, press(other, theirs, 'yes')], [['pia'], undefined]);
+
+  press(chat, first(chat), 'yes');
+  await allShow([chat, other], 'accepted');
+  assert.equal(other.heard.at(-1).pressState, 'accepted', 'the push has the verdict');
+  await setButtons(chat, 0, buttons, { price: 2000 });
+  await allShow([chat, other], 'ended');
+  await becomes(() => first(chat).version, 1);
+  press(chat, first(chat), 'no');
+  await allShow([chat, other], 'ended', 'accepted');
+  const seen = first(other, person('pia'));
+  await cut(tab);
+  await setButtons(chat, 1, []);
+  other.send(person('pia'), { type: 1, content: 'Keep', choice: 'no', card_version: 1,
+    reply: { message_id: seen.id, message_seq: seen.seq } });
+  await settleChats(node, [other]);
+  await tab.crash();
+  await allShow([other, (await tabOf(t, 'pia', browser)).chat, (await tabOf(t, 'pia')).chat], 'ended', 'accepted', 'rejected');
+});
+
+it('makes no call for the verdicts of a vote, and one when an edit ends them', async (t) => {
+  const [id, poll] = [jindou.group('poll'), { channel_id: 'poll', channel_type: 2 }];
+  await node.must('/channel', { ...poll, subscribers: ['una'] });
+  await post(poll, card);
+  let reads = 0;
+  const chat = await online(t, node.url, 'una', { fetch: (url, init) => {
+    reads += String(url).endsWith('/messages') && JSON.parse(init.body).message_seqs.some((x) => x > 1);
+    return fetch(url, init);
+  } });
+  await chat.open(id);
+  const reply = { message_id: first(chat, id).id, message_seq: 1 };
+  const edit = (version, more) => node.must('/message/update', { ...poll, message_id: reply.message_id,
+    expected_version: `${version}`, expected_content_epoch: '0', request_id: `r${version}`,
+    payload: base64({ ...card, votes: version }), ...more });
+  async function resultIs(version, state, expected) {
+    await becomes(() => first(chat, id).version, version);
+    await settleChats(node, [chat]);
+    assert.deepEqual([chat.timeline(id).messages.slice(1).map((x) => x.pressState), reads], [Array(10).fill(state), expected]);
+  }
+  for (let i = 0; i < 10; ++i) {
+    await post({ ...poll, from_uid: `voter${i}` }, { type: 1, content: 'Refund', choice: 'yes', card_version: i, reply });
+    await edit(i, { keep_presses: 1 });
+  }
+  await resultIs(10, 'accepted', 0);
+  await edit(10);
+  await resultIs(11, 'ended', 1);
+});
+
 it('enables the buttons again after a rejected press, once the user may write', async (t) => {
   const [id, named] = [jindou.group('g'), { channel_id: 'g', channel_type: 2 }];
   await node.must('/channel', { ...named, subscribers: ['dan'] });

@@ -19,6 +19,8 @@ export function pressOf(card: ChatMessage, button: { id: string; label: string }
     reply,
     choice: button.id,
     card_version: card.version,
+    // After a restore from a backup, another edit can have the same version.
+    ...(card.editedAt && { card_updated_at_ms: card.editedAt }),
   };
   // Some WuKongIM SDKs hide a message that has the number of another user's message.
   const hash = hashOf(bytesOf({ uid })) + hashOf(bytesOf(payload));

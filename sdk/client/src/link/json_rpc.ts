@@ -1,5 +1,5 @@
 // Writes and reads the frames of the node's JSON-RPC protocol.
-import type { Envelope } from '../logic/messages.js';
+import type { Envelope, Judged } from '../logic/messages.js';
 import { fromBase64, objectIn, toBase64 } from '../logic/payloads.js';
 import type { Payload } from '../types.js';
 import type { Ack, Outgoing } from './outgoing.js';
@@ -26,6 +26,8 @@ interface Fields {
   channelId: string;
   channelType: number;
   fromUid: string;
+  pressVerdict?: string;
+  pressOtherText?: boolean;
   payload: string;
   type: string;
   data: string;
@@ -64,6 +66,11 @@ export const sendText = ({ chat, clientMsgNo, clientSeq, bytes, stored }: Outgoi
 export const recvackText = ({ id, seq, noPersist, redDot, syncOnce }: Envelope): string =>
   textOf('recvack', { header: { noPersist, redDot, syncOnce }, messageId: id, messageSeq: seq });
 
+const judgedOf = ({ pressVerdict: x, pressOtherText = false }: Fields): Judged | undefined =>
+  x
+    ? { pressState: x === 'first' || x === 'late' ? 'accepted' : 'rejected', pressOtherText }
+    : undefined;
+
 const envelopeOf = (x: Fields): Envelope => ({
   chat: { id: x.channelId, type: x.channelType },
   id: x.messageId,
@@ -80,6 +87,7 @@ const envelopeOf = (x: Fields): Envelope => ({
   noPersist: !!x.header?.noPersist,
   ...(x.header?.keepUnread && { keepsUnread: true }),
   ...(x.header?.quiet && { quiet: true }),
+  ...judgedOf(x),
 });
 
 /** Returns nothing for a PONG, and for a frame that this version does not know. */
@@ -97,7 +105,12 @@ export function frameOf(text: string): Frame | undefined {
       kind: 'sendack',
       clientSeq: Number(id),
       ack: result
-        ? { reason: result.reasonCode, id: result.messageId, seq: result.messageSeq }
+        ? {
+            reason: result.reasonCode,
+            id: result.messageId,
+            seq: result.messageSeq,
+            ...judgedOf(result),
+          }
         : failure(payloadDecodeError),
     };
   }

@@ -1,3 +1,4 @@
+import type { Judged } from '../logic/messages.js';
 import type { ChatId } from '../types.js';
 
 /** A message on its way to the node. */
@@ -13,7 +14,7 @@ export interface Outgoing {
 }
 
 /** The node's answer to a message. `id` and `seq` count only if `reason` is `success`. */
-export interface Ack {
+export interface Ack extends Judged {
   readonly reason: number;
   readonly id: string;
   readonly seq: number;

@@ -1,7 +1,7 @@
 // Makes a `ChatMessage` from a push, from a row of the client API, or from a SEND.
 import type { CallResponse } from '../calls.js';
 import type { Features } from '../moderation_types.js';
-import type { ChatId, ChatMessage, Payload, StreamState } from '../types.js';
+import type { ChatId, ChatMessage, Payload, PressState, StreamState } from '../types.js';
 import { commandType, contentOf, fromBase64, textIn } from './payloads.js';
 
 const streamBit = 0x02;
@@ -14,7 +14,9 @@ type FullRow = CallResponse<'/messages'>['messages'][number];
 export type MessageRow = Partial<FullRow> &
   Pick<FullRow, 'message_idstr' | 'message_seq' | 'from_uid' | 'timestamp'>;
 
-export interface Envelope {
+export type Judged = Pick<ChatMessage, 'pressState' | 'pressOtherText'>;
+
+export interface Envelope extends Judged {
   chat: ChatId;
   id: string;
   seq: number;
@@ -76,6 +78,10 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
       syncOnce: row.header?.sync_once === 1,
       ...(row.header?.keep_unread === 1 && { keepsUnread: true }),
       ...(row.quiet === 1 && { quiet: true }),
+      ...(row.press_state && {
+        pressState: row.press_state as PressState,
+        pressOtherText: !!row.press_other_text,
+      }),
     },
     fromBase64(row.payload),
     uid,
@@ -86,7 +92,12 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
     const text = streamTextOf(row) || message.text;
     return { ...message, version, text, stream: streamStateOf(row) };
   }
-  return { ...message, version, edited: version > 0 };
+  return {
+    ...message,
+    version,
+    edited: version > 0,
+    ...(version > 0 && { editedAt: row.updated_at_ms }),
+  };
 }
 
 export const recalled = (message: ChatMessage): ChatMessage => ({
@@ -101,6 +112,7 @@ export const recalled = (message: ChatMessage): ChatMessage => ({
   mentionsMe: false,
   file: undefined,
   choice: undefined,
+  pressState: undefined,
 });
 
 /**

@@ -1,5 +1,5 @@
 import type { ChatMessage, Payload } from '../types.js';
-import { hasButtons, type MessageRow, namesForStop } from './messages.js';
+import { hasButtons, type Judged, type MessageRow, namesForStop } from './messages.js';
 import { isObject, textOr } from './payloads.js';
 
 /** This many notes stay although their messages are not loaded. A response can still need them. */
@@ -36,6 +36,10 @@ export interface Note {
   /** The newest version of the card that a row had, and whether it has ended the user's press. */
   version?: number;
   changed?: boolean;
+  /** The last version of the card that can have ended presses of any user. */
+  ended?: number;
+  /** The verdict on this press, and the card and the version for which it holds. */
+  press?: Judged & { card: number; version: number };
   /** Is false until the node confirms that the back end has written `stoppable_by`. */
   stoppable?: boolean;
   /** The message must be read again. */
@@ -57,9 +61,14 @@ export class Replies {
   /** `loaded` returns a message if the application can show it. */
   constructor(private readonly loaded: (seq: number) => ChatMessage | undefined) {}
 
-  /** Returns a message with its `threadRoot` and its `replyCount`. */
+  /** Returns a message with its `threadRoot`, its `replyCount` and its present `pressState`. */
   complete(message: ChatMessage): ChatMessage {
-    const { root, count = 0, later = [] } = this.notes.get(message.seq) ?? {};
+    const { root, count = 0, later = [], press } = this.notes.get(message.seq) ?? {};
+    if (press && message.choice) {
+      const isKnown = !this.mayHaveEnded(press) && !this.notes.get(press.card)?.recalled;
+      const pressState = isKnown ? press.pressState : undefined;
+      message = { ...message, pressState, pressOtherText: press.pressOtherText };
+    }
     const replyCount = count + later.length;
     if (root) return { ...message, threadRoot: root };
     return replyCount ? { ...message, replyCount } : message;
@@ -76,6 +85,10 @@ export class Replies {
     note.id = message.id;
     note.recalled ||= message.recalled;
     this.link(seq, root);
+    if (row.presses_ended_version)
+      note.ended = Math.max(note.ended ?? 0, row.presses_ended_version);
+    // Without its card, a press has no verdict any more.
+    if (message.choice) this.judge(message, row.press_checked_version ?? note.press?.version ?? 0);
     if (inOrder) {
       const through = Math.max(note.through ?? 0, row.last_reply_seq ?? 0);
       const later = note.later?.filter((x) => x > through);
@@ -86,7 +99,7 @@ export class Replies {
 
   /** Takes each new message, in order. `hasThreads` is false if the node may ignore its quote. */
   arrive(message: ChatMessage, hasThreads: boolean, uid = ''): void {
-    const { seq, id, mine, choice, payload } = message;
+    const { seq, id, mine, choice, payload, pressState } = message;
     const { root, stoppable } = this.notes.get(seq) ?? {};
     // A push does not say whether the sender or the back end has written the payload.
     if (stoppable === undefined && message.from && namesForStop(message, uid))
@@ -99,10 +112,16 @@ export class Replies {
     const reply: Payload = isObject(payload?.reply) ? payload.reply : {};
     const parent = message.reply?.seq ?? Number(textOr(reply.message_seq));
     if (!(parent > 0 && parent < seq) || message.flags.command) return;
+    const version = typeof payload?.card_version === 'number' ? payload.card_version : 0;
+    if (choice && !this.notes.get(seq)?.press) {
+      this.judge(message, pressState === 'accepted' ? version : 0);
+      // The SENDACK of a retry has no verdict.
+      this.note(seq).stale ||= mine && !pressState;
+    }
     if (mine && choice) {
-      const version = typeof payload?.card_version === 'number' ? payload.card_version : 0;
-      this.choose(parent, { id: choice, message_seq: seq, version });
-      this.note(parent).stale ||= version !== this.loaded(parent)?.version;
+      if (pressState !== 'rejected') this.choose(parent, { id: choice, message_seq: seq, version });
+      this.note(parent).stale ||=
+        pressState === 'rejected' || version !== this.loaded(parent)?.version;
     }
     if (root !== undefined) return;
     // With an empty id, the node decides. JavaScript cannot compare an id that is a number.
@@ -111,7 +130,8 @@ export class Replies {
   }
 
   recall(seq: number): void {
-    const note = this.notes.get(seq);
+    const isPressed = [...this.notes.values()].some((x) => x.press?.card === seq);
+    const note = isPressed ? this.note(seq) : this.notes.get(seq);
     if (!note) return;
     note.recalled = true;
     if (note.root) this.link(seq, note.root, true);
@@ -142,8 +162,9 @@ export class Replies {
     const matters = (parent: number) =>
       this.loaded(parent) || spans.some((x) => x.root < parent && parent <= x.end);
     const wanted = new Set<number>();
-    for (const [seq, { stale, parent, stoppable }] of this.notes) {
-      if (stale && (stoppable === false || this.loaded(seq))) wanted.add(seq);
+    for (const [seq, { stale, parent, stoppable, press }] of this.notes) {
+      const isDue = stale || (press && this.mayHaveEnded(press));
+      if (isDue && (stoppable === false || this.loaded(seq))) wanted.add(seq);
       // If the root of the parent is unknown too, it decides for all replies to that parent.
       if (parent && matters(parent.seq))
         wanted.add(this.notes.get(parent.seq)?.parent ? parent.seq : seq);
@@ -155,6 +176,18 @@ export class Replies {
     const note = this.notes.get(seq) ?? {};
     this.notes.set(seq, note);
     return note;
+  }
+
+  /** Keeps the verdict of a press, unless one for a later version of its card is known. */
+  private judge({ seq, reply, pressState, pressOtherText }: ChatMessage, version: number): void {
+    const note = this.note(seq);
+    const card = reply?.seq ?? 0;
+    if (version >= (note.press?.version ?? 0))
+      note.press = { pressState, pressOtherText, card, version };
+  }
+
+  private mayHaveEnded({ pressState, card, version }: NonNullable<Note['press']>): boolean {
+    return pressState === 'accepted' && version < (this.notes.get(card)?.ended ?? 0);
   }
 
   /** Finds the root as the node does, if enough is known of the parent. */

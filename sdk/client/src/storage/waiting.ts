@@ -76,13 +76,21 @@ export class Waiting {
 
   private settle({ chat, clientMsgNo }: Sent, ack: Ack): void {
     const { session } = this;
-    const { reason, id, seq, held } = ack;
+    const { reason, id, seq, held, pressState, pressOtherText } = ack;
     if (reason === success) this.uncertain.delete(clientMsgNo);
     else if (reason === systemError || (reason === undecided && !held))
       this.uncertain.add(clientMsgNo);
     session.persistence.outbox?.finish(clientMsgNo, ack);
     const result: Partial<ChatMessage> =
-      reason === success ? { state: 'sent', id, seq, ...session.account.stamp() } : failedBy(ack);
+      reason === success
+        ? {
+            state: 'sent',
+            id,
+            seq,
+            ...(pressState && { pressState, pressOtherText }),
+            ...session.account.stamp(),
+          }
+        : failedBy(ack);
     session.touch(chat, ({ state }) => state.acknowledge(clientMsgNo, result));
     session.persistence.files.finish(clientMsgNo, ack);
   }

@@ -42,6 +42,7 @@ const unnamed = (chat: ChatId): Profile => ({
   silenced: false,
   disbanded: false,
   frozen: false,
+  finalMessages: false,
 });
 
 const profileOf = (row: ProfileRow): Profile => ({
@@ -55,6 +56,7 @@ const profileOf = (row: ProfileRow): Profile => ({
   silenced: !!row.silenced,
   disbanded: !!row.disband,
   frozen: !!row.frozen,
+  finalMessages: !!row.final_messages,
 });
 
 const isEmpty = (row: ProfileRow): boolean =>
