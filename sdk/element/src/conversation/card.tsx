@@ -3,13 +3,14 @@ import type { ChatMessage } from '@jindou/client';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-import { useSession } from '../frame/session';
+import { type Session, useSession } from '../frame/session';
 import { usePart } from '../lazy';
 import { Icon } from '../parts/icon';
 import { useChanges } from '../store';
-import { oneLine } from '../text/plain';
+import { nameOf, shownName } from '../text/names';
+import { isolated, oneLine } from '../text/plain';
 import { Anchor } from './rich_text';
-import { writingBarrier } from './rights';
+import { barrierText, writingBarrier } from './rights';
 
 /** A person needs about this long to notice a change, and to stop a tap that has begun. */
 const reactionMs = 400;
@@ -39,6 +40,21 @@ function LinkButton({ url, label }: { url: string; label: string }) {
   ) : null;
 }
 
+const namesMax = 3;
+
+/** Says who may answer. It names only members, because the list can have observers and others. */
+function waitingText(session: Session, { chat: id }: ChatMessage, uids: readonly string[]): string {
+  const { chat, t } = session;
+  const names =
+    id.type === 1
+      ? uids.filter((x) => x === id.id).map((x) => nameOf(session, x))
+      : chat.members(id).flatMap((x) => (uids.includes(x.uid) ? shownName(session, x) : []));
+  const list = names.slice(0, namesMax).map((x) => isolated(x, t.dir));
+  return list.length
+    ? t('cardIsFor', list.join(t('comma')) + (names.length > namesMax ? '…' : ''))
+    : t('cardIsForOthers');
+}
+
 interface Props {
   message: ChatMessage;
   /** What the user has answered, if the card is closed. */
@@ -47,11 +63,21 @@ interface Props {
 }
 
 export function Card({ message, answer, children }: Props) {
-  const { chat, t } = useSession();
+  const session = useSession();
+  const { chat, t } = session;
   useChanges(chat);
   const { code } = usePart('cards');
-  const { title, buttons, chosen, changed, canPress } = code?.cardOf(chat, message) ?? {};
-  const isOpen = canPress && !writingBarrier(chat, message.chat);
+  const { title, buttons, chosen, changed, canPress, pressableBy } =
+    code?.cardOf(chat, message) ?? {};
+  const barrier = writingBarrier(chat, message.chat);
+  const isOpen = canPress && !barrier;
+  const asks = buttons?.some((x) => x.id);
+  const hint =
+    asks &&
+    !chosen &&
+    (pressableBy?.includes(chat.uid) === false
+      ? waitingText(session, message, pressableBy)
+      : barrier && barrierText(chat, t, message.chat, barrier));
   const seen = useSeen(message, isOpen);
   const isSettling = seen !== message;
   // A finger or a key can stay down while the card changes.
@@ -70,12 +96,17 @@ export function Card({ message, answer, children }: Props) {
         </bdi>
       )}
       {children}
-      {changed && (
+      {hint && (
+        <p class="card-hint" part="card-notice">
+          {hint}
+        </p>
+      )}
+      {changed && !hint && (
         <p class="card-notice" part="card-notice" role="alert">
           {t('cardChanged')}
         </p>
       )}
-      {buttons?.length === 0 && message.version > 0 && (
+      {asks === false && message.version > 0 && (!buttons?.length || answer) && (
         <p class="card-result" part="card-result">
           <Icon name="lock" />
           {t('cardClosed')}
@@ -103,7 +134,7 @@ export function Card({ message, answer, children }: Props) {
                 onPointerDown={hold}
                 onKeyDown={(e) => [' ', 'Enter'].includes(e.key) && hold()}
                 onClick={(e) => press(id, e.detail)}>
-                {id === chosen?.id && <Icon name={chosen.state === 'sent' ? 'check' : 'clock'} />}
+                {id === chosen?.id && <Icon name={chosen.state === 'sent' ? 'chosen' : 'clock'} />}
                 <bdi>{oneLine(label)}</bdi>
               </button>
             ),

@@ -130,6 +130,7 @@ export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
             {t('joinHint')} <code>{id.id}</code>
           </p>
         )}
+        {summary.finalMessages && <p class="hint">{t('finalMessages')}</p>}
       </section>
       <section>
         {toggle('pinned', 'pin')}

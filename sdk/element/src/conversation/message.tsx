@@ -7,7 +7,7 @@ import { Boundary } from '../parts/boundary';
 import { type CustomContent, useCustomContent } from '../parts/custom_content';
 import { Icon } from '../parts/icon';
 import type { Translate } from '../text/language';
-import { streamLabels } from '../text/previews';
+import { pressLabels, streamLabels } from '../text/previews';
 import { clockText } from '../text/times';
 import { ActionButtons, actionsOf, keysOf, removingActionsOf, type Rights } from './actions';
 import { Card } from './card';
@@ -63,7 +63,8 @@ function Marks(props: Props & Pick<Extras, 'stream'>) {
       {note && <span>{t(note)}</span>}
       <time>{clockText(t, x.time)}</time>
       {x.state === 'sending' && <Icon name="clock" label={t('sending')} />}
-      {x.state === 'sent' && x.mine && !x.recalled && <Ticks {...props} />}
+      {/* A tick beside a press would read as "yes". */}
+      {x.state === 'sent' && x.mine && !x.recalled && !props.press && <Ticks {...props} />}
     </span>
   );
 }
@@ -109,14 +110,18 @@ function render(session: Session, props: Props, { custom, stream, picking, pick 
     mine: x.mine,
     first: first && !press,
     press,
+    void: press === 'void',
     marked: props.marked,
     recalled: x.recalled,
     bare: custom?.bare,
   })
     .filter(([, on]) => on)
     .map(([kind]) => kind);
+  const verdict = x.pressState && pressLabels[x.pressState];
   const body = (
     <>
+      {/* It comes first, so that nobody reads or hears only the answer. */}
+      {verdict && <span class="verdict">{t(verdict) + t('colon')}</span>}
       {slot ? <slot name={slot} /> : <Content message={{ ...x, blocked: false }} url={props.url} />}
       <Marks {...props} stream={stream} />
     </>
@@ -143,7 +148,9 @@ function render(session: Session, props: Props, { custom, stream, picking, pick 
             {t(props.role)}
           </span>
         )}
-        {press && <Icon name={press === 'chosen' ? 'check' : 'reply'} />}
+        {press && (
+          <Icon name={press === 'chosen' ? 'chosen' : press === 'void' ? 'block' : 'reply'} />
+        )}
         {(showsSender || press) && <Sender {...props} name={x.mine ? t('you') : name} />}
         {x.reply && x.reply.seq !== props.rootSeq && !(press && props.followsCard) && (
           <Boundary of={x}>

@@ -1,16 +1,17 @@
 // Decides how the presses on cards are shown. It is a part, so until it arrives they are replies.
 //
-// Any user can send a `choice` with any text, and only the back end learns the node's verdict. So
-// the text of another user is folded only if a line above it says the same.
+// Any user can send a `choice` with any text. So only the node's verdict makes a line look like an
+// answer, and the text of another user is folded only if a line above it says the same.
 import type { Chat, ChatMessage } from '@jindou/client';
 import type { cardOf } from '@jindou/client/cards';
 
 export interface Press {
   /**
-   * A `chosen` line names a button of the card as it is now. An `answered` line cannot be checked,
-   * because the card has changed or is missing. `onCard` and `folded` take no space.
+   * A `chosen` line counts, or counted when its card was closed, and a `void` one does not. An
+   * `answered` line has no verdict, as after a recall of its card. `onCard` and `folded` take
+   * no space.
    */
-  look: 'chosen' | 'answered' | 'onCard' | 'folded';
+  look: 'chosen' | 'void' | 'answered' | 'onCard' | 'folded';
   /** Is true if the card, or a line for it, stands directly above. It then needs no quote. */
   follows?: boolean;
   /** One press of a run has the number of its folded ones. */
@@ -57,25 +58,28 @@ function lookOf({ chat, cardOf }: Context, x: ChatMessage): Press['look'] | unde
   const seq = x.reply?.seq ?? 0;
   if (!mayBePress(chat, x) || !(seq > 0 && seq < (x.seq || Infinity))) return undefined;
   const real = chat.message(x.chat, seq);
-  if (!real || real.recalled) return 'answered';
+  if (x.pressState && x.pressState !== 'accepted') return 'void';
+  if (x.pressOtherText) return undefined;
+  const look = x.pressState ? 'chosen' : 'answered';
+  if (!real || real.recalled) return look;
   const card = cardOf(chat, real);
   const { message_id: id } = x.payload?.reply as { message_id?: unknown };
   const version = versionOf(x);
-  if (!card || (id !== real.id && id !== Number(real.id))) return undefined;
+  if (!card || (id !== real.id && id !== Number(real.id))) return x.pressState && look;
   if (version === real.version)
-    return card.buttons.some((y) => y.id === x.choice && y.label === x.text) ? 'chosen' : undefined;
-  return typeof version === 'number' && version < real.version ? 'answered' : undefined;
+    return card.buttons.some((y) => y.id === x.choice && y.label === x.text) ? look : undefined;
+  return x.pressState || (typeof version === 'number' && version < real.version) ? look : undefined;
 }
 
 /** Takes the user's press out of the list if its card shows it. */
 function moveToCard(context: Context, real: ChatMessage, own: ChatMessage[], all: Presses) {
   const card = context.cardOf(context.chat, real);
   if (!card || context.isCustom(real)) return;
-  const isClosed = card.buttons.length === 0;
-  const shown = own
-    .filter((x) => x.reply?.seq === real.seq)
-    .filter((x) => (isClosed ? versionOf(x) === real.version - 1 : x.choice === card.chosen?.id))
-    .at(-1);
+  const isClosed = !card.buttons.some((x) => x.id);
+  const candidates = own.filter((x) => x.reply?.seq === real.seq);
+  const shown = isClosed
+    ? candidates.find((x) => x.pressState === 'accepted')
+    : candidates.filter((x) => x.choice === card.chosen?.id).at(-1);
   if (!shown) return;
   if (isClosed) all.answers.set(real.key, shown.text);
   if (!isWanted(context, shown)) all.of.set(shown.key, { look: 'onCard' });
@@ -96,7 +100,7 @@ function fold(context: Context, messages: readonly ChatMessage[], all: Presses) 
     press.follows = run.card === x.reply?.seq;
     if (!press.follows) run = runOf(x.reply?.seq);
     // The labels of a tally differ only in their numbers.
-    const text = `${x.choice} ${x.text.replace(/\p{N}+/gu, '0')}`;
+    const text = `${x.pressState} ${x.choice} ${x.text.replace(/\p{N}+/gu, '0')}`;
     if (run.lines < context.linesMax || !run.texts.has(text) || x.mine || isWanted(context, x)) {
       run.lines += 1;
       run.texts.add(text);
@@ -128,7 +132,7 @@ export function pressesIn(messages: readonly ChatMessage[], context: Context): P
     const look = lookOf(context, x);
     if (look) all.of.set(x.key, { look });
   }
-  const own = messages.filter((x) => x.mine && all.of.has(x.key));
+  const own = messages.filter((x) => x.mine && (all.of.get(x.key)?.look ?? 'void') !== 'void');
   for (const x of messages) moveToCard(context, x, own, all);
   fold(context, messages, all);
   count(context, messages, all);

@@ -22,6 +22,7 @@ const paths = {
     'M8 9h8M8 12.5h5',
   check: 'M5 12.5l4.5 4.5L19 7.5',
   checks: 'M1.5 12.5L6 17l9.5-9.5M12 16l1 1l9.5-9.5',
+  chosen: `${circle}M12 9a3 3 0 1 0 0 6a3 3 0 0 0 0-6m0 1.7a1.3 1.3 0 1 0 .1 0m-.1 1v1`,
   clock: `${circle}M12 7.5V12l3 2`,
   close: 'M6 6l12 12M18 6L6 18',
   copy: 'M9 9h11v11H9zM15 9V4H4v11h5',

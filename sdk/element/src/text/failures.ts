@@ -7,6 +7,7 @@ const ofCodes = new Map<string, Label>([
   ['channel_not_accessible', 'notMember'],
   ['not_allowed', 'notAllowed'],
   ['channel_frozen', 'frozen'],
+  ['final_messages', 'finalMessages'],
   ['observer_only', 'observing'],
   ['version_conflict', 'conflict'],
   ['limit_reached', 'limitReached'],

@@ -30,9 +30,13 @@ export function shownName(
 /** A line in a one-to-one chat is stored in the name of a user, who has not written it. */
 export const authorOf = ({ chat }: Naming, x: ChatMessage) => (chat.isLine(x) ? '' : x.from);
 
-/** An empty `uid` is the system account. */
-export const nameOf = (naming: Naming, uid: string, via?: ChatId): string =>
-  uid ? shownName(naming, { uid, name: naming.chat.profile(uid, via).name }) : naming.t('system');
+/** An empty `uid` is the system account. A user whose profile still loads can have a name. */
+export function nameOf(naming: Naming, uid: string, via?: ChatId): string {
+  const { chat, t } = naming;
+  if (!uid) return t('system');
+  const name = shownName(naming, { uid, name: chat.profile(uid, via).name });
+  return name === t('unnamed') && chat.isProfileLoading({ id: uid, type: 1 }) ? '…' : name;
+}
 
 /** The word "You", which stands for a reader without a name, does not fit into the sentence. */
 export function replyText(naming: Naming, uid: string): string {

@@ -59,10 +59,18 @@ function wordsOf(x: ChatMessage): string {
   return markdown ? markdown.withoutMarkdown(start, isCut(x, start)) : source;
 }
 
+export const pressLabels = {
+  accepted: undefined,
+  ended: 'pressEnded',
+  rejected: 'pressRejected',
+} as const;
+
 export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.recalled) return t('recalled');
   if (x.blocked) return t('folded');
   const text = oneLine(wordsOf(x));
+  const verdict = x.pressState && pressLabels[x.pressState];
+  if (verdict) return t(verdict) + t('colon') + text;
   if (!x.file && !x.upload) return text || (formatOf(x) === 'plain' ? t('unsupported') : '…');
   const isPicture = x.file ? x.file.picture : x.upload?.type.startsWith('image/');
   return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && t('colon') + text);

@@ -159,6 +159,12 @@ export default {
   streamCancelled: 'Die Antwort wurde abgebrochen',
   cardChanged: 'Diese Karte wurde geändert. Bitte erneut auswählen.',
   cardClosed: 'Abgeschlossen',
+  pressRejected: 'Nicht gezählt',
+  pressEnded: 'Zählt nicht mehr',
+  cardIsFor: 'Nur für {0}',
+  cardIsForOthers: 'Nur für andere Personen',
+  finalMessages:
+    'Nachrichten in diesem Chat sind endgültig. Kein Mitglied kann sie bearbeiten oder entfernen.',
   stopAnswer: 'Stoppen',
   showRest: 'Rest anzeigen',
   showMore: 'Mehr anzeigen',

@@ -174,9 +174,16 @@ export default {
   streamOpen: 'writing…',
   streamError: 'The answer is incomplete',
   streamCancelled: 'The answer was stopped',
-  // The button that ends a streamed answer.
+  // After a press on a card: the node has rejected it, or an edit of the card has ended it.
+  pressRejected: 'Not counted',
+  pressEnded: 'No longer counts',
+  // {0} is a list of names.
+  cardIsFor: 'Only {0} can answer.',
+  cardIsForOthers: 'Only other people can answer.',
+  finalMessages: 'Messages in this chat are final. No member can edit or remove them.',
   cardChanged: 'This card has changed. Please choose again.',
   cardClosed: 'Closed',
+  // The button that ends a streamed answer.
   stopAnswer: 'Stop',
   showRest: 'Show the rest',
   showMore: 'Show more',

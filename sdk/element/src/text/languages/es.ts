@@ -158,6 +158,12 @@ export default {
   streamCancelled: 'La respuesta se detuvo',
   cardChanged: 'Esta tarjeta ha cambiado. Vuelve a elegir.',
   cardClosed: 'Cerrada',
+  pressRejected: 'No contó',
+  pressEnded: 'Ya no cuenta',
+  cardIsFor: 'Solo para {0}',
+  cardIsForOthers: 'Solo para otras personas',
+  finalMessages:
+    'Los mensajes de este chat son definitivos. Ningún miembro puede editarlos ni eliminarlos.',
   stopAnswer: 'Detener',
   showRest: 'Mostrar el resto',
   showMore: 'Mostrar más',

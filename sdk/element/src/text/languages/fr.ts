@@ -159,6 +159,12 @@ export default {
   streamCancelled: 'La réponse a été interrompue',
   cardChanged: 'Cette carte a changé. Veuillez choisir à nouveau.',
   cardClosed: 'Fermée',
+  pressRejected: 'Non prise en compte',
+  pressEnded: 'Ne compte plus',
+  cardIsFor: 'Réservé à {0}',
+  cardIsForOthers: 'Réservé à d’autres personnes',
+  finalMessages:
+    'Ici, les messages sont définitifs. Aucun membre ne peut les modifier ni les supprimer.',
   stopAnswer: 'Arrêter',
   showRest: 'Afficher la suite',
   showMore: 'Afficher plus',

@@ -156,6 +156,12 @@ export default {
   streamCancelled: 'A resposta foi interrompida',
   cardChanged: 'Este cartão mudou. Escolha novamente.',
   cardClosed: 'Encerrado',
+  pressRejected: 'Não contou',
+  pressEnded: 'Não conta mais',
+  cardIsFor: 'Somente para {0}',
+  cardIsForOthers: 'Somente para outras pessoas',
+  finalMessages:
+    'As mensagens desta conversa são definitivas. Nenhum membro pode editá-las ou removê-las.',
   stopAnswer: 'Parar',
   showRest: 'Mostrar o restante',
   showMore: 'Mostrar mais',
