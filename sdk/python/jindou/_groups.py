@@ -45,6 +45,7 @@ class Group(Profile):
     """If this group has the notes of another one, the id of that one."""
     version: int | None = None
     """It changes with the group, but not with its messages. It needs `upgrade finalize`."""
+    final_messages: bool = False
 
 
 def _users_in(owner: str | None, **lists: object) -> Json:
@@ -101,7 +102,7 @@ class Groups(Subject[Mode]):
         labels: Iterable[str] | None = None, frozen: bool | None = None,
         alert_observers: bool | None = None, notes: Iterable[str] | None = None,
         unread: bool | None = None, alert_again: bool | None = None,
-        expected_version: int | None = None,
+        expected_version: int | None = None, final_messages: bool | None = None,
     ) -> bool:
         """Creates or changes a group in one step, and returns True if it has written anything.
 
@@ -114,7 +115,8 @@ class Groups(Subject[Mode]):
 
         `observers` read the group, but plain members do not see them. A member among them stays
         a member. `labels` filter the lists of chats, and each member can read them. No user can
-        change anything in a group that is `frozen`.
+        change anything in a group that is `frozen`. With `final_messages`, no user can edit or
+        remove a message.
 
         With `alert_observers`, the observers get unread counts, pushes and reminders. `notes` is
         the staff of a second group, which is hidden from all other users. With `unread`, the
@@ -135,7 +137,8 @@ class Groups(Subject[Mode]):
             "admins_change_members": admins_change_members,
             "admins_change_profile": admins_change_profile, "members_leave": members_leave,
             "owner_sets_roles": owner_sets_roles, "owner_disbands": owner_disbands,
-            "succession": succession, "system_lines": system_lines}
+            "succession": succession, "system_lines": system_lines,
+            "final_messages": final_messages}
         fields = {
             **channel, **profile_fields_of(name, picture, extra),
             **_users_in(owner, members=members, admins=admins, observers=observers, notes=notes),
@@ -160,7 +163,7 @@ class Groups(Subject[Mode]):
                 observers=x["observers"], labels=x["labels"], frozen=x["frozen"] == 1,
                 alert_observers=x["alert_observers"] == 1, notes=x["notes"],
                 notes_group=x.get("notes_group"), notes_of=x.get("notes_of"),
-                version=x.get("version"))
+                version=x.get("version"), final_messages=x["final_messages"] == 1)
 
     @iterator
     def list(self, prefix: str) -> AsyncIterator[str]:

@@ -35,6 +35,8 @@ export interface GroupOptions extends Partial<Profile>, AddOptions {
   labels?: Iterable<string>;
   /** No user can change anything in the group. */
   frozen?: boolean;
+  /** No user can edit or remove a message in the group. */
+  finalMessages?: boolean;
   /** Only the owner and the administrators can write. */
   readOnly?: boolean;
   /** Every user who knows the id can join. */
@@ -68,6 +70,7 @@ export interface Group extends Profile {
   notesOf?: string;
   labels: string[];
   frozen: boolean;
+  finalMessages: boolean;
   readOnly: boolean;
   disbanded: boolean;
   /** It changes with the group, but not with its messages. It needs `upgrade finalize`. */
@@ -94,6 +97,7 @@ interface GroupPage {
   labels: string[];
   alert_observers: number;
   frozen: number;
+  final_messages: number;
   read_only: number;
   disband: number;
 }
@@ -106,6 +110,7 @@ const quickMembersMax = 1000;
 /** The flags of `GroupOptions`, with their names in `/channel/set`. */
 const flagNames = {
   frozen: 'frozen',
+  finalMessages: 'final_messages',
   alertObservers: 'alert_observers',
   alertAgain: 'alert_again',
   unread: 'unread',
@@ -214,6 +219,7 @@ export class Groups {
         notesOf: group.notes_of,
         labels: group.labels,
         frozen: group.frozen === 1,
+        finalMessages: group.final_messages === 1,
         readOnly: group.read_only === 1,
         disbanded: group.disband === 1,
         version: group.version,

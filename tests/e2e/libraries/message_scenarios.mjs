@@ -62,6 +62,15 @@ export const messageScenarios = {
     await assert.rejects(chat.send({ group, text: 'Refund?', buttons: [yes], pressableBy: ann }), /pressable_?by/i);
   },
 
+  async 'makes a group a record'({ chat, named }) {
+    const group = named('record');
+    for (const [finalMessages, changes] of [[true, true], [true, false], [false, true]]) {
+      assert.equal(await chat.groups.set(group, { members: [named('ann')], finalMessages }), changes);
+      const found = await chat.groups.get(group);
+      assert.deepEqual([found.finalMessages, found.raw.final_messages === 1], [finalMessages, finalMessages]);
+    }
+  },
+
   async 'gives no choice for a changed offer, unless the edit keeps the presses'({ chat, login, named }) {
     const [group, ann] = ['offer', 'ann'].map(named);
     await chat.groups.add(group, [ann]);

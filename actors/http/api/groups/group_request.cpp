@@ -29,6 +29,8 @@ command::any setting_command(const channel_key& group, bool on) {
 constexpr auto all_group_switches = std::to_array<group_switch>({
   {"frozen", command::channel_flags::frozen,
    switch_command<command::group_freeze>},
+  {"final_messages", command::channel_flags::final_messages,
+   switch_command<command::finality_put>},
   {"alert_observers", command::channel_flags::alerts_observers,
    switch_command<command::alerts_put>},
   {"read_only", command::channel_flags::read_only,
