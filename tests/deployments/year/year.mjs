@@ -34,6 +34,7 @@ async function upgradeAndGoBack() {
   await ledger.send(100);
   machine.folder = '/srv/old';
   await follow('upgrading: Go back to the old release');
+  ledger.messages = backedUp;
   await run('rm -r /var/backups/jindou/before-upgrade /var/lib/jindou.upgraded');
 }
 
@@ -149,7 +150,6 @@ async function loseTheDataDirectory() {
   await run('find /var/lib/jindou -mindepth 1 -delete');
   await until('the end of the node', () => run('systemctl is-failed jindou-node'));
   await follow('troubleshooting: Recover a single node');
-  ledger.messages = backedUp;
   await ledger.send(100);
 }
 
