@@ -29,6 +29,20 @@ bool was_written_within(const std::string& path, std::chrono::seconds time) {
   return !code && written <= now && written > now - time;
 }
 
+/// Returns the highest number if no segment is needed.
+std::uint64_t first_kept_segment(const history_folder& x,
+                                 const std::vector<log_start>& bases,
+                                 std::chrono::seconds grace) {
+  auto res = UINT64_MAX;
+  for (const auto& base : bases)
+    if (base.history == x.id())
+      res = std::min(res, base.segment);
+  for (const auto number : x.segments())
+    if (was_written_within(x.segment_path(number), grace))
+      res = std::min(res, number);
+  return res;
+}
+
 } // namespace
 
 bool has_other_writer(const std::string& log_folder, const std::string& own) {
@@ -45,15 +59,10 @@ result<void> prune_log(const std::string& log_folder,
                        const std::string& own, std::chrono::seconds grace) {
   result<void> res;
   for (const auto& x : histories_in(log_folder)) {
-    auto first = UINT64_MAX;
-    for (const auto& base : bases)
-      if (base.history == x.id())
-        first = std::min(first, base.segment);
     const auto all = x.segments();
-    for (const auto number : all)
-      if ((x.id() == own && number == all.back())
-          || was_written_within(x.segment_path(number), grace))
-        first = std::min(first, number);
+    auto first = first_kept_segment(x, bases, grace);
+    if (x.id() == own && !all.empty())
+      first = std::min(first, all.back());
     // A folder without segments can be one that its node is just creating.
     const auto is_unused
       = first == UINT64_MAX && x.id() != own

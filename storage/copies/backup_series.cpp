@@ -166,6 +166,13 @@ void backup_series::inspect(entry& x) const {
 
 namespace {
 
+template <class Entry>
+Entry first_or_default(const std::vector<Entry>& all,
+                       bool (Entry::*is_wanted)() const) {
+  const auto found = std::ranges::find_if(all, is_wanted);
+  return found == all.end() ? Entry{} : *found;
+}
+
 /// Returns the good backups of an earlier scan that no longer exist.
 std::vector<backup_series::loss> vanished_backups(const auto& entries) {
   std::vector<backup_series::loss> res;
@@ -359,19 +366,18 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
   // or suspect, and all including the corrupt ones.
   std::array<std::size_t, 3> newer{};
   auto has_complete = false;
-  const auto found = std::ranges::find_if(known_, &entry::is_good);
-  const auto newest = found == known_.end() ? entry{} : *found;
+  const auto newest = first_or_default(known_, &entry::is_good);
   auto stays = [&](const entry& x) {
     if (is_protected(x))
       return true;
     auto rank = x.rank();
     auto is_last_complete
       = x.is_complete() && !std::exchange(has_complete, true);
-    const auto has_usual_time = x.is_good() && x.begun > usual_since
-                                && x.is_interrupted_before(newest)
-                                && newer[rank] / 2 < keep;
-    if (!x.whole
-        || (newer[rank] >= keep && !is_last_complete && !has_usual_time))
+    const auto has_usual_time
+      = x.is_good() && x.begun > usual_since && x.is_interrupted_before(newest);
+    // The count of such a backup may be twice as high.
+    const auto count = newer[rank] >> static_cast<unsigned>(has_usual_time);
+    if (!x.whole || (count >= keep && !is_last_complete))
       return false;
     std::for_each(newer.begin() + rank, newer.end(), [](auto& n) { ++n; });
     return true;

@@ -122,14 +122,17 @@ backup_scheduler::step(std::int64_t now) {
   }
   if (!under_way_ && files_->is_check_due(series_->look(), now))
     co_await check_files(now);
-  // No message says that the node has begun to serve.
-  // No message says either that the log has begun its history.
-  if (scans
-      && ((!serves && plan_->due(now)) || log_->is_starting()
-          || (!under_way_ && !command_.is_running() && !runner_.is_busy()
-              && is_extra_backup_due(now))))
+  if (scans && must_poll(serves, now))
     co_return 250ms;
   co_return std::min(10'000ms, times_.interval_s * 250ms);
+}
+
+/// No message says that the node has begun to serve, or the log its history.
+bool backup_scheduler::must_poll(bool serves, std::int64_t now) const {
+  const auto is_idle
+    = !under_way_ && !command_.is_running() && !runner_.is_busy();
+  return (!serves && plan_->due(now)) || log_->is_starting()
+         || (is_idle && is_extra_backup_due(now));
 }
 
 actors::waiting<backup_scheduler::survey>

@@ -58,6 +58,7 @@ private:
   actors::waiting<void> verify_and_prune(std::int64_t now);
   actors::waiting<void> check_files(std::int64_t now) const;
   actors::waiting<void> prune(std::size_t keep) const;
+  bool must_poll(bool serves, std::int64_t now) const;
   bool is_extra_backup_due(std::int64_t now) const;
   void note(const storage::backup_series::loss& x, std::int64_t now);
   void publish(const survey& disks, std::int64_t now) const;

@@ -38,6 +38,14 @@ bool is_damaged_backup(const storage::error& x) {
          || x.what == fault::not_found || x.what == fault::foreign;
 }
 
+/// A manifest that cannot be examined does not count as absent.
+bool is_finished_good_backup(const std::string& dir) {
+  std::error_code why;
+  return is_good_scheduled_name(name_of_folder(dir))
+         && (std::filesystem::exists(storage::copy_manifest_path(dir), why)
+             || why);
+}
+
 } // namespace
 
 bool is_one_backup(const std::string& path) {
@@ -83,9 +91,7 @@ storage::result<std::vector<local_source::base>> local_source::find_bases() {
   for (fs::directory_iterator i{path_, code}; !code && i != end(i);
        i.increment(code)) {
     const auto dir = i->path().string();
-    if (std::error_code why;
-        !is_good_scheduled_name(name_of_folder(dir))
-        || (!fs::exists(storage::copy_manifest_path(dir), why) && !why))
+    if (!is_finished_good_backup(dir))
       continue;
     if (auto one = read_base(dir))
       res.push_back(*std::move(one));

@@ -33,7 +33,7 @@ result<bool> is_shut_out(state& in, const channel_row& of,
   constexpr auto deny = command::list::deny;
   if (of.counts[static_cast<std::size_t>(deny)] == 0)
     return false;
-  const auto denied = in.rows().has<member_row>(of.chan_no, deny, uid);
+  auto denied = in.rows().has<member_row>(of.chan_no, deny, uid);
   if (!denied || !*denied || in.mark().feature_level < fifth_feature_level)
     return denied;
   const auto silenced = in.rows().has<keyed::silenced_member_row>(of.key, uid);

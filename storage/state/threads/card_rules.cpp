@@ -231,7 +231,7 @@ result<bool> has_known_label(keyed_tables& rows, const channel_key& channel,
                              const card_state& card) {
   if (shows_label(card, x.reply.choice, x.details, false))
     return true;
-  const auto had
+  auto had
     = rows.has<card_clue_row>(channel, message_seq{x.reply.parent_seq},
                               label_clue(x.reply.choice, x.details.label));
   if (!had)

@@ -57,14 +57,16 @@ void add_cards_and_threads(json_object& to, const http_call& call) {
             call.options.node.has_level(eighth_feature_level) ? 1U : 0U);
 }
 
+std::int64_t seconds_rounded_up(std::chrono::nanoseconds x) {
+  return std::chrono::ceil<std::chrono::seconds>(x).count();
+}
+
 std::string features_json(const http_call& call) {
   const auto& config = call.options.config;
   const auto& level = call.options.node.has_level;
   const auto bit = [](bool on) { return on ? 1U : 0U; };
   const auto social = level(third_feature_level);
   const auto privacy = level(fourth_feature_level);
-  const auto edit_age
-    = std::chrono::ceil<std::chrono::seconds>(config->client_api.edit_age);
   json_object res;
   // A client cannot read its uid from a JWT, because it does not know the
   // claim.
@@ -79,7 +81,7 @@ std::string features_json(const http_call& call) {
     .number("closed", bit(config->client_api.closed_on))
     .number("drafts", bit(social))
     .number("edits", bit(level(second_feature_level)))
-    .number("edit_age_seconds", edit_age.count())
+    .number("edit_age_seconds", seconds_rounded_up(config->client_api.edit_age))
     .number("files", bit(file_store_of(config->files) != file_store::none))
     .number("group_controls", bit(privacy && config->client_api.groups_on))
     .number("groups", bit(social && config->client_api.groups_on))

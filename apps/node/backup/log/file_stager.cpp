@@ -16,6 +16,16 @@ namespace {
 /// A file reaches the log only at the end of its job.
 constexpr std::chrono::seconds staging_time_max{1};
 
+void put_back(log_inlet& to, log_inlet::new_files rest, bool has_failed) {
+  if (has_failed && rest.unlisted_since_ms)
+    to.add_files_since(*rest.unlisted_since_ms);
+  // A file that does not fit goes to the end, so that it stops no other file.
+  if (has_failed && !rest.keys.empty())
+    std::ranges::rotate(rest.keys, rest.keys.begin() + 1);
+  for (const auto& key : rest.keys)
+    to.add_file(key);
+}
+
 } // namespace
 
 file_stager::outcome
@@ -36,9 +46,11 @@ file_stager::operator()(const std::stop_token& stop) const {
     auto x = backup_log::stage_file(
       dir, key, history, std::bind_front(&log_space::check_for_copy, space),
       go_on);
-    if (x && *x)
-      res.staged.push_back(**std::move(x));
-    return x ? go_on() : x.error();
+    if (!x)
+      return x.error();
+    if (*x)
+      res.staged.push_back(std::move(**x));
+    return go_on();
   };
   auto todo = inlet->take_files();
   storage::result<void> done;
@@ -48,13 +60,7 @@ file_stager::operator()(const std::stop_token& stop) const {
   if (done && todo.unlisted_since_ms)
     done = backup_log::each_unsaved_key(dir, history, *todo.unlisted_since_ms,
                                         stage);
-  if (!done && todo.unlisted_since_ms)
-    inlet->add_files_since(*todo.unlisted_since_ms);
-  // A file that does not fit goes to the end, so that it stops no other file.
-  if (!done && !todo.keys.empty())
-    std::ranges::rotate(todo.keys, todo.keys.begin() + 1);
-  for (const auto& key : todo.keys)
-    inlet->add_file(key);
+  put_back(*inlet, std::move(todo), !done);
   if (!done && !stop.stop_requested())
     res.fault = words_of(done.error());
   return res;

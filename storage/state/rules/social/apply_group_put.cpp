@@ -144,14 +144,18 @@ result<void> group_put_rules::store_due_alerts(const command::group_put& x,
 result<void> group_put_rules::on(const command::announcements_put& x) {
   using keyed::due_alert_row;
   const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return {};
   announcements news{state_, head_, **found};
   for (const auto& [uid, position] : x.items) {
     const auto due = state_.rows().find<due_alert_row>(x.channel, uid);
     const auto place = place_of_reader(state_, (*found)->row, uid);
-    if (!due || !place)
-      return due ? place.error() : due.error();
+    if (!due)
+      return due.error();
+    if (!place)
+      return place.error();
     const auto& row = *due;
     if (!row || row->position != position)
       continue;

@@ -230,6 +230,22 @@ result<void> notes_rules::replace_staff(const channel_key& ticket,
 
 // -- the subscribers of the notes ---------------------------------------------
 
+namespace {
+
+result<bool> has_ticket(state& in, const channel_row& ticket,
+                        const std::string& uid) {
+  const auto place = place_of_reader(in, ticket, uid);
+  if (!place)
+    return place.error();
+  const auto reads = place->subscribed || place->observer;
+  if (!reads || !notes_obey_deny_list(in))
+    return reads;
+  const auto shut_out = is_shut_out(in, ticket, uid);
+  return shut_out ? result<bool>{!*shut_out} : shut_out;
+}
+
+} // namespace
+
 /// Returns the staff who have the ticket, sorted.
 result<notes_rules::uid_list>
 notes_rules::reading_staff(const channel_key& ticket) {
@@ -241,13 +257,10 @@ notes_rules::reading_staff(const channel_key& ticket) {
     return found ? result<uid_list>{uid_list{}} : found.error();
   uid_list res;
   for (auto& x : *staff) {
-    const auto place = place_of_reader(state_, (*found)->row, x.uid);
-    const auto shut_out = notes_obey_deny_list(state_)
-                            ? is_shut_out(state_, (*found)->row, x.uid)
-                            : false;
-    if (!place || !shut_out)
-      return place ? shut_out.error() : place.error();
-    if ((place->subscribed || place->observer) && !*shut_out)
+    const auto has_it = has_ticket(state_, (*found)->row, x.uid);
+    if (!has_it)
+      return has_it.error();
+    if (*has_it)
       res.push_back(std::move(x.uid));
   }
   return res;

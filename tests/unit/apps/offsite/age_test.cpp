@@ -42,7 +42,7 @@ protected:
     std::ofstream{dir / "key"} << key_file_text(key);
     std::ofstream{dir / "in"} << input;
     const auto all = "cd " + dir.path() + " && (" + line + ") <in >out 2>err";
-    // NOLINTNEXTLINE(concurrency-mt-unsafe): the test has one thread
+    // NOLINTNEXTLINE(*-mt-unsafe,*-command-processor): one thread, no input
     EXPECT_EQ(std::system(all.c_str()), 0) << line;
     return *read_whole_file(dir / "out", 1 << 20);
   }
