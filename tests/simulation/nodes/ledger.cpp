@@ -21,7 +21,7 @@ namespace {
 /// The test hides the serial number of each channel change in the channel's
 /// flags, to tell later which change a replica has. This many low bits stay
 /// reserved for the real flags.
-constexpr unsigned flag_bits = 20;
+constexpr unsigned flag_bits = 21;
 static_assert(command::channel_flags::after_put(~0U, 0) >> flag_bits == 0,
               "a flag that a put keeps would change the serial number");
 
