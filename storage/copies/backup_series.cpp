@@ -173,6 +173,14 @@ Entry first_or_default(const std::vector<Entry>& all,
   return found == all.end() ? Entry{} : *found;
 }
 
+/// Returns how many times `keep` newer backups must exist before `x` goes.
+std::size_t keep_factor(const auto& x, const auto& newest,
+                        std::int64_t usual_since) {
+  const auto has_usual_time
+    = x.is_good() && x.begun > usual_since && x.is_interrupted_before(newest);
+  return has_usual_time ? 2 : 1;
+}
+
 /// Returns the good backups of an earlier scan that no longer exist.
 std::vector<backup_series::loss> vanished_backups(const auto& entries) {
   std::vector<backup_series::loss> res;
@@ -373,10 +381,7 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
     auto rank = x.rank();
     auto is_last_complete
       = x.is_complete() && !std::exchange(has_complete, true);
-    const auto has_usual_time
-      = x.is_good() && x.begun > usual_since && x.is_interrupted_before(newest);
-    // The count of such a backup may be twice as high.
-    const auto count = newer[rank] >> static_cast<unsigned>(has_usual_time);
+    const auto count = newer[rank] / keep_factor(x, newest, usual_since);
     if (!x.whole || (count >= keep && !is_last_complete))
       return false;
     std::for_each(newer.begin() + rank, newer.end(), [](auto& n) { ++n; });

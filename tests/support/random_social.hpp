@@ -82,6 +82,14 @@ inline command::any random_push_command(random_commands& from,
   }
 }
 
+inline command::any whole_group_command(const channel_key& group,
+                                        const std::string& uid, bool on) {
+  const std::vector<command::any> steps{
+    command::members_assign{group, {uid}}, command::alerts_put{group, on},
+    command::staff_put{group, {uid}}, command::labels_put{group, uid}};
+  return *command::with_steps({.channel = group, .alerts_again = on}, steps);
+}
+
 /// Returns a random command that decides who may enter a group or write in it.
 inline command::any random_control_command(random_commands& from,
                                            const channel_key& group,
@@ -89,12 +97,8 @@ inline command::any random_control_command(random_commands& from,
   const auto uid = "u" + std::to_string(from.below(4));
   const auto on = from.below(3) != 0;
   switch (from.below(16)) {
-  case 14: {
-    const std::vector<command::any> steps{
-      command::members_assign{group, {uid}}, command::alerts_put{group, on},
-      command::staff_put{group, {uid}}, command::labels_put{group, uid}};
-    return *command::with_steps({.channel = group, .alerts_again = on}, steps);
-  }
+  case 14:
+    return whole_group_command(group, uid, on);
   case 15:
     return command::announcements_put{group, {{uid, from.below(100)}}};
   case 8:
@@ -108,9 +112,8 @@ inline command::any random_control_command(random_commands& from,
   case 11:
     return command::observers_remove{group, {uid}};
   case 12:
-    if (uid == "u0")
-      return command::finality_put{group, on};
-    return command::group_freeze{group, !on};
+    return uid == "u0" ? command::any{command::finality_put{group, on}}
+                       : command::group_freeze{group, !on};
   case 13:
     return command::labels_put{group, on ? uid : ""};
   case 9:
