@@ -182,7 +182,7 @@ TEST_F(peer_transport_test,
   expect_refusal("node 1 has (1, 2, 3), node 2 has (2, 1, 3)");
   b.self.cluster_id = "west";
   expect_refusal(R"(node 1 has "east", node 2 has "west")");
-  b.self.level_min = b.self.level_max = 9;
+  b.self.level_min = b.self.level_max = newest_feature_level + 1;
   expect_refusal("the protocol differs");
   EXPECT_EQ(a.it->status().refused, 5u);
 }
