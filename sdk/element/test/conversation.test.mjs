@@ -20,7 +20,8 @@ const names = { ben: 'Ben', dan: 'Dan', rex: 'Rex', sly: '{1} removed Ben', fake
 
 const naming = (language = 'en', has = () => true) => ({ t: translator(language), has,
   foundNames: new FoundNames(),
-  chat: { uid: 'ann', isBlocked: (x) => x === 'rex', profile: (x) => ({ name: names[x] ?? x }) } });
+  chat: { uid: 'ann', isBlocked: (x) => x === 'rex', profile: (x) => ({ name: names[x] ?? x }),
+    isProfileLoading: (x) => x.id === 'loading' } });
 
 const change = (action, by, uids, count = uids.length) => ({ from: '', text: 'A change',
   payload: { type: 1100, action, operator_uid: by, uids, count } });
@@ -80,8 +81,8 @@ test('a name poses neither as words of a line, nor as the system or the reader',
     [{ name: '“{1} removed Ben”' }, ' added ', { name: 'Dan' }]);
   assert.deepEqual(['', 'fake', 'ego', 'System'].map((x) => nameOf(naming(), x)),
     ['System', `${names.fake} (a user)`, 'you (a user)', 'System (a user)']);
-  assert.deepEqual(['ann', 'u-17', 'ben'].map((x) => nameOf(naming('en', () => false), x)),
-    ['You', 'Unnamed user', 'Ben']);
+  assert.deepEqual(['ann', 'u-17', 'loading', 'ben'].map((x) => nameOf(naming('en', () => false), x)),
+    ['You', 'Unnamed user', '…', 'Ben']);
 });
 
 test('generated payloads give lines and lengths within limits', (t) => {
