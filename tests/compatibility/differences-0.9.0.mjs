@@ -16,6 +16,8 @@ export const everywhere = [{
       'tests/e2e/storage/upkeep.test.mjs'],
     ['every((x) => x > before)', "every((x) => x > before || x === 'log-node-1')",
       'tests/e2e/storage/backup_files.test.mjs'],
+    ["['-sm', node.backups]", "['-sm', '--exclude=log-node-1', node.backups]",
+      'tests/e2e/storage/backup_files.test.mjs'],
     ['readdirSync(backups)[0])', "readdirSync(backups).find((x) => x.endsWith('Z')))",
       'tests/e2e/operation/public_url.test.mjs']] }];
 
@@ -34,4 +36,7 @@ export default [
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
     reason: 'The test pins the list of features of its release, which lacks the later ones.',
     replace: [['card_versions: 1,', 'card_versions: 1, final_messages: 1, pressable_by: 1,']] },
+  { file: 'clients/message_events.test.mjs', test: 'reach the back end of one node',
+    reason: 'The test pins the fields of msg.edited of its release, which lack the author of the change.',
+    replace: [["version: '2', payload: btoa('latest') });", "version: '2', payload: btoa('latest'), changed_by: 'back_end' });"]] },
 ];

@@ -174,7 +174,7 @@ describe('edits and deletions', { concurrency: 3 }, () => {
     const { timestamp, updated_at_ms: at, message_id: id, client_msg_no: number, ...rest }
       = await takenFor(back, 'msg.edited', x);
     assert.deepEqual(rest, { message_idstr: x.id, message_seq: 2, from_uid: 'ann',
-      channel_id: 'ben', channel_type: 1, version: '2', payload: btoa('latest') });
+      channel_id: 'ben', channel_type: 1, version: '2', payload: btoa('latest'), changed_by: 'back_end' });
     assert.ok(at >= timestamp * 1_000 && id > 0 && number !== undefined);
     assert.equal((await takenFor(back, 'msg.deleted', gone)).payload, undefined);
     for (const event of ['msg.notify', 'msg.offline']) {

@@ -132,7 +132,7 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     const { bucket, node } = await safeNode(t);
     const [name] = readdirSync(join(node.backupDir, 'log-node-1'));
     const remove = (...options) => verb(...bucket.options, ...options, '--remove-history', name);
-    assert.match((await remove()).err, /Stop that node first/);
+    assert.match((await remove()).err, /Stop that node, or wait/);
     await node.stop();
     assert.match((await remove(`--backup.dir=${node.backupDir}`)).err, /current history/);
     const old = bucket.names();
