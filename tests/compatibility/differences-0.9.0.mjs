@@ -4,6 +4,8 @@ const pinsPage = (file, test, ...copy) => ({ file, test, copy,
 
 const pressFields = ['press_verdict', 'press_state', 'press_other_text', 'press_checked_version', 'presses_ended_version'];
 
+const chatsAfterLogout = 'The test expects that the element still shows the chats after a logout.';
+
 export const everywhere = [{
   reason: 'The tests compare messages with a closed schema, which lacks the verdict on a press.',
   replace: [['     "own_choices": {', `${pressFields.map((x) => `"${x}": {},`).join('')}     "own_choices": {`, 'actors/http/api/openapi.json']] }, {
@@ -36,7 +38,15 @@ export default [
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
     reason: 'The test pins the list of features of its release, which lacks the later ones.',
     replace: [['card_versions: 1,', 'card_versions: 1, final_messages: 1, pressable_by: 1,']] },
-  { file: 'clients/message_events.test.mjs', test: 'reach the back end of one node',
+  { file: 'clients/message_events.test.mjs', test: 'edits and deletions > reach the back end of one node',
     reason: 'The test pins the fields of msg.edited of its release, which lack the author of the change.',
     replace: [["version: '2', payload: btoa('latest') });", "version: '2', payload: btoa('latest'), changed_by: 'back_end' });"]] },
+  { file: 'clients/demo.test.mjs', test: 'a message shows that it waits or has failed',
+    reason: 'The test expects "You are offline", although HTTP works and only the WebSocket is refused.',
+    replace: [["tab.shows('.connection', 'You are offline')", "tab.shows('.connection', 'its WebSocket is refused')"]] },
+  { file: 'clients/element.test.mjs', test: 'the connection follows mounting and attributes, and a logout ends it',
+    reason: chatsAfterLogout,
+    replace: [["'.connection', 'You were logged out'", "'.ended', 'You were logged out'"]] },
+  { file: 'clients/element_narrow.test.mjs', test: 'at 320 pixels, each word of each language stays whole',
+    reason: chatsAfterLogout, copy: ['tests/e2e/clients/element_narrow.test.mjs'] },
 ];
