@@ -37,6 +37,8 @@ async function ticket(world) {
   await x.set({ ...x.stateOf(), alert_observers: 0 });
   await x.say('cold');
   await x.markRead();
+  // If the push for this message were still open, an assignment would make it due too.
+  await world.settle();
   return x;
 }
 
