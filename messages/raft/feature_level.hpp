@@ -50,9 +50,12 @@ constexpr feature_level eighth_feature_level = 8;
 /// and who may press the buttons of a card.
 constexpr feature_level ninth_feature_level = 9;
 
+/// The level of release 0.11.0.
+constexpr feature_level tenth_feature_level = 10;
+
 /// The highest level that this program knows. A feature asks for its own level
 /// and never for this one, which rises after each release.
-constexpr feature_level newest_feature_level = ninth_feature_level;
+constexpr feature_level newest_feature_level = tenth_feature_level;
 
 /// Returns the sentences that tell an operator why the node stops at `level`,
 /// which is above `newest_feature_level`. There is no final full stop.

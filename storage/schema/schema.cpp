@@ -50,6 +50,8 @@ constexpr std::array all_migrations{
   migration{13},
   // Feature level 9. This step also runs while the node serves requests.
   migration{14},
+  // Feature level 10. This step also runs while the node serves requests.
+  migration{15},
 };
 
 static_assert(std::ssize(all_migrations) == version);

@@ -29,10 +29,10 @@ const [older, newer] = [process.env.JINDOU_OLD_BIN_DIR, binFolder]
 const releases = { '0.2.0': { level: 1, format: 6 }, '0.3.0': { level: 2, format: 8 },
   '0.4.0': { level: 3, format: 9 }, '0.5.0': { level: 4, format: 10 },
   '0.6.0': { level: 5, format: 11 }, '0.7.0': { level: 6, format: 12 }, '0.8.0': { level: 7, format: 13 },
-  '0.9.0': { level: 8, format: 14 } };
+  '0.9.0': { level: 8, format: 14 }, '0.10.0': { level: 9, format: 15 } };
 const old = releases[execFileSync(older, ['--version']).toString().split(' ')[1]];
 assert.ok(old, `${older} is not of release ${Object.keys(releases).join(' or ')}`);
-const [newestLevel, newestFormat] = [9, 15];
+const [newestLevel, newestFormat] = [10, 16];
 
 // Release 0.2.0 ignores this variable.
 process.env.JINDOU_SEARCH_ON = 'true';

@@ -22,7 +22,7 @@ import { readTenant } from '../support/golden_tenants.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { ask } from '../support/shell.mjs';
 
-const newestFormat = 15;
+const newestFormat = 16;
 
 function goldenOf(format) {
   const golden = fileURLToPath(new URL(`../../golden/data-v${format}`, import.meta.url));
