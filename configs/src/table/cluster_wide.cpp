@@ -50,6 +50,7 @@ constexpr std::string_view cluster_wide_names[]{
   "jwt.token-bytes-max",
   "jwt.uid-claim",
   "moderation.",
+  "node.v2-rules",
   "push.apns-",
   "push.delay",
   "push.fcm-",

@@ -59,6 +59,7 @@ public:
     apply_webhook_rules();
     apply_cluster_rules();
     add_default("gateway.trusted-proxies", private_networks);
+    add_default("node.v2-rules", "true");
     add_default("search.on", "true");
     // v2 drops a rejected message, so back ends do not expect it to stop a
     // channel. With the highest limit, an outage of weeks still skips nothing.
