@@ -74,6 +74,12 @@ struct browsed_channel {
   }
 };
 
+struct browsed_profile {
+  /// A user has the channel (uid, person).
+  channel_key key;
+  std::string name;
+};
+
 struct browsed {
   std::vector<browsed_user> users;
   std::vector<exported_device> devices;
@@ -82,6 +88,7 @@ struct browsed {
   std::vector<list_member> members;
   retention_view retention;
   std::vector<std::string> ids;
+  std::vector<browsed_profile> profiles;
   /// It is empty after the last page.
   std::optional<browse_cursor> next;
   /// True if data of a corrupt group is missing.
@@ -112,6 +119,8 @@ struct browse {
     /// if `key.type` is `channel_type::person`. It leaves out erased ones, so
     /// it can be empty although it has a `next`.
     ids,
+    /// A page of `profiles`: those of users, and then those of channels.
+    profiles,
   };
 
   subject what = subject::users;

@@ -3,6 +3,7 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/tables/last_seen_row.hpp"
+#include "messages/tables/social_tables.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/applier/queries/stored_ids.hpp"
 #include "storage/state/applier/served_replicas.hpp"
@@ -98,6 +99,7 @@ private:
   bool list_channel(const channel_key& key);
   void read_channels();
   void read_name();
+  void read_profiles();
 
   /// In a list, a corrupt group costs only its own rows.
   void tolerate(errc e) {
@@ -142,6 +144,18 @@ result<void> add_uids(state& in, first_names& to) {
   return add_uids_of<keyed::last_seen_row>(in.rows(), to);
 }
 
+result<void> add_profile_keys(state& in, first_names& to) {
+  using keyed::profile_row;
+  if (in.mark().feature_level < profile_row::declared.level)
+    return {};
+  return to.add_sorted([&in](const auto& from, const auto& visit) {
+    return in.rows().scan(
+      rows_with<profile_row>().from(from), [&](row_values& x) {
+        return visit(keyed::take_row<profile_row>(x).channel);
+      });
+  });
+}
+
 std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
                                                       std::size_t limit) {
   const auto users = what_.what == browse::subject::users;
@@ -151,6 +165,8 @@ std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
   for (group_id i = 0; i < replicas_.groups(); ++i)
     if (replicas_.has(i))
       tolerate(in_group(data_owner::group(i), [&](replica_store& in) {
+        if (what_.what == browse::subject::profiles)
+          return add_profile_keys(in, page);
         return users ? add_uids(in, page) : in.channels().add_names(page);
       }));
   std::vector<channel_key> keys{page.keys().begin(), page.keys().end()};
@@ -336,6 +352,17 @@ void state_browser::read_name() {
     tolerate(add_channel({static_cast<std::uint8_t>(type), what_.key.id}));
 }
 
+void state_browser::read_profiles() {
+  for (const auto& key : page_of_names(what_.after.key, limit_))
+    tolerate(in_group(
+      data_owner::channel(key), [&](replica_store& in) -> result<void> {
+        const auto row = in.rows().find<keyed::profile_row>(key);
+        if (row && *row)
+          res.profiles.push_back({key, (*row)->name});
+        return row ? result<void>{} : row.error();
+      }));
+}
+
 errc state_browser::read() {
   switch (what_.what) {
   case browse::subject::user:
@@ -353,6 +380,9 @@ errc state_browser::read() {
     break;
   case browse::subject::name:
     read_name();
+    break;
+  case browse::subject::profiles:
+    read_profiles();
     break;
   case browse::subject::ids:
     return errc::unsupported;

@@ -37,6 +37,8 @@ protected:
       if (query.what == subject::channels)
         for (const auto& x : page.channels)
           res.push_back(x.key.id + '/' + std::to_string(x.key.type));
+      for (const auto& x : page.profiles)
+        res.push_back(x.name);
       for (const auto& x : page.members)
         res.push_back(x.uid);
       for (const auto& x : page.conversations)
@@ -70,6 +72,21 @@ TEST_F(browse_test, lists_a_user_who_has_only_been_seen) {
        keyed::put_row(last_seen_row{"c"})});
   EXPECT_EQ(all_pages({subject::users}), (names{"a", "b", "c", "d"}));
   EXPECT_EQ(ask({subject::user, {0, "c"}}).users.size(), 1U);
+}
+
+TEST_F(browse_test, lists_the_profiles_of_users_who_have_never_logged_in) {
+  const auto named = [](std::uint8_t type, const char* id, const char* name) {
+    return keyed::put_row(keyed::profile_row{{type, id}, name});
+  };
+  start();
+  EXPECT_EQ(all_pages({subject::profiles}), names{});
+  send(order_of({driver.maker(group).newest_level()}));
+  run({named(2, "a", "Club"), named(1, "c", "Cem"), named(1, "d", "Gone")});
+  checkpoint();
+  hold = true;
+  run({named(1, "b", "Ben"),
+       keyed::drop_rows<keyed::profile_row>(channel_key{1, "d"})});
+  EXPECT_EQ(all_pages({subject::profiles}), (names{"Ben", "Cem", "Club"}));
 }
 
 TEST_F(browse_test, lists_users_on_disk_and_in_memory_without_dropped_ones) {
