@@ -77,8 +77,10 @@ void answer_release(const node_parts& of, const request& x,
   on_actor(of, x, answer, [](lease& lease) {
     auto held = is_held(lease);
     release(lease);
-    return queue_of(lease, held ? "The actor has resumed."
-                                : "The actor was not paused.");
+    auto res = queue_of(lease, held ? "The actor has resumed."
+                                    : "The actor was not paused.");
+    res.facts.push_back({"changed", held ? "yes" : "no"});
+    return res;
   });
 }
 

@@ -30,18 +30,21 @@ struct restriction {
   std::uint32_t flag = 0;
   bool on = false;
   std::string_view usage, sentence, example;
+  /// Says why nothing has changed.
+  std::string_view unchanged;
 };
 
 constexpr std::array restriction_commands{
   restriction{"ban", "ban", command::channel_flags::ban, true, "UID",
               "Close all sessions of a user and reject new logins",
-              "ban mallory"},
+              "ban mallory", "was already banned"},
   restriction{"unban", "ban", command::channel_flags::ban, false,
               "UID|channel:ID/TYPE",
               "Let a banned user log in again, or lift the ban of a group",
-              "unban mallory"},
+              "unban mallory", "was not banned"},
   restriction{"unmute", "send_ban", command::channel_flags::send_ban, false,
-              "UID", "Let a muted user send messages again", "unmute mallory"},
+              "UID", "Let a muted user send messages again", "unmute mallory",
+              "was not muted"},
 };
 
 /// Errors: what was expected.
@@ -120,6 +123,23 @@ waiting<result<void>> enforce_restriction(shell_call& call, channel_key record,
   co_return co_await call.wait_until_visible();
 }
 
+table restriction_table(const restriction& what, const channel_key& record,
+                        bool changed) {
+  const auto is_user = record.type == channel_type::person;
+  table res;
+  res.facts
+    = {{is_user ? "uid" : "channel", is_user ? record.id : spell(record)},
+       {std::string{what.fact}, yes_or_no(what.on)},
+       {"changed", yes_or_no(changed)}};
+  if (changed)
+    return res;
+  res.notes.push_back(std::string{is_user ? "This user " : "This channel "}
+                      + std::string{what.unchanged} + ".");
+  if (is_user && what.command == "unban")
+    res.notes.emplace_back("For a group, run `unban channel:ID/2`.");
+  return res;
+}
+
 waiting<table> change_restriction(restriction what, shell_call& call) {
   const auto record = restricted_record(what, call.asked.arguments[0]);
   if (!record)
@@ -144,13 +164,7 @@ waiting<table> change_restriction(restriction what, shell_call& call) {
     co_return unfinished_ban(changed.error());
   if (auto done = co_await enforce_restriction(call, *record, what.on); !done)
     co_return unfinished_ban(done.error());
-  const auto is_user = record->type == channel_type::person;
-  table res;
-  res.facts
-    = {{is_user ? "uid" : "channel", is_user ? record->id : spell(*record)},
-       {std::string{what.fact}, yes_or_no(what.on)},
-       {"changed", yes_or_no(*changed)}};
-  co_return res;
+  co_return restriction_table(what, *record, *changed);
 }
 
 } // namespace
