@@ -115,14 +115,18 @@ waiting<table> run_resolve(shell_call& call) {
   report_resolution wanted{{words.begin() + 1, words.end()},
                            *actions,
                            text_option(call.asked, "note"),
-                           call.asked.as == role::moderate
-                             && call.of.raft()->has_level(fifth_feature_level)};
-  const auto done
-    = co_await resolve_reports(call, call.of.stats, std::move(wanted));
+                           call.asked.as == role::operate};
+  const auto has_level = [groups = call.of.raft()](feature_level x) {
+    return groups->has_level(x);
+  };
+  const auto done = co_await resolve_reports(call, call.of.stats,
+                                             std::move(wanted), has_level);
   if (done)
     co_return resolved_table(*done);
   if (done.error() == errc::not_found)
     co_return no_such_report();
+  if (done.error() == errc::too_large)
+    co_return ended(outcome::failed, std::string{no_room_for_note});
   co_return unfinished_resolution(done.error());
 }
 

@@ -195,6 +195,11 @@ table resolved_table(const std::vector<resolved_report>& all) {
                         std::to_string(x.purged), yes_or_no(x.has_more)});
     res.rows.back().resize(res.columns.size());
   }
+  const auto late = std::ranges::count(all, true, &resolved_report::was_closed);
+  res.facts = {{"already_closed", std::to_string(late), kind::number}};
+  if (late != 0)
+    res.notes.emplace_back("A report that was already closed keeps its earlier "
+                           "actions. See `report ID`.");
   if (std::ranges::any_of(all, &resolved_report::has_more))
     res.notes.emplace_back("More messages are left. Run the command again for "
                            "the reports with `more`, which are not closed.");

@@ -5,10 +5,13 @@
 #include "actors/node_api/reports/report_selection.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/raft/feature_level.hpp"
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 /// What moderators do with reports. The manager API and the shell share these
@@ -24,6 +27,10 @@ constexpr std::size_t searched_reports_max = 20'000;
 
 /// One call of `dismiss_reports_of` closes at most so many reports.
 constexpr std::size_t dismissed_at_once_max = 1'000;
+
+/// What `errc::too_large` from `resolve_reports` means.
+constexpr std::string_view no_room_for_note
+  = "a report has no room for another note. Resolve it again without one";
 
 struct report_page {
   std::vector<report> reports;
@@ -51,10 +58,8 @@ struct report_resolution {
   std::vector<std::string> ids;
   report_actions actions = 0;
   std::string note = {};
-  /// Marks a mute or a ban as a moderator's. It needs feature level 5.
-  bool marks_flags = false;
-  /// True from feature level 9 on, when a deletion says who has made it.
-  bool names_moderator = false;
+  /// If true, no moderator can lift the mute or the ban.
+  bool by_operator = false;
 };
 
 struct resolved_report {
@@ -67,14 +72,18 @@ struct resolved_report {
   /// True if `purge` has reached the limit of one call. The report then keeps
   /// its state, and the caller must resolve it again.
   bool has_more = false;
+  /// True if an earlier call has closed the report.
+  bool was_closed = false;
 };
 
 /// Runs the actions for each report, waits until they are visible on all nodes,
 /// and then closes the reports. So a repeated call completes a failed one.
 /// Errors: `errc::not_found` if any id is unknown, and `errc::invalid_argument`
 /// for no ids, too many, or a long note. Nothing has then changed.
+///         `errc::too_large` if a report has no room for another note.
 waiting<result<std::vector<resolved_report>>>
-resolve_reports(node_call& call, metrics_ptr stats, report_resolution x);
+resolve_reports(node_call& call, metrics_ptr stats, report_resolution x,
+                std::function<bool(feature_level)> has_level);
 
 struct dismissed_reports {
   std::size_t count = 0;

@@ -12,6 +12,7 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/users/read_rule.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -143,8 +144,9 @@ private:
   std::map<channel_key, bool> purged_;
 };
 
+/// Sets `was_closed` in `all`.
 waiting<result<void>> close_reports(node_call& call, metrics& stats,
-                                    const std::vector<resolved_report>& all,
+                                    std::vector<resolved_report>& all,
                                     const std::string& note) {
   proposal_list closings;
   for (const auto& x : all)
@@ -154,15 +156,20 @@ waiting<result<void>> close_reports(node_call& call, metrics& stats,
   const auto done = co_await call.propose_all(std::move(closings));
   if (!done)
     co_return done.error();
-  for (const auto& x : *done)
-    stats.add(counter::reports_closed, x.changed);
+  auto closing = done->begin();
+  for (auto& x : all)
+    if (!x.has_more) {
+      x.was_closed = (closing++)->changed == 0;
+      stats.add(counter::reports_closed, x.was_closed ? 0 : 1);
+    }
   co_return result<void>{};
 }
 
 } // namespace
 
 waiting<result<std::vector<resolved_report>>>
-resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
+resolve_reports(node_call& call, metrics_ptr stats, report_resolution x,
+                std::function<bool(feature_level)> has_level) {
   if (x.ids.empty() || x.ids.size() > reports_at_once_max
       || x.note.size() > report_note_bytes_max)
     co_return errc::invalid_argument;
@@ -172,7 +179,9 @@ resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
   if (found->size() != x.ids.size())
     co_return errc::not_found;
   std::vector<resolved_report> res;
-  action_runner runner{call, *stats, x.marks_flags, x.names_moderator};
+  action_runner runner{call, *stats,
+                       !x.by_operator && has_level(fifth_feature_level),
+                       has_level(ninth_feature_level)};
   for (const auto& one : *found) {
     const report_actions chosen = x.actions & actions_that_fit(one);
     auto done = co_await runner.run(one, chosen);
@@ -204,7 +213,9 @@ dismiss_reports_of(node_call& call, metrics_ptr stats, std::string reporter) {
   const std::string no_note;
   if (auto done = co_await close_reports(call, *stats, all, no_note); !done)
     co_return done.error();
-  co_return dismissed_reports{all.size(),
+  const auto count
+    = std::ranges::count(all, false, &resolved_report::was_closed);
+  co_return dismissed_reports{static_cast<std::size_t>(count),
                               all.size() == dismissed_at_once_max
                                 || (found->is_partial && !all.empty())};
 }

@@ -68,9 +68,11 @@ struct report_erase {
   bool operator==(const report_erase&) const = default;
 };
 
-/// Closes a report. A closed one keeps its time of closing, gains the actions,
-/// and keeps its note unless there is a new one. An unknown id has no effect.
-/// Errors: `invalid_argument` if the note is too long.
+/// Closes a report. A closed one keeps its time of closing, and gains the
+/// actions. The note follows the earlier notes on a new line. Before level 10,
+/// it replaces them. An unknown id has no effect.
+/// Errors: `invalid_argument` if the note is too long, and `too_large` if all
+///         notes together are.
 struct report_close {
   std::string id;
   report_actions actions = 0;

@@ -50,6 +50,12 @@ struct report_rules_test : testing::Test, erasure_world {
   }
 };
 
+std::string moderator_notes(erasure_world& in) {
+  const auto row = in.node.replica().rows().find<keyed::report_part_row>(
+    std::string{"a"}, keyed::report_place::moderator_note);
+  return row->value_or(keyed::report_part_row{}).text;
+}
+
 TEST_F(report_rules_test, limits_the_reports_of_a_day_but_not_repeats) {
   for (int i = 0; i < 20; ++i)
     report(std::to_string(i));
@@ -74,6 +80,36 @@ TEST_F(report_rules_test, replaces_evidence_only_with_the_text_of_a_reopening) {
   run(command::report_close{"a"});
   EXPECT_EQ(report("a", "").changed, 1U);
   EXPECT_EQ(copied_text(), "edited");
+}
+
+TEST_F(report_rules_test, keeps_each_note_of_the_moderators_once) {
+  report("a");
+  for (const auto* note : {"not spam", "spam", "", "not spam", "spam"})
+    run(command::report_close{"a", 0, note});
+  EXPECT_EQ(moderator_notes(*this), "not spam\nspam");
+}
+
+TEST_F(report_rules_test, rejects_a_note_that_has_no_room) {
+  report("a");
+  const auto close = [this](char letter) {
+    const std::string note(report_note_bytes_max, letter);
+    return run(command::report_close{"a", 0, note}).error;
+  };
+  for (char letter = 'a'; letter < 'h'; ++letter)
+    EXPECT_EQ(close(letter), errc::none);
+  const auto before = moderator_notes(*this);
+  EXPECT_EQ(close('h'), errc::too_large);
+  EXPECT_EQ(close('a'), errc::none);
+  EXPECT_EQ(moderator_notes(*this), before);
+}
+
+TEST(report_rules_before_level_10, replace_the_note_of_a_moderator) {
+  erasure_world world;
+  world.begin_at_level(ninth_feature_level);
+  world.run(command::report_put{"a", "ann"});
+  world.run(command::report_close{"a", 0, "first"});
+  world.run(command::report_close{"a", 0, "second"});
+  EXPECT_EQ(moderator_notes(world), "second");
 }
 
 TEST_F(report_rules_test, deletes_all_rows_30_days_after_the_first_closing) {

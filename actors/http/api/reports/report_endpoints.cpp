@@ -150,10 +150,10 @@ std::string describe_resolution(const report_resolution& x) {
 
 json_response resolve_as_manager(http_call& call, report_resolution x) {
   call.order = describe_resolution(x);
-  x.marks_flags = call.options.node.has_level(fifth_feature_level);
-  x.names_moderator = call.options.node.has_level(ninth_feature_level);
-  const auto done
-    = co_await resolve_reports(call, call.options.counters, std::move(x));
+  const auto done = co_await resolve_reports(
+    call, call.options.counters, std::move(x), call.options.node.has_level);
+  if (!done && done.error() == errc::too_large)
+    co_return invalid_request(std::string{no_room_for_note});
   if (!done)
     co_return report_failure(call, done.error());
   co_return resolved_reports_json(*done);

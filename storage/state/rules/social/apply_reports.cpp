@@ -187,7 +187,12 @@ result<void> report_rules::on(const command::report_close& x) {
   auto found = state_.rows().find<keyed::report_row>(x.id);
   if (!found || !*found)
     return found ? result<void>{} : found.error();
-  if (auto done = store_note(x); !done)
+  const auto notes = notes_after(x);
+  if (!notes)
+    return notes.error();
+  if (notes->size() > keyed::report_part_row::text_bytes_max)
+    return refuse(errc::too_large);
+  if (auto done = store_notes(x.id, *notes); !done)
     return done;
   auto& row = **found;
   const auto was_open = row.state == report_state::open;
@@ -200,19 +205,36 @@ result<void> report_rules::on(const command::report_close& x) {
   return stored_evidence{state_, head_, x.id}.erase_kept_subjects();
 }
 
-/// The note is about the target, so it is erased with the target.
-result<void> report_rules::store_note(const command::report_close& x) {
+/// Returns "" if the notes stay as they are, as after a retry.
+result<std::string> report_rules::notes_after(const command::report_close& x) {
+  if (x.note.empty() || state_.mark().feature_level < tenth_feature_level)
+    return x.note;
+  const auto old = state_.rows().find<keyed::report_part_row>(
+    x.id, keyed::report_place::moderator_note);
+  if (!old)
+    return old.error();
+  if (!*old || (*old)->text.empty())
+    return x.note;
+  const auto lines = (*old)->text + '\n';
+  if (('\n' + lines).find('\n' + x.note + '\n') != std::string::npos)
+    return std::string{};
+  return lines + x.note;
+}
+
+/// The notes are about the target, so they are erased with the target.
+result<void> report_rules::store_notes(const std::string& id,
+                                       const std::string& text) {
   using keyed::report_part_row;
-  if (x.note.empty())
+  if (text.empty())
     return {};
   const auto target
-    = state_.rows().find<report_part_row>(x.id, keyed::report_place::target);
+    = state_.rows().find<report_part_row>(id, keyed::report_place::target);
   if (!target)
     return target.error();
   auto note = target->value_or(report_part_row{});
-  note.id = x.id;
+  note.id = id;
   note.place = keyed::report_place::moderator_note;
-  note.text = x.note;
+  note.text = text;
   state_.rows().put(note);
   return {};
 }

@@ -22,7 +22,8 @@ private:
   result<bool> keeps_evidence(const command::report_put& x);
   result<void> open(const command::report_put& x,
                     const std::optional<keyed::report_row>& old);
-  result<void> store_note(const command::report_close& x);
+  result<std::string> notes_after(const command::report_close& x);
+  result<void> store_notes(const std::string& id, const std::string& text);
   void list(const keyed::report_row& x);
   void unlist(const keyed::report_row& x);
 };
