@@ -33,6 +33,9 @@ constexpr std::uint32_t banned_by_moderator = 1'024;
 constexpr std::uint32_t frozen = 2'048;
 /// The group has labels, so the reads of other groups need not look for any.
 constexpr std::uint32_t labelled = 4'096;
+/// The channel has had a message with `detail_flags::expires`, so the reads of
+/// other channels need not look for any. No channel actor caches this flag.
+constexpr std::uint32_t has_lifetimes = 8'192;
 /// The group has observers. Without this flag, no code looks for one.
 constexpr std::uint32_t observed = 16'384;
 /// The channel has an `erased_group_row`. This flag and the next one need
@@ -51,6 +54,12 @@ constexpr std::uint32_t has_notes = 524'288;
 /// No user can edit or remove a message of the group. Only `finality_put`
 /// changes this flag.
 constexpr std::uint32_t final_messages = 1'048'576;
+
+/// All higher bits are *switches*. Only `flags_put` changes them, so a new one
+/// needs no command of its own.
+constexpr std::uint32_t switches = ~(2 * final_messages - 1);
+/// Every user may listen to the channel.
+constexpr std::uint32_t public_read = 2'097'152;
 
 /// Returns the marks that belong to the bits of `flags`.
 constexpr std::uint32_t marks_of(std::uint32_t flags) {
@@ -83,7 +92,7 @@ constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
          | (before
             & (lost_conversations | was_erased | read_only | open | frozen
                | observed | alerts_observers | labelled | has_notes
-               | final_messages));
+               | final_messages | has_lifetimes | switches));
 }
 
 } // namespace jindou::command::channel_flags

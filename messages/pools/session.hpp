@@ -40,6 +40,9 @@ struct session_identity {
   /// When the connection is closed because its JWT has expired. 0 means never.
   /// Units: milliseconds of the steady clock.
   std::int64_t expires_ms = 0;
+  /// The login had a JWT without a device level. Like a master device, it keeps
+  /// its user out of `msg.offline`.
+  bool without_level = false;
 };
 
 /// What a connection needs to know to put a frame on its wire.

@@ -114,6 +114,8 @@ std::vector<command::any> some_commands() {
     c::group_freeze{made, false},
     c::finality_put{made, true},
     c::finality_put{made, false},
+    c::flags_put{made, c::channel_flags::switches,
+                 c::channel_flags::public_read},
     c::labels_put{made, "a b"},
     c::group_join{made, "u4"},
     c::group_silence{made, "u1", "u4", true},

@@ -112,6 +112,9 @@ inline command::any random_control_command(random_commands& from,
   case 11:
     return command::observers_remove{group, {uid}};
   case 12:
+    if (uid == "u1")
+      return command::flags_put{group, command::channel_flags::public_read,
+                                on ? UINT32_MAX : 0};
     return uid == "u0" ? command::any{command::finality_put{group, on}}
                        : command::group_freeze{group, !on};
   case 13:

@@ -137,6 +137,8 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
     flags_ = freeze->applied_to(flags_);
   else if (const auto* finality = std::get_if<finality_put>(&x))
     flags_ = finality->applied_to(flags_);
+  else if (const auto* some = std::get_if<flags_put>(&x))
+    flags_ = some->applied_to(flags_);
   else if (std::holds_alternative<channel_disband>(x) && exists)
     flags_ |= channel_flags::disband;
   else if (auto* remove = std::get_if<members_remove>(&x))

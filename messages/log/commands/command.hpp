@@ -120,6 +120,7 @@ enum class op : std::uint8_t {
   group_put = 77,
   announcements_put = 78,
   finality_put = 79,
+  flags_put = 80,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -303,7 +304,7 @@ struct any
         uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
         draft_put, observers_add, observers_remove, group_freeze, labels_put,
         group_erase, group_erase_end, staff_put, alerts_put, members_assign,
-        group_put, announcements_put, finality_put> {
+        group_put, announcements_put, finality_put, flags_put> {
   using variant::variant;
 
   any() = default;

@@ -101,6 +101,9 @@ constexpr std::uint16_t other_content = 128;
 constexpr std::uint16_t names_edit_time = 256;
 /// The press is from our client, whose quote and label are those of the card.
 constexpr std::uint16_t quotes_exactly = 512;
+/// The message is gone after its `expire`, whatever the options are. It needs
+/// feature level 10. An edit keeps it.
+constexpr std::uint16_t expires = 1'024;
 } // namespace detail_flags
 
 /// What the proposer has found in a payload or in its options. The replicas
@@ -190,6 +193,15 @@ struct append_message {
     flags &= static_cast<std::uint16_t>(~append_flags::has_details);
     if (x != message_details{})
       flags |= append_flags::has_details;
+  }
+
+  /// Returns when the node removes this message, which has the time `sent_ms`,
+  /// or 0 for never. `all_expire` is the option `retention.expire-on`.
+  /// Units: ms since 1970.
+  std::uint64_t end_of_life(std::uint64_t sent_ms, bool all_expire) const {
+    const auto ends
+      = all_expire || (details.flags & detail_flags::expires) != 0;
+    return ends && expire != 0 ? sent_ms + (std::uint64_t{expire} * 1'000) : 0;
   }
 
   /// True if the back end has written the current payload.

@@ -125,6 +125,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::group_put, 9, notifies::channel, erased::if_rejected},
   {op::announcements_put, 9, notifies::nobody, erased::never},
   {op::finality_put, 9, notifies::channel, erased::never},
+  {op::flags_put, 10, notifies::channel, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -150,6 +151,7 @@ constexpr auto essential_ops = std::to_array<op>({
   // Bans, logouts and the settings of the cluster.
   op::channel_put,
   op::flag_put,
+  op::flags_put,
   op::block_put,
   op::user_put,
   op::device_put,

@@ -112,6 +112,25 @@ struct finality_put {
   bool operator==(const finality_put&) const = default;
 };
 
+/// Gives the `channel_flags::switches` in `mask` their `values`, for the back
+/// end. It makes the record of the channel if that is missing. It needs feature
+/// level 10.
+/// Errors: `invalid_argument` if `mask` has another flag.
+struct flags_put {
+  channel_key channel;
+  std::uint32_t mask = 0;
+  std::uint32_t values = 0;
+
+  /// Returns the `channel_flags` after this command.
+  std::uint32_t applied_to(std::uint32_t flags) const;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).number(x.mask).number(x.values);
+  }
+
+  bool operator==(const flags_put&) const = default;
+};
+
 /// Replaces the labels of a group, for the back end. Unlike a setting, they
 /// give a group with its own id no roles. A disbanded group takes them too,
 /// because it stays in the lists. It needs feature level 7.

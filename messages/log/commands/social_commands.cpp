@@ -55,6 +55,10 @@ std::uint32_t finality_put::applied_to(std::uint32_t flags) const {
             : flags & ~channel_flags::final_messages;
 }
 
+std::uint32_t flags_put::applied_to(std::uint32_t flags) const {
+  return (flags & ~mask) | (values & mask) | channel_flags::exists;
+}
+
 std::span<const any> as_list_commands(std::span<const any> all,
                                       std::vector<any>& copy) {
   copy.clear();

@@ -154,6 +154,7 @@ std::vector<golden> goldens() {
      "01020200673101000100750300000000000000"},
     {group_freeze{g1, true}, "01020200673101"},
     {finality_put{g1, true}, "01020200673101"},
+    {flags_put{g1, 3, 1}, "0102020067310300000001000000"},
     {labels_put{g1, "a b"}, "0102020067310300612062"},
     {group_erase{g1}, "010202006731"},
     {group_erase_end{g1, 3}, "0102020067310300000000000000"},
@@ -256,7 +257,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 79U);
+  EXPECT_EQ(command::op_count, 80U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

@@ -213,7 +213,23 @@ result<void> social_rules::on(const command::finality_put& x) {
            : store_flags(x.channel, x.applied_to(group->flags), {});
 }
 
-/// Shape: the group exists.
+result<void> social_rules::on(const command::flags_put& x) {
+  namespace bits = command::channel_flags;
+  if ((x.mask & ~bits::switches) != 0)
+    return refuse(errc::invalid_argument);
+  auto made = lists_.on(command::channel_put{x.channel, bits::exists, true});
+  if (!made || res_.error != errc::none)
+    return made;
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  const auto before = (*found)->row.flags;
+  return x.applied_to(before) == before
+           ? result<void>{}
+           : store_flags(x.channel, x.applied_to(before), {});
+}
+
+/// Shape: the channel exists.
 result<void> social_rules::store_flags(const channel_key& of,
                                        std::uint32_t flags,
                                        const std::string& by) {
@@ -227,7 +243,7 @@ result<void> social_rules::store_flags(const channel_key& of,
   res_.changed = 1;
   state_.channels().touch(**found);
   lists_.channel_changed(of);
-  if (auto done = marks_.profile(of); !done)
+  if (auto done = marks_.profile(of); !done || of.type != channel_type::group)
     return done;
   return add_event(
     {.channel = of, .kind = "settings_changed", .operator_uid = by}, {});

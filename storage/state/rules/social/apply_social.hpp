@@ -39,6 +39,7 @@ public:
   result<void> on(const command::group_rules_put& x);
   result<void> on(const command::group_freeze& x);
   result<void> on(const command::finality_put& x);
+  result<void> on(const command::flags_put& x);
   result<void> on(const command::labels_put& x);
   result<void> on(const command::group_disband& x);
   result<void> on(const command::members_remove& x);
