@@ -42,6 +42,9 @@ struct option_values {
 #include "messages/options_without_help.def"
 #undef JINDOU_SECTION
 
+  /// True if `files.delete-url` is not set, and so is `files.bucket-url`.
+  bool has_default_delete_url = false;
+
   bool operator==(const option_values&) const = default;
 };
 

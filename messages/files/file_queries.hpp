@@ -40,6 +40,9 @@ struct fetch_due_holds {
   keyed::hold_phase phase = keyed::hold_phase::unsent;
   std::uint64_t until = 0;
   std::size_t limit = 0;
+  /// The response begins at this `waits_from` and id.
+  std::uint64_t since = 0;
+  keyed::hold_id from = {};
   reply_ptr<std::vector<file_hold>> answer = {};
 };
 

@@ -24,7 +24,7 @@ bool is_reserved(const send_options& rules, const payload_facts& facts) {
 std::uint32_t line_for_payload(const word_list& words,
                                const payload_facts& facts) {
   auto res = words.line_for(facts.content);
-  if (res != 0 || words.rule() != word_rule::whole_words)
+  if (res != 0)
     return res;
   if (const auto shown = shown_markdown(facts.content); shown != facts.content)
     res = words.line_for(shown);

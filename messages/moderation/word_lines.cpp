@@ -34,6 +34,30 @@ constexpr std::pair<std::string_view, std::string_view> word_quotes[]{
   {"\u201c", "\u201d"}, {"\u2018", "\u2019"}, {"\u201e", "\u201c"},
   {"\u00ab", "\u00bb"}, {"\u300c", "\u300d"}};
 
+/// Removes the first line from `text`. It ends with LF, CR LF or CR.
+std::string_view take_word_line(std::string_view& text) {
+  const auto res = text.substr(0, text.find_first_of("\r\n"));
+  text.remove_prefix(res.size());
+  text.remove_prefix(text.starts_with("\r\n") ? 2 : std::min(text.size(), 1UL));
+  return res;
+}
+
+/// True for a line that begins like a comment. `#tag` is a keyword.
+bool is_word_comment(std::string_view line) {
+  return line == "#" || line.starts_with("# ") || line.starts_with("#\t")
+         || line.starts_with("##");
+}
+
+/// Returns why `line` is no text in UTF-8, or "".
+std::string_view encoding_problem(std::string_view line) {
+  if (line.find('\0') != std::string_view::npos)
+    return "has a NUL. The file is probably UTF-16 without a byte order mark, "
+           "or no text file. Save it as UTF-8";
+  if (!wire::is_valid_utf8(line))
+    return "is not UTF-8. Save the file as UTF-8";
+  return {};
+}
+
 /// Removes one of `marks` from the beginning of `text`, if it has one.
 bool skip_mark(std::string_view& text, word_marks marks) {
   for (const auto x : marks)
@@ -241,29 +265,7 @@ result<word_entries, std::string> entries_of_json(std::string_view text) {
   return res;
 }
 
-} // namespace
-
-std::string_view take_word_line(std::string_view& text) {
-  const auto res = text.substr(0, text.find_first_of("\r\n"));
-  text.remove_prefix(res.size());
-  text.remove_prefix(text.starts_with("\r\n") ? 2 : std::min(text.size(), 1UL));
-  return res;
-}
-
-bool is_word_comment(std::string_view line) {
-  return line == "#" || line.starts_with("# ") || line.starts_with("#\t")
-         || line.starts_with("##");
-}
-
-std::string_view encoding_problem(std::string_view line) {
-  if (line.find('\0') != std::string_view::npos)
-    return "has a NUL. The file is probably UTF-16 without a byte order mark, "
-           "or no text file. Save it as UTF-8";
-  if (!wire::is_valid_utf8(line))
-    return "is not UTF-8. Save the file as UTF-8";
-  return {};
-}
-
+/// Adds the entry of one line to `to`, or a warning if the line is unclear.
 void read_word_line(std::string_view line, std::uint32_t number,
                     word_entries& to) {
   if (is_word_heading(line) && !has_no_words(line))
@@ -272,6 +274,8 @@ void read_word_line(std::string_view line, std::uint32_t number,
   else if (!has_no_words(line))
     add_word_cells(line, number, false, to);
 }
+
+} // namespace
 
 result<word_entries, std::string> read_word_lines(std::string_view text) {
   if (is_web_page(text))

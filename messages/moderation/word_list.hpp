@@ -2,7 +2,6 @@
 
 #include "messages/basics/result.hpp"
 #include "messages/moderation/whole_words.hpp"
-#include "messages/moderation/word_beginnings.hpp"
 
 #include <atomic>
 #include <cstddef>
@@ -10,31 +9,22 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 namespace jindou::moderation {
 
-/// How a list is read and matched. `moderation.whole-words-on` chooses it.
-enum class word_rule : std::uint8_t { beginnings, whole_words };
-
-constexpr std::size_t keywords_max(word_rule x) {
-  return x == word_rule::whole_words ? 100'000 : 10'000;
-}
+constexpr std::size_t keywords_max = 100'000;
 
 /// Enough for `keywords_max` lines of 40 characters in UTF-16. The automaton
 /// needs up to 21 bytes for each byte of a keyword.
-constexpr std::size_t file_bytes_max(word_rule x) {
-  return (x == word_rule::whole_words ? 8UL : 2UL) << 20U;
-}
+constexpr std::size_t file_bytes_max = 8UL << 20U;
 
 /// The keywords of `moderation.words-file`. Pure.
 class word_list {
 public:
   /// Reads the content of a file, in any encoding of `as_utf8`.
   /// Errors: a sentence that names the cause and the solution, but no keyword.
-  static result<word_list, std::string> parse(std::string_view content,
-                                              word_rule rule);
+  static result<word_list, std::string> parse(std::string_view content);
 
   /// Returns the line of the file whose keyword `text` has, or 0.
   std::uint32_t line_for(std::string_view text) const;
@@ -42,19 +32,15 @@ public:
   /// Returns the number of distinct keywords.
   std::size_t size() const;
 
-  word_rule rule() const;
-
   /// Returns a sentence for each of the first unclear lines.
   const std::vector<std::string>& warnings() const {
     return warnings_;
   }
 
 private:
-  using matcher = std::variant<word_beginnings, whole_words>;
+  word_list(whole_words keywords, std::vector<std::string> warnings);
 
-  word_list(matcher keywords, std::vector<std::string> warnings);
-
-  matcher keywords_;
+  whole_words keywords_;
   std::vector<std::string> warnings_;
 };
 

@@ -27,18 +27,15 @@ void run(byte_span input) {
   const auto text = as_text(input);
   const auto shown = shown_markdown(text);
   require(shown.size() <= text.size());
-  for (const auto rule : {word_rule::beginnings, word_rule::whole_words}) {
-    const auto words = word_list::parse(text, rule);
-    if (!words)
-      continue;
-    require(words->warnings().size() <= word_entries::warnings_max + 2);
-    require(words->line_for(text) <= text.size());
-    require(words->line_for(shown) <= text.size());
-    // Only `parse` converts a file with a byte order mark.
-    if (rule == word_rule::whole_words && !text.empty()
-        && static_cast<unsigned char>(text.front()) < 0xef)
-      check_own_keywords(text, *words);
-  }
+  const auto words = word_list::parse(text);
+  if (!words)
+    return;
+  require(words->warnings().size() <= word_entries::warnings_max + 2);
+  require(words->line_for(text) <= text.size());
+  require(words->line_for(shown) <= text.size());
+  // Only `parse` converts a file with a byte order mark.
+  if (!text.empty() && static_cast<unsigned char>(text.front()) < 0xef)
+    check_own_keywords(text, *words);
 }
 
 inputs seeds() {

@@ -10,8 +10,7 @@ namespace jindou::actors::jwt {
 
 std::uint32_t line_for_name(const claims& x, const user_view& view,
                             const moderation::word_list* words) {
-  if (words == nullptr || words->rule() != moderation::word_rule::whole_words
-      || !x.name || *x.name == view.claimed_name)
+  if (words == nullptr || !x.name || *x.name == view.claimed_name)
     return 0;
   // The stored name is shorter, and has no control characters between words.
   const auto stored = profile_from_claims(x.uid, x.name, std::nullopt, 0);

@@ -12,10 +12,8 @@ result<moderation::word_list, configs::config_error>
 read_words_file(const option_sections::moderation& rules) {
   using moderation::word_list;
   const auto& path = rules.words_file;
-  const auto rule = rules.whole_words_on ? moderation::word_rule::whole_words
-                                         : moderation::word_rule::beginnings;
-  const auto text = configs::read_file(path, moderation::file_bytes_max(rule));
-  auto words = text ? word_list::parse(*text, rule) : text.error().text;
+  const auto text = configs::read_file(path, moderation::file_bytes_max);
+  auto words = text ? word_list::parse(*text) : text.error().text;
   if (words)
     return *std::move(words);
   const std::string key = "moderation.words-file";

@@ -55,10 +55,6 @@ struct public_setup {
     return x.client_api.closed_on;
   }
 
-  bool is_moderated() const {
-    return x.moderation.on;
-  }
-
   /// The members of a cluster would each create another secret. So a member
   /// uses only one that is there, such as that of its time as a single node.
   bool has_secret(std::string_view name) const {
@@ -109,8 +105,6 @@ constexpr public_default public_defaults[]{
   {"files.dir", "files", &public_setup::can_store_files},
   {"files.public-url", "{url}/files", &public_setup::stores_files},
   {"moderation.on", "true"},
-  {"moderation.strict-on", "true", &public_setup::is_moderated},
-  {"moderation.whole-words-on", "true"},
   {"search.on", "true"},
   {"push.web-key-file", "{data}web-push.key", &public_setup::takes_push_key},
   {"push.web-contact", "mailto:postmaster@{host}"},

@@ -85,10 +85,9 @@ void adjust_defaults_for_clients(configuration& x) {
   const auto has_client_api = !x.values.client_api.addr.empty();
   if (has_client_api)
     change_default(x, "auth.strict-payloads", "true", "client-api.addr");
-  // A visitor needs no token.
-  if (has_client_api || uses_jwt(x.values))
-    change_default(x, "auth.visitors-on", "false",
-                   has_client_api ? "client-api.addr" : "jwt.secret-file");
+  // In v2, a visitor needs no token.
+  if (x.values.node.v2_rules && !has_client_api && !uses_jwt(x.values))
+    change_default(x, "auth.visitors-on", "true", "node.v2-rules");
   if (x.values.client_api.closed_on)
     change_default(x, "auth.whitelist-off-of-person", "false",
                    "client-api.closed-on");

@@ -73,14 +73,17 @@ result<std::vector<file_hold>> view_of(const fetch_due_holds& what, state& of) {
   using keyed::file_due_row;
   const auto limit = std::clamp<std::size_t>(what.limit, 1, fetched_holds_max);
   std::vector<keyed::hold_id> ids;
-  const auto done = of.rows().scan(
-    rows_with<file_due_row>(what.phase), [&](row_values& values) {
-      auto x = keyed::take_row<file_due_row>(values);
-      if (x.waits_from > what.until)
-        return false;
-      ids.push_back(std::move(x.id));
-      return ids.size() < limit;
-    });
+  const auto done
+    = of.rows().scan(rows_with<file_due_row>(what.phase)
+                       .from(what.since, what.from.key, what.from.holder.kind,
+                             what.from.holder.id),
+                     [&](row_values& values) {
+                       auto x = keyed::take_row<file_due_row>(values);
+                       if (x.waits_from > what.until)
+                         return false;
+                       ids.push_back(std::move(x.id));
+                       return ids.size() < limit;
+                     });
   if (!done)
     return done.error();
   std::vector<file_hold> res;

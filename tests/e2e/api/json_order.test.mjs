@@ -23,7 +23,7 @@ const spellings = {
 let node, api;
 
 before(async () => {
-  node = await NodeProcess.start(...chatOptions, '--moderation.strict-on');
+  node = await NodeProcess.start(...chatOptions);
   api = await Api.of(node);
 });
 

@@ -1,4 +1,4 @@
-// The element in Chromium, in a closed service with `moderation.strict-on`.
+// The element in Chromium, in a closed service with `moderation.on`.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
@@ -9,7 +9,7 @@ import { peer } from '../support/pushes.mjs';
 
 test('the element shows the names of those whom the user has met, and offers only what works', async (t) => {
   const node = await NodeProcess.startFor(t, ...signerOptions, '--cluster.groups=2', '--client-api.closed-on',
-    '--moderation.on', '--moderation.strict-on', '--files.dir=files');
+    '--moderation.on', '--files.dir=files');
   const browser = await launchBrowser();
   const tab = await ChatTab.open(t, browser);
   t.after(() => browser.close());

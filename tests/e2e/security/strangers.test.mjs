@@ -1,4 +1,4 @@
-// Tests what `moderation.strict-on` and a user's own setting keep from strangers, and who is free
+// Tests what `moderation.on` and a user's own setting keep from strangers, and who is free
 // from the limits for users.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -15,12 +15,12 @@ import { peer } from '../support/pushes.mjs';
 
 const text = '{"type":1,"content":"hi"}';
 const range = (count) => [...Array(count).keys()];
-const strict = [clientApiOn, '--cluster.groups=2', '--moderation.on', '--moderation.strict-on',
+const strict = [clientApiOn, '--cluster.groups=2', '--moderation.on',
   '--client-api.groups-on', ...unusedBucket];
 const create = (by, request_id, ...subscribers) =>
   by.outcome('/channel/create', { request_id, subscribers });
 
-describe('a cluster with moderation.strict-on', () => {
+describe('a cluster with moderation.on', () => {
   let cluster, manager;
   const as = (uid, n = 0) => new ClientApi(cluster.nodes[n % 3], uid);
   const write = async (from, to) =>
@@ -117,8 +117,8 @@ describe('a cluster with moderation.strict-on', () => {
   });
 });
 
-it('keeps the earlier rules without moderation.strict-on', async (t) => {
-  const node = await NodeProcess.startFor(t, clientApiOn, '--moderation.on', '--client-api.groups-on');
+it('has none of these rules without moderation.on', async (t) => {
+  const node = await NodeProcess.startFor(t, clientApiOn, '--client-api.groups-on');
   await node.addUsers('mal');
   const mal = new ClientApi(node, 'mal');
   for (const n of range(11))

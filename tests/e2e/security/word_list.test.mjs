@@ -1,4 +1,4 @@
-// Tests the word list with `moderation.whole-words-on`. The tests share one node and run in order.
+// Tests the word list. The tests share one node and run in order.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +22,7 @@ const lines = async (uid) => (await ask(node, `events ${uid} --cause forbidden_w
 
 before(async () => {
   writeFileSync(wordsFile, '# list\nhell\ncasino, poker\nfree money\nscam*\n!scampi\n');
-  node = await NodeProcess.start(clientApiOn, option, '--moderation.whole-words-on=true',
+  node = await NodeProcess.start(clientApiOn, option,
     `--moderation.words-file=${wordsFile}`);
   await node.addUsers('ann', 'ben');
   ann = await node.login('ann');

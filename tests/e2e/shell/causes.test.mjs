@@ -135,7 +135,6 @@ before(async () => {
   node = await NodeProcess.start(clientApiOn, option, '--jwt.issuer=us', '--jwt.audience=chat',
     '--jwt.failures-per-minute=0', '--moderation.on=true', '--client-api.groups-on=true',
     '--moderation.payload-bytes-max=1000', '--moderation.mention-all-members-max=2',
-    '--moderation.strict-on=true', '--moderation.whole-words-on=true',
     `--moderation.words-file=${folder}/words.txt`,
     '--rates.new-contacts-per-day=1', '--rates.exempt-uids=owner', `--webhook.veto-addr=${back.url}`,
     '--webhook.veto-timeout=4s');

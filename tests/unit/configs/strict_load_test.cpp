@@ -186,9 +186,6 @@ TEST(strict_load_test, loads_the_file_that_make_run_uses) {
   EXPECT_EQ(x.files.dir, "files");
   x.files.dir.clear();
   x.moderation.on = false;
-  EXPECT_TRUE(x.moderation.strict_on && x.moderation.whole_words_on);
-  x.moderation.strict_on = false;
-  x.moderation.whole_words_on = false;
   x.search.on = false;
   x.demo = {};
   x.client_api = {};

@@ -140,7 +140,7 @@ invitation_check need_consent(http_call& call, const channel_key& group,
 invitation_check charge_strangers(http_call& call, const channel_key& group,
                                   const std::vector<std::string>& uids) {
   constexpr auto most = rate_limits::stranger_groups.amount;
-  if (!call.options.config->moderation.strict_on
+  if (!call.options.config->moderation.on
       || !call.options.node.has_level(fifth_feature_level))
     co_return result<void, api_error>{};
   auto strangers = co_await find_strangers(call, group, uids);

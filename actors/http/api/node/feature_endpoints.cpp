@@ -99,7 +99,7 @@ std::string features_json(const http_call& call) {
     .number("reports", bit(privacy && config->moderation.on))
     .number("search", bit(config->search.on))
     .number("team_inbox", bit(level(eighth_feature_level)))
-    .number("uploaded_logos_only", bit(config->moderation.strict_on))
+    .number("uploaded_logos_only", bit(config->moderation.on))
     .end();
 }
 

@@ -34,7 +34,7 @@ std::string member_json(const list_member& x, const profile_row& profile,
 }
 
 bool has_strict_profiles(const http_call& call) {
-  return !call.caller.is_manager() && call.options.config->moderation.strict_on;
+  return !call.caller.is_manager() && call.options.config->moderation.on;
 }
 
 } // namespace

@@ -24,7 +24,7 @@ std::optional<api_error> objection_to_change(const keyed::profile_row& old,
       || shown_type_of(logo, files_channel_of(old.channel)))
     return std::nullopt;
   return not_allowed("logo must be the key of a file that was uploaded to this "
-                     "channel, because moderation.strict-on is on");
+                     "channel, because moderation.on is true");
 }
 
 } // namespace jindou::actors::http

@@ -14,7 +14,7 @@ namespace jindou::actors::http {
 /// Anybody can name a chat with any uid, so there only a message counts.
 bool has_met(const channel_key& via, const presence_facts& x);
 
-/// Returns why `moderation.strict-on` forbids a user to change a profile. A
+/// Returns why `moderation.on` forbids a user to change a profile. A
 /// field that keeps its value always passes.
 std::optional<api_error> objection_to_change(const keyed::profile_row& old,
                                              const command::profile_change& x,

@@ -42,7 +42,7 @@ json_response put_own_settings(http_call& call, settings_request x);
 /// The action of /conversation/drafts.
 json_response list_drafts(http_call& call, own_page_request request);
 
-/// Applies `moderation.strict-on` to a client's change of a profile.
+/// Applies `moderation.on` to a client's change of a profile.
 waiting<result<void, api_error>>
 need_allowed_change(http_call& call, channel_key of,
                     const command::profile_change& x);

@@ -30,7 +30,7 @@ protected:
   }
 
   send_options rules;
-  word_list words = *word_list::parse("scam", word_rule::beginnings);
+  word_list words = *word_list::parse("scam");
 };
 
 } // namespace
@@ -91,12 +91,10 @@ TEST_F(send_rules_test, looks_for_words_only_in_the_content) {
   EXPECT_EQ(with(R"("content":"hi","url":"scam")"), errc::none);
 }
 
-TEST_F(send_rules_test, checks_file_names_and_markdown_only_for_whole_words) {
+TEST_F(send_rules_test, checks_file_names_and_markdown) {
   const std::string hidden[]{R"("name":"my_scam.pdf")",
                              R"("content":"s**c**am")"};
-  for (const auto& x : hidden)
-    EXPECT_EQ(with(x), errc::none) << x;
-  words = *word_list::parse("# list\nscam", word_rule::whole_words);
+  words = *word_list::parse("# list\nscam");
   for (const auto& x : hidden) {
     EXPECT_EQ(with(x), errc::forbidden_word) << x;
     EXPECT_EQ(judge('{' + x + '}').word_line, 2U) << x;

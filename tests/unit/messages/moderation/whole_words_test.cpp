@@ -15,13 +15,9 @@ namespace {
 
 using sample_texts = std::initializer_list<std::string_view>;
 
-auto parse_whole(std::string_view file) {
-  return word_list::parse(file, word_rule::whole_words);
-}
-
 void expect_matches(std::string_view file, sample_texts rejected,
                     sample_texts accepted) {
-  const auto words = parse_whole(file);
+  const auto words = word_list::parse(file);
   ASSERT_TRUE(words) << file;
   EXPECT_EQ(words->warnings(), std::vector<std::string>{}) << file;
   for (const auto text : rejected)
@@ -109,7 +105,7 @@ TEST(whole_words_test, agrees_with_a_naive_search) {
     const auto one = random_phrase(random, 1 + random() % 2);
     const auto two = random_phrase(random, 1 + random() % 3);
     const auto file = (one + '\n').append(two).append("\n!").append(exception);
-    ASSERT_EQ(parse_whole(file)->line_for(text) != 0,
+    ASSERT_EQ(word_list::parse(file)->line_for(text) != 0,
               has_uncovered(text, one, exception)
                 || has_uncovered(text, two, exception))
       << file << " in " << text;
@@ -119,7 +115,7 @@ TEST(whole_words_test, agrees_with_a_naive_search) {
 TEST(whole_words_test, names_the_line_that_has_matched) {
   for (const auto* file :
        {"# list\n\nab\r\ncd\nAB", "{\"a\\\"\":\n[\n\"ab\",\n\"cd\"]}"}) {
-    const auto words = parse_whole(file);
+    const auto words = word_list::parse(file);
     EXPECT_EQ(words->line_for("ab"), 3U) << file;
     EXPECT_EQ(words->line_for("cd"), 4U) << file;
   }
@@ -136,7 +132,7 @@ TEST(whole_words_test, reads_lists_as_people_download_them) {
         "'ab',\n“cd ef”\n"sv, "// note\nab // note\ncd ef\t# note, more"sv,
         "1. ab\n* cd ef\u00a0"sv}) {
     expect_matches(file, {"ab", "cd ef"}, {"cd", "note", "words", "1"});
-    EXPECT_EQ(parse_whole(file)->size(), 2U) << file;
+    EXPECT_EQ(word_list::parse(file)->size(), 2U) << file;
   }
 }
 
@@ -153,7 +149,7 @@ TEST(whole_words_test, skips_an_unclear_line_and_names_the_cause) {
     {"*", "no letter"},       {"a*", "one letter"},
     {"[\"ab\"]", "is JSON"},  {std::string(257, 'a'), "256 bytes"}};
   for (const auto& [line, cause] : lines) {
-    const auto words = parse_whole("ok\n" + line + "\nfine");
+    const auto words = word_list::parse("ok\n" + line + "\nfine");
     ASSERT_TRUE(words) << line;
     EXPECT_EQ(words->size(), 2U) << line;
     ASSERT_EQ(words->warnings().size(), 1U) << line;
@@ -167,14 +163,14 @@ TEST(whole_words_test, counts_the_warnings_beyond_the_first) {
   std::string file = "ok\n";
   for (std::size_t i = 0; i < word_entries::warnings_max + 3; ++i)
     file += "a,b\n";
-  const auto words = parse_whole(file);
+  const auto words = word_list::parse(file);
   ASSERT_EQ(words->warnings().size(), word_entries::warnings_max + 1);
   EXPECT_EQ(words->warnings().back(), "further unclear lines: 3");
 }
 
 TEST(whole_words_test, warns_of_a_file_without_keywords) {
   for (const auto* file : {"", "# none\n", "[]", "!ab"})
-    EXPECT_EQ(parse_whole(file)->warnings().size(), 1U) << file;
+    EXPECT_EQ(word_list::parse(file)->warnings().size(), 1U) << file;
 }
 
 TEST(whole_words_test, rejects_a_file_of_which_no_line_is_clear) {
@@ -186,7 +182,7 @@ TEST(whole_words_test, rejects_a_file_of_which_no_line_is_clear) {
     {"[\"a\"]\nb", "line 1 is not valid JSON"},
     {"\n<!DOCTYPE html>", "the file is HTML"}};
   for (const auto& [file, cause] : files) {
-    const auto words = parse_whole(file);
+    const auto words = word_list::parse(file);
     ASSERT_FALSE(words) << file;
     EXPECT_TRUE(words.error().starts_with(cause)) << words.error();
   }
@@ -196,8 +192,8 @@ TEST(whole_words_test, takes_100000_keywords_and_no_more) {
   std::string file;
   for (std::size_t i = 1; i <= 100'000; ++i)
     file += std::to_string(i) + '\n';
-  EXPECT_EQ(parse_whole(file)->line_for("0 or 99999"), 99'999U);
-  EXPECT_EQ(parse_whole(file + "x").error(),
+  EXPECT_EQ(word_list::parse(file)->line_for("0 or 99999"), 99'999U);
+  EXPECT_EQ(word_list::parse(file + "x").error(),
             "the file has more than 100000 keywords");
 }
 
