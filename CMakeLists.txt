@@ -35,6 +35,8 @@ find_package(yaml-cpp REQUIRED)
 find_package(Boost 1.81 REQUIRED)
 find_library(JINDOU_UTF8PROC utf8proc REQUIRED)
 find_library(JINDOU_ZSTD zstd REQUIRED)
+find_library(JINDOU_PUGIXML pugixml REQUIRED)
+find_library(JINDOU_CCTZ cctz REQUIRED)
 
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
 find_package(CURL 7.87 REQUIRED)
@@ -51,10 +53,10 @@ jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog ${JIN
 jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)
 jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_asio
                            OpenSSL::SSL nlohmann_json::nlohmann_json
-                           prometheus-cpp::core CURL::libcurl)
+                           prometheus-cpp::core CURL::libcurl ${JINDOU_PUGIXML} ${JINDOU_CCTZ})
 jindou_embed(jindou_actors actors/http/api/openapi.json HEADER actors/http/api/openapi.hpp
              FUNCTION jindou::actors::http::openapi_text)
-jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp)
+jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp ${JINDOU_CCTZ})
 
 jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_actors
                                         jindou_configs ${JINDOU_SYSTEMD})

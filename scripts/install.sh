@@ -28,7 +28,8 @@ done
 
 library_packages="libcaf-dev libssl-dev libsqlite3-dev libspdlog-dev libfmt-dev
   nlohmann-json3-dev libboost-dev prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev
-  libcli11-dev libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev libzstd-dev"
+  libcli11-dev libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev libzstd-dev
+  libpugixml-dev libcctz-dev"
 build_packages="clang-19 lld-19 make cmake ninja-build ccache curl $library_packages"
 # What serves on a system that lacks a package, or has a version that does not fit.
 declare -A substitutes=(
