@@ -23,7 +23,7 @@ enum class errc : std::uint8_t {
   auth_failed,
   /// The channel type or request is not known.
   unsupported = 15,
-  /// A client's payload breaks the rule of `auth.strict-payloads`.
+  /// A client's payload is a forbidden command, or is not strict JSON.
   forbidden_payload,
 
   // -- permission

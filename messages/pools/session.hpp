@@ -43,6 +43,8 @@ struct session_identity {
   /// The login had a JWT without a device level. Like a master device, it keeps
   /// its user out of `msg.offline`.
   bool without_level = false;
+  /// The client is a visitor who has logged in without a token.
+  bool without_token = false;
 };
 
 /// What a connection needs to know to put a frame on its wire.
@@ -203,6 +205,12 @@ public:
 
   /// True if the client has asked for events about edited and deleted messages.
   virtual bool wants_message_updates() const {
+    return false;
+  }
+
+  /// True once the node has closed the connection without a `linger`, as for a
+  /// logout. The client's SENDs that still wait are then rejected.
+  virtual bool is_cut_off() const {
     return false;
   }
 

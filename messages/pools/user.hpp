@@ -54,8 +54,6 @@ struct end_sessions {
   /// Nothing: those of all flags.
   std::optional<std::uint8_t> device_flag;
   wire::reason why = wire::reason::connect_kick;
-  /// They are served for so long.
-  std::chrono::milliseconds linger{0};
   /// A value says that they have been told.
   reply_ptr<void> answer;
 };

@@ -44,6 +44,8 @@ struct user_view {
   /// The user has no record and no `last_seen_row`. It is read together with
   /// `revoked_s`, and is false below feature level 4.
   bool never_seen = false;
+  /// The name of the profile is still `claimed_name`.
+  bool shows_claimed_name = false;
 };
 
 /// A channel as its actor needs it.

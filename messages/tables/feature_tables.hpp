@@ -3,6 +3,7 @@
 #include "messages/files/file_tables.hpp"
 #include "messages/reminders/reminder_tables.hpp"
 #include "messages/tables/alert_tables.hpp"
+#include "messages/tables/back_end_extra_row.hpp"
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/change_author_row.hpp"
 #include "messages/tables/command_tables.hpp"
@@ -78,7 +79,7 @@ using feature_tables = table_list<
   reply_root_row, first_press_row, card_row, card_clue_row, press_row,
   outdated_press_row, promotion_row, alert_row, announcement_row, press_run_row,
   staff_row, group_version_row, due_alert_row, card_terms_row, card_edit_row,
-  change_author_row>;
+  change_author_row, back_end_extra_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -47,7 +47,7 @@ bool is_checked_by_handler(const channel_key& x) {
 }
 
 bool has_read_rule(const route& row, const http_call& call) {
-  return row.names_reader && call.options.config->http.read_rule_on;
+  return row.names_reader && !call.options.config->node.v2_rules;
 }
 
 /// False if the request cannot have the id of notes, not even with escapes.
@@ -97,7 +97,7 @@ waiting<api_result> run_checked_for_reader(const route& row, http_call& call) {
 } // namespace
 
 bool checks_login_uid(const http_call& call, std::string_view login_uid) {
-  return call.options.config->http.read_rule_on && !login_uid.empty()
+  return !call.options.config->node.v2_rules && !login_uid.empty()
          && login_uid != well_known::system_uid;
 }
 

@@ -326,14 +326,11 @@ void user_state::recv_acks(const user_delivery& from,
   services_->recv_ack.ended(from.arrived_ns(), began, n);
 }
 
-/// The flag of a visitor is what he says: it keeps none of his sessions, and
-/// none lingers.
+/// The flag of a visitor is what he says: it keeps none of his sessions.
 void user_state::end_named(const end_sessions& which) {
   kick_request x{.uid = uid_, .why = which.why};
-  if (!services_->is_visitor(uid_)) {
+  if (!services_->is_visitor(uid_))
     x.flag = which.device_flag;
-    x.linger = which.linger;
-  }
   sessions_.end(x);
   if (services_->member)
     services_->member->presence->kick(std::move(x), which.answer);

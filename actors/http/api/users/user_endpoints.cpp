@@ -7,7 +7,6 @@
 #include "actors/node_api/attention/push_registrations.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
-#include "actors/sessions/presence/kick_rules.hpp"
 #include "messages/users/logout.hpp"
 #include "messages/wire/reason.hpp"
 
@@ -110,7 +109,6 @@ waiting<result<void>> quit_devices(http_call& call,
       co_return done;
   end_sessions event;
   event.device_flag = request.device_flag;
-  event.linger = kick_linger;
   co_return co_await call.ask_user(uid, std::move(event));
 }
 

@@ -171,7 +171,6 @@ TEST_F(command_endpoints_test, devices_quit_where_there_is_a_record) {
   ASSERT_EQ(node.users.size(), 1u);
   auto& last = std::get<end_sessions>(node.users[0]->content.events[0]);
   EXPECT_EQ(last.device_flag, std::nullopt);
-  EXPECT_EQ(last.linger, std::chrono::seconds{2});
   EXPECT_EQ(post("/user/device_quit", R"({"uid":"v"})").body, done_text);
   EXPECT_EQ(node.proposals.size(), 3u);
   ASSERT_EQ(node.users.size(), 2u) << "without a record, too";

@@ -87,7 +87,7 @@ protected:
         pin_state_row{group, 1, 1}, pin_row{group, 1, 1, "ann"},
         kept_unread_row{group, "ben", 1}, erased_group_row{group},
         inbox_mark_row{"ben", group, 1, 1}, draft_reply_row{"ben", group, 1},
-        forwarded_file_row{group, "key", "ben"});
+        forwarded_file_row{group, "key", "ben"}, back_end_extra_row{group});
     source.run(source.make(command::push_options_put{{"ben", "id"}, {true}}));
     source.run(source.make(command::push_claim{{"id", "ben"}}));
     source.run(source.make(command::reminders_put{{{"ben", group, 0, 5}}}));

@@ -97,7 +97,7 @@ TEST_F(user_veto_test, made_api_calls_wait_for_the_back_end) {
           {set_token{0, device_level::slave, "new", make_reply<void>(count)}});
   deliver("u", line, {plain_send("a", "3", 3)});
   deliver("u", nullptr,
-          {end_sessions{{}, wire::reason::ban, {}, make_reply<void>(count)}});
+          {end_sessions{{}, wire::reason::ban, make_reply<void>(count)}});
   settle();
   EXPECT_EQ(answers, 2);
   EXPECT_EQ(line->closes.size(), 1U);
@@ -115,7 +115,7 @@ TEST_F(user_veto_test, rejected_a_kick_while_sends_filled_the_queue) {
   ASSERT_EQ(outcomes.back(), errc::busy);
   deliver("u", nullptr,
           {end_sessions{
-            {}, wire::reason::ban, {}, make_reply<void>([](result<void>) {})}});
+            {}, wire::reason::ban, make_reply<void>([](result<void>) {})}});
   settle();
   EXPECT_EQ(line->closes.size(), 1U);
   judge(errc::lost);
