@@ -124,7 +124,8 @@ struct stored_message {
   std::uint64_t time = 0; // milliseconds since 1970
   /// The time of the last edit or of the deletion, or 0. Units: ms since 1970.
   std::uint64_t updated = 0;
-  /// 0 as sent. Each edit and the deletion add 1.
+  /// 0 as sent. Each edit and the deletion add 1. The removal of a quote does
+  /// not.
   std::uint32_t version = 0;
   /// True for a tombstone. Its body has only the id and the sender.
   bool deleted = false;

@@ -31,6 +31,7 @@
 #include "messages/tables/staff_row.hpp"
 #include "messages/tables/upload_row.hpp"
 #include "messages/threads/card_tables.hpp"
+#include "messages/threads/quote_tables.hpp"
 #include "messages/threads/thread_tables.hpp"
 
 #include <array>
@@ -79,7 +80,7 @@ using feature_tables = table_list<
   reply_root_row, first_press_row, card_row, card_clue_row, press_row,
   outdated_press_row, promotion_row, alert_row, announcement_row, press_run_row,
   staff_row, group_version_row, due_alert_row, card_terms_row, card_edit_row,
-  change_author_row, back_end_extra_row>;
+  change_author_row, back_end_extra_row, quote_row, stale_quotes_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

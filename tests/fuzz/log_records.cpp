@@ -128,6 +128,8 @@ std::vector<command::any> some_commands() {
     c::inbox_marks_put{"u1", group, 1, true, true},
     c::group_erase{made},
     c::group_erase_end{made, 1},
+    c::quote_put{group, 1, 2, 77},
+    c::quote_drop{group, 1, 2, 3, 4, 0, {}},
     c::log_trim{3},
     c::message_expire{1, 1, 2, 77, "n1"},
     c::messages_hide{group, 0, ""},

@@ -15,6 +15,7 @@
 #include "messages/log/commands/pending_commands.hpp"
 #include "messages/log/commands/privacy_commands.hpp"
 #include "messages/log/commands/push_commands.hpp"
+#include "messages/log/commands/quote_commands.hpp"
 #include "messages/log/commands/report_commands.hpp"
 #include "messages/log/commands/retention_commands.hpp"
 #include "messages/log/commands/revision_commands.hpp"
@@ -121,6 +122,8 @@ enum class op : std::uint8_t {
   announcements_put = 78,
   finality_put = 79,
   flags_put = 80,
+  quote_put = 81,
+  quote_drop = 82,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -304,7 +307,8 @@ struct any
         uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
         draft_put, observers_add, observers_remove, group_freeze, labels_put,
         group_erase, group_erase_end, staff_put, alerts_put, members_assign,
-        group_put, announcements_put, finality_put, flags_put> {
+        group_put, announcements_put, finality_put, flags_put, quote_put,
+        quote_drop> {
   using variant::variant;
 
   any() = default;

@@ -272,6 +272,9 @@ struct applied {
   std::uint64_t card_sender = 0;
   /// Nor is this.
   judged_press press = {};
+  /// The quotes that the stored message has lost, as a `quote_set`. It is not
+  /// part of the digest.
+  std::uint32_t removed_quotes = 0;
 
   friend bool operator==(const applied&, const applied&) = default;
 };

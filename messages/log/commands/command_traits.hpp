@@ -126,6 +126,9 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::announcements_put, 9, notifies::nobody, erased::never},
   {op::finality_put, 9, notifies::channel, erased::never},
   {op::flags_put, 10, notifies::channel, erased::never},
+  {op::quote_put, 10, notifies::nobody, erased::never},
+  // Its rule trims the log if the entry holds a message.
+  {op::quote_drop, 10, notifies::revision, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -191,6 +194,8 @@ constexpr auto essential_ops = std::to_array<op>({
   op::messages_hide,
   op::messages_remove,
   op::message_expire,
+  op::quote_put,
+  op::quote_drop,
   op::log_trim,
   op::report_expire,
   op::reaction_drop,

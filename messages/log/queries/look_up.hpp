@@ -28,6 +28,7 @@
 #include "messages/reminders/fetch_due_reminders.hpp"
 #include "messages/reminders/fetch_reminder_page.hpp"
 #include "messages/tables/fetch_rows.hpp"
+#include "messages/threads/fetch_stale_quotes.hpp"
 #include "messages/threads/thread_queries.hpp"
 
 #include <concepts>
@@ -362,7 +363,7 @@ struct look_up {
     fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids,
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,
     fetch_thread, fetch_reply_receivers, fetch_reaction_news,
-    fetch_listed_chats, fetch_group>
+    fetch_listed_chats, fetch_group, fetch_stale_quotes>
     what;
 };
 

@@ -23,6 +23,7 @@
 #include "storage/state/rules/unread/apply_marks.hpp"
 #include "storage/state/rules/unread/apply_push.hpp"
 #include "storage/state/rules/unread/apply_reminders.hpp"
+#include "storage/state/threads/quote_rules.hpp"
 
 #include <algorithm>
 
@@ -100,7 +101,7 @@ struct rule_list {
 using plain_rules
   = rule_list<retention_rules, revision_rules, mark_rules, reaction_rules,
               pin_rules, inbox_rules, report_rules, push_rules, reminder_rules,
-              file_rules, table_rules>;
+              file_rules, quote_rules, table_rules>;
 
 /// The rules that also change records and lists through `applying`.
 using list_rules = rule_list<observer_rules, group_erasure_rules,

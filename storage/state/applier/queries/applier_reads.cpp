@@ -26,6 +26,7 @@
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
+#include "storage/state/threads/quote_rules.hpp"
 #include "storage/state/threads/thread_reads.hpp"
 
 #include <algorithm>

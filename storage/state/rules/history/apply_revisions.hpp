@@ -28,6 +28,10 @@ public:
   result<void> on(const command::message_edit& x);
   result<void> on(const command::messages_delete& x);
 
+  /// Stores the next revision of a message. Its log row stays while other
+  /// members may need it. Units: `time` is that of the message.
+  result<void> revise(channel& of, revision_row x, std::uint64_t time);
+
 private:
   result<void> edit(channel& in, const command::message_edit& x,
                     const command::append_message& body);
@@ -38,7 +42,6 @@ private:
   result<void> forget_sender(const channel& in,
                              const command::deleted_message& x,
                              revision_row tombstone);
-  result<void> revise(channel& of, revision_row x, std::uint64_t time);
 };
 
 /// Moves the deletion mark to the entry `index`, which is being applied. Unlike
