@@ -49,7 +49,8 @@ void presence::look(const session_table& logins, const push_batch& x) {
       auto who = to->identity();
       if (!who || !is_addressed(*to, *who, x))
         continue;
-      master = master || who->level == device_level::master;
+      master
+        = master || who->level == device_level::master || who->without_level;
       online.push_back({std::move(to), std::move(who)});
     }
     // As in v2, a user without a master device online also counts as offline.

@@ -27,10 +27,7 @@ void user_services::report(const session& x, bool is_online) const {
   if (!on_online)
     return;
   auto who = x.identity();
-  on_online({who->uid,
-             {x.id(), who->device_flag, who->level},
-             is_online,
-             x.silent_s()});
+  on_online({who->uid, online_device_of(x), is_online, x.silent_s()});
 }
 
 void user_services::build_send_chain() {

@@ -62,7 +62,8 @@ step jwt_handler::run(login& x) {
     return is_about_key(why) ? step::reject(errc_of(why))
                              : step::stop(errc_of(why));
   }
-  x.who.level = x.claims->level;
+  x.who.level = x.claims->level.value_or(device_level::slave);
+  x.who.without_level = !x.claims->level;
   x.who.expires_ms = expiry_of(services, *x.claims);
   return step::next();
 }

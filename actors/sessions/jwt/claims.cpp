@@ -123,9 +123,10 @@ verdict parse_claims(std::string_view payload,
   if (!uid || !can_log_in(*uid))
     return rejection::invalid_uid;
   res.uid = *uid;
-  if (const auto* x = all->find("device_level");
-      x != nullptr && x->is == json_node::kind::number && x->text == "1")
-    res.level = device_level::master;
+  if (const auto* x = all->find("device_level"))
+    res.level = x->is == json_node::kind::number && x->text == "1"
+                  ? device_level::master
+                  : device_level::slave;
   if (!rules.name_claim.empty())
     res.name = all->text_of(rules.name_claim);
   if (!rules.picture_claim.empty())

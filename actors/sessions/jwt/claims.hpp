@@ -20,7 +20,8 @@ namespace jindou::actors::jwt {
 /// What a token says about its user. Units: seconds since 1970.
 struct claims {
   std::string uid;
-  device_level level = device_level::slave;
+  /// It has no value without the claim `device_level`.
+  std::optional<device_level> level = {};
   /// `iat`, plus `jwt.iat-backdate` for a token of the key set.
   std::int64_t issued_s = 0;
   /// The later of `issued_s` and `nbf`.

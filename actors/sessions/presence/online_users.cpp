@@ -7,16 +7,10 @@
 
 namespace jindou::actors {
 
-namespace {
-
-/// Returns the description of the session `x` as an online device.
-/// Shape: `x` must be logged in, as every session in the session table is.
 online_device online_device_of(const session& x) {
   auto who = x.identity();
-  return {x.id(), who->device_flag, who->level};
+  return {x.id(), who->device_flag, who->level, who->without_level};
 }
-
-} // namespace
 
 void kick_request::apply_to(session& x) const {
   if (names(online_device_of(x)))

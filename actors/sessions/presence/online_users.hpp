@@ -26,6 +26,13 @@ struct online_device {
   connection_id connection = 0;
   std::uint8_t flag = 0;
   device_level level = device_level::slave;
+  /// See `session_identity::without_level`.
+  bool without_level = false;
+
+  /// True if it keeps its user out of `msg.offline`.
+  bool counts_as_online() const {
+    return level == device_level::master || without_level;
+  }
 
   node_id node() const {
     return static_cast<node_id>(connection >> 54);
@@ -33,6 +40,9 @@ struct online_device {
 
   bool operator==(const online_device&) const = default;
 };
+
+/// Shape: `x` must be logged in, as every session in the session table is.
+online_device online_device_of(const session& x);
 
 struct online_session {
   std::string uid;

@@ -34,8 +34,7 @@ void presence_service::watch(presence_watcher x) {
 
 void presence_service::log_in(const session& x, reply_ptr<void> known) {
   auto who = x.identity();
-  presence_row row{who->uid,
-                   {x.id(), who->device_flag, who->level},
+  presence_row row{who->uid, online_device_of(x),
                    hash64{}.add(who->device_id).value()};
   guard_type guard{mx_};
   wait_for(state_.log_in(std::move(row), options_.now_ms()), std::move(known));
@@ -166,6 +165,8 @@ void presence_service::flush(guard_type guard) {
       continue;
     if (levels_[node] < fourth_feature_level)
       drop_silent_times(*update);
+    if (levels_[node] < tenth_feature_level)
+      name_all_levels(*update);
     send(node, presence_kind::update, encode_presence(*update));
   }
   auto confirmed = state_.confirmed();

@@ -14,6 +14,9 @@ namespace {
 /// The encoded device flag of a kick that matches every flag.
 constexpr std::uint16_t any_device_flag = 256;
 
+/// The encoded level of a device `without_level`.
+constexpr std::uint8_t no_device_level = 2;
+
 /// The tag of a `presence_gone` with `silent_s`. The other tags are the indexes
 /// in `presence_change`.
 constexpr std::uint8_t silent_gone_tag = 3;
@@ -36,7 +39,9 @@ struct change_writer {
     name(x.uid);
     append_le(out, x.device.connection);
     append_le(out, x.device.flag);
-    append_le(out, static_cast<std::uint8_t>(x.device.level));
+    append_le(out, x.device.without_level
+                     ? no_device_level
+                     : static_cast<std::uint8_t>(x.device.level));
     append_le(out, x.device_hash);
     append_le(out, x.stamp);
   }
@@ -83,7 +88,10 @@ struct change_reader {
     x.uid = name();
     x.device.connection = in.number<connection_id>();
     x.device.flag = in.number<std::uint8_t>();
-    x.device.level = static_cast<device_level>(up_to<std::uint8_t>(1));
+    const auto level = up_to(no_device_level);
+    x.device.without_level = level == no_device_level;
+    if (!x.device.without_level)
+      x.device.level = static_cast<device_level>(level);
     x.device_hash = in.number<std::uint64_t>();
     x.stamp = in.number<std::uint64_t>();
     return x;
@@ -153,6 +161,12 @@ void drop_silent_times(presence_update& x) {
   for (auto& change : x.changes)
     if (auto* gone = std::get_if<presence_gone>(&change))
       gone->silent_s = 0;
+}
+
+void name_all_levels(presence_update& x) {
+  for (auto& change : x.changes)
+    if (auto* row = std::get_if<presence_row>(&change))
+      row->device.without_level = false;
 }
 
 std::optional<presence_update> decode_presence(byte_span bytes) {

@@ -112,6 +112,9 @@ byte_vector encode_presence(const presence_update& x);
 /// Removes what peers below feature level 4 cannot decode.
 void drop_silent_times(presence_update& x);
 
+/// Makes each device `without_level` a slave, for peers below feature level 10.
+void name_all_levels(presence_update& x);
+
 /// Decodes an update. Returns nothing if it is malformed or larger than any
 /// update that a node can produce.
 std::optional<presence_update> decode_presence(byte_span bytes);

@@ -55,7 +55,8 @@ public:
   /// replaces one that has failed. They have the limits of the logouts.
   void repeat_orphans() const;
 
-  /// True if `uid` has a master device on this node or on a linked node.
+  /// True if `uid` has a device that `counts_as_online`, on this node or on a
+  /// linked node.
   bool has_master(std::string_view uid) const;
 
 private:
