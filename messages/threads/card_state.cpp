@@ -78,9 +78,9 @@ press_judgement judge_by_version(const card_state& card,
 } // namespace
 
 card_state card_state::of(const card_digests& card, std::uint32_t version,
-                          message_seq judged_after) {
+                          message_seq judged_after, bool with_text) {
   card_state res;
-  res.edit({card, version});
+  res.edit({.card = card, .version = version, .with_text = with_text});
   res.text_version = 0;
   res.judged_after = judged_after;
   return res;
@@ -130,18 +130,21 @@ void card_state::edit(const card_edit& x) {
   using namespace command::detail_flags;
   std::vector<button_state> next;
   next.reserve(x.card.buttons.size());
+  const auto is_same
+    = payload == x.card.payload && (!x.with_text || text == x.card.text);
+  const auto offered
+    = x.with_text ? joined_digest(x.card.payload, x.card.text) : x.card.payload;
   for (const auto& now : x.card.buttons) {
     const auto* old = find(now.choice);
-    const auto keeps
-      = old != nullptr && (x.flags & ends_presses) == 0
-        && ((x.flags & keeps_presses) != 0
-            || (payload == x.card.payload && old->members == now.members));
+    const auto keeps = old != nullptr && (x.flags & ends_presses) == 0
+                       && ((x.flags & keeps_presses) != 0
+                           || (is_same && old->members == now.members));
     if (keeps)
       next.push_back(
         {now, old->offer, old->since_version, old->ended_to, old->absent_to});
     else
-      next.push_back({now, joined_digest(x.card.payload, now.members),
-                      x.version, x.last_seq,
+      next.push_back({now, joined_digest(offered, now.members), x.version,
+                      x.last_seq,
                       old != nullptr ? old->absent_to : x.last_seq});
   }
   buttons = std::move(next);

@@ -39,6 +39,8 @@ struct card_edit {
   message_seq last_seq = 0;
   /// The `detail_flags` of the edit.
   std::uint16_t flags = 0;
+  /// True if the text is a part of the offer, as from feature level 10 on.
+  bool with_text = false;
 };
 
 /// What a clue was shown with. See `card_clue_row`.
@@ -80,7 +82,7 @@ struct card_state {
 
   /// Returns the state of a card whose earlier versions are not known.
   static card_state of(const card_digests& card, std::uint32_t version,
-                       message_seq judged_after);
+                       message_seq judged_after, bool with_text = false);
 
   /// Returns nothing for a text that `encode` has not written.
   static std::optional<card_state> decode(std::string_view encoded);

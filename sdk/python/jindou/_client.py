@@ -207,9 +207,9 @@ class Client(Part[Mode]):
 
         The other fields stay, unless `payload` has a "type". `buttons=[]` closes a card.
 
-        By default, a new title, payload or link ends all presses of a card, and a new label ends
-        those of its button. `keep_presses=True` keeps the presses of the buttons that stay, and
-        `False` ends all presses.
+        By default, a new text, title, payload or link ends all presses of a card, and a new label
+        ends those of its button. `keep_presses=True` keeps the presses of the buttons that stay,
+        and `False` ends all presses.
         """
         await Stored(message, group, between).edit(
             self._nodes, optional_object("payload", payload),

@@ -21,8 +21,8 @@ export type ChatOfId = Partial<Chat>;
 
 interface PressOptions {
   /**
-   * By default, a new title, payload or link ends all presses of a card, and a new label ends
-   * those of its button. `true` keeps the presses of the buttons that stay, and `false` ends all.
+   * By default, a new text, title, payload or link ends all presses of a card, and a new label
+   * ends those of its button. `true` keeps those of the buttons that stay, and `false` ends all.
    */
   keepPresses?: boolean;
 }

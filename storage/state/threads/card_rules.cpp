@@ -40,6 +40,10 @@ bool judges_presses(state& in) {
   return in.mark().feature_level >= eighth_feature_level;
 }
 
+bool offers_text(state& in) {
+  return in.mark().feature_level >= tenth_feature_level;
+}
+
 result<maybe_card> stored_card(state& in, const channel& of, message_seq seq) {
   const auto row = in.rows().find<keyed::card_row>(of.row.key, seq);
   if (!row)
@@ -290,8 +294,8 @@ void add_card(state& in, channel& of, const command::append_message& x) {
   const auto card = judges_presses(in) ? digests_at_level(in, x) : std::nullopt;
   if (!card)
     return;
-  in.rows().put(
-    keyed::card_row{of.row.key, seq, card_state::of(*card, 0, seq).encode()});
+  const auto first = card_state::of(*card, 0, seq, offers_text(in));
+  in.rows().put(keyed::card_row{of.row.key, seq, first.encode()});
   if (has_card_terms(in))
     in.rows().put(
       keyed::card_terms_row{of.row.key, seq, encode_pressers(x.payload)});
@@ -322,8 +326,8 @@ result<void> edit_card(state& in, channel& of, const message_version& edit,
   if (auto done = keep_clues(in.rows(), {of.row.key, seq}, old); !done)
     return done;
   auto card = old;
-  card.edit(
-    {now.value_or(card_digests{}), edit.version, last, x.details.flags});
+  card.edit({now.value_or(card_digests{}), edit.version, last, x.details.flags,
+             offers_text(in)});
   in.rows().put(keyed::card_row{of.row.key, seq, card.encode()});
   if (has_card_terms(in)) {
     note_card_edit(*terms, old, card);

@@ -67,6 +67,13 @@ export class Records {
     }
   }
 
+  /** A new text ends the presses. */
+  async reword() {
+    assert.equal(await this.#edit(this.card, { ...this.card.payload, content: `${this.#count} euros?` }), undefined);
+    if (this.isOpen)
+      this.accepted.forEach((x) => { x.state = 'ended'; });
+  }
+
   /** A new link ends the presses, and so does opening a closed card. */
   async offer() {
     const buttons = [...open, { label: 'Quote', url: `https://freight.example/${this.#count}` }];
@@ -91,7 +98,7 @@ export class Records {
   }
 
   async round() {
-    for (const name of ['offer', 'press', ...this.dice.shuffle(['switchAndChange', 'switchAndChange', 'press', 'close', 'offer'])])
+    for (const name of ['offer', 'press', ...this.dice.shuffle(['switchAndChange', 'switchAndChange', 'press', 'close', 'offer', 'reword'])])
       await this[name]();
   }
 

@@ -83,7 +83,7 @@ export const messageScenarios = {
       return newestOf(chat, { group });
     };
     for (const [edit, expected] of [
-      [{ text: 'Repair it?' }, [true, true, 200]], [{ payload: { price: 2000 } }],
+      [{ text: 'Repair now?' }], [{ text: 'Repair it?', keepPresses: true }, [true, true, 200]], [{ payload: { price: 2000 } }],
       [{ payload: { price: 3000 }, keepPresses: true }, [true, false, 3000]], [{ keepPresses: false }],
       [{ text: 'Repair it?', keepPresses: false }], [{ title: 'New' }]]) {
       await chat.edit(card, { keepPresses: false });

@@ -41,7 +41,7 @@ async function withOffer(newChat = newGroup) {
 
 for (const [kind, newChat] of bothKinds) {
   it(`ends a press in ${kind} that is stored before or after a change of the offer`, async () => {
-    for (const next of [dearer, relabelled, { ...offer, title: 'Sale' }, { ...offer, title: undefined },
+    for (const next of [dearer, relabelled, { ...offer, content: 'Refund 900?' }, { ...offer, title: 'Sale' }, { ...offer, title: undefined },
       { ...offer, terms: { price: 200, days: [2, 1] } }, { ...offer, terms: { price: '200', days: [1, 2] } }]) {
       const { ann, ben, edit, press, result, screenOf } = await withOffer(newChat);
       const early = await press(ann, 0);
@@ -66,13 +66,13 @@ it('revives no press when the offer returns, and takes none on a version that do
   assert.equal(await result(await press(ben, 2)), firstOfAll);
 });
 
-it('keeps a press after a change of only the text, and reports that change', async () => {
+it('keeps a press after a new text with keep_presses, and reports that change', async () => {
   const { ann, ben, edit, press, result, screenOf } = await withOffer();
   const early = await press(ann, 0);
   await edit(JSON.stringify({ terms: { days: [1, 2], price: 200 }, title: 'Repair', content: offer.content, type: 1200,
     buttons: [{ label: 'Label no', id: 'no' }, buttonOf('yes'), buttonOf('later')] }, null, 2));
   assert.equal(await result(early), firstOfAll);
-  await edit({ ...offer, content: 'One vote' });
+  await edit({ ...offer, content: 'One vote' }, { keep_presses: 1 });
   assert.deepEqual([await result(early), await result(await press(ben, 1)), await result(await press(ben, 2)), await screenOf(ann)],
   [`${firstOfAll} text_changed`, 'first_of_user text_changed', '', 'yes']);
 });
@@ -128,7 +128,7 @@ it('takes a press without a version only if its label or quote shows the present
   for (const [versions, seen, expected] of [
     [[dearer], 0, 'none'], [[dearer], 1, 'none'], [[relabelled], 0, 'none'], [[relabelled], 1, firstOfAll],
     [[{ ...dearer, content: 'More' }], 0, 'none'], [[{ ...dearer, content: 'More' }], 1, firstOfAll],
-    [[{ ...offer, content: 'Other' }], 0, `${firstOfAll} text_changed`],
+    [[{ ...offer, content: 'Other' }], 0, 'none'], [[{ ...offer, content: 'Other' }], 1, firstOfAll],
     [[{ ...offer, content: `${long}200` }, { ...dearer, content: `${long}2000` }], 1, 'none'],
   ]) {
     const { ann, edit, pressSeeing, result } = await withOffer();

@@ -75,3 +75,15 @@ it('judges presses', async (t) => {
     assert.deepEqual([facts.press, facts.press_cause], ['invalid', 'not_named']);
   });
 });
+
+it('sends the presses, and no other message, although focus-events lacks msg.notify', async (t) => {
+  const backEnd = await BackEnd.start(t);
+  const node = await NodeProcess.startFor(t, ...chatOptions, ...backEnd.options, '--webhook.focus-events=msg.unread');
+  const { back, ann } = await newGroup(node);
+  const [card, plain] = [await back.send(offer), await ann.send()];
+  const press = await ann.send(pressOf(card, 'yes'));
+  await ann.send(replyTo(card));
+  await ann.send(pressOf(plain, 'yes'));
+  await settle(node);
+  assert.deepEqual(backEnd.taken('msg.notify').map((x) => [x.message_idstr, x.press_verdict]), [[press.id, 'first']]);
+});

@@ -413,6 +413,26 @@ TEST_F(card_terms_test, rejects_a_press_on_an_edit_that_a_restore_has_undone) {
   EXPECT_EQ(press_quoting("y", "For 200?"), late);
 }
 
+TEST(card_level_test, ends_the_presses_at_a_new_text_from_level_10_on) {
+  using enum press_verdict;
+  card_world x;
+  x.begin_at_level(ninth_feature_level);
+  x.send_card({.text = "100?"});
+  EXPECT_EQ(x.press("ann", "y", 0), first);
+  x.change({.text = "200?"});
+  x.begin_at_level(tenth_feature_level);
+  x.change({.text = "200?", .ids = "ync"});
+  x.change({.text = "200? Hurry"}, true);
+  EXPECT_EQ(x.looks(), "a");
+  x.change({.text = "900?"});
+  EXPECT_EQ(x.press("ben", "y", 3), card_changed);
+  x.change({.text = "900?"}, false);
+  EXPECT_EQ(x.press_quoting("y", "200?"), card_changed);
+  EXPECT_EQ(x.press_quoting("y", "900?"), first);
+  x.change({.text = "900? Accepted", .ids = ""});
+  EXPECT_EQ(x.looks(), "erra");
+}
+
 TEST(card_level_test, ignores_links_and_pressers_below_level_9) {
   card_world x;
   const std::string only_ann = R"(["ann"])";

@@ -8,6 +8,7 @@
 #include "actors/node_api/history/presses.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/threads/card_terms.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/users/group_line_type.hpp"
 #include "messages/wire/strict_payload.hpp"
@@ -139,6 +140,34 @@ objection_to_press(http_call& call, const edit_request& request,
   co_return std::nullopt;
 }
 
+bool shows_present_label(const stored_message& press,
+                         const stored_message& card) {
+  const auto digests = digests_of_card(card.body);
+  return digests
+         && shows_label(card_state::of(*digests, 0, 0), press.body.reply.choice,
+                        press.body.details, false);
+}
+
+/// The back end may not have a recalled press yet, and no other press can take
+/// its place. An administrator can remove another user's press with a text that
+/// is no label of the card, because that text can be abuse.
+waiting<result<void, api_error>>
+need_no_press(http_call& call, const channel_key& channel,
+              const std::vector<stored_message>& all) {
+  for (const auto& x : all) {
+    const auto found = co_await check_stored_press(call, channel, x, false);
+    if (!found)
+      co_return message_error_of(found.error());
+    const auto& press = *found;
+    if (!press || !is_valid(press->verdict))
+      continue;
+    if (x.body.from_uid == call.caller.user().uid
+        || (press->counts && shows_present_label(x, press->card)))
+      co_return not_allowed("a press on a card cannot be recalled");
+  }
+  co_return result<void, api_error>{};
+}
+
 } // namespace
 
 waiting<result<void, api_error>> check_user_edit(http_call& call,
@@ -181,6 +210,9 @@ waiting<result<void, api_error>> restrict_to_user(http_call& call,
     co_return found.error() == errc::too_large
       ? invalid_request("one call recalls at most 100 messages")
       : message_error_of(found.error());
+  if (auto ok = co_await need_no_press(call, request.wanted.channel, *found);
+      !ok)
+    co_return ok;
   request.from_uid = call.caller.user().uid;
   request.wanted.ids.clear();
   request.wanted.seqs.clear();

@@ -64,6 +64,11 @@ std::string signature_line(std::string_view secret, const std::string& time,
 
 } // namespace
 
+bool notifies_all_messages(const option_values& chosen) {
+  const auto focus = focus_of(chosen.webhook.focus_events);
+  return focus && focus->contains(hook::notify);
+}
+
 result<destinations, std::string>
 destinations::of(const option_values& chosen) {
   auto focus = focus_of(chosen.webhook.focus_events);
@@ -87,11 +92,11 @@ destinations::of(const option_values& chosen) {
     = trimmed(grpc).empty()
         ? read("webhook.http-addr", chosen.webhook.http_addr)
         : read("webhook.grpc-addr", grpc, outbound::parse_grpc_address);
+  focus->insert(hook::notify); // See `notifies_all_messages`.
   for (auto x : *focus)
     res.urls[index_of(x)] = with_event(events, x);
   auto agents = read("webhook.agent-http-addr", chosen.webhook.agent_http_addr);
-  if (focus->contains(hook::notify))
-    res.urls[index_of(hook::agent)] = with_event(agents, hook::notify);
+  res.urls[index_of(hook::agent)] = with_event(agents, hook::notify);
   res.urls[index_of(hook::veto)] = with_event(
     read("webhook.veto-addr", chosen.webhook.veto_addr), hook::veto);
   res.urls[index_of(hook::data_source)]

@@ -8,6 +8,10 @@
 
 namespace jindou::actors::webhooks {
 
+/// True if `webhook.focus-events` asks for `msg.notify`. Otherwise that event
+/// has only the presses on cards, for which their users await an answer.
+bool notifies_all_messages(const option_values& chosen);
+
 /// Holds the URLs of the webhooks and builds their requests. All origins come
 /// from the options. Environment variables and responses, such as redirects,
 /// never change them. Pure.

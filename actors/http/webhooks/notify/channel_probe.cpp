@@ -70,11 +70,12 @@ waiting<void> channel_probe::read_next(record::log_index from,
   log_page_request query;
   query.page.cursors.push_back({group_, from});
   query.messages_max = probe_page_size;
-  const auto page = co_await services_.call().read_local(std::move(query));
+  auto page = co_await services_.call().read_local(std::move(query));
   busy_ = false;
   auto* held = blocked_channel();
   if (!page || held == nullptr)
     co_return;
+  keep_notified(page->messages, which_, *services_.config);
   const auto next
     = std::ranges::find_if(page->messages, [&](const logged_message& x) {
         return x.stored.body.chan_no == chan_no_ && x.index <= end;

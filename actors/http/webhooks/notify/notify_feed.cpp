@@ -282,9 +282,7 @@ waiting<void> notify_feed::read_page(purpose why, log_page_request query) {
 void notify_feed::on_page(purpose why, log_page page, std::size_t read_size) {
   positions_.saw(page);
   std::erase_if(page.cursors, [](auto& x) { return !x.wanted; });
-  std::erase_if(page.messages, [this](auto& x) {
-    return notify_hook_of(x.channel, *services_.config) != which_;
-  });
+  keep_notified(page.messages, which_, *services_.config);
   page_ = {why, std::move(page.cursors), std::move(page.messages), page.damaged,
            request_size()};
   page_->read_size = read_size;

@@ -2,6 +2,7 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/http/webhooks/client/destinations.hpp"
 #include "actors/node_api/history/presses.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
 #include "messages/basics/number_list.hpp"
@@ -73,6 +74,15 @@ hook notify_hook_of(const channel_key& x, const option_values& config) {
              && !config.webhook.agent_http_addr.empty()
            ? hook::agent
            : hook::notify;
+}
+
+void keep_notified(std::vector<logged_message>& all, hook which,
+                   const option_values& config) {
+  const auto only_presses = !notifies_all_messages(config);
+  std::erase_if(all, [&](const logged_message& x) {
+    return notify_hook_of(x.channel, config) != which
+           || (only_presses && x.verdict == press_verdict::no_card);
+  });
 }
 
 skipped_list::skipped_list(const feed_services& services,

@@ -11,6 +11,10 @@ namespace jindou::actors::webhooks {
 /// Returns the hook that sends `msg.notify` for the messages of a channel.
 hook notify_hook_of(const channel_key& x, const option_values& config);
 
+/// Removes the messages that the hook `which` does not send.
+void keep_notified(std::vector<logged_message>& all, hook which,
+                   const option_values& config);
+
 /// The list of messages that `msg.notify` has skipped. It has no payloads.
 ///
 /// Each Raft group stores its part in two values, so that the leader and a

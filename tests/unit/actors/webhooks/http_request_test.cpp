@@ -35,8 +35,9 @@ TEST(destinations_test, has_the_events_in_focus_and_names_what_is_wrong) {
             "/?key=1&event=msg.deleted");
   x.webhook.focus_events = "msg.stream, msg.offline";
   EXPECT_TRUE(destinations::of(x)->has(hook::offline));
-  EXPECT_FALSE(destinations::of(x)->has(hook::notify));
-  EXPECT_FALSE(destinations::of(x)->has(hook::agent));
+  EXPECT_TRUE(destinations::of(x)->has(hook::notify)) << "for the presses";
+  EXPECT_TRUE(destinations::of(x)->has(hook::agent));
+  EXPECT_FALSE(notifies_all_messages(x));
   x.datasource.addr = "me:secret@h";
   EXPECT_EQ(destinations::of(x).error(),
             "datasource.addr must begin with http:// or https://");
