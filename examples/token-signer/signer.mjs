@@ -20,7 +20,7 @@ async function answer(request, userOf) {
   if (!uid || (deleted.has(uid) && !deletes)) return [401, { error: 'not logged in' }];
   if (!deletes) return [200, { uid, token: await chat.token(uid) }];
   deleted.add(uid);
-  return chat.users.erase(uid, { keepBan: true, keepReports: true }).then(() => [200, { uid }], (error) => {
+  return chat.users.erase(uid, { keepReports: true }).then(() => [200, { uid }], (error) => {
     console.error(error);
     return [502, { error: 'the data is not erased yet, try again' }];
   });

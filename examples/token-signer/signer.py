@@ -22,7 +22,7 @@ def user_of_session(request):
 def delete_account(uid):
     deleted.add(uid)
     try:
-        chat.users.erase(uid, keep_ban=True, keep_reports=True)
+        chat.users.erase(uid, keep_reports=True)
     except JindouError as error:
         print(error, file=sys.stderr)
         return "502 Bad Gateway", {"error": "the data is not erased yet, try again"}

@@ -279,11 +279,14 @@ struct rules {
                                                              : reading;
   }
 
-  /// A data channel is open to everybody whom its lists do not exclude.
+  /// With `public_read`, a data channel is open to everybody whom its lists do
+  /// not exclude. Without it, no error reveals anything about the channel.
   /// Use no option here: `channel_lists` decides a SUB with the defaults.
   decision of_listening() const {
-    if (chat.type != channel_type::data)
-      return of_reading();
+    if (const auto reading = of_reading();
+        chat.type != channel_type::data
+        || (reading.why != errc::none && !has(flag::public_read)))
+      return reading;
     if (const auto e = of_closed_chat(); e != errc::none)
       return by_chat(e);
     if (member.denied)

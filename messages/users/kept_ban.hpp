@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-/// A *kept ban* is the ban of a user who was erased with `keep_ban`. It is the
-/// control value `banned/KEY` in the user's Raft group, where KEY is
+/// A *kept ban* is the ban of a user who was erased. It is the control
+/// value `banned/KEY` in the user's Raft group, where KEY is
 /// `erasure_key`. `fetch_user` reports it as the flag `ban`. It needs feature
 /// level 4, because earlier releases ignore the value.
 namespace jindou {

@@ -81,8 +81,10 @@ bool policy_walk::visit(stored_history& in, const retention_terms& by,
     to = std::max(to, last - policy.count_max);
   if (policy != std::exchange(policy_, policy))
     looked_to_ = 0;
+  const auto can_expire
+    = by.expire || (x->row.flags & command::channel_flags::has_lifetimes) != 0;
   looked_to_
-    = policy.age_s_max != 0 || by.expire ? std::max(looked_to_, to) : last;
+    = policy.age_s_max != 0 || can_expire ? std::max(looked_to_, to) : last;
   for (; looked_to_ < last && !out.full(); ++out.reads) {
     auto age = age_of(in, *x, ++looked_to_, policy, by.now);
     if (age == message_age::over)

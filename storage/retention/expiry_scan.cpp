@@ -44,6 +44,7 @@ void expiry_scan::go_on(stored_history& in, std::uint64_t now,
     end_ = in.checkpoint().applied;
     due_.resize(end_ / position_block::capacity + 1);
   }
+  next_ = std::max(next_, first_block_);
   for (; next_ < due_.size() && !out.full(); ++next_)
     if ((scanned_ != 0 || due_[next_] <= now / 1'000)
         && !scan_block(in, now, removable, out))

@@ -12,8 +12,10 @@ namespace jindou::storage {
 /// entries. This needs no index on disk, so it adds no cost to sending.
 class expiry_scan {
 public:
-  /// Starts a scan, unless one is already running.
-  void begin() {
+  /// Starts a scan, unless one is already running. No message before the log
+  /// entry `first` can expire.
+  void begin(raft::log_index first) {
+    first_block_ = (first - 1) / position_block::capacity;
     busy_ = true;
   }
 
@@ -54,6 +56,7 @@ private:
   /// that the log has grown.
   raft::log_index end_ = 0;
   raft::log_index wanted_ = 0;
+  std::size_t first_block_ = 0;
   std::size_t next_ = 0;
   /// The progress within the current block of log entries: the number of
   /// scanned entries, and the earliest expiry time among them (`earliest_`).

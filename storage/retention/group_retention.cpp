@@ -33,12 +33,13 @@ result<void> group_retention::look(stored_history& in,
   if (!in.open(group_))
     return in.outcome();
   const auto& checkpoint = in.checkpoint();
+  const auto expire_from = by.expire ? 1 : in.first_lifetime();
+  const auto expires = expire_from != 0;
   if (policies
-      && (by.expire || by.by_default != retention_policy{}
-          || in.has_policies()))
+      && (expires || by.by_default != retention_policy{} || in.has_policies()))
     policies_.begin();
-  if (by.expire)
-    expiry_.begin();
+  if (expires)
+    expiry_.begin(expire_from);
   else
     expiry_ = {};
   trimmed_ = std::max(trimmed_, checkpoint.keep_from);
@@ -47,7 +48,7 @@ result<void> group_retention::look(stored_history& in,
   auto held_to = check_members(in, by);
   needs_time_
     = by.now == 0
-      && (by.expire || by.by_default.age_s_max != 0 || in.has_policies());
+      && (expires || by.by_default.age_s_max != 0 || in.has_policies());
   held_ = removal_.awaits_webhook() || expiry_.wanted() > in.reported()
           || (away_ && (wanted > trimmed_ || removal_.busy()));
   if (!away_) {
@@ -72,6 +73,7 @@ result<retention_step> group_retention::step(stored_history& in,
   res.work_max = by.step_rows;
   if (!in.open(group_))
     *this = group_retention{group_};
+  in.let_all_expire(by.expire);
   auto held_to = check_members(in, by);
   // A member that `look` has ignored may have returned since then.
   if (!away_)
@@ -85,8 +87,7 @@ result<retention_step> group_retention::step(stored_history& in,
   else if (turn_ == 2 && removal_.busy() && !away_)
     removal_.go_on(in, res);
   else if (turn_ == 3 && expiry_.busy())
-    expiry_.go_on(in, by.now,
-                  away_ || !by.expire ? 0 : std::min(trimmed_, in.reported()),
+    expiry_.go_on(in, by.now, away_ ? 0 : std::min(trimmed_, in.reported()),
                   res);
   if (!in.outcome())
     return in.outcome().error();

@@ -19,7 +19,8 @@ struct retention_terms {
   raft::log_index held_by_all = 0;
   /// The policy for a channel when neither the channel nor its type has one.
   retention_policy by_default = {};
-  /// True if messages are removed when their own `expire` time has passed.
+  /// True if all messages are removed when their own `expire` time has passed.
+  /// Those with `detail_flags::expires` always are.
   bool expire = false;
   /// Like `held_by_all`, but with a shorter wait for an absent member. It
   /// applies while the log is not trimmed up to the deletion mark.

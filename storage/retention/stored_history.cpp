@@ -6,6 +6,7 @@
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/first_lifetime.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 
@@ -92,9 +93,17 @@ raft::log_index stored_history::reported() {
   return least > 0 ? static_cast<raft::log_index>(least) : index_max;
 }
 
-raft::log_index stored_history::deletion_mark() {
-  auto text = or_absent(control_value(rows_, deletion_mark_name));
+raft::log_index stored_history::index_named(std::string_view name) {
+  auto text = or_absent(control_value(rows_, name));
   return text ? std::strtoull(text->c_str(), nullptr, 10) : 0;
+}
+
+raft::log_index stored_history::deletion_mark() {
+  return index_named(deletion_mark_name);
+}
+
+raft::log_index stored_history::first_lifetime() {
+  return index_named(first_lifetime_name);
 }
 
 std::optional<channel> stored_history::channel_at(chan_t chan_no) {
@@ -244,8 +253,7 @@ message_facts stored_history::facts_in(byte_span rec) {
   res.readable = true;
   res.streamed = (x->setting & wire::setting::stream) != 0;
   res.time = head->time;
-  res.expires
-    = x->expire == 0 ? 0 : res.time + std::uint64_t{x->expire} * 1'000;
+  res.expires = x->end_of_life(res.time, all_expire_);
   res.id = x->message_id;
   res.client_msg_no = x->client_msg_no;
   res.from_uid = x->from_uid;

@@ -26,6 +26,7 @@ struct message_facts {
   /// The time of the message in ms since 1970.
   std::uint64_t time = 0;
   /// The time when the message expires in ms since 1970, or 0 if it never does.
+  /// See `stored_history::let_all_expire`.
   std::uint64_t expires = 0;
   message_id id = 0;
   chan_t chan_no = 0;
@@ -73,6 +74,14 @@ public:
 
   /// Returns the group's deletion mark, or 0 if it has none.
   raft::log_index deletion_mark();
+
+  /// Returns the value of `first_lifetime_name`, or 0 if the group has none.
+  raft::log_index first_lifetime();
+
+  /// Sets `retention.expire-on` for the facts of messages.
+  void let_all_expire(bool on) {
+    all_expire_ = on;
+  }
 
   /// Returns a channel as it is stored on disk. Its last sequence number dates
   /// from the last journal compaction, so the newest messages may be missing.
@@ -153,6 +162,7 @@ private:
   template <class T>
   T or_absent(result<T> x);
   std::int64_t number_from(statement& query);
+  raft::log_index index_named(std::string_view name);
   message_facts facts_in(byte_span rec);
   position_block search_log_block(std::uint64_t no, position after);
 
@@ -167,6 +177,7 @@ private:
   keyed_overlay rows_{tables_.keyed(), checkpoint_};
   std::map<std::pair<rep_t, std::uint64_t>, position_block> rebuilt_;
   result<void> outcome_;
+  bool all_expire_ = false;
 };
 
 } // namespace jindou::storage

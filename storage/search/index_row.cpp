@@ -29,8 +29,7 @@ std::optional<index_row> index_row_of(const stored_message& x,
     return std::nullopt;
   index_row res;
   res.time = x.time;
-  if (expire_on && x.body.expire != 0)
-    res.expires = x.time + std::uint64_t{x.body.expire} * 1'000;
+  res.expires = x.body.end_of_life(x.time, expire_on);
   res.sender = name_digest(x.body.from_uid);
   res.topic = name_digest(x.body.topic);
   res.type = fields->type.value_or(no_payload_type);

@@ -192,10 +192,7 @@ void user_records::add_list(user_scan& scan, const user_channel& in,
 
 void user_records::add_message(user_scan& scan, user_channel& in) {
   auto x = scan.message(in, ++at_.seq);
-  if (!x || x->deleted)
-    return;
-  const auto lifetime_ms = std::uint64_t{x->body.expire} * 1'000;
-  if (lifetime_ms != 0 && x->time + lifetime_ms <= expired_ms_)
+  if (!x || x->deleted || lifetimes_.has_ended(*x))
     return;
   const auto& row = in.stored.row;
   exported_message res{row.key, *std::move(x), {}};

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/log/state/expiry.hpp"
 #include "messages/users/user_export.hpp"
 #include "storage/users/user_scan.hpp"
 
@@ -13,12 +14,8 @@ namespace jindou::storage {
 /// only on replicated state, so it is the same on every node.
 class user_records {
 public:
-  /// Messages whose lifetime ends by `expired_ms` are left out.
-  user_records(export_cursor from, std::size_t records_max,
-               std::uint64_t expired_ms)
-      : at_(std::move(from)),
-        records_max_(records_max),
-        expired_ms_(expired_ms) {
+  user_records(export_cursor from, std::size_t records_max, expiry lifetimes)
+      : at_(std::move(from)), records_max_(records_max), lifetimes_(lifetimes) {
     // nop
   }
 
@@ -57,7 +54,7 @@ private:
 
   export_cursor at_;
   std::size_t records_max_;
-  std::uint64_t expired_ms_;
+  expiry lifetimes_;
   std::vector<exported_record> records_;
   std::size_t bytes_ = 0;
 };

@@ -215,7 +215,7 @@ void check(const feed_request& x) {
   check(x.login_uid);
   require(actors::name_before(x.login_uid) < x.login_uid);
   require(actors::name_before(x.channel.id) < x.channel.id);
-  require(!compact_json(feed_json(x, {}, {}, 0)).empty());
+  require(!compact_json(feed_json(x, {}, {}, {})).empty());
 }
 
 void check(const connection_request& x) {

@@ -108,8 +108,9 @@ offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
     = (x.body.flags & command::append_flags::of_back_end) != 0;
   res->json = http::sent_message_json({channel.type, std::string{sent_id}}, x);
   res->sent_ms = static_cast<std::int64_t>(x.time);
-  if (x.body.expire != 0)
-    res->expires_ms = res->sent_ms + std::int64_t{x.body.expire} * 1'000;
+  if (const auto end
+      = x.body.end_of_life(x.time, services_.config->retention.expire_on))
+    res->expires_ms = static_cast<std::int64_t>(end);
   res->seq = x.seq;
   res->bytes = sizeof(report) + res->json.size();
   return res;
@@ -353,8 +354,7 @@ void offline_feed::note_cause(const report& x, unsigned status) {
 /// group. Returns true if the request was discarded.
 bool offline_feed::shed(const report& x) {
   auto now = services_.now_ms();
-  if ((x.in && log_.note_loss(*x.in))
-      || (now >= x.expires_ms && services_.config->retention.expire_on)) {
+  if ((x.in && log_.note_loss(*x.in)) || now >= x.expires_ms) {
     finish(x);
     return true;
   }

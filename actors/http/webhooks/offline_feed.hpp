@@ -82,9 +82,8 @@ private:
   };
   using report_ptr = std::shared_ptr<report>;
 
-  static report_ptr report_of(const channel_key& channel,
-                              std::string_view sent_id,
-                              const stored_message& x);
+  report_ptr report_of(const channel_key& channel, std::string_view sent_id,
+                       const stored_message& x);
   void on_page(const log_page& page);
   void keep(const report_ptr& x);
   bool shed(const report& x);

@@ -30,12 +30,13 @@ erasure_asked(const std::vector<std::string>& words) {
   if (res.uid == well_known::system_uid)
     return std::string{"the system account cannot be erased"};
   for (const auto& word : std::span{words}.subspan(1)) {
-    if (word == "keep_ban")
-      res.keeps_ban = true;
+    if (word == "keep_ban" || word == "lift_ban")
+      res.keeps_ban = word == "keep_ban";
     else if (word == "keep_reports")
       res.keeps_reports = true;
     else
-      return std::string{"expected `keep_ban` or `keep_reports` after the uid"};
+      return std::string{
+        "expected `keep_ban`, `lift_ban` or `keep_reports` after the uid"};
   }
   return res;
 }
@@ -146,9 +147,10 @@ void add_erase_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "erase";
   x.needs = role::operate;
-  x.usage = "UID [keep_ban] [keep_reports]";
-  x.sentence = "Erase a user with all messages. This cannot be undone";
-  x.example = "erase mallory keep_ban keep_reports";
+  x.usage = "UID [keep_ban|lift_ban] [keep_reports]";
+  x.sentence = "Erase a user with all messages. This cannot be undone. A ban "
+               "stays, unless you add lift_ban";
+  x.example = "erase mallory keep_reports";
   x.arguments_min = 1;
   x.arguments_max = 3;
   x.run = as_call(of, run_erase);

@@ -6,6 +6,7 @@
 #include "actors/inspection/stored_messages/message_commands.hpp"
 #include "actors/inspection/stored_messages/message_tables.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
+#include "messages/log/state/expiry.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -172,7 +173,6 @@ private:
   /// The committed entry can differ from the row that the scan has read.
   void add_message(const channel_key& channel, const stored_message& x) {
     const auto by_id = x.body.message_id == id_;
-    const auto expires = static_cast<std::int64_t>(expiry_of(x));
     if (!by_id && x.body.client_msg_no != text_)
       return;
     if (by_id) {
@@ -180,8 +180,10 @@ private:
       page_.next.reset();
       page_.progress = 1;
     }
-    if (call_.of.config->retention.expire_on && expires != 0
-        && expires <= call_.of.port->expiry_ms())
+    const expiry lifetimes{
+      static_cast<std::uint64_t>(call_.of.port->expiry_ms()),
+      call_.of.config->retention.expire_on};
+    if (lifetimes.has_ended(x))
       return;
     rows_.push_back(found_message(channel, x));
   }

@@ -147,18 +147,19 @@ table state_table(const channel_key& channel, message_seq seq,
 }
 
 void add_metadata(table& to, const stored_message& x) {
-  to.facts.insert(to.facts.end(),
-                  {{"message_id", std::to_string(x.body.message_id)},
-                   {"time", unless_zero(x.time), kind::time},
-                   {"from", std::string{x.body.from_uid}},
-                   {"number", std::string{x.body.client_msg_no}},
-                   {"size", payload_size_of(x), kind::bytes},
-                   {"version", std::to_string(x.version), kind::number},
-                   {"updated", unless_zero(x.updated), kind::time},
-                   {"expires", unless_zero(expiry_of(x)), kind::time},
-                   {"topic", std::string{x.body.topic}},
-                   {"flags", flag_names_of(x.body)},
-                   {"files", file_keys_of(x)}});
+  to.facts.insert(
+    to.facts.end(),
+    {{"message_id", std::to_string(x.body.message_id)},
+     {"time", unless_zero(x.time), kind::time},
+     {"from", std::string{x.body.from_uid}},
+     {"number", std::string{x.body.client_msg_no}},
+     {"size", payload_size_of(x), kind::bytes},
+     {"version", std::to_string(x.version), kind::number},
+     {"updated", unless_zero(x.updated), kind::time},
+     {"expires", unless_zero(x.body.end_of_life(x.time, true)), kind::time},
+     {"topic", std::string{x.body.topic}},
+     {"flags", flag_names_of(x.body)},
+     {"files", file_keys_of(x)}});
 }
 
 table stages_table(node_id node, const std::vector<timeline_step>& steps,

@@ -15,12 +15,6 @@
 /// Builds the responses of `history`, `message` and `payload`. Pure.
 namespace jindou::actors::inspection {
 
-/// Returns when a message expires in ms since 1970, or 0 if it never does.
-inline std::uint64_t expiry_of(const stored_message& x) {
-  return x.body.expire == 0 ? 0
-                            : x.time + (std::uint64_t{x.body.expire} * 1'000);
-}
-
 /// Returns one page of `history`, newest first.
 /// Shape: `range.limit` is one more than the size of the page. The additional
 /// message shows whether another page follows.

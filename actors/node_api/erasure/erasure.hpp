@@ -16,7 +16,7 @@ struct erasure_request {
   std::string uid;
   /// A ban stays under a hash of the uid. From feature level 5 on, so do the
   /// user's removals from groups.
-  bool keeps_ban = false;
+  bool keeps_ban = true;
   /// See `erasure_exceptions`.
   bool keeps_reports = false;
 };

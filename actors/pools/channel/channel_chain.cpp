@@ -4,6 +4,7 @@
 #include "actors/basics/log.hpp"
 #include "actors/pools/channel/channel.hpp"
 #include "messages/basics/channel_flags.hpp"
+#include "messages/basics/notes_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/policy.hpp"
@@ -27,12 +28,24 @@ bool has_lost_conversations(const channel_follower& of) {
   return (of.lists.flags() & command::channel_flags::lost_conversations) != 0;
 }
 
+bool has_final_messages(const channel_follower& of) {
+  return of.owns_lists()
+         && (of.lists.flags() & command::channel_flags::final_messages) != 0;
+}
+
 /// A lifetime would let a user remove a final message.
 void drop_lifetimes(submit_batch& x, const channel_follower& of) {
-  if (!x.system_device && of.owns_lists()
-      && (of.lists.flags() & command::channel_flags::final_messages) != 0)
+  if (!x.system_device && has_final_messages(of))
     for (auto& item : x.items)
       item.expire = 0;
+}
+
+/// The members of a later group with that id could read the message. The
+/// replicas reject a message for notes that do not exist.
+bool is_unknown_group(const channel_lists& x) {
+  return x.key.type == channel_type::group
+         && (x.flags() & command::channel_flags::exists) == 0
+         && x.readers().empty() && ticket_of_notes(x.key).empty();
 }
 
 /// Returns what the channel actor knows about a sender without a read.
@@ -130,6 +143,8 @@ step channel_state::check_permission(distribution& x) {
   auto& of = x.self->follower_;
   const auto& services = *x.self->services_;
   const auto came = x.from->arrived_ns();
+  if (x.batch().once && is_unknown_group(of.lists))
+    return reject_batch(x, {errc::not_found});
   for (auto facts = cached_facts_of(x, of, services);;) {
     const auto res = policy::decide(policy::action::send, of.key(), x.from_uid,
                                     facts, *services.config);
@@ -234,6 +249,7 @@ step channel_state::build_records(distribution& x) {
   const auto has_version = !of.owns_lists() && !has_two_ends(of.key())
                            && self.services_->takes_list_versions();
   drop_lifetimes(x.batch(), of);
+  x.is_final = has_final_messages(of);
   x.build(*self.services_, of.chan_no(),
           has_version ? of.lists.assigned_version() : 0, to.block);
   return step::next();

@@ -175,17 +175,17 @@ member_facts channel_lists::facts_of(std::string_view uid) const {
           .allows_some = !allowed_.empty()};
 }
 
-errc channel_lists::ask_as_listener(std::string_view uid,
-                                    std::uint32_t flags) const {
+errc channel_lists::ask_as_listener(std::string_view uid) const {
   static const option_values defaults; // No option concerns a SUB.
   policy::chat_facts facts{policy::fact::member, facts_of(uid)};
-  facts.member.flags = flags;
+  if (!obeys_public_read_)
+    facts.member.flags |= command::channel_flags::public_read;
   return policy::decide(policy::action::listen, key, uid, facts, defaults)
     .why.error;
 }
 
 errc channel_lists::subscribe(subscription& x) {
-  auto verdict = ask_as_listener(x.uid, flags_);
+  auto verdict = ask_as_listener(x.uid);
   if (key.type != channel_type::data)
     return verdict;
   if (verdict != errc::none) {
@@ -209,15 +209,21 @@ errc channel_lists::unsubscribe(const subscription& x) {
 }
 
 /// Ends the subscriptions of the sessions (listeners) whose users may no longer
-/// listen to the channel. Call this after any change of the member lists.
+/// listen to the channel. Call this after any change of the flags or lists.
 void channel_lists::review_listeners() {
   if (!listeners_)
     return;
   listeners_->touch();
-  if (!denied_.empty() || !allowed_.empty())
+  // On no list, the uid "" shows whether the flags admit every user.
+  if (!denied_.empty() || ask_as_listener("") != errc::none)
     listeners_->remove_users([this](std::string_view uid) {
-      return ask_as_listener(uid, 0) != errc::none;
+      return ask_as_listener(uid) != errc::none;
     });
+}
+
+void channel_lists::obey_public_read() {
+  if (!std::exchange(obeys_public_read_, true))
+    review_listeners();
 }
 
 bool channel_lists::is_receiver(std::string_view uid) const {

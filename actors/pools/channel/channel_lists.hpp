@@ -87,6 +87,10 @@ public:
   errc subscribe(subscription& x);
   errc unsubscribe(const subscription& x);
 
+  /// Until this call, every data channel counts as having `public_read`,
+  /// because the back end cannot set that flag below feature level 10.
+  void obey_public_read();
+
   bool has_listeners() const {
     return listeners_ && !listeners_->empty();
   }
@@ -111,11 +115,12 @@ private:
   void clear(command::list which, bool may_move);
   void edit_observers(const command::any& x);
   void review_listeners();
-  errc ask_as_listener(std::string_view uid, std::uint32_t flags) const;
+  errc ask_as_listener(std::string_view uid) const;
   bool is_receiver(std::string_view uid) const;
 
   std::uint32_t flags_ = 0;
   bool has_roles_ = false;
+  bool obeys_public_read_ = false;
   std::uint64_t assigned_version_ = 0;
   subscriber_set readers_;
   subscriber_set denied_;

@@ -49,6 +49,10 @@ struct channel_services {
   std::function<bool()> takes_replies = [] { return false; };
   /// True if the log can take `message_details`.
   std::function<bool()> takes_details = [] { return false; };
+  /// True if the log can take `flags_put`.
+  std::function<bool()> takes_switches = [] { return false; };
+  /// True if a new message gets `detail_flags::expires`.
+  std::function<bool()> ends_lifetimes = [] { return false; };
   /// True if the log can take `contacts_charge`.
   std::function<bool()> takes_contacts = [] { return false; };
   /// Hands a part of a fan-out to the pusher pool.

@@ -87,9 +87,13 @@ void add_reply_link(const channel_services& services,
   to.reply = claim.link;
   if (claim.keeps_unread)
     to.flags |= command::append_flags::keeps_unread;
-  if (claim.link.choice != 0 && services.takes_details())
-    to.put_details(
-      details_of_press(to, claim, is_since_join(*services.config)));
+  if (claim.link.choice == 0 || !services.takes_details())
+    return;
+  if (!to.is_from_back_end())
+    to.expire = 0; // A lifetime would let a user recall the press.
+  auto details = details_of_press(to, claim, is_since_join(*services.config));
+  details.flags |= to.details.flags;
+  to.put_details(details);
 }
 
 void add_line_flags(const channel_services& services,
@@ -193,6 +197,8 @@ void distribution::build(const channel_services& services,
       record.flags |= command::append_flags::list_version;
       record.list_version = list_version;
     }
+    if (stored && item.expire != 0 && !is_final && services.ends_lifetimes())
+      record.put_details({command::detail_flags::expires});
     item.verdict = encode_message(services, b.channel, record, item, *to);
     if (item.verdict != errc::none)
       stored = false; // an empty record keeps the order and is not pushed

@@ -102,6 +102,8 @@ struct distribution {
   std::uint64_t contact_request = 0;
   std::optional<errc> contact_verdict;
 
+  /// True if its group has final messages.
+  bool is_final = false;
   bool asked_for_conversations = false;
   std::uint64_t request = 0;
   std::int64_t since_ms = 0;

@@ -125,6 +125,8 @@ void fan_out::push_gathered(channel_lists& to) {
   if (content->is_notice && services_->sessions)
     content->spread
       = notice_spread(online_at_most(receivers, *services_->sessions));
+  if (to.has_listeners() && services_->takes_switches())
+    to.obey_public_read();
   auto parts = to.listeners(quiet());
   for (std::size_t i = 0; i < parts.size(); ++i)
     if (!parts[i].uids->empty() && !content->is_notice)

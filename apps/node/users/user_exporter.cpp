@@ -72,8 +72,8 @@ actors::waiting<result<export_page>>
 user_exporter::read_page(const waiting_page& x) {
   const auto groups = context_.node().slots().groups.size();
   const auto now = static_cast<std::uint64_t>(context_.node().expiry_ms());
-  storage::user_records page{x.request.from, x.request.records_max,
-                             config_->retention.expire_on ? now : 0};
+  storage::user_records page{
+    x.request.from, x.request.records_max, {now, config_->retention.expire_on}};
   // The user's conversations name the commands to the user in all groups. An
   // earlier page can have come from another node.
   if (page.cursor().part != 0)

@@ -41,6 +41,9 @@ actors::channel_services node_core::channel_services_of() {
   x.takes_file_keys = has_level(fifth_feature_level);
   x.takes_replies = has_level(seventh_feature_level);
   x.takes_details = has_level(eighth_feature_level);
+  x.takes_switches = has_level(tenth_feature_level);
+  if (!config_->node.v2_rules)
+    x.ends_lifetimes = has_level(tenth_feature_level);
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;
   if (peers_)

@@ -20,6 +20,7 @@ command::message_details details_of_edit(const command::append_message& edited,
   if (!wish.takes_details)
     return {};
   command::message_details res{line_flags_of(edited)};
+  res.flags |= edited.details.flags & expires;
   if (wish.keeps_presses)
     res.flags |= *wish.keeps_presses ? keeps_presses : ends_presses;
   return res;

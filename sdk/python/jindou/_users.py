@@ -46,6 +46,7 @@ class Users(Subject[Mode]):
 
     @method
     async def unban(self, uid: str) -> None:
+        """It also lifts the ban of an erased user."""
         await self._change("/channel/flags", uid, ban=0)
 
     @method
@@ -72,15 +73,15 @@ class Users(Subject[Mode]):
         await self._revoke("/user/device_quit", uid, device_flag=-1)
 
     @method
-    async def erase(self, uid: str, *, keep_ban: bool = False,
+    async def erase(self, uid: str, *, keep_ban: bool = True,
                     keep_reports: bool = False) -> ErasureState:
         """Logs the user out, and starts to remove all data of the user. You cannot undo this.
 
-        With `keep_ban`, a banned user stays banned. With `keep_reports`, open reports about the
-        user keep their evidence.
+        A banned user stays banned until `unban`, unless `keep_ban` is false. With `keep_reports`,
+        open reports about the user keep their evidence.
         """
         state: ErasureState = (await self._revoke(
-            "/user/erase", uid, keep_ban=optional_flag("keep_ban", keep_ban) or 0,
+            "/user/erase", uid, keep_ban=int(optional_flag("keep_ban", keep_ban) != 0),
             keep_reports=optional_flag("keep_reports", keep_reports) or 0))["state"]
         return state
 

@@ -12,7 +12,7 @@ import { type Nodes, sleep } from './transport.js';
 export type ErasureState = 'none' | 'hiding' | 'erasing' | 'done';
 
 export interface EraseOptions {
-  /** A banned user stays banned. */
+  /** By default, a banned user stays banned until `unban`. */
   keepBan?: boolean;
   /** Open reports about the user keep their evidence. */
   keepReports?: boolean;
@@ -54,6 +54,7 @@ export class Users {
     return this.#change('/channel/flags', uid, { ban: 1 });
   }
 
+  /** It also lifts the ban of an erased user. */
   unban(uid: string): Promise<void> {
     return this.#change('/channel/flags', uid, { ban: 0 });
   }

@@ -37,8 +37,9 @@ bool message_lifetimes::is_step_limit(const error& x) {
   return x.what == fault::full && x.context == step_limit_text;
 }
 
-void message_lifetimes::begin_step(std::uint64_t now) {
+void message_lifetimes::begin_step(std::uint64_t now, bool all_expire) {
   now_ = now;
+  all_expire_ = all_expire;
   reads_ = 0;
   exhausted_ = false;
   if (bytes_ > bytes_max_)
@@ -68,7 +69,7 @@ result<std::uint64_t> message_lifetimes::read_end(state& in, channel& of,
   if (!x || x->expire == 0)
     return never;
   auto head = record::read(*rec);
-  return head ? head->time + std::uint64_t{x->expire} * 1'000 : never;
+  return head ? x->end_of_life(head->time, all_expire_) : never;
 }
 
 result<bool> message_lifetimes::has_ended(state& in, channel& of,

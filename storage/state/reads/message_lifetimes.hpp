@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/basics/channel_flags.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstddef>
@@ -36,7 +37,14 @@ public:
   static bool is_step_limit(const error& x);
 
   /// Begins a step of a read request. Units: ms since 1970.
-  void begin_step(std::uint64_t now);
+  /// Shape: `all_expire` is `retention.expire-on`, and so never changes.
+  void begin_step(std::uint64_t now, bool all_expire);
+
+  /// False if no message of the channel can expire.
+  bool apply_to(const channel_row& x) const {
+    return all_expire_
+           || (x.flags & command::channel_flags::has_lifetimes) != 0;
+  }
 
   /// True if a call has failed because the step has reached its limit. The
   /// request gets further if it is repeated in a new step.
@@ -75,6 +83,7 @@ private:
   std::uint64_t now_ = 0;
   std::size_t reads_ = 0;
   bool exhausted_ = false;
+  bool all_expire_ = false;
 };
 
 } // namespace jindou::storage

@@ -184,7 +184,7 @@ result<stream_owner> view_of(const fetch_stream_owner& what, replica_store& of,
   }
   // If no message can be gone, an event is accepted with or without an owner.
   // So the rest of a long channel need not be searched.
-  res.rest = res.may_be_removed || lifetimes != nullptr ? some->rest : 0;
+  res.rest = res.may_be_removed || readable.has_lifetimes() ? some->rest : 0;
   return res;
 }
 

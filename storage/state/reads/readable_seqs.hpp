@@ -19,7 +19,13 @@ public:
   /// If `lifetimes` is null, only the marks say which messages have expired.
   readable_seqs(state& in, channel& of, message_lifetimes* lifetimes)
       : in_(in), of_(of), lifetimes_(lifetimes), expired_(in.rows(), of.row) {
-    // nop
+    if (lifetimes != nullptr && !lifetimes->apply_to(of.row))
+      lifetimes_ = nullptr;
+  }
+
+  /// True if a message can have expired without a mark.
+  bool has_lifetimes() const {
+    return lifetimes_ != nullptr;
   }
 
   result<bool> contains(message_seq seq);

@@ -23,8 +23,7 @@ public:
       : in_(in),
         key_(of.row.key),
         readable_(in, of, lifetimes),
-        hidden_to_(std::max<message_seq>(hidden_to, of.row.hidden_to)),
-        has_lifetimes_(lifetimes != nullptr) {
+        hidden_to_(std::max<message_seq>(hidden_to, of.row.hidden_to)) {
     // nop
   }
 
@@ -92,7 +91,7 @@ private:
   /// If the stored number can include unreadable replies, it counts those among
   /// the first `thread_rows_enough` that are readable.
   result<std::size_t> count(const keyed::thread_row& x) {
-    if (x.seq > hidden_to_ && !(x.can_expire && has_lifetimes_))
+    if (x.seq > hidden_to_ && !(x.can_expire && readable_.has_lifetimes()))
       return std::size_t{x.replies};
     const auto all = replies_of(x.seq, 0, thread_rows_enough);
     if (!all)
@@ -114,7 +113,6 @@ private:
   const channel_key& key_;
   readable_seqs readable_;
   message_seq hidden_to_;
-  bool has_lifetimes_;
   std::size_t rows_read_ = 0;
   keyed::reply_root_row next_reply_;
   keyed::thread_row next_root_;

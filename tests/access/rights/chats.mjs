@@ -114,6 +114,8 @@ export const states = {
   'notes, closed service, frozen, banned, disbanded ticket': { like: 'notes', isNotes: true, service: 'closed',
     only: ['staff', 'observer', 'owner'], steps: [allRules, frozen, flags({ ban: 1, disband: 1 })] },
   'data channel': { like: 'no roles', service: 'groups off', type: 7, only: withoutRank },
+  'public data channel': { like: 'data channel', service: 'groups off', type: 7, steps: [flags({ public_read: 1 })],
+    only: withoutRank },
   'data channel, banned': { like: 'data channel', service: 'groups off', type: 7, steps: [banned],
     only: ['member', 'stranger'] },
   'data channel, type turned off': { like: 'data channel', type: 7, only: ['member', 'stranger'] },

@@ -85,9 +85,9 @@ test('a user with a send ban uploads no picture', async () => {
     '403 not_allowed');
 });
 
-test('keep_ban keeps only a ban, and only until unban', async () => {
-  const erasures = { kept: 1, cleared: 0, innocent: 1 };
-  for (const uid of ['kept', 'cleared'])
+test('an erasure keeps only a ban, and only until unban', async () => {
+  const erasures = { kept: undefined, pardoned: 1, cleared: 0, innocent: undefined };
+  for (const uid of ['kept', 'pardoned', 'cleared'])
     await node.must('/channel/info', { ...user(uid), ban: 1 });
   await Promise.all(Object.entries(erasures).map(async ([uid, keep_ban]) => {
     assert.ok((await node.post('/user/erase', { uid, keep_ban })).status < 300);
@@ -99,7 +99,10 @@ test('keep_ban keeps only a ban, and only until unban', async () => {
     (await node.must('/user/token', { uid, token: 't', device_flag: 0 })).status];
   assert.deepEqual(await access('cleared'), [1, '200', 200]);
   assert.deepEqual(await access('innocent'), [1, '200', 200]);
-  assert.equal(await node.metric('jindou_bans_kept_total'), 1);
+  assert.equal(await node.metric('jindou_bans_kept_total'), 2);
+  const ban = async (change) => (await node.must('/channel/flags', { ...user('pardoned'), ...change })).data.ban;
+  assert.deepEqual([await ban({ send_ban: 0 }), await access('pardoned')], [1, [19, '403 user_banned', 19]]);
+  assert.deepEqual([await ban({ ban: 0 }), await access('pardoned')], [0, [1, '200', 200]]);
 
   // A back end that creates the user again does not lift it, and neither does a restart.
   await node.must('/channel/info', { ...user('kept'), ban: 0 });

@@ -89,16 +89,56 @@ for (const [flag, code] of [['ban', 'channel_banned'], ['disband', 'channel_disb
     await api.ok('/channel/flags', { ...to, [flag]: true });
     assert.equal(await sent(once(to, 'early')), id);
     for (const body of [once(to, 'late'), once(to, 'early', { from_uid: 'ben' }),
-      once(to, 'early', { payload: text('other') })]) {
+      once(to, 'early', { payload: text('other') }), once(to, 'early', { once: false })]) {
       const res = await api.call('/message/send', body);
       assert.deepEqual([res.status, res.body.code, res.body.outcome], [403, code, 'final']);
     }
-    await sent(once(to, 'late', { once: false }));
   });
+
+it('stores no message with once for a group that does not exist', async () => {
+  const [typo, erased] = [group('typo'), group('erased')];
+  await api.ok('/channel', { ...erased, subscribers: ['ann'] });
+  await sent(once(erased, 'n'));
+  await api.ok('/channel/erase', erased);
+  const rejects = async (to) => {
+    for (const header of [{}, { sync_once: 1 }]) {
+      const res = await api.call('/message/send', once(to, 'n', { header }));
+      assert.deepEqual([res.status, res.body.code, res.body.outcome], [404, 'channel_not_found', 'final']);
+    }
+  };
+  await rejects(erased);
+  await eventually(async () => (await api.ok('/channel/erase_status', erased)).state !== 'hiding', 'the erasure');
+  for (const to of [typo, erased]) {
+    await rejects(to);
+    await api.ok('/channel', { ...to, subscribers: ['ann'] });
+    assert.deepEqual(await history(to), []);
+    await sent(once(to, 'n'));
+  }
+  await sent(once(group('of-v2'), 'n', { once: false }));
+  await sent(once({ channel_id: 'other-type', channel_type: 4 }, 'n'));
+});
+
+it('lifts an omitted ban, and hides a dropped message, only under the rules of v2', async (t) => {
+  for (const [at, kept] of [[node, 1], [await NodeProcess.startFor(t, '--node.v2-rules'), 0]]) {
+    const after = async (path, to, changes) => {
+      await at.must(path, { ...to, ...changes });
+      const { ban, send_ban, large } = (await at.must('/channel/flags', to)).data;
+      return [ban, send_ban, large];
+    };
+    const [club, user] = [group('club'), peer('troll')];
+    assert.deepEqual(await after('/channel', club, { ban: 1, large: 1 }), [1, 0, 1]);
+    assert.equal((await at.post('/message/send', once(club, 'n', { once: false }))).status, kept ? 403 : 200);
+    assert.deepEqual(await after('/channel', club, { subscribers: ['ann'] }), [kept, 0, 0]);
+    assert.deepEqual(await after('/channel/info', club, { ban: 0 }), [0, 0, 0]);
+    await after('/channel/info', user, { ban: 1 });
+    assert.deepEqual(await after('/channel/info', user, { send_ban: 1 }), [kept, 1, 0]);
+    assert.deepEqual(await after('/channel/info', user, { ban: 0 }), [0, kept, 0]);
+  }
+});
 
 it('changes one flag and leaves the others', async (t) => {
   const flags = async (changes) => (await api.ok('/channel/flags', { ...peer('mal'), ...changes })).data;
-  const none = { ban: 0, send_ban: 0, disband: 0, large: 0, allow_stranger: 0 };
+  const none = { ban: 0, send_ban: 0, disband: 0, large: 0, allow_stranger: 0, public_read: 0 };
   await node.addUsers('mal');
   const mal = await node.login('mal');
   t.after(() => mal.close());

@@ -136,8 +136,8 @@ test('an edit passes the checks of a SEND', async (t) => {
 
   const uids = ['ann'];
   for (const [forbid, allow] of [
-    [['/channel/info', { ...person('ann'), send_ban: 1 }], ['/channel/info', person('ann')]],
-    [['/channel/info', { ...team, ban: 1 }], ['/channel/info', team]],
+    [['/channel/info', { ...person('ann'), send_ban: 1 }], ['/channel/info', { ...person('ann'), send_ban: 0 }]],
+    [['/channel/info', { ...team, ban: 1 }], ['/channel/info', { ...team, ban: 0 }]],
     [['/channel/info', { ...team, disband: 1 }], ['/channel/info', team]],
     [['/channel/blacklist_add', { ...team, uids }], ['/channel/blacklist_remove_all', team]],
     [['/channel/whitelist_add', { ...team, uids: ['ben'] }],

@@ -111,8 +111,8 @@ it('notifies a client of each change of its right to write', async () => {
     ['news', '/channel/whitelist_set', { ...g, uids: ['tea'] }, 'not_on_allow_list', 13],
     ['news', '/channel/info', { ...g, ban: 1 }, 'channel_banned', 19],
     ['ann', '/channel/info', { ...peer('ann'), send_ban: 1 }, 'user_banned', 25],
-    ['ann', '/channel/info', peer('ann'), 'channel_banned', 19],
-    ['news', '/channel/info', g, 'not_on_allow_list', 13],
+    ['ann', '/channel/info', { ...peer('ann'), send_ban: 0 }, 'channel_banned', 19],
+    ['news', '/channel/info', { ...g, ban: 0 }, 'not_on_allow_list', 13],
     ['news', '/channel/whitelist_remove_all', g, 'allowed', 1]]) {
     await noticed(node, ann, about, () => node.must(path, body));
     assert.deepEqual([(await rightsOf('ann', g)).send, await reasonOf(ann, g)], [verdict, reason]);

@@ -109,6 +109,7 @@ describe('edits and deletions', { concurrency: 3 }, () => {
       await cat.connect();
       for (const data of ['yes', '{"enabled":true}'])
         cat.link.write(JSON.stringify({ method: 'event', params: { type: enable, data } }));
+      await node.must('/channel/flags', { channel_id: 'prices', channel_type: 7, public_read: 1 });
       await cat.request('subscribe', { channelId: 'prices', channelType: 7 });
       const x = await sent(node, '1', 'prices', 7);
       await edit(node, x, '2');

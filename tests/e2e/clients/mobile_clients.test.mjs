@@ -73,6 +73,7 @@ test('a listener of a data channel gets no streams', async (t) => {
   const node = await start(t);
   const phone = await login(node, 'phone', { version: 4 });
   const web = await login(node, 'web');
+  await node.must('/channel/flags', { channel_id: 'prices', channel_type: 7, public_read: 1 });
   for (const c of [phone, web])
     assert.equal((await c.subscribe('prices')).reason, 1);
   await node.must('/channel',

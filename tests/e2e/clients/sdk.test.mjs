@@ -106,7 +106,7 @@ test('every rule refuses with its own reason', async () => {
   assert.equal(await reason('g4', 2), 1);
   await node.must('/channel/info', { ...group, ban: 1 });
   assert.equal(await reason('g4', 2), 19);
-  await node.must('/channel/info', group);
+  await node.must('/channel/info', { ...group, ban: 0 });
   assert.equal(await reason('g4', 2), 1);
   await node.must('/channel/delete', group);
   assert.equal(await reason('g4', 2), 24);

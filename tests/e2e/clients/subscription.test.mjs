@@ -24,10 +24,14 @@ async function publish(channelId, text, more = {}) {
   });
 }
 
+const flags = (channel_id, changes) => node.must('/channel/flags', { channel_id, channel_type: 7, ...changes });
+
 const texts = (c) => c.recvs.map((m) => m.text);
 
 before(async () => {
   node = await NodeProcess.start('--gateway.subscriptions-max=3');
+  for (const id of ['feed', 'gone', 'banned', 'denied', 's1', 's2', 's3', 's4', 'quiet', 'flood0', 'flood1', 'jf-tcp', 'jf-ws'])
+    await flags(id, { public_read: 1 });
 });
 
 after(async () => {
@@ -82,6 +86,7 @@ test('a subscription ends with its session', async () => {
 test('a RECV of a subscription is repeated until it is acknowledged', async (t) => {
   const at = await retryingNode(t);
   await at.addUsers('e');
+  await at.must('/channel/flags', { channel_id: 'again', channel_type: 7, public_read: 1 });
   const c = await at.login('e', { acknowledges: false });
   await c.subscribe('again');
   await at.must('/message/send', { channel_id: 'again', channel_type: 7, payload: btoa('x') });
@@ -122,6 +127,49 @@ test('bans, deny lists and the bound of a session are answered', async () => {
   await publish('s3', 'for h');
   await settle(node);
   assert.deepEqual(texts(c), ['for h']);
+});
+
+test('without public_read, a stranger gets nothing and learns nothing', async () => {
+  const [member, stranger] = [await login('k'), await login('l')];
+  for (const [channel_id, more] of Object.entries({ orders: {}, seized: { ban: 1 } }))
+    await node.must('/channel', { channel_id, channel_type: 7, subscribers: ['k'], ...more });
+  await node.must('/channel/whitelist_add', { channel_id: 'orders', channel_type: 7, uids: ['l'] });
+  for (const id of ['orders', 'seized', 'unknown'])
+    assert.equal((await stranger.subscribe(id)).reason, 3, id);
+  assert.equal((await member.subscribe('orders')).reason, 1);
+  await publish('orders', 'address');
+  await settle(node);
+  assert.deepEqual([member, stranger].map(texts), [['address'], []]);
+});
+
+test('a listener who loses the right stops listening', async () => {
+  const losses = {
+    closed: [{ public_read: 1 }, '/channel/flags', { public_read: 0 }],
+    removed: [{}, '/channel/subscriber_remove', { subscribers: ['m'] }],
+    barred: [{ public_read: 1 }, '/channel/flags', { ban: 1 }] };
+  for (const [channel_id, [first, path, change]] of Object.entries(losses)) {
+    const c = await login('m');
+    if (!first.public_read)
+      await node.must('/channel', { channel_id, channel_type: 7, subscribers: ['m'] });
+    await flags(channel_id, first);
+    assert.equal((await c.subscribe(channel_id)).reason, 1);
+    await publish(channel_id, 'before');
+    await node.must(path, { channel_id, channel_type: 7, ...change });
+    await flags(channel_id, { ban: 0 });
+    await publish(channel_id, 'after');
+    await settle(node);
+    assert.deepEqual(texts(c), ['before'], channel_id);
+    c.close();
+  }
+});
+
+test('only a data channel takes public_read, and other calls keep it', async () => {
+  await flags('lasting', { public_read: 1, large: 1 });
+  await node.must('/channel/info', { channel_id: 'lasting', channel_type: 7, ban: 0, send_ban: 0 });
+  const { public_read, large } = (await flags('lasting')).data;
+  assert.deepEqual([public_read, large], [1, 0]);
+  const { status, body } = await node.post('/channel/flags', { channel_id: 'team', channel_type: 2, public_read: 1 });
+  assert.deepEqual([status, body.code], [400, 'invalid_request']);
 });
 
 test('a subscription gives no right to send', async () => {

@@ -105,11 +105,15 @@ test('every type of channel reaches another node, stored or not', async () => {
 });
 
 test('a session receives from a data channel that it subscribed to', async () => {
+  assert.equal((await cy.subscribe('feed')).reason, 3);
+  await one.must('/channel/flags', { ...named('feed', 7), public_read: 1 });
   assert.equal((await cy.subscribe('feed')).reason, 1);
   await post(one, 'tick', named('feed', 7));
   await post(two, 'tock', named('feed', 7), { no_persist: 1 });
   await heard(cy, 'tick');
   await heard(cy, 'tock');
+  await two.must('/channel/flags', { ...named('feed', 7), public_read: 0 });
+  assert.equal((await cy.unsubscribe('feed')).reason, 3, 'the subscription has ended');
 });
 
 test('commands and messages to a list reach each receiver once', async () => {

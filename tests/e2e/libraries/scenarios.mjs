@@ -290,8 +290,22 @@ export const scenarios = {
     assert.deepEqual([await all(chat.history({ group })), (await chat.groups.get(group)).members], [[], [ben]]);
   },
 
+  async 'keeps the ban of an erased user until unban'({ chat, node, named }) {
+    const users = ['kept', 'lifted'].map(named);
+    await Promise.all(users.map((x) => chat.users.ban(x)));
+    await Promise.all([chat.users.erase(users[0]), chat.users.erase(users[1], { keepBan: false })]);
+    for (const uid of users)
+      await eventually(async () => await chat.users.erasureState(uid) !== 'hiding', 'the erasure');
+    const logIn = async (uid) => outcomeOf(node, uid, await chat.token(uid));
+    assert.deepEqual(await Promise.all(users.map(logIn)), [reason.banned, reason.ok]);
+    await chat.users.unban(users[0]);
+    assert.equal(await logIn(users[0]), reason.ok);
+  },
+
   async 'makes any other call'({ chat, named }) {
     const [group, ann] = ['team', 'ann'].map(named);
+    await assert.rejects(chat.send({ group, text: 'early' }), { code: 'channel_not_found', status: 404, outcome: 'final' });
+    await chat.groups.add(group, [ann]);
     const id = await chat.send({ group, sender: ann, text: 'hi' });
     const query = `channel_id=${encodeURIComponent(group)}&channel_type=2`;
     assert.equal((await chat.call(`/channel/last_message?${query}`)).message_idstr, id);

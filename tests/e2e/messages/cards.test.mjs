@@ -135,9 +135,20 @@ it('still lets a user edit a field `choice` in a reply to another message', asyn
   assert.equal(await ann.edit(await ann.send(pressOf(poll, 'a')), pressOf(poll, 'b')), '200');
 });
 
-it('keeps a recalled or expired press as the first', async () => {
+it('lets no user recall a press, except an administrator one with a foreign text', async () => {
+  const { back, ann, ben, card, press } = await withCard();
+  await back.ok('/channel/role', { member_uid: ben.uid, role: 2 });
+  const [first, own] = [await press(ann, 'yes', { expire: 1 }), await press(ben, 'yes')];
+  const [rude, invalid] = [await ann.send({ ...pressOf(card, 'no'), content: 'Idiot' }), await press(ann, 'other')];
+  assert.deepEqual([await ann.recall(first), await ann.recall(rude), await ben.recall(first), await ben.recall(own),
+    await ann.outcome('/message/delete', { message_ids: [invalid.id, first.id] })], Array(5).fill(forbidden));
+  assert.equal((await ann.read(first)).expire, 0);
+  assert.deepEqual([await ben.recall(rude), await ann.recall(invalid)], ['200', '200']);
+});
+
+it('keeps a removed or expired press as the first', async () => {
   const { back, ann, ben, card, press, ownOf, firsts } = await withCard();
-  assert.equal(await ann.recall(await press(ann, 'yes')), '200');
+  assert.equal(await back.recall(await press(ann, 'yes')), '200');
   const brief = await back.send(pressOf(card, 'no'), { from_uid: ben.uid, expire: 1 });
   await eventually(async () => !await ann.read(brief), 'the expiry');
   for (const user of [ann, ben])
@@ -206,7 +217,7 @@ it('exports and erases the presses of a user, but the card stays answered', asyn
   const { back, ann, ben, press, firsts } = await withCard();
   const exported = async (user) => (await exportOf(node, user.uid))
     .filter((x) => x.type === 'first_press').map((x) => x.press_seq);
-  await ann.recall(await press(ann, 'yes'));
+  await back.recall(await press(ann, 'yes'));
   await press(ben, 'no');
   assert.deepEqual([await exported(ann), await exported(ben)], [[2], [3]]);
   await node.erase(ann.uid);
@@ -216,8 +227,8 @@ it('exports and erases the presses of a user, but the card stays answered', asyn
 });
 
 it('keeps presses after a kill, and in a backup', async (t) => {
-  const { ann, press, ownOf, firsts } = await withCard();
-  await ann.recall(await press(ann, 'yes'));
+  const { back, ann, press, ownOf, firsts } = await withCard();
+  await back.recall(await press(ann, 'yes'));
   for (const user of (await restartedAndRestored(t, node)).map((x) => ann.at(x))) {
     const { seq } = await press(user, 'no');
     assert.deepEqual([await firsts(user, 'no'), await ownOf(user)], [[2, 2], ['yes 2', `no ${seq}`]]);

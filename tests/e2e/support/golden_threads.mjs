@@ -45,8 +45,8 @@ async function writeThread(ann, ben) {
   // The record has the mentions before the reply link.
   await ann.send({ ...replyTo(recalled, 'why?'), mention: { uids: [ben.uid] } });
   await ann.call('/reaction/set', { message_id: reply.id, emoji: '👍' });
-  // This sets `can_expire`. The reply stays, because `retention.expire-on` is off.
-  await ann.post(replyTo(reply, 'see you'), { expire: 1 });
+  // This sets `can_expire`. The reply stays for more than a hundred years.
+  await ann.post(replyTo(reply, 'see you'), { expire: 4_000_000_000 });
 }
 
 async function pressCard(ann, ben) {

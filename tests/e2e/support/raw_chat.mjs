@@ -173,7 +173,8 @@ export async function newPair(node) {
 export const bothKinds = Object.entries({ 'a group': newGroup, 'a one-to-one chat': newPair });
 
 /** Starts a node for the test `t`, on which no message expires before `startExpiry`. */
-export const nodeWithoutExpiry = (t) => NodeProcess.startFor(t, ...chatOptions.filter((x) => x !== '--retention.expire-on'));
+export const nodeWithoutExpiry = (t) => NodeProcess.startFor(t, '--node.v2-rules',
+  ...chatOptions.filter((x) => x !== '--retention.expire-on'));
 
 /** Restarts such a node with `retention.expire-on`, which also applies to the stored messages. */
 export async function startExpiry(node) {

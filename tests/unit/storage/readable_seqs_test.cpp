@@ -47,7 +47,7 @@ protected:
   template <class Read>
   auto in_steps(Read read) {
     for (;; ++pauses) {
-      lifetimes.begin_step(make.head().log_time + elapsed_ms);
+      lifetimes.begin_step(make.head().log_time + elapsed_ms, true);
       if (auto res = read(); !lifetimes.exhausted())
         return *res;
     }

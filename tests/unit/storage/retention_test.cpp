@@ -37,6 +37,13 @@ struct retention_world {
     return res;
   }
 
+  void raise_level() {
+    const auto level = node.make.newest_level();
+    node.run(level);
+    std::vector<slot_id> changed;
+    ASSERT_TRUE(apply(*follower, level, node.last_at, changed));
+  }
+
   command::applied send(const std::string& to, int number,
                         std::uint32_t expire = 0) {
     auto name = std::to_string(number);
@@ -48,6 +55,7 @@ struct retention_world {
     x.client_msg_no = name;
     x.payload = payload;
     x.expire = expire;
+    x.put_details({details});
     return run(x);
   }
 
@@ -167,6 +175,8 @@ struct retention_world {
   retention_terms terms{1'700'000'000'000, index_max};
   group_retention work{1};
   bool erases = true;
+  /// The `detail_flags` of the next messages.
+  std::uint16_t details = 0;
 };
 
 struct retention_test : testing::Test, retention_world {};
@@ -312,10 +322,7 @@ TEST_F(retention_test, keeps_the_stream_of_a_number_used_again_after_a_purge) {
 }
 
 TEST_F(retention_test, leaves_no_origin_of_a_removed_streamed_message) {
-  const auto level = node.make.newest_level();
-  node.run(level);
-  std::vector<slot_id> changed;
-  ASSERT_TRUE(apply(*follower, level, node.last_at, changed));
+  raise_level();
   terms.expire = true;
   command::append_message x;
   x.channel_type = 2;
@@ -418,6 +425,28 @@ TEST_F(retention_test, removes_a_message_between_others_when_it_expires) {
   node.sql("UPDATE store_meta SET value = 0 WHERE name = 'clean_pos'");
   ASSERT_EQ(node.open(), "");
   EXPECT_TRUE(node.drv.report.damaged.empty());
+}
+
+TEST_F(retention_test, removes_only_marked_messages_without_the_option) {
+  raise_level();
+  for (int i = 1; i <= 200; ++i)
+    send("a", i, 1);
+  terms.now += 1'000;
+  settle();
+  stored_history store{node.connect()};
+  EXPECT_TRUE(work.look(store, {}, true));
+  EXPECT_FALSE(work.needs_time()) << "nothing can expire yet";
+  details = command::detail_flags::expires;
+  send("b", 1, 10);
+  send("a", 201, 10);
+  send("a", 202, 60);
+  details = 0;
+  send("b", 2, 1);
+  terms.now += 10'000;
+  settle();
+  EXPECT_EQ(on_disk("a"), 201);
+  EXPECT_EQ(on_disk("b"), 1);
+  EXPECT_EQ(count("channel WHERE removed_to = 1"), 1);
 }
 
 TEST_F(retention_test, fills_pages_with_what_lies_behind_expired_messages) {

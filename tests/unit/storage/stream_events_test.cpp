@@ -112,9 +112,9 @@ TEST_F(stream_events_test, does_not_store_a_delta_that_a_purge_overtook) {
 TEST_F(stream_events_test, finds_no_owner_whose_lifetime_has_ended) {
   send(from_http, 2);
   message_lifetimes lifetimes;
-  lifetimes.begin_step(node.make.head().log_time + 1'999);
+  lifetimes.begin_step(node.make.head().log_time + 1'999, true);
   EXPECT_EQ(owner("n", &lifetimes).seq, 1U);
-  lifetimes.begin_step(node.make.head().log_time + 2'000);
+  lifetimes.begin_step(node.make.head().log_time + 2'000, true);
   EXPECT_EQ(owner("n", &lifetimes).seq, 0U);
   EXPECT_TRUE(owner("n", &lifetimes).may_be_removed);
   EXPECT_FALSE(owner("other", &lifetimes).may_be_removed);

@@ -398,7 +398,7 @@ TEST_F(file_rules_test, exports_each_file_of_the_uploader_once) {
   storage::scanned_store store{node.connect()};
   std::vector<std::string> keys;
   for (export_cursor at; at.part <= 1;) {
-    storage::user_records page{at, 1, 0};
+    storage::user_records page{at, 1, {}};
     storage::user_scan scan{store, 1, "ben", true};
     ASSERT_TRUE(page.step(scan));
     for (const auto& x : page.take())

@@ -255,7 +255,7 @@ TEST_F(reaction_rules_test, passes_mentions_whose_lifetime_has_ended) {
   for (int i = 0; i < 12; ++i)
     mention("ann,", 1);
   storage::message_lifetimes lifetimes;
-  lifetimes.begin_step(node.make.head().log_time + 3'600'000);
+  lifetimes.begin_step(node.make.head().log_time + 3'600'000, true);
   EXPECT_EQ(mentions("ann", 0, &lifetimes), "4 ");
 }
 

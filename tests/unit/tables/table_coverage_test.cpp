@@ -65,7 +65,7 @@ struct table_coverage_test : testing::Test, erasure_world {
     storage::scanned_store store{node.connect()};
     text_list res;
     while (at.part <= 1) {
-      storage::user_records page{at, page_size, 0};
+      storage::user_records page{at, page_size, {}};
       storage::user_scan scan{store, 1, uid, true};
       while (!page.full() && page.cursor().part <= 1)
         EXPECT_TRUE(page.step(scan));

@@ -187,7 +187,7 @@ TEST_F(thread_rules_test, counts_no_reply_whose_lifetime_has_ended) {
   post({1, 101}, "ben", 1);
   answer({1});
   storage::message_lifetimes lifetimes;
-  lifetimes.begin_step(node.make.head().log_time + 3'600'000);
+  lifetimes.begin_step(node.make.head().log_time + 3'600'000, true);
   EXPECT_EQ(roles().all.at(0).replies, 2U);
   EXPECT_EQ(roles(&lifetimes).all.at(0).replies, 1U);
 }

@@ -17,10 +17,14 @@ namespace jindou::actors::http {
 namespace {
 
 /// Who is banned by the flags of the record is thrown out before the answer.
-waiting<result<void>> put_channel(http_call& call, channel_order order) {
-  if (order.channel.id.empty())
+waiting<result<void>> put_channel(http_call& call, channel_request x) {
+  if (x.order.channel.id.empty())
     co_return errc::invalid_argument; // as apply would, without an entry
-  auto put = std::get<command::channel_put>(order.commands.front());
+  auto put = std::get<command::channel_put>(x.order.commands.front());
+  if (call.options.config->node.v2_rules
+      || !call.options.node.has_level(fourth_feature_level))
+    x.omitted_bans = 0;
+  auto order = keeping_omitted_bans(std::move(x));
   auto done = co_await carry_out_with_roles(call, std::move(order));
   if (!done || put.channel.type != channel_type::person
       || (put.flags & command::channel_flags::ban) == 0)

@@ -46,6 +46,11 @@ std::uint32_t read_flags(json_fields& x) {
   return flags;
 }
 
+std::uint32_t read_omitted_bans(json_fields& x) {
+  return (x.optional_flag("ban").has_value() ? 0 : flag_bits::ban)
+         | (x.optional_flag("send_ban").has_value() ? 0 : flag_bits::send_ban);
+}
+
 /// Calls `f(first part), f(second part), ...`.
 template <class F>
 void for_each_part(const std::vector<std::string>& uids, F f) {
@@ -103,7 +108,25 @@ channel_order remove_order(const channel_key& channel, command::list list,
   return out;
 }
 
-channel_order parse_channel(json_fields& x) {
+channel_order keeping_omitted_bans(channel_request x) {
+  using namespace flag_bits;
+  if (x.omitted_bans == 0)
+    return std::move(x.order);
+  auto& all = x.order.commands;
+  const auto put = std::get<command::channel_put>(all.front());
+  const auto written
+    = (large | ban | disband | send_ban | allow_stranger) & ~x.omitted_bans;
+  all.erase(all.begin());
+  // Flags are set before others are cleared, so that nobody can write between
+  // the two entries.
+  if (const auto off = written & ~put.flags; off != 0)
+    all.emplace(all.begin(), command::flag_put{put.channel, off, false});
+  if (const auto on = written & put.flags; on != 0)
+    all.emplace(all.begin(), command::flag_put{put.channel, on, true});
+  return std::move(x.order);
+}
+
+channel_request parse_channel(json_fields& x) {
   auto key = read_channel(x);
   auto out = order_of(key, event_type::channel_create,
                       command::channel_put{key, read_flags(x), false});
@@ -115,14 +138,15 @@ channel_order parse_channel(json_fields& x) {
   if (!uids.empty())
     need_no_person(x, key);
   append_members(out.commands, key, command::list::subscriber, reset, uids);
-  return out;
+  return {std::move(out), read_omitted_bans(x)};
 }
 
-channel_order parse_channel_flags(json_fields& x) {
+channel_request parse_channel_flags(json_fields& x) {
   auto key = read_channel(x);
   command::channel_put put{key, read_flags(x), false};
   need_no_command(x, key);
-  return order_of(key, event_type::channel_update, std::move(put));
+  return {order_of(key, event_type::channel_update, std::move(put)),
+          read_omitted_bans(x)};
 }
 
 channel_order parse_channel_delete(json_fields& x) {

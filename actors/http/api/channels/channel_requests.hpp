@@ -25,11 +25,22 @@ channel_order add_order(const channel_key& channel, command::list list,
 channel_order remove_order(const channel_key& channel, command::list list,
                            const std::vector<std::string>& uids);
 
+/// An order that begins with a `channel_put`.
+struct channel_request {
+  channel_order order;
+  /// Those of the flags `ban` and `send_ban` that the request does not name.
+  std::uint32_t omitted_bans = 0;
+};
+
+/// Returns the order of `x`, with commands that leave the omitted bans as they
+/// are. They need feature level 4.
+channel_order keeping_omitted_bans(channel_request x);
+
 /// POST /channel: the record with all its flags, then the subscribers.
-channel_order parse_channel(json_fields& x);
+channel_request parse_channel(json_fields& x);
 
 /// POST /channel/info: the record alone, id and type unchecked.
-channel_order parse_channel_flags(json_fields& x);
+channel_request parse_channel_flags(json_fields& x);
 
 /// POST /channel/delete: marks it as disbanded.
 channel_order parse_channel_delete(json_fields& x);

@@ -1,6 +1,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/node_api/access/kept_bans.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -23,11 +24,13 @@ constexpr named_channel_flag changeable_flags[]{
   {"disband", command::channel_flags::disband},
   {"large", command::channel_flags::large},
   {"allow_stranger", command::channel_flags::allow_stranger},
+  {"public_read", command::channel_flags::public_read},
 };
 
 struct flag_changes {
   channel_order order;
-  bool bans_user = false;
+  /// The flag `ban`, if the channel is a user.
+  std::optional<bool> bans_user = {};
 };
 
 flag_changes parse_flag_changes(json_fields& x) {
@@ -36,25 +39,45 @@ flag_changes parse_flag_changes(json_fields& x) {
   x.refuse_if(key.type == 0, "channel_type must not be 0");
   x.refuse_if(is_command_channel(key.id), "channel_id must not end in ____cmd");
   flag_changes res{{key, event_type::channel_update, {}, {}}};
-  for (const auto& [name, bit] : changeable_flags)
-    if (const auto on = read_setting(x, name))
+  command::flags_put switches{key};
+  for (const auto& [name, bit] : changeable_flags) {
+    const auto on = read_setting(x, name);
+    if (on && (bit & command::channel_flags::switches) == 0) {
       res.order.commands.emplace_back(command::flag_put{key, bit, *on});
-  res.bans_user = key.type == channel_type::person && x.flag("ban");
+    } else if (on) {
+      switches.mask |= bit;
+      switches.values |= *on ? bit : 0;
+    }
+  }
+  x.refuse_if(x.flag("public_read") && key.type != channel_type::data,
+              "public_read needs channel_type 7 (data)");
+  if (switches.mask != 0)
+    res.order.commands.emplace_back(std::move(switches));
+  if (key.type == channel_type::person)
+    res.bans_user = x.optional_flag("ban");
   return res;
 }
 
 /// Returns the flags after the change.
 waiting<result<std::uint32_t>> change_flags(http_call& call, flag_changes x) {
   const auto channel = x.order.channel;
+  if (x.bans_user == false)
+    if (const auto lifted = co_await lift_kept_ban(call, channel.id); !lifted)
+      co_return lifted.error();
   auto done = co_await carry_out(call, std::move(x.order));
-  if (done && x.bans_user)
+  if (done && x.bans_user == true)
     done = co_await end_banned_sessions(call, channel.id);
   if (!done)
     co_return done.error();
   const auto view = co_await fetch_view(call, channel);
   if (!view)
     co_return view.error();
-  co_return view->flags;
+  result<bool> kept = false;
+  if (channel.type == channel_type::person)
+    kept = co_await has_kept_ban(call, channel.id);
+  if (!kept)
+    co_return kept.error();
+  co_return view->flags | (*kept ? command::channel_flags::ban : 0);
 }
 
 std::string channel_flags_json(std::uint32_t flags) {

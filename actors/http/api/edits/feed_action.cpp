@@ -63,11 +63,9 @@ waiting<result<feed_cursor>> read_conditions(http_call& call,
   co_return res;
 }
 
-/// Returns the time by which lifetimes count as ended, or 0 if they never end.
-std::uint64_t end_of_lifetimes(const http_call& call) {
-  if (!call.options.config->retention.expire_on)
-    return 0;
-  return static_cast<std::uint64_t>(call.options.port->expiry_ms());
+expiry end_of_lifetimes(const http_call& call) {
+  return {static_cast<std::uint64_t>(call.options.port->expiry_ms()),
+          call.options.config->retention.expire_on};
 }
 
 } // namespace

@@ -50,11 +50,11 @@ extras_request parse_extras(json_fields& x) {
 }
 
 std::string extras_json(const extras_page& page, message_seq unseen_to,
-                        std::uint64_t expired_to) {
+                        expiry lifetimes) {
   std::vector<const message_extra*> shown;
   for (const auto& x : page.extras)
     if (x.message.seq > unseen_to
-        && (x.message.deleted || !lifetime_has_ended(x.message, expired_to)))
+        && (x.message.deleted || !lifetimes.has_ended(x.message)))
       shown.push_back(&x);
   return json_object{}
     .array("extras", shown, extra_json)

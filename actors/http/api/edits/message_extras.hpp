@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_body.hpp"
 #include "messages/log/queries/catch_up_queries.hpp"
+#include "messages/log/state/expiry.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -21,11 +22,9 @@ struct extras_request {
 
 extras_request parse_extras(json_fields& x);
 
-/// Returns the response. It leaves out the messages up to `unseen_to`.
-/// Units: `expired_to` is in ms since 1970. The texts of messages whose
-/// lifetime
-///        has ended by then are left out.
+/// Returns the response. It leaves out the messages up to `unseen_to`, and the
+/// texts of messages whose lifetime has ended.
 std::string extras_json(const extras_page& page, message_seq unseen_to,
-                        std::uint64_t expired_to);
+                        expiry lifetimes);
 
 } // namespace jindou::actors::http

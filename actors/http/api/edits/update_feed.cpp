@@ -23,11 +23,6 @@ constexpr std::size_t cursor_field_digits = 16;
 
 } // namespace
 
-bool lifetime_has_ended(const stored_message& x, std::uint64_t now) {
-  return x.body.expire != 0
-         && x.time + std::uint64_t{x.body.expire} * 1'000 <= now;
-}
-
 std::optional<feed_cursor> feed_cursor::parse(std::string_view text) {
   if (text.size() != cursor_fields * cursor_field_digits)
     return std::nullopt;
@@ -80,7 +75,7 @@ feed_request parse_feed(json_fields& x) {
 }
 
 std::string feed_json(const feed_request& request, feed_cursor now,
-                      const revision_page& page, std::uint64_t expired_to) {
+                      const revision_page& page, expiry lifetimes) {
   const auto& from = request.cursor;
   auto reset = !from || !from->continues_in(now) || from->change > page.latest;
   now.change = reset ? page.latest : page.passed;
@@ -92,7 +87,7 @@ std::string feed_json(const feed_request& request, feed_cursor now,
       continue;
     if (x.message.deleted)
       deletions.push_back(&x.message);
-    else if (!lifetime_has_ended(x.message, expired_to))
+    else if (!lifetimes.has_ended(x.message))
       updates.push_back(&x.message);
   }
   const channel_key named{request.channel.type, request.named_id};

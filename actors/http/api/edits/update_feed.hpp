@@ -4,6 +4,7 @@
 #include "actors/node_api/name_before.hpp"
 #include "messages/log/queries/look_up.hpp"
 #include "messages/log/state/content_epoch.hpp"
+#include "messages/log/state/expiry.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -55,16 +56,11 @@ struct feed_request {
 
 feed_request parse_feed(json_fields& x);
 
-/// Units: `now` is in ms since 1970.
-bool lifetime_has_ended(const stored_message& x, std::uint64_t now);
-
 /// Returns the response to `request`. It is a reset if the request's cursor
 /// cannot be continued.
 /// Shape: `now` has the current conditions. `page` has the changes after the
 ///        request's cursor, if that cursor continues in `now`.
-/// Units: `expired_to` is in ms since 1970. Edits of messages whose lifetime
-///        has ended by then are left out.
 std::string feed_json(const feed_request& request, feed_cursor now,
-                      const revision_page& page, std::uint64_t expired_to);
+                      const revision_page& page, expiry lifetimes);
 
 } // namespace jindou::actors::http

@@ -11,6 +11,7 @@
 #include "messages/raft/cache_validity.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <span>
 
 namespace jindou::actors::http {
@@ -25,8 +26,23 @@ bool is_refusal(errc e) {
   return e >= errc::banned && e <= errc::not_subscribed;
 }
 
-bool has_failed(const send_request& request, errc verdict) {
-  return verdict != errc::none && (request.once || !is_refusal(verdict));
+bool reports_refusals(const http_call& call, const send_request& request) {
+  return request.once || !call.options.config->node.v2_rules;
+}
+
+bool has_failed(errc verdict, bool with_refusals) {
+  return verdict != errc::none && (with_refusals || !is_refusal(verdict));
+}
+
+/// Returns the error for a channel that takes no message from the back end.
+std::optional<api_error> error_of_closed_channel(errc verdict) {
+  if (verdict == errc::banned)
+    return api_error{403, "channel_banned", "the channel is banned"};
+  if (verdict == errc::disbanded)
+    return api_error{403, "channel_disbanded", "the channel is disbanded"};
+  if (verdict == errc::not_found)
+    return api_error{404, "channel_not_found", "the group does not exist"};
+  return std::nullopt;
 }
 
 /// Nodes of release 0.6.0 would take a message with `keep_unread` for an
@@ -58,26 +74,26 @@ void add_sorted_checksum(const http_call& call, send_request& to) {
 
 // -- one message --------------------------------------------------------------
 
-/// A banned or disbanded channel rejects a message before the duplicate check.
-/// Returns the id of an earlier attempt that it has stored, or the error.
+/// A closed channel rejects a message before the duplicate check. Returns the
+/// id of an earlier attempt that it has stored, or `why`.
 waiting<result<message_id, api_error>>
 find_first_attempt(http_call& call, channel_key channel,
-                   const send_request& request, errc verdict) {
+                   const send_request& request, api_error why) {
   message_filter is_same = [&request](const stored_message& x) {
     return x.body.from_uid == request.from_uid
            && (x.version != 0 || is_same_json(x.body.payload, request.payload));
   };
   call.renew_deadline();
-  const auto id = co_await find_id_by_number(
-    call, std::move(channel), request.client_msg_no, std::move(is_same));
+  result<message_id> id = message_id{0};
+  if (request.once)
+    id = co_await find_id_by_number(call, std::move(channel),
+                                    request.client_msg_no, std::move(is_same));
   if (!id)
     co_return error_of(id.error(), call.options.node);
   if (*id != 0)
     co_return *id;
   call.errors = error_form::coded;
-  if (verdict == errc::disbanded)
-    co_return api_error{403, "channel_disbanded", "the channel is disbanded"};
-  co_return api_error{403, "channel_banned", "the channel is banned"};
+  co_return why;
 }
 
 waiting<result<message_id, api_error>> submit_one(http_call& call,
@@ -87,12 +103,12 @@ waiting<result<message_id, api_error>> submit_one(http_call& call,
   auto channel = one.front().channel;
   auto outcomes = co_await call.submit_all(std::move(one), call.options.traces);
   const auto& got = outcomes.front();
-  if (request.once
-      && (got.verdict == errc::banned || got.verdict == errc::disbanded))
-    co_return co_await find_first_attempt(call, std::move(channel), request,
-                                          got.verdict);
-  if (has_failed(request, got.verdict))
+  if (has_failed(got.verdict, reports_refusals(call, request))) {
+    if (auto why = error_of_closed_channel(got.verdict))
+      co_return co_await find_first_attempt(call, std::move(channel), request,
+                                            *std::move(why));
     co_return error_of(got.verdict, call.options.node);
+  }
   if (request.stream && request.subscribers.empty()) {
     stream_origin origin{std::move(channel), request.from_uid, got.message_id};
     call.renew_deadline();
@@ -109,7 +125,8 @@ waiting<result<message_id, api_error>> submit_one(http_call& call,
 /// What /message/sendbatch has done for each receiver.
 class batch_report {
 public:
-  explicit batch_report(const send_request& request) : request_(request) {
+  batch_report(const send_request& request, bool with_refusals)
+      : request_(request), with_refusals_(with_refusals) {
     // nop
   }
 
@@ -119,7 +136,7 @@ public:
 
   void add(const std::string& uid, const submit_outcome& x) {
     const auto e = x.verdict;
-    if (has_failed(request_, e))
+    if (has_failed(e, with_refusals_))
       add_failure(uid, std::string{to_string(e)},
                   error_outcome_of(error_of(e), !was_not_admitted(e)));
     else if (request_.once)
@@ -156,6 +173,7 @@ private:
   }
 
   const send_request& request_;
+  bool with_refusals_;
   std::vector<failed_receiver> failed_;
   std::vector<sent_message> sent_;
 };
@@ -194,7 +212,7 @@ json_response send_to_each(http_call& call, send_request request) {
   if (auto ready = need_level_for(call, request); !ready)
     co_return ready.error();
   add_sorted_checksum(call, request);
-  batch_report report{request};
+  batch_report report{request, reports_refusals(call, request)};
   std::vector<std::string> uids;
   for (auto& uid : request.subscribers) {
     if (has_special_characters(uid))

@@ -189,11 +189,12 @@ json_response remove_from_group(http_call& call, command::group_remove x) {
 
 waiting<result<void>> carry_out_with_roles(http_call& call,
                                            channel_order order) {
-  // The record of the channel comes first, and then the parts of the list.
-  const auto* first = order.commands.size() > 2
-                        ? std::get_if<command::members_add>(&order.commands[1])
-                        : nullptr;
-  if (first != nullptr && first->reset) {
+  // A list in several parts has its `reset` in a command before the last.
+  const auto resets = [](const command::any& x) {
+    const auto* add = std::get_if<command::members_add>(&x);
+    return add != nullptr && add->reset;
+  };
+  if (order.commands.end() - std::ranges::find_if(order.commands, resets) > 1) {
     const auto roles = co_await read_roles(call, order.channel);
     if (!roles)
       co_return roles.error();

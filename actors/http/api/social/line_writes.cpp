@@ -42,7 +42,8 @@ waiting<result<bool>> gets_line(http_call& call, channel_key group,
 waiting<result<group_lines>> plan_member_lines(http_call& call,
                                                const channel_order& x) {
   const auto sets_flags = [](const command::any& one) {
-    return std::holds_alternative<command::channel_put>(one);
+    return std::holds_alternative<command::channel_put>(one)
+           || std::holds_alternative<command::flag_put>(one);
   };
   if (!may_have_lines(call, x.channel)
       || std::ranges::all_of(x.commands, sets_flags))

@@ -26,7 +26,8 @@ constexpr std::chrono::seconds hiding_wait_max{3};
 constexpr std::chrono::milliseconds hiding_poll_interval{25};
 
 erasure_request parse_erase_request(json_fields& x) {
-  erasure_request res{parse_uid(x), x.flag("keep_ban"), x.flag("keep_reports")};
+  erasure_request res{parse_uid(x), x.optional_flag("keep_ban").value_or(true),
+                      x.flag("keep_reports")};
   x.refuse_if(res.uid == well_known::system_uid,
               "the system account cannot be erased");
   return res;

@@ -88,14 +88,11 @@ void applier_reads::answer_for_pushes(const Fetch& what) {
 
 // -- requests that depend on the lifetimes of messages ------------------------
 
-/// Returns null if messages do not expire on this node.
 message_lifetimes* applier_reads::begin_step() {
-  if (!options_.config->retention.expire_on)
-    return nullptr;
   const auto replacements = options_.team->replicas.replacements.load();
   if (std::exchange(replacements_, replacements) != replacements)
     lifetimes_.clear();
-  lifetimes_.begin_step(options_.now());
+  lifetimes_.begin_step(options_.now(), options_.config->retention.expire_on);
   return &lifetimes_;
 }
 

@@ -3,6 +3,7 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/first_lifetime.hpp"
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/own_messages.hpp"
 #include "storage/state/formats/stream_holders.hpp"
@@ -100,6 +101,22 @@ result<void> add_press_results(state& in, channel& of,
   return {};
 }
 
+/// Tells reads and retention where to look for messages that have expired.
+result<void> note_lifetime(state& in, raft::log_index index, channel& to,
+                           const command::append_message& x) {
+  using command::channel_flags::has_lifetimes;
+  if ((x.details.flags & command::detail_flags::expires) == 0
+      || (to.row.flags & has_lifetimes) != 0
+      || in.mark().feature_level < tenth_feature_level)
+    return {};
+  to.row.flags |= has_lifetimes;
+  in.channels().touch(to);
+  const auto first = control_value(in.rows(), first_lifetime_name);
+  if (first && !*first)
+    put_control(in.rows(), first_lifetime_name, std::to_string(index));
+  return first ? result<void>{} : first.error();
+}
+
 /// Stores the mentions, the thread and the files of the channel's last message,
 /// notes a system line or a card, and begins the message's streams.
 result<void> add_rows_of_message(state& in, const record::head& head,
@@ -107,6 +124,8 @@ result<void> add_rows_of_message(state& in, const record::head& head,
                                  command::applied& res) {
   const auto seq = to.head.last_seq;
   if (auto done = line_runs{in, to.row}.add(seq, x); !done)
+    return done;
+  if (auto done = note_lifetime(in, head.index, to, x); !done)
     return done;
   if (!x.mentions.empty())
     if (auto done = add_mentions(in, to, seq, x); !done)

@@ -30,7 +30,7 @@ using keyed::staff_row;
 bool is_unused_channel(const channel* x) {
   using namespace command::channel_flags;
   return x == nullptr
-         || ((x->row.flags & ~(was_erased | erasing)) == 0
+         || ((x->row.flags & ~(was_erased | erasing | has_lifetimes)) == 0
              && x->row.counts == decltype(x->row.counts){}
              && x->head.last_seq <= x->row.hidden_to);
 }

@@ -159,7 +159,7 @@ TEST(update_feed_test, resets_a_cursor_that_cannot_be_continued) {
   const feed_cursor now{1, 2, 3, 4};
   auto resets = [&now](const feed_cursor& from) {
     auto got = nlohmann::json::parse(
-      feed_json(feed_from(from), now, empty_feed_page(50, 50), 0));
+      feed_json(feed_from(from), now, empty_feed_page(50, 50), {}));
     EXPECT_EQ(got["next_update_cursor"], (feed_cursor{1, 2, 3, 4, 50}.text()));
     return got["reset_required"].get<bool>();
   };
@@ -177,7 +177,8 @@ TEST(update_feed_test, leaves_out_a_message_whose_lifetime_has_ended) {
   auto page = empty_feed_page(1, 2);
   page.changes.push_back({1, {}, x});
   auto at = [&page](std::uint64_t now) {
-    return nlohmann::json::parse(feed_json(feed_from({}), {}, page, now));
+    return nlohmann::json::parse(
+      feed_json(feed_from({}), {}, page, {now, true}));
   };
   EXPECT_EQ(at(6'999)["updates"].size(), 1U);
   EXPECT_EQ(at(7'000)["updates"].size(), 0U);
@@ -193,7 +194,7 @@ TEST(update_feed_test, lists_no_tombstone_of_a_purged_message) {
   }
   auto request = feed_from({});
   request.with_deleted = true;
-  auto got = nlohmann::json::parse(feed_json(request, {}, page, 0));
+  auto got = nlohmann::json::parse(feed_json(request, {}, page, {}));
   ASSERT_EQ(got["deletions"].size(), 1U);
   EXPECT_EQ(got["deletions"][0]["message_seq"], "2");
 }

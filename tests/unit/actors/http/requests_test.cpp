@@ -62,10 +62,10 @@ TEST(requests_test, channel_reads_every_flag) {
     auto x = parse_body(parse_channel, R"({"channel_id":"g","channel_type":2,")"
                                          + name + R"(":1})");
     ASSERT_TRUE(x);
-    EXPECT_EQ(std::get<command::channel_put>(x->commands.at(0)).flags,
+    EXPECT_EQ(std::get<command::channel_put>(x->order.commands.at(0)).flags,
               bits::exists | bit)
       << name;
-    EXPECT_EQ(x->commands.size(), 1u) << "no reset";
+    EXPECT_EQ(x->order.commands.size(), 1u) << "no reset";
   }
 }
 

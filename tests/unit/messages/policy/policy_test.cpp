@@ -228,10 +228,13 @@ TEST_F(policy_test, hides_a_group_from_outsiders_only_with_tenants) {
   EXPECT_EQ(ask(), errc::banned);
 }
 
-TEST_F(policy_test, opens_a_data_channel_to_all_whom_its_lists_allow) {
+TEST_F(policy_test, opens_a_public_data_channel_to_all_whom_its_lists_allow) {
   member = {};
   EXPECT_EQ(ask(action::listen), errc::not_subscribed);
   chat.type = channel_type::data;
+  member.flags = bit::ban;
+  EXPECT_EQ(ask(action::listen), errc::not_subscribed);
+  member.flags = bit::public_read;
   EXPECT_EQ(ask(action::listen), errc::none);
   member.allows_some = true;
   EXPECT_EQ(ask(action::listen), errc::not_allowed);

@@ -69,7 +69,7 @@ struct user_removal_test : testing::Test, test::erasure_world {
     scanned_store store{node.connect()};
     std::vector<exported_record> res;
     for (export_cursor at; at.part <= 1;) {
-      user_records page{at, page_size, 0};
+      user_records page{at, page_size, {}};
       user_scan scan{store, 1, uid, true};
       while (!page.full() && page.cursor().part <= 1)
         EXPECT_TRUE(page.step(scan));

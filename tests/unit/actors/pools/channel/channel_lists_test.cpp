@@ -40,6 +40,22 @@ TEST_F(channel_lists_test, removes_a_denied_listener) {
   EXPECT_FALSE(aut.has_listeners());
 }
 
+TEST_F(channel_lists_test,
+       removes_a_stranger_when_public_read_begins_to_count) {
+  using command::channel_flags::public_read;
+  subscription x{aut.key, "ann", 7};
+  ASSERT_EQ(aut.subscribe(x), errc::none);
+  aut.obey_public_read();
+  EXPECT_FALSE(aut.has_listeners());
+  for (const auto values : {public_read, 0U}) {
+    const command::any put = command::flags_put{aut.key, public_read, values};
+    aut.edit({&put, 1}, std::vector<command::applied>(1), true);
+    EXPECT_FALSE(aut.has_listeners());
+    EXPECT_EQ(aut.subscribe(x),
+              values != 0 ? errc::none : errc::not_subscribed);
+  }
+}
+
 TEST_F(channel_lists_test, observers_receive_and_take_no_part) {
   using uid_list = std::vector<std::string>;
   aut.key = {channel_type::group, "g"};

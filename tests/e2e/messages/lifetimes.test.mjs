@@ -1,0 +1,29 @@
+// Tests which messages with `expire` go without `retention.expire-on`.
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+
+import { eventually } from '../support/node_process.mjs';
+import { newGroup, nodeWithoutExpiry, startExpiry, text } from '../support/raw_chat.mjs';
+import { exportOf } from '../support/reminders.mjs';
+
+it('removes a new message after its time, and keeps older and final ones', async (t) => {
+  const node = await nodeWithoutExpiry(t);
+  const [{ back, ann }, record] = [await newGroup(node), await newGroup(node)];
+  const older = await ann.send(text('note older'), { expire: 1 });
+  await node.stop();
+  node.options = node.options.filter((x) => x !== '--node.v2-rules');
+  await node.run();
+
+  await record.back.ok('/channel/settings', { final_messages: 1 });
+  const final = await record.back.send(text(), { expire: 1 });
+  const brief = await ann.send(text('note brief'), { expire: 1 });
+  await ann.send(text('note lasting'), { expire: 3_600 });
+  await eventually(async () => !await back.read(brief), 'the expiry');
+  assert.deepEqual(await ann.search('note'), ['note lasting', 'note older']);
+  assert.equal((await exportOf(node, ann.uid)).filter((x) => x.type === 'message').length, 2);
+  await eventually(async () => await node.metric('jindou_messages_removed_total') > 0, 'the removal');
+  assert.ok(await back.read(older) && await record.back.read(final));
+
+  await startExpiry(node);
+  assert.deepEqual([await back.read(older), await back.read(brief), await record.back.read(final)], Array(3).fill(undefined));
+});
