@@ -95,6 +95,8 @@ struct member_options {
   member_list_ptr list = {};
   /// The target level in the store.
   feature_level target_level = first_feature_level;
+  /// False if this node must not begin a new cluster. It can still join one.
+  bool may_bootstrap = true;
 };
 
 /// The wall clock and the monotonic clock of a node, read at the same moment.

@@ -47,6 +47,11 @@ void encode(const member_profile& x, byte_vector& out) {
     put_profile_text(out, one.shown);
     append_le(out, one.digest);
   }
+  if (x.offsite_node == 0)
+    return;
+  append_le(out, std::uint8_t{1}); // A later field can follow a 0.
+  append_le(out, x.offsite_node);
+  append_le(out, x.offsite_until_ms);
 }
 
 member_profile_ptr decode_member_profile(le_reader& in) {
@@ -63,6 +68,10 @@ member_profile_ptr decode_member_profile(le_reader& in) {
     one.name = take_profile_text(in);
     one.shown = take_profile_text(in);
     one.digest = in.number<std::uint64_t>();
+  }
+  if (in.left() > 0 && in.number<std::uint8_t>() == 1) {
+    res->offsite_node = in.number<node_id>();
+    res->offsite_until_ms = in.number<std::uint64_t>();
   }
   return in.good() ? res : nullptr;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
 #include "messages/basics/little_endian.hpp"
 
 #include <cstddef>
@@ -36,6 +37,12 @@ struct member_profile {
   std::string restart_problem = {};
   /// Why a restarted peer could not connect to this member, or "".
   std::string link_problem = {};
+  /// The member itself if it has `backup.url`. Otherwise a silent member that
+  /// had it, or 0. Members before feature level 10 skip these two fields.
+  node_id offsite_node = 0;
+  /// The off-site copy of that member has all data up to this time, or it is 0.
+  /// Units: ms since 1970.
+  std::uint64_t offsite_until_ms = 0;
 
   bool operator==(const member_profile&) const = default;
 };

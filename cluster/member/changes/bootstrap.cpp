@@ -71,7 +71,7 @@ feature_level bootstrap_groups(roster& all) {
   // A crash can interrupt the bootstrap after group 0 has stored the list.
   auto is_first = all.list ? all.list->origin == all.options.data_uuid
                                && all.list->version == 1
-                           : all.place == 0;
+                           : all.place == 0 && all.options.may_bootstrap;
   if (!is_first || all.peers.empty())
     return 0;
   feature_level res = 0;

@@ -53,6 +53,20 @@ TEST(member_status_test, appends_a_profile_and_rejects_a_truncated_one) {
     EXPECT_FALSE(decode_status(byte_span{bytes}.first(n))) << n;
 }
 
+TEST(member_status_test, appends_the_offsite_copy_after_all_older_fields) {
+  member_status x{shared_list(list_of_two())};
+  member_profile own{{{"search.on", "true", 7}}, 5, 4, "file", "link"};
+  x.profile = std::make_shared<member_profile>(own);
+  const auto older = encode(x);
+  own.offsite_node = 3;
+  own.offsite_until_ms = 1'800'000'000'000;
+  x.profile = std::make_shared<member_profile>(own);
+  auto bytes = encode(x);
+  EXPECT_EQ(*decode_status(bytes).value().profile, own);
+  bytes.resize(older.size());
+  EXPECT_EQ(bytes, older);
+}
+
 TEST(member_status_test, ranks_working_webhooks_above_configured_ones) {
   const auto with = [](std::uint8_t all, std::uint8_t failing) {
     return std::make_shared<member_profile>(member_profile{{}, all, failing});
