@@ -1,6 +1,7 @@
 #include "storage/backup_log/history_note.hpp"
 
 #include "storage/backup_log/log_folder.hpp"
+#include "storage/backup_log/segment_reader.hpp"
 #include "storage/plain_file.hpp"
 
 #include <array>
@@ -20,34 +21,78 @@ std::string line_of_note(const history_note& x, const std::string& history) {
   return history + ' ' + std::to_string(x.copied_ms) + '\n';
 }
 
-} // namespace
-
-result<std::string> history_note::read() const {
-  auto file = plain_file::open(path_of_note(*this), plain_file::mode::read);
+/// Returns "" if there is no file.
+result<std::string> text_of_note(const history_note& x) {
+  auto file = plain_file::open(path_of_note(x), plain_file::mode::read);
   if (!file && file.error().what == fault::not_found)
     return std::string{};
   std::array<std::byte, 64> bytes{};
   const auto size = file ? file->read(bytes) : file.error();
   if (!size)
     return size.error();
-  const auto text = as_text(std::span{bytes}.first(*size));
-  const std::string id{text.substr(0, text.find(' '))};
-  return is_history_id(id) && text == line_of_note(*this, id) ? id : "";
+  return std::string{as_text(std::span{bytes}.first(*size))};
 }
 
-result<void> history_note::write(const std::string& history) const {
-  const auto path = path_of_note(*this);
+std::string history_in_note(const std::string& text) {
+  const auto id = text.substr(0, text.find(' '));
+  return is_history_id(id) ? id : "";
+}
+
+result<void> replace_note(const std::string& data_dir, const std::string& path,
+                          std::string_view content) {
   const auto draft = path + ".new";
   ::unlink(draft.c_str());
   auto file = plain_file::open(draft, plain_file::mode::create);
   if (!file)
     return file.error();
-  auto done = file->write(as_bytes(line_of_note(*this, history)));
+  auto done = file->write(as_bytes(content));
   if (done)
     done = file->sync();
   if (done && std::rename(draft.c_str(), path.c_str()) != 0)
     done = system_error(errno, "rename " + draft);
   return done ? sync_folder(data_dir) : done;
+}
+
+std::string path_of_restore_note(const std::string& data_dir) {
+  return data_dir + "/restored-from";
+}
+
+} // namespace
+
+result<std::string> history_note::read() const {
+  const auto text = text_of_note(*this);
+  if (!text)
+    return text.error();
+  const auto id = history_in_note(*text);
+  return *text == line_of_note(*this, id) ? id : "";
+}
+
+std::string history_note::last_history() const {
+  const auto text = text_of_note(*this);
+  return text ? history_in_note(*text) : "";
+}
+
+result<void> history_note::write(const std::string& history) const {
+  return replace_note(data_dir, path_of_note(*this),
+                      line_of_note(*this, history));
+}
+
+/// The file has the format of a segment without a batch.
+restore_note restore_note::read(const std::string& data_dir,
+                                const std::string& data_uuid) {
+  const auto in = segment_reader::open(path_of_restore_note(data_dir));
+  if (!in || in->header().data_uuid != data_uuid)
+    return {};
+  return {in->header().descent, in->header().begun_ms};
+}
+
+result<void> restore_note::write(const std::string& data_dir,
+                                 const std::string& data_uuid) const {
+  ::unlink(path_of_note({data_dir}).c_str());
+  const auto frame = frame_of(segment_header{
+    {}, 0, data_uuid, restored_ms, {}, history_tally{}, descent});
+  return replace_note(data_dir, path_of_restore_note(data_dir),
+                      std::string{segment_magic}.append(as_text(frame)));
 }
 
 } // namespace jindou::storage::backup_log

@@ -17,9 +17,7 @@ history_writer::history_writer(history_folder folder, history_lock lock)
 }
 
 result<history_writer> history_writer::begin(const std::string& log_folder,
-                                             std::string data_uuid,
-                                             group_indexes last,
-                                             std::uint64_t now_ms) {
+                                             segment_header first) {
   const auto name = random_name();
   if (!name)
     return name.error();
@@ -33,8 +31,9 @@ result<history_writer> history_writer::begin(const std::string& log_folder,
   if (!lock)
     return lock.error();
   history_writer res{folder, *std::move(lock)};
-  const auto done = res.create_segment(
-    {folder.id(), 1, std::move(data_uuid), now_ms, std::move(last)});
+  first.history = folder.id();
+  first.number = 1;
+  const auto done = res.create_segment(std::move(first));
   if (done)
     return res;
   ::rmdir(folder.path().c_str());
@@ -79,6 +78,7 @@ result<void> history_writer::read_last_segment() {
   if (header_.number != all.back() || header_.history != folder_.id())
     return error{fault::corrupt, 0, 0, "its last segment has a wrong name"};
   last_ms_ = header_.begun_ms;
+  tally_ = header_.tally;
   for (;;) {
     const auto x = reader->next();
     if (!x)
@@ -87,6 +87,7 @@ result<void> history_writer::read_last_segment() {
       break;
     last_ms_ = (*x)->time_ms;
     end_ = (*x)->end;
+    tally_ = (*x)->tally;
   }
   last_ = reader->last();
   bytes_ = reader->whole_bytes();
@@ -102,7 +103,8 @@ result<void> history_writer::next_segment(std::uint64_t now_ms) {
   if (!end_)
     return {};
   return create_segment({header_.history, header_.number + 1, header_.data_uuid,
-                         std::max(now_ms, last_ms_), last_});
+                         std::max(now_ms, last_ms_), last_, tally_,
+                         header_.descent});
 }
 
 result<void> history_writer::create_segment(segment_header x) {
@@ -127,6 +129,7 @@ result<void> history_writer::create_segment(segment_header x) {
   bytes_ = start.size();
   last_ = header_.after;
   last_ms_ = header_.begun_ms;
+  tally_ = header_.tally;
   end_.reset();
   return {};
 }
@@ -154,6 +157,7 @@ result<void> history_writer::write_frames(std::span<const batch> all) {
     bytes_ += frame.size();
     last_ms_ = x.time_ms;
     end_ = x.end;
+    tally_ = x.tally;
   }
   return {};
 }

@@ -16,10 +16,10 @@ namespace jindou::storage::backup_log {
 /// error, destroy the writer and resume the history.
 class history_writer {
 public:
-  /// Begins a history with a random id, for the entries after `last`.
+  /// Begins a history. `first` is its first header, without the id and the
+  /// number.
   static result<history_writer> begin(const std::string& log_folder,
-                                      std::string data_uuid, group_indexes last,
-                                      std::uint64_t now_ms);
+                                      segment_header first);
 
   /// Reads the last segment, and removes an incomplete frame from its end.
   /// Errors: `fault::not_found`, `corrupt`, `locked`, `foreign` for a history
@@ -47,6 +47,16 @@ public:
   /// Returns the time of the last batch, or else the begin of the segment.
   std::uint64_t last_ms() const {
     return last_ms_;
+  }
+
+  /// Returns that of the last frame. Release 0.10.0 has written none.
+  const std::optional<history_tally>& tally() const {
+    return tally_;
+  }
+
+  /// True if the newest segment has a batch.
+  bool has_batch() const {
+    return end_.has_value();
   }
 
   /// True if the last batch is that of a stop.
@@ -79,6 +89,7 @@ private:
   std::uint64_t bytes_ = 0;
   group_indexes last_;
   std::uint64_t last_ms_ = 0;
+  std::optional<history_tally> tally_;
   /// How the last batch of the newest segment ends, if there is one.
   std::optional<batch_end> end_;
 };

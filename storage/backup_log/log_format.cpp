@@ -6,6 +6,7 @@
 #include "storage/varint.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 #include <zstd.h>
 
@@ -37,16 +38,60 @@ std::uint32_t read_u32(const std::byte* from) {
   return res;
 }
 
-byte_vector framed(const byte_vector& content) {
+/// It has the magic number and the size of a skippable frame.
+constexpr std::size_t trailer_head_bytes = 8;
+
+/// The last byte is not 0, because a frame that ends with 0 can count as torn.
+void append_trailer(byte_vector& out, const byte_vector& content) {
+  const auto at = out.size();
+  out.resize(at + trailer_head_bytes);
+  write_u32(&out[at], ZSTD_MAGIC_SKIPPABLE_START);
+  write_u32(&out[at + 4], static_cast<std::uint32_t>(content.size() + 1));
+  out.insert(out.end(), content.begin(), content.end());
+  out.push_back(std::byte{1});
+}
+
+byte_vector framed(const byte_vector& content, const byte_vector& trailer) {
   byte_vector res(frame_head_bytes + ZSTD_compressBound(content.size()));
-  const auto body = std::span{res}.subspan(frame_head_bytes);
-  const auto size = ZSTD_compress(body.data(), body.size(), content.data(),
-                                  content.size(), compression_level);
+  const auto size
+    = ZSTD_compress(&res[frame_head_bytes], res.size() - frame_head_bytes,
+                    content.data(), content.size(), compression_level);
   JINDOU_ASSERT(ZSTD_isError(size) == 0);
-  write_u32(res.data(), static_cast<std::uint32_t>(size));
-  write_u32(res.data() + 4, record::crc32c(body.first(size)));
   res.resize(frame_head_bytes + size);
+  if (!trailer.empty())
+    append_trailer(res, trailer);
+  const auto body = byte_span{res}.subspan(frame_head_bytes);
+  write_u32(res.data(), static_cast<std::uint32_t>(body.size()));
+  write_u32(res.data() + 4, record::crc32c(body));
   return res;
+}
+
+byte_vector bytes_of_tally(const std::optional<history_tally>& x) {
+  byte_vector out;
+  if (!x)
+    return out;
+  for (const auto n : {x->position, x->messages, x->cluster})
+    append_varint(out, n);
+  append_varint(out, x->absences.size());
+  std::uint64_t last_ms = 0;
+  for (const auto& one : x->absences)
+    for (const auto time_ms : {one.from_ms, one.until_ms})
+      append_varint(out, time_ms - std::exchange(last_ms, time_ms));
+  return out;
+}
+
+void append_descent(byte_vector& out, const history_descent& x) {
+  append_sized(out, as_bytes(x.predecessor));
+  append_varint(out, x.position);
+  append_varint(out, x.earlier.size());
+  for (const auto& one : x.earlier) {
+    append_sized(out, as_bytes(one.id));
+    append_varint(out, one.end.segment);
+    append_varint(out, one.end.bytes);
+  }
+  append_varint(out, x.ancestors.size());
+  for (const auto& one : x.ancestors)
+    append_sized(out, as_bytes(one));
 }
 
 /// Reads the content of a frame. After a failure, all reads return empty
@@ -61,6 +106,19 @@ public:
     is_good_
       = ZSTD_decompress(plain.data(), size, body.data(), body.size()) == size;
     content_ = shared_bytes{std::move(plain)};
+  }
+
+  /// Returns a reader of the trailer of `body`, or nothing if it has none.
+  /// Later releases can append fields to it.
+  static std::optional<content_reader> of_trailer(byte_span body) {
+    const auto size = ZSTD_findFrameCompressedSize(body.data(), body.size());
+    if (size >= body.size() || body.size() - size <= trailer_head_bytes)
+      return std::nullopt;
+    const auto rest = body.subspan(size + trailer_head_bytes);
+    content_reader res;
+    res.content_ = shared_bytes{byte_vector{rest.begin(), rest.end()}};
+    res.is_good_ = true;
+    return res;
   }
 
   std::uint64_t number(std::uint64_t most = UINT64_MAX) {
@@ -103,6 +161,8 @@ public:
   }
 
 private:
+  content_reader() = default;
+
   shared_bytes content_;
   std::size_t at_ = 0;
   bool is_good_ = false;
@@ -133,6 +193,28 @@ saved_file read_saved_file(content_reader& in) {
   return res;
 }
 
+history_tally read_tally(content_reader& in) {
+  history_tally res{in.number(), in.number(), in.number()};
+  res.absences.resize(in.number(history_list_max));
+  std::uint64_t last_ms = 0;
+  for (auto& x : res.absences) {
+    x.from_ms = last_ms += in.number();
+    x.until_ms = last_ms += in.number();
+  }
+  return res;
+}
+
+history_descent read_descent(content_reader& in) {
+  history_descent res{in.text(), in.number()};
+  res.earlier.resize(in.number(history_list_max));
+  for (auto& x : res.earlier)
+    x = {in.text(), {in.number(), in.number()}};
+  res.ancestors.resize(in.number(history_list_max));
+  for (auto& x : res.ancestors)
+    x = in.text();
+  return res;
+}
+
 } // namespace
 
 byte_vector frame_of(const segment_header& x) {
@@ -144,7 +226,10 @@ byte_vector frame_of(const segment_header& x) {
   append_varint(out, x.after.size());
   for (const auto index : x.after)
     append_varint(out, index);
-  return framed(out);
+  auto trailer = bytes_of_tally(x.tally);
+  if (x.tally)
+    append_descent(trailer, x.descent);
+  return framed(out, trailer);
 }
 
 byte_vector frame_of(const batch& x) {
@@ -172,7 +257,7 @@ byte_vector frame_of(const batch& x) {
     append_varint(out, file.crc);
   }
   append_varint(out, static_cast<std::uint8_t>(x.end));
-  return framed(out);
+  return framed(out, bytes_of_tally(x.tally));
 }
 
 frame_head head_of_frame(byte_span bytes) {
@@ -189,6 +274,11 @@ result<segment_header> decode_header(byte_span body) {
   res.after.resize(in.number(limits::slots + 1));
   for (auto& index : res.after)
     index = in.number();
+  if (auto trailer = content_reader::of_trailer(body)) {
+    res.tally = read_tally(*trailer);
+    res.descent = read_descent(*trailer);
+    in.expect(trailer->is_good());
+  }
   if (!in.has_ended_well())
     return bad_frame("is no valid header");
   return res;
@@ -205,9 +295,27 @@ result<batch> decode_batch(byte_span body) {
     res.files.push_back(read_saved_file(in));
   res.end = static_cast<batch_end>(
     in.number(static_cast<std::uint8_t>(batch_end::gap)));
+  if (auto trailer = content_reader::of_trailer(body)) {
+    res.tally = read_tally(*trailer);
+    in.expect(trailer->is_good());
+  }
   if (!in.has_ended_well())
     return bad_frame("is no valid batch");
   return res;
+}
+
+byte_span take_body(byte_span& frames) {
+  if (frames.size() < frame_head_bytes)
+    return frames = {};
+  const auto rest = frames.subspan(frame_head_bytes);
+  const auto size
+    = std::min<std::size_t>(head_of_frame(frames).body_bytes, rest.size());
+  frames = rest.subspan(size);
+  return rest.first(size);
+}
+
+std::uint64_t position_of(const group_indexes& last) {
+  return std::accumulate(last.begin(), last.end(), std::uint64_t{0});
 }
 
 result<void> advance(group_indexes& last, const batch& x) {

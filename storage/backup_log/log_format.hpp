@@ -3,9 +3,11 @@
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/log/entries/record.hpp"
+#include "storage/backup_log/history_facts.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,7 +22,9 @@ namespace jindou::storage::backup_log {
 constexpr std::string_view segment_magic = "jindou-log 1\n";
 
 /// A frame begins with the size and the CRC-32C of its body, as little-endian
-/// numbers of 4 bytes. The body is compressed with zstd.
+/// numbers of 4 bytes. The body is compressed with zstd. It can end with a
+/// skippable frame of zstd, which has the `history_facts.hpp`. Release 0.10.0
+/// neither writes nor reads that.
 constexpr std::size_t frame_head_bytes = 8;
 
 /// The limit of a frame's content. A writer ends a batch far below it.
@@ -39,6 +43,9 @@ struct segment_header {
   std::uint64_t begun_ms = 0;
   /// The segment has the entries after these.
   group_indexes after;
+  std::optional<history_tally> tally = {};
+  /// Only a header with a tally has it.
+  history_descent descent = {};
 
   bool operator==(const segment_header&) const = default;
 };
@@ -90,6 +97,7 @@ struct batch {
   std::vector<state_digest> digests = {};
   std::vector<saved_file> files = {};
   batch_end end = batch_end::none;
+  std::optional<history_tally> tally = {};
 };
 
 /// Returns a whole frame.
@@ -109,6 +117,13 @@ frame_head head_of_frame(byte_span bytes);
 /// Errors: `fault::corrupt`.
 result<segment_header> decode_header(byte_span body);
 result<batch> decode_batch(byte_span body);
+
+/// Returns the body of the next frame, and moves `frames` past it. It does not
+/// verify the checksum.
+byte_span take_body(byte_span& frames);
+
+/// Returns the position (`history_facts.hpp`) after these entries.
+std::uint64_t position_of(const group_indexes& last);
 
 /// Moves `last` past the entries of `x`.
 /// Errors: `fault::corrupt` if a run does not follow the last entry of its

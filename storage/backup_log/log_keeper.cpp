@@ -1,6 +1,8 @@
 #include "storage/backup_log/log_keeper.hpp"
 
+#include "messages/log/commands/command.hpp"
 #include "storage/backup_log/entry_order.hpp"
+#include "storage/copies/file_folder.hpp"
 #include "storage/log.hpp"
 
 #include <algorithm>
@@ -39,6 +41,23 @@ void log_new_history(std::string_view why) {
              why);
 }
 
+/// Gives each batch the tally after it. `before` is that before the first.
+void count_batches(history_tally before, std::vector<batch>& all) {
+  const auto is_message = [](const shared_bytes& rec) {
+    const auto head = record::peek(rec.span());
+    return head.kind == record::kind::command
+           && command::op{head.op} == command::op::append_message;
+  };
+  for (auto& x : all) {
+    for (const auto& run : x.runs) {
+      before.position += run.records.size();
+      before.messages += static_cast<std::uint64_t>(
+        std::ranges::count_if(run.records, is_message));
+    }
+    x.tally = before;
+  }
+}
+
 } // namespace
 
 log_keeper::log_keeper(parts x)
@@ -60,6 +79,8 @@ result<void> log_keeper::write(const request& x) {
         all.applied[one.state.group] = one.state.index;
     done = write(all);
   }
+  if (done)
+    done = mark_segment(x);
   if (!done)
     writer_.reset();
   parts_.queue->settle(taken.up_to);
@@ -90,7 +111,7 @@ result<void> log_keeper::write(work& x) {
   if (auto done = is_resumed ? resume(now_ms) : result<void>{}; !done)
     return done;
   if (!writer_)
-    return begin_history(newest, now_ms);
+    return begin_history(newest, x.asked);
   auto runs
     = continuation(writer_->last(), std::move(x.runs), x.applied, now_ms);
   const auto is_whole = runs ? fill_holes(*db_, x.replicas, *runs) : false;
@@ -100,8 +121,9 @@ result<void> log_keeper::write(work& x) {
     = now_ms + clock_step_back_ms_max < writer_->last_ms();
   if (!*is_whole || is_clock_back) {
     auto done = end_at_gap(is_clock_back ? "the clock was set back"
-                                         : "the store lacks the next entries");
-    return done ? begin_history(newest, now_ms) : done;
+                                         : "the store lacks the next entries",
+                           x.asked);
+    return done ? begin_history(newest, x.asked) : done;
   }
   // A member's groups catch up one by one, so only their arrival is one moment.
   return append(x, is_resumed && parts_.is_single_node ? dated_back(*runs)
@@ -144,11 +166,18 @@ result<void> log_keeper::resume(std::uint64_t now_ms) {
 }
 
 result<void> log_keeper::begin_history(group_indexes last,
-                                       std::uint64_t now_ms) {
+                                       const request& asked) {
+  const auto known = writer_ ? writer_->tally() : std::nullopt;
   writer_.reset();
   digested_ = last;
-  auto begun = history_writer::begin(parts_.log_folder, parts_.data_uuid,
-                                     std::move(last), now_ms);
+  const auto messages = estimate_messages(*db_);
+  const history_tally tally{
+    position_of(last),
+    std::max(messages ? *messages : 0, known ? known->messages : 0),
+    asked.cluster};
+  auto begun = history_writer::begin(
+    parts_.log_folder,
+    {{}, 0, parts_.data_uuid, asked.now_ms, last, tally, descent_at(last)});
   if (!begun)
     return begun.error();
   if (auto done = parts_.note.write(begun->folder().id()); !done)
@@ -158,21 +187,67 @@ result<void> log_keeper::begin_history(group_indexes last,
   return {};
 }
 
-result<void> log_keeper::end_at_gap(const char* why) {
+history_descent log_keeper::descent_at(const group_indexes& last) const {
+  auto res = restore_note::read(parts_.note.data_dir, parts_.data_uuid).descent;
+  if (auto own = parts_.note.last_history(); !own.empty())
+    res.predecessor = std::move(own);
+  res.position = position_of(last);
+  for (const auto& x : histories_in(parts_.log_folder)) {
+    const auto all = x.segments();
+    if (all.empty())
+      continue;
+    if (const auto size = size_of_file(x.segment_path(all.back())))
+      res.add_earlier(x.id(), {all.back(), *size});
+  }
+  return res;
+}
+
+/// Returns the tally of the history with what `asked` says of the member.
+history_tally log_keeper::next_tally(const request& asked) {
+  auto res = writer_->tally().value_or(history_tally{});
+  if (!writer_->tally()) {
+    const auto messages = estimate_messages(*db_);
+    res = {position_of(writer_->last()), messages ? *messages : 0};
+  }
+  if (asked.cluster != 0 || parts_.is_single_node)
+    res.cluster = asked.cluster;
+  for (const auto& x : asked.absences)
+    res.add(
+      {x.from_ms == 0 ? std::min(writer_->last_ms(), x.until_ms) : x.from_ms,
+       x.until_ms});
+  return res;
+}
+
+/// The off-site copy takes no segment without a batch. So the segment of a base
+/// gets an empty one, which brings the facts of an idle history there. The
+/// absences of a new history need a batch too.
+result<void> log_keeper::mark_segment(const request& asked) {
+  const batch x{.time_ms = writer_->last_ms(), .tally = next_tally(asked)};
+  if (writer_->has_batch()
+      || (!asked.ends_segment && x.tally == writer_->tally()))
+    return {};
+  return writer_->append({&x, 1});
+}
+
+result<void> log_keeper::end_at_gap(const char* why, const request& asked) {
   log().warn(
     "[backup-log-gap] the backup log has a gap, because {}. No restore "
     "can reach the moments from its last entry to the next backup, "
     "which the node makes now.",
     why);
-  const batch last{.time_ms = writer_->last_ms(), .end = batch_end::gap};
+  const batch last{.time_ms = writer_->last_ms(),
+                   .end = batch_end::gap,
+                   .tally = next_tally(asked)};
   return writer_->append({&last, 1});
 }
 
 result<void> log_keeper::append(const work& x, std::vector<entry_run> runs) {
   const auto& asked = x.asked;
   auto digests = due_digests(x);
+  const auto tally = next_tally(asked);
   const auto has_content = !runs.empty() || !digests.empty()
-                           || !asked.files.empty() || asked.is_last;
+                           || tally != writer_->tally() || !asked.files.empty()
+                           || asked.is_last;
   auto all = batches_of(std::move(runs), writer_->last_ms(), asked.now_ms);
   const auto is_full
     = writer_->bytes() >= segment_bytes_max
@@ -185,6 +260,7 @@ result<void> log_keeper::append(const work& x, std::vector<entry_run> runs) {
     all.back().files = *std::move(files);
     all.back().digests = std::move(digests);
     all.back().end = asked.is_last ? batch_end::stop : batch_end::none;
+    count_batches(tally, all);
     if (auto done = writer_->append(all); !done)
       return done;
   }

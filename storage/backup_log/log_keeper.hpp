@@ -39,6 +39,10 @@ public:
     bool ends_segment = false;
     bool is_last = false;
     std::vector<staged_file> files = {};
+    /// See `history_tally`. 0 keeps the cluster that a member's history has.
+    std::uint64_t cluster = 0;
+    /// See `absence_watch::absences`.
+    std::vector<absence> absences = {};
   };
 
   explicit log_keeper(parts x);
@@ -71,8 +75,11 @@ private:
   result<std::vector<replica_checkpoint>> read_replicas();
   result<void> write(work& x);
   result<void> resume(std::uint64_t now_ms);
-  result<void> begin_history(group_indexes last, std::uint64_t now_ms);
-  result<void> end_at_gap(const char* why);
+  result<void> begin_history(group_indexes last, const request& asked);
+  history_descent descent_at(const group_indexes& last) const;
+  history_tally next_tally(const request& asked);
+  result<void> mark_segment(const request& asked);
+  result<void> end_at_gap(const char* why, const request& asked);
   result<void> append(const work& x, std::vector<entry_run> runs);
   std::vector<state_digest> due_digests(const work& x);
 

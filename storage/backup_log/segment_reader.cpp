@@ -15,9 +15,18 @@ bool is_all_zeros(byte_span bytes) {
 /// True if the frame is whole, but its head has a size that is too large. That
 /// would look like a torn end, and hide the frames after it.
 bool has_other_size(const frame_head& head, byte_span body) {
-  const auto size = ZSTD_findFrameCompressedSize(body.data(), body.size());
-  return size < head.body_bytes && size <= body.size()
-         && record::crc32c(body.first(size)) == head.crc;
+  std::size_t size = 0;
+  // The body has one frame of zstd, or two.
+  for (auto i = 0; i < 2; ++i) {
+    const auto rest = body.subspan(size);
+    const auto next = ZSTD_findFrameCompressedSize(rest.data(), rest.size());
+    if (next > rest.size())
+      return false;
+    size += next;
+    if (size < head.body_bytes && record::crc32c(body.first(size)) == head.crc)
+      return true;
+  }
+  return false;
 }
 
 /// The bytes of `segment_magic` before its version.

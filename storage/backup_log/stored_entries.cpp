@@ -1,10 +1,12 @@
 #include "storage/backup_log/stored_entries.hpp"
 
+#include "messages/log/commands/command.hpp"
 #include "storage/backup_log/entry_order.hpp"
 #include "storage/backup_log/entry_queue.hpp"
 #include "storage/schema/replica_rows.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <map>
 #include <utility>
@@ -63,6 +65,38 @@ result<std::vector<replica_checkpoint>> read_checkpoints(connection& db) {
                         static_cast<std::uint64_t>(rows.integer(2))},
                        static_cast<record::rep_t>(rows.integer(3))});
       });
+  if (!done)
+    return done.error();
+  return res;
+}
+
+result<std::uint64_t> estimate_messages(connection& db) {
+  std::uint64_t res = 0;
+  statement rows{db, "SELECT dd_next FROM cut"};
+  const auto done
+    = rows.each([&] { res += static_cast<std::uint64_t>(rows.integer(0)); });
+  if (!done)
+    return done.error();
+  return res;
+}
+
+result<bool> has_user_data(connection& db) {
+  auto res = false;
+  statement tables{db,
+                   "SELECT 1 WHERE EXISTS (SELECT 1 FROM channel) OR EXISTS "
+                   "(SELECT 1 FROM user) OR EXISTS (SELECT 1 FROM device)"};
+  auto done = tables.each([&res] { res = true; });
+  statement entries{db, "SELECT rec FROM log ORDER BY pos DESC LIMIT ?"};
+  if (done && !res)
+    done = entries.bind(log_rows_per_search_step).each([&] {
+      using enum command::op;
+      constexpr std::array writes{append_message, channel_put, members_add,
+                                  user_put, device_put};
+      const auto head = record::read(entries.blob(0));
+      res = res
+            || (head && head->kind == record::kind::command
+                && std::ranges::count(writes, command::op{head->op}) != 0);
+    });
   if (!done)
     return done.error();
   return res;

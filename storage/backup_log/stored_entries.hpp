@@ -16,6 +16,14 @@ struct replica_checkpoint {
 /// Returns the last state checkpoints of the replicas that are in service.
 result<std::vector<replica_checkpoint>> read_checkpoints(connection& db);
 
+/// Estimates how many messages were ever sent. It counts the records for the
+/// detection of duplicates, because a count of the messages takes minutes.
+result<std::uint64_t> estimate_messages(connection& db);
+
+/// True if the store has a user, a channel or a message, also in entries that
+/// no state checkpoint covers yet.
+result<bool> has_user_data(connection& db);
+
 /// Replaces the holes of `runs` (`entry_order.hpp`) with rows of the table
 /// `log`. Returns false if a row is erased or corrupt, if it lies too far back,
 /// or if the rows together are too large.

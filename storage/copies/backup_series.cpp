@@ -176,8 +176,9 @@ Entry first_or_default(const std::vector<Entry>& all,
 /// Returns how many times `keep` newer backups must exist before `x` goes.
 std::size_t keep_factor(const auto& x, const auto& newest,
                         std::int64_t usual_since) {
-  const auto has_usual_time
-    = x.is_good() && x.begun > usual_since && x.is_interrupted_before(newest);
+  const auto has_usual_time = x.is_good() && !x.is_ahead
+                              && x.begun > usual_since
+                              && x.is_interrupted_before(newest);
   return has_usual_time ? 2 : 1;
 }
 
@@ -366,15 +367,19 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
   // marked as suspect are removed.
   auto newcomer = !look().foreign.empty();
   auto verified = !has_unverified();
+  const auto newest = first_or_default(known_, &entry::is_good);
+  // Backups from the future then count as the oldest, so their erased text
+  // goes.
   auto is_protected = [&](const entry& x) {
     return (newcomer && !x.suspect)
-           || (x.whole && (x.is_ahead || x.made_by != owner::own || !verified));
+           || (x.whole
+               && ((x.is_ahead && !newest.follows_ahead)
+                   || x.made_by != owner::own || !verified));
   };
   // The numbers of newer backups that stay: the good ones, those that are good
   // or suspect, and all including the corrupt ones.
   std::array<std::size_t, 3> newer{};
   auto has_complete = false;
-  const auto newest = first_or_default(known_, &entry::is_good);
   auto stays = [&](const entry& x) {
     if (is_protected(x))
       return true;

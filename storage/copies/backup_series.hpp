@@ -129,7 +129,8 @@ public:
   /// It never removes a backup that is too corrupt to name its store, or the
   /// newest good one that has all files. A restore and a gap cause additional
   /// backups, so up to `keep` good ones from before these stay too, if they
-  /// began after `usual_since`.
+  /// began after `usual_since`. A backup from the future counts as the oldest,
+  /// once this process has made a good one after it.
   result<void> prune(std::size_t keep, std::int64_t usual_since = INT64_MAX);
 
 private:

@@ -194,7 +194,8 @@ bool backup_scheduler::is_extra_backup_due(std::int64_t now) const {
 actors::waiting<void> backup_scheduler::verify_and_prune(std::int64_t now) {
   if (!series_->has_unverified()) {
     prune_due_ = false;
-    co_await prune(config_->backup.keep);
+    // A clock that has jumped ahead has caused a backup before its time.
+    co_await prune(config_->backup.keep + (schedule_.trusts_clock() ? 0 : 1));
     co_return;
   }
   auto job = [series = series_, space = space_, read = command_.read_backup(),

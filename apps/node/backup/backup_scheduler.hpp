@@ -26,6 +26,8 @@ struct schedule_parts {
   std::function<bool()> serves;
   /// Returns the origin of the current member list, or "" if there is none.
   std::function<std::string()> cluster_origin;
+  /// False while the wall clock may be wrong.
+  std::function<bool()> trusts_clock = [] { return true; };
 };
 
 /// The service of the backups. It makes those that the `[backup]` options

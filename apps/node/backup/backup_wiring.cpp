@@ -40,16 +40,21 @@ keeper_for(const option_values& config, const local_replicas& replicas,
     inlet.entries()});
 }
 
+std::function<std::string()> cluster_origin_of(const local_replicas& replicas) {
+  return [host = replicas.host()] {
+    const auto list = host->snapshot()->list;
+    return list ? list->origin : std::string{};
+  };
+}
+
 schedule_parts schedule_parts_of(const local_replicas& replicas,
                                  const std::atomic<bool>& is_built) {
   return {replicas.lineage(),
           [&is_built, of = replicas.slots()->cache_validity] {
             return is_built && of->serves();
           },
-          [host = replicas.host()] {
-            const auto list = host->snapshot()->list;
-            return list ? list->origin : std::string{};
-          }};
+          cluster_origin_of(replicas),
+          [clock = replicas.ages()] { return clock->confirmed() != 0; }};
 }
 
 } // namespace
@@ -66,7 +71,8 @@ result<void, start_error> node::impl::open_backups() {
                 keeper_for(*config_, *replicas_, *log_inlet_, *copied_ms),
                 backup_status_,
                 file_status_,
-                {config_, replicas_->shared_health()}});
+                {config_, replicas_->shared_health()},
+                peers_ ? cluster_origin_of(*replicas_) : nullptr});
   user_files_ = std::make_shared<node_files>(config_, *port_);
   backup_space_ = std::make_shared<backup_space>(
     config_, replicas_->shared_health_to_update(), is_backup_keep_set_);

@@ -3,10 +3,12 @@
 #include "actors/node_api/files/deletion_pause.hpp"
 #include "apps/node/backup/log/file_stager.hpp"
 #include "apps/node/start/store_fault.hpp"
+#include "messages/basics/hash.hpp"
 #include "storage/backup_log/log_pruning.hpp"
 
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -24,6 +26,9 @@ constexpr std::chrono::seconds log_write_interval{2};
 constexpr std::chrono::seconds idle_log_write_interval{60};
 
 constexpr std::chrono::seconds log_retry_interval{5};
+
+/// A barrier travels with the heartbeats, and writes nothing.
+constexpr std::chrono::seconds log_barrier_interval{1};
 
 /// So many waiting bytes are written before the interval has passed.
 constexpr std::size_t urgent_log_bytes = 4 << 20;
@@ -59,17 +64,52 @@ log_service::log_service(actors::service_context& context, log_parts parts)
 actors::waiting<void> log_service::run() {
   context_.start(stage_files());
   context_.start(watch_copy());
+  if (parts_.cluster_origin)
+    context_.start(confirm_entries());
   while (!is_finishing_) {
     if (is_write_due()) {
       co_await write(false);
     } else if (entry_fault_.empty()) {
-      const auto now_ms = backup_clock_ms(); // It must precede the check.
+      const auto until_ms = complete_ms(); // It must precede the check.
       if (parts_.inlet->entries()->is_all_settled())
-        progress_.complete_until_ms = now_ms;
+        progress_.complete_until_ms = until_ms;
       publish();
     }
     co_await context_.sleep_for(log_poll_interval);
   }
+}
+
+/// Returns up to when all committed entries have reached the inlet. That none
+/// has arrived proves nothing on a member, because it can be cut off.
+std::uint64_t log_service::complete_ms() const {
+  const auto now_ms = backup_clock_ms();
+  return parts_.cluster_origin ? std::min(now_ms, absences_.confirmed_ms())
+                               : now_ms;
+}
+
+actors::waiting<void> log_service::confirm_entries() {
+  while (!is_finishing_) {
+    const auto asked_ms = backup_clock_ms();
+    auto call = context_.call();
+    const auto groups = actors::all_groups(call);
+    const auto done = co_await call.catch_up(groups);
+    if (done)
+      absences_.confirm(asked_ms, backup_clock_ms());
+    co_await context_.sleep_for(done ? log_barrier_interval
+                                     : log_poll_interval);
+  }
+}
+
+storage::backup_log::log_keeper::request
+log_service::request_at(std::uint64_t now_ms) const {
+  storage::backup_log::log_keeper::request res{.now_ms = now_ms,
+                                               .files = staged_};
+  if (!parts_.cluster_origin)
+    return res;
+  if (const auto origin = parts_.cluster_origin(); !origin.empty())
+    res.cluster = hash64{}.add(origin).value();
+  res.absences = absences_.absences(now_ms);
+  return res;
 }
 
 bool log_service::is_write_due() const {
@@ -82,7 +122,8 @@ bool log_service::is_write_due() const {
   // A node that rejects messages has no entries, but may need the log's space.
   if (!entry_fault_.empty() || parts_.space.health->no_space)
     return age >= log_retry_interval;
-  if (entries.is_all_settled() && staged_.empty())
+  if (entries.is_all_settled() && staged_.empty()
+      && request_at(backup_clock_ms()).absences == written_absences_)
     return age >= idle_log_write_interval;
   return age >= log_write_interval || entries.bytes() >= urgent_log_bytes;
 }
@@ -90,13 +131,14 @@ bool log_service::is_write_due() const {
 actors::waiting<void> log_service::write(bool is_last) {
   auto& inlet = *parts_.inlet;
   const auto asked = inlet.segments_asked.load();
-  const auto now_ms = backup_clock_ms();
+  const auto until_ms = complete_ms();
+  auto next = request_at(backup_clock_ms());
+  next.ends_segment = asked != inlet.segments_begun;
+  next.is_last = is_last;
   written_ = context_.now();
   const auto files = std::ssize(staged_);
   is_writing_ = true;
-  auto job = [parts = parts_, x = storage::backup_log::log_keeper::request{
-                                now_ms, asked != inlet.segments_begun, is_last,
-                                staged_}](const std::stop_token&) {
+  auto job = [parts = parts_, x = next](const std::stop_token&) {
     return write_if_space(parts, x);
   };
   const auto done = co_await context_.run_blocking(std::move(job));
@@ -109,7 +151,9 @@ actors::waiting<void> log_service::write(bool is_last) {
   progress_.segment = history != nullptr ? history->segment().number : 0;
   progress_.bytes = history != nullptr ? history->bytes() : 0;
   if (done) {
-    progress_.complete_until_ms = now_ms;
+    progress_.complete_until_ms = until_ms;
+    absences_.forget(next.absences);
+    written_absences_ = std::move(next.absences);
     staged_.erase(staged_.begin(), staged_.begin() + files);
   }
   note_fault(entry_fault_, done ? "" : words_of(done.error()));

@@ -7,6 +7,8 @@
 #include "messages/files/file_status.hpp"
 #include "storage/backup_log/log_keeper.hpp"
 
+#include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -21,6 +23,8 @@ struct log_parts {
   std::shared_ptr<backup_status> status;
   std::shared_ptr<file_status> files;
   log_space space;
+  /// Returns `member_list::origin`, or "". It is null on a single node.
+  std::function<std::string()> cluster_origin = {};
 };
 
 /// The service of the backup log. It writes the committed entries and the new
@@ -37,6 +41,10 @@ private:
   using clock = actors::service_context::clock;
 
   bool is_write_due() const;
+  std::uint64_t complete_ms() const;
+  storage::backup_log::log_keeper::request
+  request_at(std::uint64_t now_ms) const;
+  actors::waiting<void> confirm_entries();
   actors::waiting<void> write(bool is_last);
   actors::waiting<void> stage_files();
   actors::waiting<bool> stage_some_files();
@@ -49,6 +57,9 @@ private:
   log_progress progress_;
   /// The files for the next write.
   std::vector<storage::backup_log::staged_file> staged_;
+  storage::backup_log::absence_watch absences_;
+  /// Those of the last write.
+  std::vector<storage::backup_log::absence> written_absences_;
   std::string entry_fault_;
   std::string file_fault_;
   /// When the last write has begun.

@@ -44,18 +44,6 @@ result<void> take_listed_files(std::string& text, const listed_file_fun& each) {
   return {};
 }
 
-/// Returns the body of the next frame, and moves `frames` past it.
-byte_span take_frame_body(byte_span& frames) {
-  namespace log = storage::backup_log;
-  if (frames.size() < log::frame_head_bytes)
-    return frames = {};
-  const auto rest = frames.subspan(log::frame_head_bytes);
-  const auto size
-    = std::min<std::size_t>(log::head_of_frame(frames).body_bytes, rest.size());
-  frames = rest.subspan(size);
-  return rest.first(size);
-}
-
 } // namespace
 
 std::string user_files::hash_of(std::string_view key) const {
@@ -192,11 +180,11 @@ result<void> each_file_of_part(archive& from, const stored_object& part,
   if (part.as<log_part>()->from == 0) {
     frames = frames.subspan(
       std::min(frames.size(), storage::backup_log::segment_magic.size()));
-    take_frame_body(frames);
+    storage::backup_log::take_body(frames);
   }
   while (!frames.empty()) {
-    const auto batch
-      = storage::backup_log::decode_batch(take_frame_body(frames));
+    const auto batch = storage::backup_log::decode_batch(
+      storage::backup_log::take_body(frames));
     if (!batch)
       return batch.error();
     for (const auto& x : batch->files)
