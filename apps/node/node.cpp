@@ -5,6 +5,7 @@
 #include "apps/node/monitoring/erasure_monitoring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/restore/empty_start.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/background_tasks.hpp"
@@ -122,10 +123,13 @@ void node::impl::look_at_resources() {
 }
 
 result<void, start_error> node::impl::open_store() {
+  const auto may_begin = check_empty_start(*config_, config_file_);
+  if (!may_begin)
+    return may_begin.error();
   system_ = std::make_unique<caf::actor_system>(caf_config_);
   auto replicas = local_replicas::open(
     *system_, config_, stats_,
-    {peers_, change_router_, memory_, observer_for(log_inlet_)});
+    {peers_, change_router_, memory_, observer_for(log_inlet_), *may_begin});
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);

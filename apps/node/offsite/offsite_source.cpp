@@ -2,17 +2,17 @@
 
 #include "apps/node/offsite/age/primitives.hpp"
 #include "apps/node/offsite/format/base_transfer.hpp"
+#include "apps/node/offsite/format/file_downloads.hpp"
 #include "apps/node/offsite/format/log_parts.hpp"
 #include "apps/node/offsite/format/settings.hpp"
-#include "apps/node/offsite/format/user_files.hpp"
+#include "apps/node/offsite/format/span_facts.hpp"
 #include "apps/node/offsite/stores/local_files.hpp"
+#include "apps/node/restore/found_spans.hpp"
 #include "storage/backup_log/log_folder.hpp"
 #include "storage/backup_log/segment_reader.hpp"
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
-#include <future>
 #include <optional>
 #include <utility>
 
@@ -27,65 +27,22 @@ constexpr std::uint64_t late_file_ms = 3'600'000;
 constexpr int listings_per_segment_max = 3;
 
 constexpr std::size_t download_threads = 8;
-constexpr std::size_t files_per_batch = 256;
-
-void warn_of_download(const std::string& text) {
-  std::fprintf(stderr, "warning: %s\n", text.c_str());
-}
 
 struct source_archives {
   archive objects;
   std::vector<archive> files;
+  /// The data directories that have written the copy.
+  std::vector<std::string> data_uuids = {};
+  /// See `backup_source::damage`.
+  std::vector<std::string> damage = {};
 };
 
-/// Downloads the users' files in batches. A small file takes one round trip, so
-/// several threads work on a batch.
-class file_downloads {
-public:
-  file_downloads(std::vector<archive>& from, std::string data_uuid)
-      : from_(from), data_uuid_(std::move(data_uuid)) {
-    // nop
-  }
-
-  /// A large file ends its batch, which limits the memory.
-  result<void> add(const storage::listed_file& x, const std::string& folder) {
-    // Two threads must not write one file.
-    if (std::ranges::count(batch_, std::pair{x, folder}) == 0)
-      batch_.emplace_back(x, folder);
-    bytes_ += x.sum.bytes;
-    return batch_.size() < files_per_batch && bytes_ < piece_bytes
-             ? result<void>{}
-             : finish();
-  }
-
-  result<void> finish() {
-    std::vector<std::future<result<void>>> threads;
-    for (std::size_t i = 0; i < std::min(from_.size(), batch_.size()); ++i)
-      threads.push_back(std::async(std::launch::async,
-                                   [this, i] { return download_share(i); }));
-    result<void> res;
-    for (auto& x : threads)
-      if (auto done = x.get(); res)
-        res = std::move(done);
-    batch_.clear();
-    bytes_ = 0;
-    return res;
-  }
-
-private:
-  result<void> download_share(std::size_t thread) const {
-    const user_files files{from_[thread], data_uuid_};
-    result<void> res;
-    for (auto i = thread; res && i < batch_.size(); i += from_.size())
-      res = files.download(batch_[i].first, batch_[i].second);
-    return res;
-  }
-
-  std::vector<archive>& from_;
-  std::string data_uuid_;
-  std::vector<std::pair<storage::listed_file, std::string>> batch_;
-  std::uint64_t bytes_ = 0;
-};
+std::vector<std::string> own_first(std::vector<std::string> all,
+                                   const std::string& own) {
+  std::erase(all, own);
+  all.insert(all.begin(), own);
+  return all;
+}
 
 /// Downloads one base and its log into the layout of `backup.dir`.
 class span_download {
@@ -94,11 +51,12 @@ public:
                 std::uint64_t until_ms, const std::string& dir,
                 const storage::progress_fun& progress)
       : from_(from.objects),
+        damage_(from.damage),
         span_(span),
         until_ms_(until_ms),
         dirs_{dir + "/base", dir + "/log"},
         history_{dirs_.log_dir, id_text(span.bases.front().head().history)},
-        files_{from.files, span.data_uuid()},
+        files_{from.files, own_first(from.data_uuids, span.data_uuid())},
         progress_(progress) {
     // nop
   }
@@ -154,7 +112,7 @@ public:
                             "%F %T UTC");
     if (reached_ms_ <= until_ms_)
       return failure(fault::corrupt, text);
-    warn_of_download(text + ", so later erasures and bans are not listed");
+    damage_.push_back(text + ", so later erasures and bans are not listed");
     return {};
   }
 
@@ -240,6 +198,7 @@ private:
   }
 
   archive& from_;
+  std::vector<std::string>& damage_;
   const offsite_span& span_;
   std::uint64_t until_ms_;
   fetched_history dirs_;
@@ -265,18 +224,21 @@ public:
       return listed.error();
     objects_ = *std::move(listed);
     spans_ = spans_in(objects_);
-    std::vector<restorable_span> res;
-    for (const auto& x : spans_) {
-      res.push_back({x.name,
-                     x.data_uuid(),
-                     static_cast<node_id>(x.bases.back().head().node),
-                     {},
-                     x.end_ms(),
-                     x.ends_at_gap});
-      for (const auto& base : x.bases)
-        res.back().bases_ms.push_back(base.head().made_ms);
-      std::ranges::sort(res.back().bases_ms);
-    }
+    from_.data_uuids.clear();
+    for (const auto& x : objects_)
+      if (from_.data_uuids.empty()
+          || from_.data_uuids.back() != x.run.data_uuid)
+        from_.data_uuids.push_back(x.run.data_uuid);
+    result<void> done;
+    auto res = restorable_spans(spans_, [&](auto& x, auto& to) {
+      const auto read = done ? read_span_facts(from_.objects, x, to) : done;
+      if (!read && is_loss(read.error()))
+        from_.damage.push_back(text_of(read.error()));
+      else
+        done = read;
+    });
+    if (!done)
+      return done.error();
     return res;
   }
 
@@ -297,7 +259,7 @@ public:
   }
 
   std::vector<std::string> damage() const override {
-    return damage_;
+    return from_.damage;
   }
 
 private:
@@ -313,7 +275,7 @@ private:
       if (x.head().made_ms > until_ms)
         continue;
       if (last)
-        damage_.push_back(text_of(*last));
+        from_.damage.push_back(text_of(*last));
       const auto done = download.fetch_base(x);
       if (done)
         return x.head().segment;
@@ -334,7 +296,8 @@ private:
     if (!got && !is_loss(got.error()))
       return got.error();
     if (!got) {
-      warn_of_download(text_of(got.error()) + ". The node makes new secrets");
+      from_.damage.push_back(text_of(got.error())
+                             + ". The node makes new secrets");
       return res;
     }
     res.secrets_dir = work_dir + "/secrets";
@@ -351,7 +314,6 @@ private:
   source_archives from_;
   object_list objects_;
   std::vector<offsite_span> spans_;
-  std::vector<std::string> damage_;
 };
 
 } // namespace

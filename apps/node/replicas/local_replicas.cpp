@@ -75,6 +75,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   x->listener_ = std::move(others.listener);
   x->memory_ = std::move(others.memory);
   x->committed_ = std::move(others.committed);
+  x->may_bootstrap_ = others.may_bootstrap;
   x->node_ = report->node_id;
   x->boot_ = report->boot_id;
   x->page_bytes_ = static_cast<std::uint32_t>(store->page_bytes());
@@ -186,6 +187,7 @@ void local_replicas::introduce(caf::actor_system& system,
   hosting.limits.appliers = appliers_->all().size();
   hosting.ids = ids_;
   hosting.committed = committed_;
+  hosting.cluster.may_bootstrap = may_bootstrap_;
   hosting.restart_above = [to = requests_](auto x) { to->restart_above = x; };
   hosting.removed = [to = requests_] { to->removed = true; };
   if (snapshot_reader_)

@@ -52,7 +52,8 @@ backup_catalog::fetch(const chosen_moment& x, const storage::store_restore& job,
 
 bool backup_catalog::report_damage() {
   for (const auto all = source_->damage(); reported_ < all.size(); ++reported_)
-    complain("left out, because it is corrupt: " + visible(all[reported_]));
+    complain("left out, because it is missing or corrupt: "
+             + visible(all[reported_]));
   return reported_ != 0;
 }
 

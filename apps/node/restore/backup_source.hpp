@@ -1,10 +1,12 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "storage/backup_log/history_facts.hpp"
 #include "storage/copies/copy_manifest.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,6 +27,24 @@ struct restorable_span {
   std::uint64_t end_ms = 0;
   /// True if the node is known to have committed entries that the span lacks.
   bool ends_at_gap = false;
+  /// The id of its history, or "" for a backup that was made without a log.
+  std::string id = {};
+  /// It has no bytes if the span has no log.
+  storage::backup_log::history_end end = {};
+  /// The position at its end, or 0 if that is unknown.
+  std::uint64_t position = 0;
+  /// The log of release 0.10.0 has no tally, and an empty descent.
+  std::optional<storage::backup_log::history_tally> tally = {};
+  storage::backup_log::history_descent descent = {};
+  /// True if another span has the same id, but other entries.
+  bool is_fork = false;
+  /// When its last base was uploaded, or 0.
+  std::uint64_t uploaded_ms = 0;
+
+  /// See `history_tally::cluster`.
+  std::uint64_t cluster() const {
+    return tally ? tally->cluster : 0;
+  }
 };
 
 /// A base and the log after it, on the local disk.

@@ -56,7 +56,7 @@ private:
     say("{}", reached_text(moment, *done));
     // Without a named history, the choice leaves out a span that has a
     // successor.
-    if (moment.precedes_gap && moment.span.ends_at_gap && done->replayed
+    if (moment.lacks_changes() && done->replayed
         && chosen_.maintenance.history.empty())
       note_damage("a gap follows this moment, and no later backup exists");
     const auto& files = done->files;

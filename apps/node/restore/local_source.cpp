@@ -1,6 +1,9 @@
 #include "apps/node/restore/local_source.hpp"
 
-#include "storage/backup_log/history_reader.hpp"
+#include "apps/node/restore/found_spans.hpp"
+#include "messages/basics/hash.hpp"
+#include "storage/backup_log/segment_reader.hpp"
+#include "storage/backup_log/stored_entries.hpp"
 #include "storage/copies/file_list.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/plain_file.hpp"
@@ -9,6 +12,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <ranges>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -46,19 +50,7 @@ bool is_finished_good_backup(const std::string& dir) {
              || why);
 }
 
-} // namespace
-
-bool is_one_backup(const std::string& path) {
-  return path_is_there(storage::copy_manifest_path(path))
-         || path_is_there(storage::copy_store_path(path));
-}
-
-local_source::local_source(std::string path) : path_(std::move(path)) {
-  // nop
-}
-
-storage::result<local_source::base>
-local_source::read_base(const std::string& dir) {
+storage::result<local_source::base> read_local_base(const std::string& dir) {
   const auto manifest = storage::read_manifest(dir);
   if (!manifest)
     return manifest.error();
@@ -68,11 +60,48 @@ local_source::read_base(const std::string& dir) {
   storage::start_report found;
   if (auto done = storage::read_identity(*db, found); !done)
     return done.error();
-  const auto parent = std::filesystem::path{dir}.parent_path();
-  return base{dir, *manifest, found.data_uuid, found.node_id,
-              manifest->log.history.empty()
-                ? ""
-                : storage::backup_log::log_folder(parent, found.node_id)};
+  local_source::base res{dir, *manifest, found.data_uuid, found.node_id, 0, {}};
+  if (const auto all = storage::backup_log::read_checkpoints(*db))
+    for (const auto& x : *all)
+      res.position += x.state.index;
+  if (!manifest->log.history.empty())
+    res.log_dir = storage::backup_log::log_folder(
+      std::filesystem::path{dir}.parent_path(), found.node_id);
+  return res;
+}
+
+/// The names of spans have only the first digits of such an id.
+std::uint64_t id_of_local_segment(std::uint64_t number) {
+  return hash64{}.add(std::to_string(number)).value();
+}
+
+} // namespace
+
+struct local_source::segment {
+  storage::backup_log::segment_header header;
+  /// These describe the part that can be read.
+  storage::backup_log::group_indexes last = {};
+  std::uint64_t bytes = 0;
+  std::uint64_t until_ms = 0;
+  std::optional<storage::backup_log::history_tally> tally = {};
+  /// True if the log does not go on, although the node has.
+  bool ends_at_gap = false;
+};
+
+bool is_one_backup(const std::string& path) {
+  return path_is_there(storage::copy_manifest_path(path))
+         || path_is_there(storage::copy_store_path(path));
+}
+
+storage::backup_log::history_descent descent_of_backup(const std::string& dir) {
+  const auto x = read_local_base(dir);
+  if (!x)
+    return {};
+  return {.predecessor = x->manifest.log.history, .ancestors = {x->data_uuid}};
+}
+
+local_source::local_source(std::string path) : path_(std::move(path)) {
+  // nop
 }
 
 storage::result<std::vector<local_source::base>> local_source::find_bases() {
@@ -82,7 +111,7 @@ storage::result<std::vector<local_source::base>> local_source::find_bases() {
   if (code == std::errc::no_such_file_or_directory)
     return storage::error{fault::not_found, 0, 0, path_ + " is not there"};
   if (!code && is_one_backup(path_)) {
-    auto one = read_base(whole);
+    auto one = read_local_base(whole);
     if (!one)
       return one.error();
     return std::vector{*std::move(one)};
@@ -93,7 +122,7 @@ storage::result<std::vector<local_source::base>> local_source::find_bases() {
     const auto dir = i->path().string();
     if (!is_finished_good_backup(dir))
       continue;
-    if (auto one = read_base(dir))
+    if (auto one = read_local_base(dir))
       res.push_back(*std::move(one));
     else if (is_damaged_backup(one.error()))
       note_damage(dir + ": " + one.error().context);
@@ -118,69 +147,162 @@ storage::result<std::vector<restorable_span>> local_source::spans() {
     return std::tie(x.manifest.log.history, x.manifest.log.segment,
                     x.manifest.made);
   });
+  std::map<std::string, segment_map> logs;
+  std::map<std::string, const base*> by_dir;
+  offsite::object_list objects;
+  for (auto& x : *all) {
+    const auto [log, is_new] = logs.try_emplace(x.manifest.log.history);
+    if (is_new && !x.log_dir.empty()) {
+      auto read = read_log(x);
+      if (!read)
+        return read.error();
+      log->second = *std::move(read);
+      add_parts(x, log->second, objects);
+    }
+    objects.push_back(object_of(x, log->second));
+    by_dir[x.dir] = &x;
+  }
   bases_.clear();
-  std::vector<restorable_span> res;
-  for (std::span rest{*all}; !rest.empty();) {
-    auto next = take_span(rest);
-    if (!next)
-      return next.error();
-    res.push_back(*std::move(next));
+  return restorable_spans(offsite::spans_in(objects), [&](auto& x, auto& to) {
+    std::vector<base> bases;
+    for (const auto& one : x.bases)
+      bases.push_back(*by_dir[one.object->name]);
+    add_facts(std::move(bases), logs[to.id], to);
+  });
+}
+
+void local_source::add_facts(std::vector<base> bases, const segment_map& log,
+                             restorable_span& to) {
+  to.position = bases.back().position;
+  to.ends_at_gap = to.ends_at_gap || bases.back().log_dir.empty();
+  if (to.id.empty())
+    to.history = name_of_folder(bases.back().dir);
+  if (to.end.bytes != 0) {
+    const auto& last = log.at(to.end.segment);
+    to.position = storage::backup_log::position_of(last.last);
+    to.tally = last.tally;
+    to.descent = last.header.descent;
+  }
+  bases_[to.history] = std::move(bases);
+}
+
+/// A running node can finish a segment after its reading. So this ignores the
+/// segments that begin later.
+storage::result<local_source::segment_map>
+local_source::read_log(const base& first) {
+  const storage::backup_log::history_folder folder{first.log_dir,
+                                                   first.manifest.log.history};
+  const auto numbers = folder.segments();
+  segment_map res;
+  std::set<std::uint64_t> wanted; // It also has the first one of each hole.
+  for (const auto n : numbers)
+    if (n >= first.manifest.log.segment)
+      wanted.insert(
+        {first.manifest.log.segment, n, std::min(n + 1, numbers.back())});
+  for (const auto n : wanted) {
+    auto read = read_segment(folder, n);
+    const auto is_unfinished
+      = !read && n == numbers.back() && read.error().what == fault::not_found;
+    if (!read && !is_damaged_backup(read.error()))
+      return read.error();
+    if (!read && !is_unfinished)
+      note_damage(read.error().context);
+    if (const auto before = res.find(n - 1);
+        before != res.end() && !before->second.ends_at_gap && !is_unfinished) {
+      before->second.ends_at_gap
+        = !read || read->header.after != before->second.last;
+      if (read && before->second.ends_at_gap)
+        note_damage(folder.segment_path(n)
+                    + " does not continue the segment before it");
+    }
+    if (read)
+      res.emplace(n, *std::move(read));
   }
   return res;
 }
 
-/// Takes the first base of `rest`, and those that its log reaches.
-storage::result<restorable_span>
-local_source::take_span(std::span<base>& rest) {
-  auto& first = rest.front();
-  const auto& start = first.manifest.log;
-  if (start.history.empty())
-    return add_span(name_of_folder(first.dir),
-                    std::exchange(rest, rest.subspan(1)).first(1));
-  storage::backup_log::history_reader log{{first.log_dir, start.history},
-                                          start.segment};
-  auto next = log.next();
-  while (next && *next)
-    next = log.next();
+/// A corrupt frame ends the segment at a gap.
+storage::result<local_source::segment>
+local_source::read_segment(const storage::backup_log::history_folder& in,
+                           std::uint64_t number) {
+  const auto path = in.segment_path(number);
+  auto frames = storage::backup_log::segment_reader::open(path);
+  if (!frames)
+    return frames.error();
+  segment res{frames->header(), frames->last(), frames->whole_bytes(), 0,
+              frames->header().tally};
+  if (res.header.history != in.id() || res.header.number != number)
+    return storage::error{fault::corrupt, 0, 0,
+                          path + " belongs to another place"};
+  auto next = frames->next();
+  for (; next && *next; next = frames->next()) {
+    res.last = frames->last();
+    res.bytes = frames->whole_bytes();
+    res.until_ms = (*next)->time_ms;
+    res.tally = (*next)->tally;
+    res.ends_at_gap = (*next)->end == storage::backup_log::batch_end::gap;
+  }
   if (!next && !is_damaged_backup(next.error()))
     return next.error();
-  if (!next)
+  if (!next) {
     note_damage(next.error().context);
-  const auto is_broken = !next || log.ends_at_gap();
-  const auto is_reached = [&](const base& x) {
-    return x.manifest.log.history == start.history
-           && x.manifest.log.segment <= log.segment()
-           && (!is_broken || x.manifest.made <= log.complete_ms());
-  };
-  if (!is_reached(first))
-    first.log_dir.clear();
-  const auto end = std::find_if_not(rest.begin() + 1, rest.end(), is_reached);
-  const std::span reached{rest.begin(), end};
-  rest = rest.subspan(reached.size());
-  // The newest part of a broken history keeps its id.
-  const auto is_last
-    = rest.empty() || rest.front().manifest.log.history != start.history;
-  auto res
-    = add_span(is_last ? start.history : name_of_folder(first.dir), reached);
-  res.end_ms = std::max(res.end_ms, log.complete_ms());
-  res.ends_at_gap = is_broken || !is_last;
+    res.ends_at_gap = true;
+  }
   return res;
 }
 
-/// Returns the span that the bases have without a log.
-restorable_span local_source::add_span(std::string name,
-                                       std::span<const base> bases) {
-  auto& kept = bases_[name] = {bases.begin(), bases.end()};
-  std::ranges::sort(kept, {}, [](const base& x) { return x.manifest.made; });
-  restorable_span res{.history = std::move(name),
-                      .data_uuid = kept.front().data_uuid,
-                      .node = kept.front().node,
-                      .bases_ms = {},
-                      .end_ms = kept.back().manifest.made,
-                      .ends_at_gap = true};
-  for (const auto& x : kept)
-    res.bases_ms.push_back(x.manifest.made);
-  return res;
+/// Describes each segment as one part.
+void local_source::add_parts(const base& first, const segment_map& log,
+                             offsite::object_list& to) {
+  std::uint64_t until_ms = 0;
+  for (const auto& [number, x] : log) {
+    const auto before = log.find(number - 1);
+    const auto follows = before != log.end() && !before->second.ends_at_gap;
+    until_ms = std::max(until_ms, x.until_ms);
+    offsite::log_part part{
+      .chain = offsite::id_in(x.header.history),
+      .segment = number,
+      .to = x.bytes,
+      .segment_id = id_of_local_segment(number),
+      .until_ms = until_ms,
+      .flags = x.ends_at_gap ? offsite::log_part::ends_at_gap : 0};
+    if (follows)
+      part.after = {id_of_local_segment(number - 1), before->second.bytes};
+    to.push_back({{}, {first.data_uuid}, 0, part});
+  }
+}
+
+/// True if the log after `x` ends at a gap before `x` was finished.
+bool local_source::is_broken_before(const base& x, const segment_map& log) {
+  auto number = x.manifest.log.segment;
+  if (!log.contains(number))
+    return log.upper_bound(number) != log.end()
+           || (log.contains(number - 1) && log.at(number - 1).ends_at_gap);
+  for (; log.contains(number) && log.at(number).until_ms < x.manifest.made;
+       ++number)
+    if (log.at(number).ends_at_gap)
+      return true;
+  return false;
+}
+
+/// It also takes the log from a base that it does not continue.
+offsite::stored_object local_source::object_of(base& x,
+                                               const segment_map& log) {
+  const auto number = x.manifest.log.segment;
+  offsite::base_head res{.base = hash64{}.add(x.dir).value(),
+                         .made_ms = x.manifest.made,
+                         .node = x.node,
+                         .history = offsite::id_in(x.manifest.log.history),
+                         .segment = number};
+  if (is_broken_before(x, log))
+    x.log_dir.clear();
+  res.chain = x.log_dir.empty() ? res.base : res.history;
+  // The segment of a base need not exist yet.
+  if (log.contains(number))
+    res.place = {id_of_local_segment(number), 0};
+  else if (log.contains(number - 1))
+    res.place = {id_of_local_segment(number - 1), log.at(number - 1).bytes};
+  return {x.dir, {x.data_uuid}, 0, res};
 }
 
 storage::result<fetched_history>

@@ -1,10 +1,11 @@
 #pragma once
 
+#include "apps/node/offsite/plan/spans.hpp"
 #include "apps/node/restore/backup_source.hpp"
+#include "storage/backup_log/log_folder.hpp"
 
 #include <cstdint>
 #include <map>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,9 @@ namespace jindou::app {
 
 /// True if `path` is the folder of one backup, also of an incomplete one.
 bool is_one_backup(const std::string& path);
+
+/// Returns the descent of a store that is restored from only this backup.
+storage::backup_log::history_descent descent_of_backup(const std::string& dir);
 
 /// The scheduled backups in a `backup.dir` with their log, without the suspect
 /// ones. For the folder of one backup, only that backup with the log beside it.
@@ -21,6 +25,21 @@ bool is_one_backup(const std::string& path);
 class local_source final : public backup_source {
 public:
   explicit local_source(std::string path);
+
+  /// What a backup says of itself.
+  struct base {
+    std::string dir;
+    storage::copy_manifest manifest;
+    std::string data_uuid;
+    node_id node = 0;
+    /// Of its last state checkpoints.
+    std::uint64_t position = 0;
+    /// Empty if no log continues it.
+    std::string log_dir;
+  };
+
+  /// It reads no log, and verifies nothing.
+  storage::result<std::vector<base>> find_bases();
 
   storage::result<std::vector<restorable_span>> spans() override;
 
@@ -34,19 +53,20 @@ public:
   }
 
 private:
-  struct base {
-    std::string dir;
-    storage::copy_manifest manifest;
-    std::string data_uuid;
-    node_id node = 0;
-    /// Empty if no log continues it.
-    std::string log_dir;
-  };
+  struct segment;
+  /// The segments of one history, by their numbers.
+  using segment_map = std::map<std::uint64_t, segment>;
 
-  static storage::result<base> read_base(const std::string& dir);
-  storage::result<std::vector<base>> find_bases();
-  storage::result<restorable_span> take_span(std::span<base>& rest);
-  restorable_span add_span(std::string name, std::span<const base> bases);
+  storage::result<segment_map> read_log(const base& first);
+  storage::result<segment>
+  read_segment(const storage::backup_log::history_folder& in,
+               std::uint64_t number);
+  static bool is_broken_before(const base& x, const segment_map& log);
+  static offsite::stored_object object_of(base& x, const segment_map& log);
+  static void add_parts(const base& first, const segment_map& log,
+                        offsite::object_list& to);
+  void add_facts(std::vector<base> bases, const segment_map& log,
+                 restorable_span& to);
   void note_damage(const std::string& text);
 
   std::string path_;

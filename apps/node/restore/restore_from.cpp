@@ -2,14 +2,17 @@
 
 #include "apps/node/commands/command_output.hpp"
 #include "apps/node/restore/backup_catalog.hpp"
+#include "apps/node/restore/descent.hpp"
 #include "apps/node/restore/local_source.hpp"
 #include "apps/node/restore/restore_report.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "storage/backup_log/history_note.hpp"
 
 #include <spdlog/fmt/fmt.h>
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
@@ -98,6 +101,19 @@ int report_files_of_moment(const storage::restored_store& x, bool is_bucket) {
     configs::exit_damaged);
 }
 
+/// Returns the exit code. A script must not take such a restore for complete.
+int report_losses(const chosen_moment& x, bool has_damage) {
+  if (x.lacks_changes())
+    return complain("the store is restored, but it lacks the changes after the "
+                    "gap in the log",
+                    configs::exit_damaged);
+  if (has_damage)
+    return complain("the store is restored, but the restore could not read "
+                    "all of the backups",
+                    configs::exit_damaged);
+  return configs::exit_ok;
+}
+
 void warn_of_secrets(const configs::options& chosen,
                      const storage::restored_store& done) {
   for (const auto& x : done.differing_secrets)
@@ -144,7 +160,7 @@ public:
   /// These two return the exit code.
   int from_one_backup() {
     const auto& dir = chosen_.maintenance.restore_from;
-    const auto done = run({dir});
+    const auto done = run({dir}, descent_of_backup(dir));
     return done ? report_files(dir, *done) : complain_of_restore(done.error());
   }
 
@@ -163,14 +179,16 @@ public:
       return complain_of_restore(found.error());
     if (const auto code = reject_files(chosen_, found->base_dir))
       return *code;
-    const auto done = run(restore_source_of(*found, *moment, chosen_));
+    const auto done = run(restore_source_of(*found, *moment, chosen_),
+                          descent_after(moment->span, catalog->spans().all()));
     if (!done)
       return complain_of_restore(done.error());
     say("{}{}{}", reached_text(*moment, *done), shortfall_text(*moment, wanted),
         done->replayed ? undone_text(*moment, *done->replayed) : "");
     if (!found->configuration_dir.empty())
       keep_configuration(found->configuration_dir, chosen_.node.data_dir);
-    return report_files(found->base_dir, *done);
+    const auto code = report_files(found->base_dir, *done);
+    return std::max(code, report_losses(*moment, catalog->report_damage()));
   }
 
 private:
@@ -182,7 +200,8 @@ private:
   }
 
   storage::result<storage::restored_store>
-  run(const storage::restore_source& from) {
+  run(const storage::restore_source& from,
+      storage::backup_log::history_descent descent) {
     using namespace std::chrono_literals;
     storage::restore_target to{
       chosen_.node.id, chosen_.cluster.id, peer::configured_ids(chosen_),
@@ -198,6 +217,13 @@ private:
     line_.end();
     if (!res)
       return res;
+    const storage::backup_log::restore_note note{
+      std::move(descent),
+      static_cast<std::uint64_t>(now / std::chrono::milliseconds{1})};
+    if (const auto saved = note.write(chosen_.node.data_dir, res->data_uuid);
+        !saved)
+      complain(restore_fault(saved.error()).text
+               + ". A later restore will ask for the history");
     std::this_thread::sleep_until(end);
     say("restored {} bytes into {} as {}\n", res->bytes, chosen_.node.data_dir,
         res->data_uuid);

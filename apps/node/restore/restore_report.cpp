@@ -44,6 +44,10 @@ std::string shortfall_text(const chosen_moment& x,
   if (x.precedes_gap)
     return "a gap follows this moment, so later changes of the node can be "
            "missing\n";
+  if (!wanted.until_ms && x.span.tally
+      && x.span.tally->absence_at(x.until_ms + 1))
+    return "this member was absent or behind at the end of its history, so "
+           "other members can have later changes\n";
   if (wanted.until_ms.value_or(0) > x.until_ms)
     return "the history ends at this moment. The node was idle or stopped "
            "afterwards, or its later changes have not reached the backup\n";

@@ -24,30 +24,40 @@ struct chosen_moment {
   std::uint64_t until_ms = 0;
   /// True if it is the end of a span after which the node has written more.
   bool precedes_gap = false;
+
+  /// True if a gap in the log has cost changes that the operator wants. Backups
+  /// that were made without a log promise only their own moments.
+  bool lacks_changes() const {
+    return precedes_gap && span.ends_at_gap && !span.id.empty();
+  }
 };
 
 /// Decides which span a restore reads. Pure.
-///
-/// An idle node writes nothing. So a span without a gap may still be the
-/// service, even if a rehearsal or a copy has written a later one.
 class span_choice {
 public:
   explicit span_choice(std::vector<restorable_span> all);
 
-  /// Returns the moment in each history that can be meant. There is at least
-  /// one.
+  /// Returns the moment in each history that can be meant, and has it. There is
+  /// at least one.
   /// Errors: a sentence, for example for a time in a gap.
   result<std::vector<chosen_moment>, std::string>
   candidates(const wanted_moment& x) const;
 
-  /// Errors: likewise, and also if there are several candidates.
+  /// Errors: likewise, and also for candidates that are not of one cluster.
   result<chosen_moment, std::string> choose(const wanted_moment& x) const;
 
   /// Returns a table with one line for each span, the oldest first.
   std::string table() const;
 
+  const std::vector<restorable_span>& all() const {
+    return all_;
+  }
+
 private:
-  bool is_replaced(const restorable_span& x, std::uint64_t at_ms) const;
+  result<std::vector<chosen_moment>, std::string>
+  unsuperseded_moments(const wanted_moment& x) const;
+  std::string advice_after(const chosen_moment& rejected,
+                           const wanted_moment& x) const;
   bool is_followed_by_gap(const restorable_span& x) const;
 
   std::vector<restorable_span> all_;

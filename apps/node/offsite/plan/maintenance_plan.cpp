@@ -9,16 +9,6 @@ namespace jindou::app::offsite {
 
 namespace {
 
-/// Such an object is from a time when a clock was wrong.
-bool is_from_future(const stored_object& x, std::uint64_t now_ms) {
-  return x.written_ms > now_ms + day_ms;
-}
-
-/// Only such a base can replace older ones.
-bool is_proved(const stored_base& x) {
-  return x.is_checked && x.head().is_partial == 0;
-}
-
 /// Returns the id of the base to which `x` belongs, or nothing.
 std::optional<std::uint64_t> base_id_of(const stored_object& x) {
   if (const auto* piece = x.as<base_piece>())
@@ -68,15 +58,18 @@ void add_to(deletion& to, const stored_object& x) {
 }
 
 /// Returns the newest proved base from which the kept history can begin.
+/// The times of other chains can be from a wrong clock, so `own` comes first.
 const base_head* covering_base(const std::vector<offsite_span>& spans,
-                               const std::string& data_uuid,
-                               std::uint64_t now_ms) {
+                               const offsite_span& own, std::uint64_t now_ms) {
+  const auto rank = [&own](const base_head& x) {
+    return std::pair{x.chain == own.chain(), x.made_ms};
+  };
   const base_head* res = nullptr;
   for (const auto& span : spans)
     for (const auto& x : span.bases)
-      if (span.data_uuid() == data_uuid && is_proved(x)
+      if (span.data_uuid() == own.data_uuid() && is_proved(x)
           && x.head().made_ms + history_kept_ms <= now_ms
-          && (res == nullptr || x.head().made_ms > res->made_ms))
+          && (res == nullptr || rank(x.head()) > rank(*res)))
         res = &x.head();
   return res;
 }
@@ -86,9 +79,10 @@ class expiry {
 public:
   expiry(const object_list& all, const std::vector<offsite_span>& spans,
          const offsite_span& own, std::uint64_t now_ms)
-      : own_(own),
-        cover_(covering_base(spans, own.data_uuid(), now_ms)),
-        now_ms_(now_ms) {
+      : own_(own), cover_(covering_base(spans, own, now_ms)), now_ms_(now_ms) {
+    for (const auto& span : spans)
+      chain_ends_[span.chain()]
+        = std::max(chain_ends_[span.chain()], span.end_ms());
     // The node's own span never loses its last proved base to another span.
     auto own_first = own.bases.front().object;
     for (const auto& x : own.bases)
@@ -115,7 +109,9 @@ public:
              && precedes_cover(part->chain, part->segment, part->until_ms);
     // Another node can be uploading a base, and be unknown so far.
     const auto base = base_id_of(x);
-    return base && (whole_.contains(*base) || is_abandoned(x));
+    return base
+           && (whole_.contains(*base) || is_abandoned(x)
+               || (cover_ != nullptr && is_from_future(x, now_ms_)));
   }
 
   bool is_needless(const stored_object& x) const {
@@ -134,7 +130,19 @@ private:
       return false;
     if (chain == cover_->chain && segment != cover_->segment)
       return segment < cover_->segment || time_ms < cover_->made_ms;
-    return time_ms < cover_->made_ms;
+    if (chain != cover_->chain && chain == own_.chain())
+      return false;
+    return time_ms < cover_->made_ms || is_outlived(chain, time_ms);
+  }
+
+  /// True for a chain that has ended before the own one began, whatever its
+  /// times say. Only a time that can be right keeps it for the usual week.
+  bool is_outlived(std::uint64_t chain, std::uint64_t time_ms) const {
+    if (cover_->chain != own_.chain() || chain == own_.chain())
+      return false;
+    const auto known = chain_ends_.find(chain);
+    const auto end_ms = known == chain_ends_.end() ? time_ms : known->second;
+    return end_ms > now_ms_ + day_ms || end_ms + history_kept_ms <= now_ms_;
   }
 
   bool is_covered(const base_head& x) const {
@@ -155,6 +163,7 @@ private:
   const base_head* cover_;
   std::uint64_t now_ms_;
   needed_objects needed_;
+  std::map<std::uint64_t, std::uint64_t> chain_ends_;
   std::set<std::uint64_t> whole_;
   std::uint64_t settings_from_ms_ = 0;
 };
@@ -168,14 +177,6 @@ std::optional<std::uint64_t> text_time_of(const stored_object& x) {
   if (x.as<base_piece>() != nullptr)
     return x.written_ms;
   return std::nullopt;
-}
-
-deletion objects_of(const std::string& data_uuid, const object_list& all) {
-  deletion res{data_uuid, {}, true, {}, true};
-  for (const auto& x : all)
-    if (x.run.data_uuid == data_uuid)
-      add_to(res, x);
-  return res;
 }
 
 /// Adds the settings of the runs that lose all their other objects. Such a run
@@ -194,8 +195,8 @@ void add_last_settings(deletion& to, const object_list& all) {
       add_to(to, x);
 }
 
-deletion objects_of(const offsite_span& span, const object_list& all,
-                    const std::vector<offsite_span>& spans) {
+deletion objects_of_span(const offsite_span& span, const object_list& all,
+                         const std::vector<offsite_span>& spans) {
   const auto every = [](const stored_base&) { return true; };
   needed_objects its;
   its.keep(span, every);
@@ -236,6 +237,14 @@ bool is_being_written(const deletion& x, std::uint64_t now_ms) {
 }
 
 } // namespace
+
+deletion objects_of(const std::string& data_uuid, const object_list& all) {
+  deletion res{data_uuid, {}, true, {}, true};
+  for (const auto& x : all)
+    if (x.run.data_uuid == data_uuid)
+      add_to(res, x);
+  return res;
+}
 
 bool is_base_due(const offsite_span& span, const local_base& x) {
   const auto& last = span.bases.back();
@@ -307,7 +316,7 @@ jindou::result<deletion, std::string> removal_of(const std::string& name,
   const auto spans = spans_in(all);
   const auto span = std::ranges::find(spans, name, &offsite_span::name);
   auto res = span == spans.end() ? objects_of(name, all)
-                                 : objects_of(*span, all, spans);
+                                 : objects_of_span(*span, all, spans);
   if (span == spans.end() && res.is_empty())
     return "the off-site copy has no history " + name
            + ". --list-backups shows the names";

@@ -27,6 +27,16 @@ constexpr std::uint64_t run_silence_max_ms = 9 * day_ms;
 /// A smaller log is replayed in seconds, however small its base is.
 constexpr std::uint64_t outgrowing_log_bytes_min = 64 << 20;
 
+/// Such an object is from a time when a clock was wrong.
+inline bool is_from_future(const stored_object& x, std::uint64_t now_ms) {
+  return x.written_ms > now_ms + day_ms;
+}
+
+/// Only such a base can replace older ones.
+inline bool is_proved(const stored_base& x) {
+  return x.is_checked && x.head().is_partial == 0;
+}
+
 /// A scheduled backup on the node's disk.
 struct local_base {
   std::string path;
@@ -65,7 +75,11 @@ struct deletion {
   }
 };
 
-/// Returns what the node that writes `own` needs no longer.
+/// Returns all objects of a data directory.
+deletion objects_of(const std::string& data_uuid, const object_list& all);
+
+/// Returns what the node that writes `own` needs no longer. `now_ms` is a
+/// `deletion_time`.
 deletion expired_objects(const object_list& all,
                          const std::vector<offsite_span>& spans,
                          const offsite_span& own, std::uint64_t now_ms);

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "apps/node/offsite/plan/maintenance_plan.hpp"
+#include "storage/backup_log/history_note.hpp"
+
+#include <cstdint>
+#include <vector>
+
+/// Decides when time alone lets a node delete something. Pure.
+/// Units: times are ms since 1970.
+namespace jindou::app::offsite {
+
+/// A start cannot tell a wrong clock from the time for which the node was
+/// stopped. A time service corrects the clock long before this has passed.
+constexpr std::uint64_t clock_probation_ms = 3'600'000;
+
+/// An earlier store that has written nothing for so long is gone.
+constexpr std::uint64_t ancestor_silence_ms = 16 * day_ms;
+
+/// What the node knows of its clock.
+struct clock_trust {
+  /// See `age_clock::confirmed`.
+  std::uint64_t confirmed_ms = 0;
+  /// For how long the service has run, by the monotonic clock.
+  std::uint64_t running_ms = 0;
+};
+
+/// Returns the time by which objects expire, or 0 if nothing may expire.
+std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
+                            const run_id& own);
+
+/// Returns all objects of one data directory that the store was
+/// restored from, if they are due. Otherwise the result is empty. A directory
+/// that has gone on after the restore stays, because this node can be a
+/// rehearsal.
+deletion silent_ancestor(const object_list& all,
+                         const std::vector<offsite_span>& spans,
+                         const storage::backup_log::restore_note& restored,
+                         std::uint64_t now_ms);
+
+} // namespace jindou::app::offsite

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "apps/node/offsite/plan/spans.hpp"
+#include "apps/node/restore/backup_source.hpp"
+
+#include <functional>
+#include <vector>
+
+namespace jindou::app {
+
+/// Adds what the frames of a span's log say: its tally and its descent.
+using facts_fun
+  = std::function<void(const offsite::offsite_span&, restorable_span&)>;
+
+/// Returns the restorable moments in the results of `offsite::spans_in`, in the
+/// same order. Both sources describe their bases and their log as objects, so
+/// the same rules apply to them. Pure.
+std::vector<restorable_span>
+restorable_spans(const std::vector<offsite::offsite_span>& all,
+                 const facts_fun& add_facts);
+
+} // namespace jindou::app
