@@ -3,6 +3,7 @@
 
 /** With `moderation.on`, the node rejects the types from 1000 to 2000 if a client sends them. */
 const orderType = 1500;
+const attemptsMax = 10;
 
 // A real marketplace has these in its database. Only the staff of a shop have its prefix, and so a
 // tenant. Buyers with that prefix could write to each other, and read the profiles of all staff.
@@ -23,6 +24,11 @@ export const shopOf = (uid) => /^([^:]+):/.exec(uid)?.[1];
 
 export const staffOf = (shop) => [...names.keys()].filter((x) => shop && shopOf(x) === shop);
 
+const isOf = (shop, group) => group.startsWith(`${shop}:`);
+
+/** The notes have the `extra` of their ticket, but are none. */
+const ticketIn = (group) => group && !group.notesOf ? group.extra : undefined;
+
 export class Desk {
   #chat;
 
@@ -33,24 +39,25 @@ export class Desk {
   /** Returns the group of a buyer's ticket. Two users can have several, so it is not one-to-one. */
   async open(listing, buyer) {
     const group = `${listing.shop}:${listing.id}-${buyer}`;
-    const found = await this.#chat.groups.get(group);
-    if (!found?.members.includes(buyer))
-      await this.#save(group, { listing: listing.id, buyer, closed: false });
+    await this.#update(group, (old) => old ?? { listing: listing.id, buyer, closed: false });
     return group;
   }
 
-  async order(listing, buyer, price = listing.price, idempotencyKey = undefined) {
+  /** A second call with the same key makes no second order. */
+  async order(listing, buyer, idempotencyKey, price = listing.price) {
     const group = await this.open(listing, buyer);
     // The list of chats shows `content`. The page draws the other fields itself.
     const payload = { type: orderType, content: `Order: ${listing.title}`, title: listing.title,
       price, buyer: names.get(buyer) };
     await this.#chat.send({ group, payload, idempotencyKey });
+    // A closed ticket alerts nobody, so it goes back to the team.
+    await this.#update(group, (old) => old?.closed && { ...old, closed: false, agent: undefined });
     return group;
   }
 
   /** Sends a card with a lower price. Returns false if the shop has no such open ticket. */
   async offer(shop, group) {
-    const ticket = await this.#ticketOf(shop, group);
+    const ticket = isOf(shop, group) && ticketIn(await this.#chat.groups.get(group));
     if (!ticket || ticket.closed)
       return false;
     const listing = listingOf(ticket.listing);
@@ -81,22 +88,25 @@ export class Desk {
       return this.#chat.edit(choice.card, { keepPresses: false });
     const isAccepted = choice.button.id === 'accept';
     if (isAccepted)
-      await this.order(listingOf(offer.listing), offer.buyer, offer.price, `offer-${choice.card.id}`);
+      await this.order(listingOf(offer.listing), offer.buyer, `offer-${choice.card.id}`, offer.price);
     // This comes last, because a closed card gives a repeated webhook no choice.
     await this.#chat.edit(choice.card,
       { text: `€${offer.price}: ${isAccepted ? 'accepted' : 'declined'}`, buttons: [] });
   }
 
-  /** Changes fields of a ticket. Returns false if the shop has no such ticket or agent. */
+  /** Changes fields of a ticket. Returns false if the shop has no such ticket. */
   async change(shop, group, changes) {
-    const old = await this.#ticketOf(shop, group);
-    if (!old || ('agent' in changes && !staffOf(shop).includes(changes.agent)))
-      return false;
-    const ticket = { ...old, ...changes };
-    await this.#save(group, ticket);
-    if (ticket.agent !== old.agent)
-      await this.#chat.sendLine({ group, text: `${names.get(ticket.agent)} has taken over` });
-    return true;
+    return isOf(shop, group) && Boolean(await this.#update(group, (old) => old && { ...old, ...changes }));
+  }
+
+  /** Returns false unless the ticket still has the agent `from`. So the first of two agents keeps it. */
+  async assign(shop, group, agent, from = undefined) {
+    const saved = isOf(shop, group) && staffOf(shop).includes(agent) && agent !== from
+      && await this.#update(group, (old) => old && !old.closed && old.agent === from && { ...old, agent });
+    if (saved)
+      await this.#chat.sendLine({ group, text: `${names.get(agent)} has taken over`,
+        idempotencyKey: `assign-${saved.version}` });
+    return Boolean(saved);
   }
 
   /** Erases the tickets, the notes and the staff of a shop. The buyers stay for the other shops. */
@@ -107,13 +117,28 @@ export class Desk {
     await Promise.all(staffOf(shop).map((uid) => users.erase(uid)));
   }
 
-  async #ticketOf(shop, group) {
-    const found = group.startsWith(`${shop}:`) && await this.#chat.groups.get(group);
-    return found && !found.notesOf && found.extra;
+  /**
+   * Saves what `next` makes of the stored ticket, unless that is nothing. If somebody else saves
+   * first, it begins again. Returns the version that it has replaced.
+   */
+  async #update(group, next) {
+    for (let attempt = 1; ; ++attempt) {
+      const found = await this.#chat.groups.get(group);
+      const [ticket, version] = [next(ticketIn(found)), found ? found.version : 0];
+      if (!ticket)
+        return undefined;
+      try {
+        await this.#save(group, ticket, version);
+        return { version };
+      } catch (error) {
+        if (error.code !== 'version_conflict' || attempt === attemptsMax)
+          throw error;
+      }
+    }
   }
 
   /** `extra` holds the ticket only because the example has no database. Each member can read it. */
-  async #save(group, ticket) {
+  async #save(group, ticket, expectedVersion) {
     const { listing, buyer, agent, asked, closed } = ticket;
     const { title, shop } = listingOf(listing);
     const state = closed ? 'closed' : agent ? 'open' : 'waiting';
@@ -124,9 +149,11 @@ export class Desk {
       unread: Boolean(agent),
       observers: staffOf(shop),
       alertObservers: state === 'waiting',
+      alertAgain: true,
       notes: staffOf(shop),
       labels: asked ? [state, `listing:${listing}`, `agent:${agent ?? 'none'}`] : [],
       frozen: closed,
+      expectedVersion,
     });
   }
 }

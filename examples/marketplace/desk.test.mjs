@@ -14,41 +14,75 @@ async function setUp(t) {
   /** Returns `allowed`, or the reason why the user cannot send to a group (2) or a user (1). */
   const rightOf = async (uid, id, type = 2) => (await chat.call('/channel/get',
     { login_uid: uid, channels: [{ channel_id: id, channel_type: type }] })).channels[0].rights.send;
-  return { chat, desk: new Desk(chat), rightOf };
-}
-
-it('alerts the staff and then only the agent, and lets nobody write in a closed ticket', async (t) => {
-  const { chat, desk, rightOf } = await setUp(t);
-  const group = await desk.open(bike, 'alice');
-  const rights = () => Promise.all(['alice', 'wheels:sam', 'wheels:kim'].map((x) => rightOf(x, group)));
   const badges = () => Promise.all(['wheels:sam', 'wheels:kim']
     .map(async (uid) => (await chat.call('/conversation/unread', { uid })).chats));
-  await chat.send({ group, sender: 'alice', text: 'Is it available?' });
-  assert.deepEqual([await rights(), await badges()], [['allowed', 'observer', 'observer'], [1, 1]]);
-
-  // Sam has read the ticket, and still gets it unread.
-  await chat.call('/conversations/clearUnread', { uid: 'wheels:sam', channel_id: group, channel_type: 2 });
-  await desk.change('wheels', group, { agent: 'wheels:sam' });
-  assert.deepEqual([await rights(), await badges()], [['allowed', 'allowed', 'observer'], [1, 0]]);
-
-  const { notesGroup } = await chat.groups.get(group);
-  for (const [shop, id, agent] of [['lens', group, 'lens:joe'], ['wheels', group, 'bob'], ['wheels', notesGroup, 'wheels:kim']])
-    assert.equal(await desk.change(shop, id, { agent }), false);
-  await desk.change('wheels', group, { agent: 'wheels:kim', closed: true });
-  await desk.open(bike, 'alice');
-  assert.deepEqual([await rights(), await badges()], [['frozen', 'observer', 'frozen'], [0, 1]]);
-  assert.equal(await rightOf('wheels:sam', notesGroup), 'allowed');
-});
-
-it('makes one order of an offer, and only for its buyer', async (t) => {
-  const { chat, desk } = await setUp(t);
-  const group = await desk.open(bike, 'alice');
-  const history = async () => {
+  const historyOf = async (group) => {
     const messages = [];
     for await (const x of chat.history({ group }))
       messages.push(x);
     return messages;
   };
+  return { chat, desk: new Desk(chat), rightOf, badges, historyOf };
+}
+
+it('alerts the staff and then only the agent, and lets nobody write in a closed ticket', async (t) => {
+  const { chat, desk, rightOf, badges } = await setUp(t);
+  const group = await desk.open(bike, 'alice');
+  const rights = () => Promise.all(['alice', 'wheels:sam', 'wheels:kim'].map((x) => rightOf(x, group)));
+  await chat.send({ group, sender: 'alice', text: 'Is it available?' });
+  assert.deepEqual([await rights(), await badges()], [['allowed', 'observer', 'observer'], [1, 1]]);
+
+  // Sam has read the ticket, and still gets it unread.
+  await chat.call('/conversations/clearUnread', { uid: 'wheels:sam', channel_id: group, channel_type: 2 });
+  await desk.assign('wheels', group, 'wheels:sam');
+  assert.deepEqual([await rights(), await badges()], [['allowed', 'allowed', 'observer'], [1, 0]]);
+
+  const { notesGroup } = await chat.groups.get(group);
+  for (const [shop, id, agent] of [['lens', group, 'lens:joe'], ['wheels', group, 'bob'], ['wheels', notesGroup, 'wheels:kim']])
+    assert.equal(await desk.assign(shop, id, agent, 'wheels:sam'), false);
+  await desk.assign('wheels', group, 'wheels:kim', 'wheels:sam');
+  await desk.change('wheels', group, { closed: true });
+  assert.equal(await desk.assign('wheels', group, 'wheels:sam', 'wheels:kim'), false);
+  await desk.open(bike, 'alice');
+  assert.deepEqual([await rights(), await badges()], [['frozen', 'observer', 'frozen'], [0, 1]]);
+  assert.equal(await rightOf('wheels:sam', notesGroup), 'allowed');
+});
+
+it('lets the first of two agents keep a ticket, and loses no other change', async (t) => {
+  const { chat, desk, historyOf } = await setUp(t);
+  const [group] = await Promise.all([desk.open(bike, 'alice'), desk.open(bike, 'alice')]);
+  const agents = ['wheels:sam', 'wheels:kim', 'wheels:sam'];
+  const [, ...taken] = await Promise.all([desk.change('wheels', group, { asked: true }),
+    ...agents.map((x) => desk.assign('wheels', group, x))]);
+  const { extra } = await chat.groups.get(group);
+  assert.deepEqual(new Set(agents.filter((_, i) => taken[i])), new Set([extra.agent]));
+  assert.deepEqual([extra.asked, (await historyOf(group)).length], [true, 1]);
+});
+
+it('orders once for each key, and alerts all staff of an order in a closed ticket', async (t) => {
+  const { chat, desk, badges, historyOf } = await setUp(t);
+  const [group] = await Promise.all([desk.order(bike, 'alice', 'a'), desk.order(bike, 'alice', 'a')]);
+  assert.equal((await historyOf(group)).length, 1);
+  const close = async () => {
+    await desk.change('wheels', group, { asked: true, closed: true });
+    for (const uid of ['wheels:sam', 'wheels:kim'])
+      await chat.call('/conversations/clearUnread', { uid, channel_id: group, channel_type: 2 });
+  };
+  await desk.assign('wheels', group, 'wheels:sam');
+  await close();
+  await desk.order(bike, 'alice', 'b');
+  assert.deepEqual([await badges(), (await chat.groups.get(group)).labels.at(-1)], [[1, 1], 'waiting']);
+
+  // The staff have read everything, and still notice that the ticket waits again.
+  await close();
+  await desk.change('wheels', group, { closed: false });
+  assert.deepEqual(await badges(), [1, 1]);
+});
+
+it('makes one order of an offer, and only for its buyer', async (t) => {
+  const { chat, desk, historyOf } = await setUp(t);
+  const group = await desk.open(bike, 'alice');
+  const history = () => historyOf(group);
   assert.deepEqual([await desk.offer('lens', group), await desk.offer('wheels', group)], [false, true]);
   const [card] = await history();
   for (const [sender, choice] of [['wheels:sam', 'decline'], ['alice', 'free'], ['alice', 'accept'], ['alice', 'decline']])
@@ -71,7 +105,7 @@ it('makes one order of an offer, and only for its buyer', async (t) => {
     await desk.receive(await newest());
     return (await newest()).text;
   };
-  await chat.edit(edited, { text: '€162, without the bell' });
+  await chat.edit(edited, { text: '€162, without the bell', keepPresses: true });
   assert.deepEqual([await accept(0), await accept(2)], ['Accept', 'Order: City bike']);
 });
 
@@ -80,7 +114,7 @@ it('keeps the shops apart, and erases only the one that leaves', async (t) => {
   assert.deepEqual(await Promise.all(['wheels:kim', 'lens:joe', 'alice'].map((x) => rightOf(x, 'wheels:sam', 1))),
     ['allowed', 'not_on_allow_list', 'not_on_allow_list']);
 
-  const [gone, kept] = [await desk.order(bike, 'alice'), await desk.order(camera, 'alice')];
+  const [gone, kept] = [await desk.order(bike, 'alice', 'a'), await desk.order(camera, 'alice', 'b')];
   const { notesGroup } = await chat.groups.get(gone);
   await desk.eraseShop('wheels');
   assert.equal(await chat.groups.get(notesGroup), undefined);

@@ -30,8 +30,10 @@ async function answerBuyer(route, query, uid) {
   const listing = offers().find(({ id }) => id === query.get('listing'));
   if (listing && route === 'POST /api/chat')
     return [200, { group: await desk.open(listing, uid) }];
-  if (listing && route === 'POST /api/order')
-    return [200, { group: await desk.order(listing, uid) }];
+  // With the key of the page, a second click orders nothing.
+  const key = query.get('key') ?? '';
+  if (listing && route === 'POST /api/order' && /^\w{1,64}$/.test(key))
+    return [200, { group: await desk.order(listing, uid, `buy-${key}`) }];
   return notFound;
 }
 
@@ -44,11 +46,15 @@ async function answerStaff(route, query, uid) {
     return [200, {}];
   }
   const group = query.get('group') ?? '';
-  if (route === 'POST /api/offer')
-    return await desk.offer(shop, group) ? [200, {}] : notFound;
-  const changes = new Map([['POST /api/assign', { agent: query.get('agent') }],
-    ['POST /api/close', { closed: true }], ['POST /api/reopen', { closed: false }]]).get(route);
-  return changes && await desk.change(shop, group, changes) ? [200, {}] : notFound;
+  const action = new Map([
+    ['POST /api/offer', () => desk.offer(shop, group)],
+    ['POST /api/assign', () => desk.assign(shop, group, query.get('agent'), query.get('from') || undefined)],
+    ['POST /api/close', () => desk.change(shop, group, { closed: true })],
+    ['POST /api/reopen', () => desk.change(shop, group, { closed: false })],
+  ]).get(route);
+  if (!action)
+    return notFound;
+  return await action() ? [200, {}] : [409, { error: 'the ticket has changed, or does not exist' }];
 }
 
 /** Returns the status and the JSON body. */

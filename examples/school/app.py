@@ -53,8 +53,9 @@ def update_groups(number: str) -> None:
     """This writes only what differs, so each page view can call it."""
     teacher, students = CLASSES[number]
     for group, read_only in [(f"class-{number}", False), (f"news-{number}", True)]:
+        # The teacher can lock and unlock a group, so only a new group gets `read_only`.
         chat.groups.set(group, name=TITLES[group], members=students, admins=[teacher],
-                        read_only=read_only)
+                        read_only=None if chat.groups.get(group) else read_only)
 
 
 @app.get("/")

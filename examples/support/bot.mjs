@@ -50,12 +50,12 @@ async function historyOf(group, limit = 100) {
  * Streams the model's answer into a message, whose text begins as `sent`. Returns false if a person
  * must answer instead.
  * @param {import('@jindou/server').Stream} message @param {string} sent
- * @param {import('./history.mjs').Turn[]} turns
+ * @param {import('./history.mjs').Turn[]} turns @param {AbortSignal} interrupt
  */
-async function stream(message, sent, turns) {
+async function stream(message, sent, turns, interrupt) {
   let [text, sentMs] = ['', 0];
   if (sent) await message.replace(sent);
-  for await (text of ask(turns, message.signal)) {
+  for await (text of ask(turns, [message.signal, interrupt])) {
     if (!text.startsWith(sent)) await message.replace((sent = placeholder));
     if (text.length > answerLengthMax) throw new LastingError('the answer is too long');
     // The node writes each event to disk, so collect the pieces of a tenth of a second. Wait also
@@ -87,9 +87,10 @@ async function watchForStop(message, signal) {
  * Answers the questions up to `seq`. Returns false if a person must do that, and the error if
  * the answer has failed.
  * @param {string} chat @param {Message[]} history @param {number} seq
+ * @param {AbortSignal} interrupt
  * @returns {Promise<boolean | Error>}
  */
-async function answer(chat, history, seq) {
+async function answer(chat, history, seq, interrupt) {
   const turns = turnsUpTo(history, seq);
   if (!hasModel || turns.at(-1)?.role !== 'user') return false;
   if (!modelCalls.take(chat)) {
@@ -108,9 +109,9 @@ async function answer(chat, history, seq) {
       });
   const done = new AbortController();
   watchForStop(message, done.signal).catch(() => undefined);
-  return stream(message, open ? placeholder : '', turns)
+  return stream(message, open ? placeholder : '', turns, interrupt)
     .catch((error) => {
-      if (message.stopped) return true;
+      if (message.stopped || interrupt.aborted) return true;
       // An outage of the node is no reason for a handover.
       if (error instanceof JindouError && error.outcome !== 'final') throw error;
       console.error(`${chat}: the answer has failed: ${error.cause?.code ?? error.message}`);
@@ -121,12 +122,12 @@ async function answer(chat, history, seq) {
 
 /**
  * The team joins first and the bot leaves last, so a restart in between completes the steps.
- * @param {string} chat
+ * @param {string} chat @param {boolean} isRequested Keeps the text of an unfinished answer.
  */
-async function handOver(chat) {
+async function handOver(chat, isRequested = false) {
   await jindou.groups.add(chat, [teamUid]);
   for (const x of (await historyOf(chat)).filter(isOpenAnswer))
-    await jindou.resumeStream(x).close(apology);
+    await jindou.resumeStream(x).close(isRequested ? x.text || placeholder : apology);
   await closeGreeting(chat);
   // Earlier messages count as read for a new member. This one makes the chat unread in the inbox.
   const note = { sender: botUid, text: handoverNote, idempotencyKey: 'handover' };
@@ -145,38 +146,46 @@ function pauseAfter(error, failures, waitedMs) {
   return waitedMs + pauseMs <= patienceMs ? pauseMs : 0;
 }
 
-/** @param {string} chat */
-async function serve(chat) {
+/** @param {string} chat @param {AbortSignal} interrupt Aborts if the visitor wants a person. */
+async function serve(chat, interrupt) {
   const members = (await jindou.groups.get(chat))?.members ?? [];
   let [lastSeq, failures, startMs] = [0, 0, 0];
   while (members.includes(botUid)) {
     const history = await historyOf(chat);
-    if (members.includes(teamUid) || (await wantsPerson(history))) return handOver(chat);
+    const isRequested = interrupt.aborted || (await wantsPerson(history));
+    if (isRequested || members.includes(teamUid)) return handOver(chat, isRequested);
     const seq = nextQuestion(history);
     if (seq === 0) return;
     if (seq !== lastSeq) [lastSeq, failures, startMs] = [seq, 0, Date.now()];
-    const result = await answer(chat, history, seq);
+    const result = await answer(chat, history, seq, interrupt);
     // The visitor can have stopped the answer after its last write.
     if (result === true || isAnswerStopped(await historyOf(chat), seq)) continue;
     const pauseMs = result && pauseAfter(result, failures++, Date.now() - startMs);
     if (!pauseMs) return handOver(chat);
-    await sleep(pauseMs);
+    await sleep(pauseMs, undefined, { signal: interrupt }).catch(() => undefined);
   }
 }
 
-/** The chats in work, and whether each was woken again. @type {Map<string, boolean>} */
+/** The chats in work. @type {Map<string, { isDue: boolean, interrupt: AbortController }>} */
 const busy = new Map();
 
 /** Serves a chat, but never twice at the same time. It does not throw. @param {string} chat */
 export async function wake(chat) {
-  const wasBusy = busy.has(chat);
-  busy.set(chat, true);
-  if (wasBusy) return;
-  while (busy.get(chat)) {
-    busy.set(chat, false);
-    await serve(chat).catch(async (error) => {
+  const running = busy.get(chat);
+  if (running) {
+    running.isDue = true;
+    // If this check fails, `serve` finds the press after its answer.
+    const isRequested = historyOf(chat).then(wantsPerson);
+    if (await isRequested.catch(() => false)) running.interrupt.abort();
+    return;
+  }
+  const work = { isDue: true, interrupt: new AbortController() };
+  busy.set(chat, work);
+  while (work.isDue) {
+    work.isDue = false;
+    await serve(chat, work.interrupt.signal).catch(async (error) => {
       console.error(`${chat}: ${error.message}. The bot tries again.`);
-      busy.set(chat, true);
+      work.isDue = true;
       await sleep(retryMs);
     });
   }

@@ -11,10 +11,7 @@ export async function greet(group) {
   await jindou.pin(id, { group });
 }
 
-/**
- * This press accepts no offer, so it also counts with `textChanged`.
- * @param {import('./history.mjs').Message[]} history
- */
+/** @param {import('./history.mjs').Message[]} history */
 export async function wantsPerson(history) {
   const press = history.findLast((x) => x.payload?.choice === person.id);
   return press !== undefined && (await jindou.choice(press)) !== undefined;

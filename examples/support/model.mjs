@@ -84,13 +84,16 @@ async function* answerIn(response, onEvent) {
 
 /**
  * Yields the answer so far, without thinking. Throws if the model fails, hangs or stops early.
- * @param {import('./history.mjs').Turn[]} turns @param {AbortSignal} signal Aborts the request.
+ * @param {import('./history.mjs').Turn[]} turns
+ * @param {AbortSignal[]} signals Each of them aborts the request.
  * @returns {AsyncGenerator<string>}
  */
-export async function* ask(turns, signal) {
-  signal.throwIfAborted();
+export async function* ask(turns, signals) {
   const request = new AbortController();
-  signal.addEventListener('abort', () => request.abort(signal.reason));
+  for (const x of signals) {
+    x.throwIfAborted();
+    x.addEventListener('abort', () => request.abort(x.reason), { signal: request.signal });
+  }
   const [silence, whole] = [Number(MODEL_SILENCE_SECONDS) * 1000, answerTimeMs].map((ms) =>
     setTimeout(() => request.abort(new Error('the time is over')), ms),
   );

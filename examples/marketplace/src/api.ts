@@ -29,6 +29,7 @@ export async function call<Result>(
 ): Promise<Result> {
   const response = await fetch(`/api/${name}?${new URLSearchParams({ user, ...query })}`, { method });
   if (!response.ok)
-    throw new Error(`The request has failed with status ${response.status}.`);
+    throw new Error(response.status === 409 ? 'Somebody else has changed the ticket.'
+      : `The request has failed with status ${response.status}.`);
   return await response.json() as Result;
 }

@@ -9,6 +9,17 @@ interface Message {
   readonly payload?: Readonly<Record<string, unknown>>;
 }
 
+export interface ChatId {
+  readonly id: string;
+  readonly type: number;
+}
+
+/** The part of the element's client that this page uses. */
+export interface Client {
+  readonly subscribe: (listener: () => void) => () => void;
+  summary(chat: ChatId): { readonly extra?: Readonly<Record<string, unknown>> };
+}
+
 interface ElementProps extends HTMLAttributes<HTMLElement> {
   'server': string;
   'token-url': string;
@@ -18,7 +29,7 @@ interface ElementProps extends HTMLAttributes<HTMLElement> {
   'findPeople'?: (text: string) => readonly Person[];
   'renderMessage'?: (message: Message) => Node | undefined;
   'onjindou-unread'?: (event: CustomEvent<{ count: number }>) => void;
-  'onjindou-open'?: (event: CustomEvent<{ chat?: { id: string; type: number } }>) => void;
+  'onjindou-open'?: (event: CustomEvent<{ chat?: ChatId }> & { target: { chat: Client } }) => void;
 }
 
 declare module 'react' {

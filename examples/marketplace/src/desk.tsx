@@ -1,23 +1,40 @@
 // The help desk of a shop: its tickets, in tabs by their labels.
-import { type ReactElement, useCallback, useState } from 'react';
+import { type ReactElement, useCallback, useState, useSyncExternalStore } from 'react';
 
 import { call, type Market, user } from './api';
-import { Chat } from './chat';
+import { Chat, type ChatId, type Client } from './chat';
 
 const groupType = 2;
 const tabs = Object.entries({ Waiting: ['waiting'], Mine: ['open', `agent:${user}`], Closed: ['closed'], All: [] })
   .map(([title, labels]) => ({ title, labels }));
 
+interface OpenTicket {
+  readonly chat: ChatId;
+  readonly client: Client;
+}
+
+const noChanges = () => (): void => undefined;
+
+/** Follows the fields that desk.mjs stores in the group. */
+function useTicket(open?: OpenTicket): { agent?: string; closed?: boolean } | undefined {
+  return useSyncExternalStore(open?.client.subscribe ?? noChanges, () => open?.client.summary(open.chat).extra);
+}
+
 export function DeskPage({ market: { server, shop, listings, colleagues } }: { market: Market }): ReactElement {
   const [listing, setListing] = useState('');
-  const [group, setGroup] = useState<string>();
+  const [open, setOpen] = useState<OpenTicket>();
+  const ticket = useTicket(open);
+  const isActive = ticket?.closed === false;
   const [failure, setFailure] = useState<Error>();
   const findPeople = useCallback((text: string) =>
     colleagues.filter((x) => x.name.toLowerCase().includes(text.toLowerCase())), [colleagues]);
-  const action = (name: string, text: string, query = {}): ReactElement => (
-    <button key={text} disabled={!group}
-      onClick={() => group && call('POST', name, { group, ...query }).then(() => setFailure(undefined), setFailure)}>{text}</button>
+  // `detail` is 2 for the second half of a double click.
+  const action = (name: string, text: string, isPossible: boolean, query = {}): ReactElement => (
+    <button key={text} disabled={!isPossible} onClick={({ detail }) => open && detail < 2
+      && call('POST', name, { group: open.chat.id, ...query }).then(() => setFailure(undefined), setFailure)}>{text}</button>
   );
+  const assign = (text: string, agent: string): ReactElement =>
+    action('assign', text, isActive && ticket.agent !== agent, { agent, from: ticket?.agent ?? '' });
   const leave = (): void => {
     if (confirm('Erase all tickets and staff of this shop?'))
       call('POST', 'leave').then(() => location.assign('/'), setFailure);
@@ -30,13 +47,16 @@ export function DeskPage({ market: { server, shop, listings, colleagues } }: { m
           {listings.filter((x) => x.shop === shop)
             .map((x) => <option key={x.id} value={`listing:${x.id}`}>{x.title}</option>)}
         </select>
-        {action('assign', 'Take over', { agent: user })}
-        {colleagues.map((x) => action('assign', `Give to ${x.name}`, { agent: x.uid }))}
-        {action('offer', 'Offer 10% off')}{action('close', 'Close ticket')}{action('reopen', 'Reopen')}
+        {assign('Take over', user)}
+        {colleagues.map((x) => assign(`Give to ${x.name}`, x.uid))}
+        {action('offer', 'Offer 10% off', isActive)}
+        {action('close', 'Close ticket', isActive)}
+        {action('reopen', 'Reopen', ticket?.closed === true)}
       </nav>
       {failure && <p role="alert">{failure.message}</p>}
       <Chat server={server} tabs={tabs} labels={listing} findPeople={findPeople}
-        onjindou-open={({ detail: { chat } }) => setGroup(chat?.type === groupType ? chat.id : undefined)} />
+        onjindou-open={({ detail: { chat }, target }) =>
+          setOpen(chat?.type === groupType ? { chat, client: target.chat } : undefined)} />
       <button className="leave" onClick={leave}>Leave the marketplace</button>
     </main>
   );

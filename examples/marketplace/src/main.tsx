@@ -9,6 +9,12 @@ import { DeskPage } from './desk';
 function ListingPage({ server, listing }: { server: string; listing: Listing }): ReactElement {
   const [group, setGroup] = useState<string>();
   const [failure, setFailure] = useState<Error>();
+  const [key] = useState(() => crypto.getRandomValues(new Uint32Array(4)).join('_'));
+  const [isOrdered, setOrdered] = useState(false);
+  const buy = (): void => {
+    setFailure(undefined);
+    call('POST', 'order', { listing: listing.id, key }).then(() => setOrdered(true), setFailure);
+  };
   useEffect(() => {
     call<{ group: string }>('POST', 'chat', { listing: listing.id })
       .then((x) => setGroup(x.group), setFailure);
@@ -19,7 +25,7 @@ function ListingPage({ server, listing }: { server: string; listing: Listing }):
         <div className="photo" aria-hidden>{listing.emoji}</div>
         <h2>{listing.title}</h2>
         <p>€{listing.price}, sold by {listing.shop}</p>
-        <button onClick={() => call('POST', 'order', { listing: listing.id }).catch(setFailure)}>Buy</button>
+        <button disabled={isOrdered} onClick={buy}>{isOrdered ? 'Ordered' : 'Buy'}</button>
         {failure && <p role="alert">{failure.message}</p>}
       </article>
       {group && <Chat server={server} group={group} />}

@@ -41,7 +41,7 @@ const tabOf = (user, name) => user.page.getByRole('tab', { name });
 it('passes its own tests', async () => {
   const { stdout } = await promisify(execFile)('npm', ['test'],
     { cwd: example, env: { PATH: process.env.PATH, JINDOU_NODE: nodeProgram } }).catch((x) => assert.fail(x.stdout + x.stderr));
-  assert.match(stdout, /pass 3$/m);
+  assert.match(stdout, /pass 5$/m);
 });
 
 it('has a ticket for each listing, orders that no user can forge, offers and a help desk', async (t) => {
@@ -61,7 +61,7 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   await becomes(texts, ['Hello! Is the bike still available?',
     'Yes. You can pick it up on Saturday.']);
 
-  await alice.click('Buy');
+  await listing.getByRole('button', { name: 'Buy' }).dblclick();
   await alice.shows('.listing .order', 'Ordered by Alice Liddell');
   await sam.shows('.order', '€180');
   await alice.view('marketplace-desktop');
@@ -100,7 +100,10 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   await kim.page.fill('.notes textarea', 'We can go down to €50.');
   await kim.click('Add the note');
   await kim.shows('.notes [data-state=sent]', '€50');
+  const offers = (...names) => becomes(() => kim.page.locator('main > nav button:enabled').allTextContents(), names);
+  await offers('Take over', 'Give to Sam Weller', 'Offer 10% off', 'Close ticket');
   await kim.click('Take over');
+  await offers('Give to Sam Weller', 'Offer 10% off', 'Close ticket');
   await tabOf(kim, 'Mine Chats: 1').click();
   await kim.page.fill('.conversation textarea', 'Yes, it does.');
   await kim.page.click('.conversation .send');
@@ -123,6 +126,7 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   await becomes(async () => (await chat.call('/conversation/unread', { uid: 'wheels:sam', labels: ['listing:scooter'] })).chats, 1);
   await kim.click('Close ticket');
   await listing.locator('textarea:enabled').waitFor({ state: 'detached' });
+  await offers('Reopen');
   await tabOf(kim, 'Closed').click();
   await lists('Kick scooter');
 

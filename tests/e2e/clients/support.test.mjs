@@ -292,6 +292,30 @@ it('neither retries nor hands over after a stop, also after a crash', async () =
   await goesOn(visitor);
 });
 
+it('hands over at a press, while the model writes, thinks or is busy', async () => {
+  await restart();
+  const states = {
+    writes: ['Half', (x) => x.write(piece('Half'))],
+    thinks: ['', (x) => x.write(piece('<think>'))],
+    waits: ['', (x) => x.writeHead(429, { 'retry-after': '100' }).end()],
+  };
+  await Promise.all(Object.entries(states).map(async ([name, [text, act]]) => {
+    const visitor = await newVisitor();
+    await visitor.say(`it ${name}`);
+    const { response } = await model.asked(`it ${name}`);
+    act(response);
+    await gets(visitor, `${text}...`);
+    if (name === 'waits')
+      await eventually(() => backEnd.output.includes('status 429'), 'the pause');
+    const [{ message_idstr: message_id, message_seq }] = await node.history(visitor.uid, visitor.chat, 2);
+    await visitor.send(JSON.stringify({ type: 1, content: 'Talk to a person', choice: 'person', card_version: 0,
+      reply: { message_id, message_seq } }));
+    await isHandedOver(visitor, text || '…');
+    await eventually(() => response.closed, 'the end of the request');
+    assert.equal(model.callsFor(`it ${name}`).length, 1);
+  }));
+});
+
 it('completes a handover that a crash has interrupted', async () => {
   await restart();
   const visitor = await newVisitor();

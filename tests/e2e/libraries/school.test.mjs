@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { it } from 'node:test';
 
+import { ClientApi } from '../support/client_api.mjs';
 import { freeAddresses } from '../support/cluster.mjs';
 import { postWebhook, startAsOn, startProgram } from '../support/documented_node.mjs';
 import { tryLogin } from '../support/jwt.mjs';
@@ -22,13 +23,22 @@ it('has classes and announcements, and mails a reminder after an outage of the m
   const [tess, ann] = [await cookieOf('tess'), await cookieOf('ann')];
   const [, key] = /name="key" value="(\w+)"/.exec(await (await ask(tess, '/')).text());
   assert.doesNotMatch(await (await ask(ann, '/')).text(), /<form/);
-  const login = async (uid, cookie) => tryLogin(node, uid, (await (await ask(cookie, '/token')).json()).token);
+  const tokenOf = async (cookie) => (await (await ask(cookie, '/token')).json()).token;
+  const login = async (uid, cookie) => tryLogin(node, uid, await tokenOf(cookie));
   const [, student] = [await login('tess', tess), await login('ann', ann)];
   const reasons = [];
   for (const group of ['class-7', 'news-7', 'class-8'])
     reasons.push((await student.send('{"type":1,"content":"Hello"}', group, 2)).reason);
   reasons.push((await student.send('{"type":1,"content":"Hello"}', 'ben', 1)).reason);
   assert.deepEqual(reasons, [1, 13, 3, 13]);
+
+  // A student's page view leaves the locks as the teacher has set them.
+  const teacher = new ClientApi(node, 'tess', { authorization: `Bearer ${await tokenOf(tess)}` });
+  for (const [channel_id, read_only] of [['class-7', 1], ['news-7', 0]]) {
+    await teacher.ok('/channel/settings', { channel_id, channel_type: 2, read_only });
+    await ask(ann, '/');
+    assert.equal((await node.must('/channel/describe', { channel_id, channel_type: 2 })).read_only, read_only);
+  }
 
   const statuses = [];
   for (const cookie of ['', ann, tess, tess])
