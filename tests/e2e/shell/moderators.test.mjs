@@ -165,6 +165,71 @@ test('three accounts cannot bury a report, and a moderator dismisses theirs', as
   assert.deepEqual(await list({ order: 'serious' }), [threat, spam]);
 });
 
+test('a report that arrives later is not selected, and a second moderator adds a note', async (t) => {
+  const first = await report('ann', person('pat'));
+  const page = await openPage(t, 'moderate');
+  const card = page.locator('[data-target="1/pat"]');
+  await card.locator('[data-show]').click();
+  const later = await report('ben', person('pat'), { reason: 'violence' });
+  await card.locator(`[data-report="${later}"]`).getByText('New', { exact: true }).waitFor();
+  await card.locator('[data-dismiss]').click();
+  await ask(node, `resolve mute ${first} --note "warned twice"`, 'moderate');
+  await page.fill('dialog [name=note]', 'harmless');
+  await page.click('dialog [type=submit]');
+  await page.locator('.toast.warn').getByText('Reports that were already closed: 1').waitFor();
+  const stored = (report_id) => node.must('/report/get', { report_id });
+  assert.deepEqual([(await stored(first)).moderator_note, (await stored(later)).state],
+    ['warned twice\nharmless', 'open']);
+  await card.locator(`[data-report="${first}"]`).waitFor({ state: 'detached' });
+  assert.equal(await card.locator('[data-dismiss]').isDisabled(), true);
+  await page.screenshot({ path: '/tmp/screens-1.png' });//SHOT
+});
+
+test('the page says when nothing has changed, and lifts the ban of a group by its id', async (t) => {
+  const chat = await group('lair', 'ann');
+  await resolve(await report('ann', chat), 'ban');
+  const page = await openPage(t, 'moderate');
+  await page.goto(pageOf(node, 'reports', { target: 'lair' }));
+  for (const [change, note] of [['unmute', 'was not muted'], ['unbanUser', 'was not banned']]) {
+    await page.click(`[data-change=${change}]`);
+    await page.click('dialog [type=submit]');
+    assert.equal(await page.textContent('dialog .outcome'), 'Nothing has changed.');
+    await page.getByText(note).waitFor();
+    await page.screenshot({ path: '/tmp/screens-2.png' });//SHOT
+    await page.getByRole('button', { name: 'Close', exact: true }).click();
+  }
+  await page.click('[data-change=unbanGroup]');
+  await page.click('dialog [type=submit]');
+  await page.getByText('Done: unban channel:lair/2').waitFor();
+  assert.equal((await ask(node, 'channel lair/2')).ban, 'no');
+
+  // The node skips the ban of the system account.
+  await report('ann', person('____system'));
+  await page.goto(pageOf(node, 'reports', { target: '____system' }));
+  await page.check('[data-action=ban]');
+  await page.click('[data-resolve]');
+  await page.click('dialog [type=submit]');
+  await page.getByText('These actions were not possible: Ban').waitFor();
+});
+
+test('a removal through a report names the moderator, for each role of the shell', async () => {
+  for (const [role, action] of [['moderate', 'recall'], ['operate', 'purge']]) {
+    const chat = await group(`by-${role}`, 'ann', role);
+    await ask(node, `resolve ${action} ${await report('ann', chat, { message_id: await say(role, chat) })}`, role);
+    assert.equal((await ask(node, `message by-${role}/2 1`)).changed_by, 'moderator');
+  }
+});
+
+test('the search by name ignores case in each alphabet, and needs no login of the user', async () => {
+  for (const [uid, name] of Object.entries({ n1: 'Éloïse Straße', n2: 'Мария', n3: 'Мария Иванова' }))
+    await node.must('/channel/profile', { ...person(uid), name });
+  await node.erase('n3');
+  const found = async (text) => (await ask(node, `names "${text}"`)).rows.map((x) => x.uid).join();
+  await eventually(async () => await found('МАРИЯ') === 'n2', 'the erasure of the name');
+  for (const [text, uid] of [['éLOÏSE', 'n1'], ['eloise STRASSE', 'n1'], ['АРИ', 'n2'], ['Иванова', '']])
+    assert.equal(await found(text), uid, text);
+});
+
 test('the page loads no address of a user, and shows edits and unknown fields', async (t) => {
   const address = `http://${node.http}/beacon.png`;
   await node.must('/channel/profile', { ...person('zed'), name: 'Zed', logo: address, extra: { bio: '<i>' } });
@@ -197,6 +262,7 @@ test('only the operator erases a user, and the log does not name that user', asy
   await page.getByRole('button', { name: 'Erase' }).click();
   await page.fill('dialog [name=word]', 'erase');
   await page.click('dialog [type=submit]');
+  await page.getByText('Started: erase user:ursula').waitFor();
   assert.equal((await ask(node, 'erase victor')).ban_kept, 'no');
   await eventually(async () => (await sendersIn(chat)).length === 0, 'the erasures');
   const kept = await eventually(async () => {

@@ -16,11 +16,19 @@ import { toast } from './toast';
 
 const unanswered = ['unreachable', 'unavailable'];
 
-function Report({ table }: { table: Table }) {
+/** Says no more than the node has confirmed. */
+function outcomeOf(table: Table, change: Change) {
+  if (table.failed || table.silent.length > 0) return ['bad', 'partlyDone'] as const;
+  if (table.facts.changed === 'no') return ['warn', 'unchanged'] as const;
+  return ['good', change.begins ? 'begun' : 'done'] as const;
+}
+
+function Report({ table, change }: { table: Table; change: Change }) {
+  const [tone, text] = outcomeOf(table, change);
   return (
     <div class="report">
-      <p class={`outcome ${table.failed ? 'bad' : 'good'}`} role="status">
-        {t(table.failed ? 'partlyDone' : 'done')}
+      <p class={`outcome ${tone}`} role="status">
+        {t(text)}
       </p>
       <SilentNotice nodes={table.silent} />
       {table.rows.length > 0 && (
@@ -57,11 +65,12 @@ function Dialog({ change }: { change: Change }) {
     setFailure(undefined);
     try {
       const table = await run(line, true);
-      if (change.report || table.failed || table.silent.length > 0) {
+      if (change.report || outcomeOf(table, change)[0] !== 'good') {
         setReport(table);
       } else {
         close();
-        (change.onDone ?? (() => toast('good', <Text value={t('ran', line)} />)))(table);
+        if (change.onDone) change.onDone(table);
+        else toast('good', <Text value={t(change.begins ? 'began' : 'ran', line)} />);
       }
     } catch (e) {
       setFailure(asFailure(e));
@@ -107,7 +116,7 @@ function Dialog({ change }: { change: Change }) {
             {unanswered.includes(failure.code) && t('mayStillRun')}
           </p>
         )}
-        {report && <Report table={report} />}
+        {report && <Report table={report} change={change} />}
         <footer>
           <button type="button" disabled={busy} onClick={close}>
             {t(report ? 'close' : 'cancel')}

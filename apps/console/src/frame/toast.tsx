@@ -4,10 +4,12 @@ import type { ComponentChildren } from 'preact';
 import { Icon } from '../parts/icon';
 import { Store, useStore } from '../store';
 
-const shown = new Store<{ tone: 'good' | 'bad'; text: ComponentChildren } | undefined>(undefined);
+type Tone = 'good' | 'warn' | 'bad';
+
+const shown = new Store<{ tone: Tone; text: ComponentChildren } | undefined>(undefined);
 let timer: number | undefined;
 
-export function toast(tone: 'good' | 'bad', text: ComponentChildren) {
+export function toast(tone: Tone, text: ComponentChildren) {
   shown.set({ tone, text });
   clearTimeout(timer);
   timer = setTimeout(() => shown.set(undefined), 5_000);

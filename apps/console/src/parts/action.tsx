@@ -23,6 +23,8 @@ export interface Change {
   danger?: boolean;
   /** If true, the dialog stays open and shows the response. */
   report?: boolean;
+  /** If true, the response confirms only the start of the work. */
+  begins?: boolean;
   /** Gets the response in place of the usual success message. */
   onDone?: (table: Table) => void;
 }

@@ -10,6 +10,7 @@ export const kickColumn: Custom = {
     <Action
       small
       danger
+      begins
       label="kick"
       effect="kickEffect"
       line={`kick ${word(row.session ?? '')}`}

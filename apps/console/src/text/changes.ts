@@ -7,9 +7,15 @@ export const changes = {
   close: ['Close', '关闭'],
   commandIs: ['Shell command', 'Shell 命令'],
   done: ['The command has succeeded.', '命令执行成功。'],
+  begun: [
+    'The work has started, and continues in the background.',
+    '操作已开始，正在后台继续执行。',
+  ],
+  unchanged: ['Nothing has changed.', '没有任何更改。'],
   partlyDone: ['The command has not fully succeeded.', '命令没有完全成功。'],
   mayStillRun: ['The command may still take effect.', '该命令仍有可能生效。'],
   ran: ['Done: {0}', '已执行：{0}'],
+  began: ['Started: {0}', '已开始：{0}'],
   needsOperate: ['This needs a login with operate.secret.', '需要使用 operate.secret 登录。'],
 
   kick: ['Kick', '踢下线'],

@@ -25,7 +25,7 @@ export const reports = {
   selectReport: ['Include this report', '包含此举报'],
   showEvidence: ['Show evidence', '查看证据'],
   reporterNote: ['Note of the reporter', '举报人的说明'],
-  moderatorNote: ['Note of the moderator', '审核员的备注'],
+  moderatorNote: ['Notes of the moderators', '审核员的备注'],
   reportedProfile: ['Profile', '资料'],
   reportedMessage: ['Reported', '被举报'],
   recalledBefore: ['It was recalled before the report.', '该消息在举报之前已被撤回。'],
@@ -53,6 +53,17 @@ export const reports = {
     'Removed messages: {0}. More are left, so resolve the reports again.',
     '已删除的消息数：{0}。还有剩余，请再次处理这些举报。',
   ],
+
+  moreToDismiss: [
+    'Closed reports: {0}. More can be left, so dismiss them again.',
+    '已关闭的举报数：{0}。可能还有剩余，请再次驳回。',
+  ],
+  alreadyClosed: [
+    'Reports that were already closed: {0}. They keep their earlier actions.',
+    '此前已被关闭的举报数：{0}。之前执行的操作仍然有效。',
+  ],
+  skippedActions: ['These actions were not possible: {0}', '以下操作无法执行：{0}'],
+  newReport: ['New', '新举报'],
 
   reportedPicture: ['A picture in the evidence', '证据中的图片'],
   pictureNotLoaded: ['Picture (not loaded)', '头像（未加载）'],
@@ -85,6 +96,8 @@ export const reports = {
   mutedByOther: ['Muted by the back end', '已被业务后端禁言'],
   bannedByModerator: ['Banned by a moderator', '已被审核员封禁'],
   bannedByOther: ['Banned by the back end or the operator', '已被业务后端或运维人员封禁'],
+  unbanUser: ['Unban the user', '解除用户封禁'],
+  unbanGroup: ['Unban the group', '解除群组封禁'],
   liftBanEffect: [
     'Lifts the ban. Removed messages stay removed.',
     '解除封禁。已删除的消息不会恢复。',

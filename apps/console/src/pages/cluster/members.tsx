@@ -22,6 +22,7 @@ const address: Field = {
 export const AddMember = () => (
   <Action
     report
+    begins
     label="addMember"
     effect="addMemberEffect"
     fields={[id, address]}
@@ -55,6 +56,7 @@ function Changes({ node, state }: Row) {
             small
             report
             danger
+            begins
             label="replace"
             effect="replaceEffect"
             fields={[{ ...address, label: 'newAddress', optional: true }]}
@@ -64,6 +66,7 @@ function Changes({ node, state }: Row) {
             small
             report
             danger
+            begins
             label="remove"
             effect="removeEffect"
             line={`member remove ${node}`}

@@ -1,4 +1,4 @@
-// The filters of the queue, and the commands for the user whom a filter names.
+// The filters of the queue, and the commands for the user or group that a filter names.
 import { mayModerate } from '../../api/session';
 import { option, userWord } from '../../api/words';
 import { route } from '../../frame/routes';
@@ -8,7 +8,7 @@ import { lookUp, say, t } from '../../text/language';
 import type { Phrase } from '../../text/phrase';
 import { reportKinds, reportReasons } from '../../text/reports';
 import { ModeratorAction } from './report';
-import { LiftByUid } from './restrictions';
+import { LiftById } from './restrictions';
 
 const known = (terms: Record<string, Phrase>, x?: string) => (x && lookUp(terms, x) ? x : '');
 
@@ -52,7 +52,11 @@ export function Filters({ open }: { open: boolean }) {
           label="dismissAll"
           effect="dismissAllEffect"
           line={`dismiss ${userWord(reporter)}`}
-          onDone={({ facts }) => toast('good', t('reportsClosed', facts.dismissed))}
+          onDone={({ facts }) =>
+            facts.more === 'yes'
+              ? toast('warn', t('moreToDismiss', facts.dismissed))
+              : toast('good', t('reportsClosed', facts.dismissed))
+          }
         />
       )}
     </div>
@@ -63,8 +67,8 @@ export function Filters({ open }: { open: boolean }) {
 export function WithoutReports() {
   const { target } = filters();
   return target && mayModerate() ? (
-    <p class="tools" id="lift-by-uid">
-      <LiftByUid uid={target} />
+    <p class="tools" id="lift-by-id">
+      <LiftById id={target} />
     </p>
   ) : null;
 }

@@ -8,6 +8,7 @@ import { numberIn, type Row, type Table } from '../../api/table';
 import { option } from '../../api/words';
 import { toast } from '../../frame/toast';
 import { type Change, propose } from '../../parts/action';
+import { Badge } from '../../parts/badge';
 import { Choice, chosen } from '../../parts/choice';
 import { Heading } from '../../parts/heading';
 import { Card, Loaded } from '../../parts/panel';
@@ -41,10 +42,23 @@ const actionsFor = (rows: Row[]) => [
   ...(rows.some((x) => x.channel && nameAndType(x.channel)[1] !== '1') ? ['disband'] : []),
 ];
 
-function announce({ rows }: Table) {
+/** The node skips an action that fits no report, such as a ban of the system account. */
+function announce({ rows, facts }: Table, actions: string[]) {
   const purged = rows.reduce((sum, x) => sum + numberIn(x.purged), 0);
-  if (rows.some((x) => x.more === 'yes')) toast('bad', t('moreToPurge', purged));
-  else toast('good', t(purged > 0 ? 'closedAndPurged' : 'reportsClosed', rows.length, purged));
+  if (rows.some((x) => x.more === 'yes')) return toast('bad', t('moreToPurge', purged));
+  const late = numberIn(facts.already_closed);
+  const skipped = actions
+    .filter((x) => !rows.some((row) => row.actions?.split(',').includes(x)))
+    .map((x) => translate(reportActions, x));
+  const lines = [
+    t(purged > 0 ? 'closedAndPurged' : 'reportsClosed', rows.length - late, purged),
+    ...(late > 0 ? [t('alreadyClosed', late)] : []),
+    ...(skipped.length > 0 ? [t('skippedActions', skipped.join(', '))] : []),
+  ];
+  toast(
+    lines.length > 1 ? 'warn' : 'good',
+    lines.map((x) => <div key={x}>{x}</div>),
+  );
 }
 
 function resolution(rows: Row[], actions: string[]): Change {
@@ -56,7 +70,7 @@ function resolution(rows: Row[], actions: string[]): Change {
     danger,
     fields: [{ name: 'note', label: 'optionalNote', optional: true }],
     line: ({ note }) => `resolve ${actions.join(',') || 'dismiss'} ${ids}${option('note', note)}`,
-    onDone: announce,
+    onDone: (table) => announce(table, actions),
   };
 }
 
@@ -98,8 +112,13 @@ function Decision({ rows }: { rows: Row[] }) {
   );
 }
 
+/** A report that is filed again keeps its id, but gets a new time. */
+const filingOf = (x: Row) => `${x.id} ${x.opened}`;
+
 function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
-  const [omitted, setOmitted] = useState<string[]>([]);
+  // A report that arrives later is not selected, because the moderator may not have read it.
+  const [first] = useState(() => rows.map(filingOf));
+  const [selected, setSelected] = useState(first);
   const [name, type] = nameAndType(rows[0]?.target);
   const title = (
     <>
@@ -113,19 +132,20 @@ function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
         title={title}
         hint={t('reportCount', rows.length)}
         tools={<Restrictions row={rows[0] ?? {}} />}>
-        {rows.map(({ id = '' }, i) => (
-          <Report key={id} row={rows[i] ?? {}}>
+        {rows.map((x) => (
+          <Report key={filingOf(x)} row={x}>
             {decides && (
               <input
                 type="checkbox"
                 aria-label={t('selectReport')}
-                checked={!omitted.includes(id)}
-                onChange={() => setOmitted(toggled(omitted, id))}
+                checked={selected.includes(filingOf(x))}
+                onChange={() => setSelected(toggled(selected, filingOf(x)))}
               />
             )}
+            {decides && !first.includes(filingOf(x)) && <Badge tone="info">{t('newReport')}</Badge>}
           </Report>
         ))}
-        {decides && <Decision rows={rows.filter((x) => !omitted.includes(x.id ?? ''))} />}
+        {decides && <Decision rows={rows.filter((x) => selected.includes(filingOf(x)))} />}
       </Card>
     </div>
   );

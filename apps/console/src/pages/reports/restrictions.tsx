@@ -41,10 +41,15 @@ export function Restrictions({ row }: { row: Row }) {
   );
 }
 
-/** A closed report expires, but its mute or ban stays. So this needs only the uid. */
-export const LiftByUid = ({ uid }: { uid: string }) => (
+/** A closed report expires, but its mute or ban stays. A user and a group can have the same id. */
+export const LiftById = ({ id }: { id: string }) => (
   <>
-    <ModeratorAction label="unmute" effect="unmuteEffect" line={`unmute ${userWord(uid)}`} />
-    <ModeratorAction label="unban" effect="liftBanEffect" line={`unban ${userWord(uid)}`} />
+    <ModeratorAction label="unmute" effect="unmuteEffect" line={`unmute ${userWord(id)}`} />
+    <ModeratorAction label="unbanUser" effect="liftBanEffect" line={`unban ${userWord(id)}`} />
+    <ModeratorAction
+      label="unbanGroup"
+      effect="liftBanEffect"
+      line={`unban ${channelWord(`${id}/2`)}`}
+    />
   </>
 );

@@ -181,6 +181,7 @@ function Controls({ user, facts }: { user: string; facts: Row }) {
     <>
       <Action
         danger
+        begins
         label="kickAll"
         effect="kickAllEffect"
         line={`kick ${user}`}
@@ -196,6 +197,7 @@ function Controls({ user, facts }: { user: string; facts: Row }) {
       )}
       <Action
         danger
+        begins
         label="erase"
         effect="eraseEffect"
         line={`erase ${user} keep_ban keep_reports`}
