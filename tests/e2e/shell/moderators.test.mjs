@@ -182,7 +182,6 @@ test('a report that arrives later is not selected, and a second moderator adds a
     ['warned twice\nharmless', 'open']);
   await card.locator(`[data-report="${first}"]`).waitFor({ state: 'detached' });
   assert.equal(await card.locator('[data-dismiss]').isDisabled(), true);
-  await page.screenshot({ path: '/tmp/screens-1.png' });//SHOT
 });
 
 test('the page says when nothing has changed, and lifts the ban of a group by its id', async (t) => {
@@ -195,7 +194,6 @@ test('the page says when nothing has changed, and lifts the ban of a group by it
     await page.click('dialog [type=submit]');
     assert.equal(await page.textContent('dialog .outcome'), 'Nothing has changed.');
     await page.getByText(note).waitFor();
-    await page.screenshot({ path: '/tmp/screens-2.png' });//SHOT
     await page.getByRole('button', { name: 'Close', exact: true }).click();
   }
   await page.click('[data-change=unbanGroup]');
@@ -210,6 +208,35 @@ test('the page says when nothing has changed, and lifts the ban of a group by it
   await page.click('[data-resolve]');
   await page.click('dialog [type=submit]');
   await page.getByText('These actions were not possible: Ban').waitFor();
+});
+
+test('the page says when reports can be left after a dismissal', async (t) => {
+  const page = await openPage(t, 'moderate');
+  // The node says this only after 1,000 reports.
+  await page.route('**/api/shell', async (route) => {
+    const body = await (await route.fetch()).text();
+    await route.fulfill({ body: body.replace('"more","no"', '"more","yes"') });
+  });
+  await page.goto(pageOf(node, 'reports', { reporter: 'nobody' }));
+  await page.click('[data-change=dismissAll]');
+  await page.click('dialog [type=submit]');
+  await page.locator('.toast.warn').getByText('More can be left').waitFor();
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+});
+
+test('a note without room is rejected', async () => {
+  const report_ids = [await report('ann', person('quinn'))];
+  const note = (letter) => letter.repeat(1024);
+  for (const letter of 'abcdefg')
+    await node.must('/report/resolve', { report_ids, note: note(letter) });
+  assert.equal((await node.post('/report/resolve', { report_ids, note: note('h') })).status, 400);
+});
+
+test('release says whether it has changed anything', async () => {
+  await say('ann', await group('paused', 'ann'));
+  await ask(node, 'hold channel:paused/2');
+  for (const changed of ['yes', 'no'])
+    assert.equal((await ask(node, 'release channel:paused/2')).changed, changed);
 });
 
 test('a removal through a report names the moderator, for each role of the shell', async () => {
