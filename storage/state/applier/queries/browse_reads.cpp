@@ -8,6 +8,7 @@
 #include "storage/state/applier/queries/stored_ids.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 #include "storage/state/reads/first_names.hpp"
+#include "storage/state/reads/name_sources.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
@@ -124,36 +125,6 @@ errc state_browser::in_channel(const channel_key& key, const channel_read& f) {
                       return found.error();
                     return *found == nullptr ? result<void>{} : f(in, **found);
                   });
-}
-
-template <class Row>
-result<void> add_uids_of(keyed_tables& in, first_names& to) {
-  return to.add_sorted([&in](const auto& from, const auto& visit) {
-    return in.scan(rows_with<Row>().from(from.id), [&](row_values& x) {
-      return visit({0, keyed::take_row<Row>(x).uid});
-    });
-  });
-}
-
-/// Adds the uids of a replica to `to`, as keys of the type 0. A user who logs
-/// in with JWTs has only a `last_seen_row`.
-result<void> add_uids(state& in, first_names& to) {
-  auto done = add_uids_of<user_row>(in.rows(), to);
-  if (!done || in.mark().feature_level < third_feature_level)
-    return done;
-  return add_uids_of<keyed::last_seen_row>(in.rows(), to);
-}
-
-result<void> add_profile_keys(state& in, first_names& to) {
-  using keyed::profile_row;
-  if (in.mark().feature_level < profile_row::declared.level)
-    return {};
-  return to.add_sorted([&in](const auto& from, const auto& visit) {
-    return in.rows().scan(
-      rows_with<profile_row>().from(from), [&](row_values& x) {
-        return visit(keyed::take_row<profile_row>(x).channel);
-      });
-  });
 }
 
 std::vector<channel_key> state_browser::page_of_names(const channel_key& after,

@@ -1,0 +1,40 @@
+#include "storage/state/reads/name_sources.hpp"
+
+#include "messages/tables/last_seen_row.hpp"
+#include "messages/tables/social_tables.hpp"
+
+namespace jindou::storage {
+
+namespace {
+
+template <class Row>
+result<void> add_uids_of(keyed_tables& in, first_names& to) {
+  return to.add_sorted([&in](const auto& from, const auto& visit) {
+    return in.scan(rows_with<Row>().from(from.id), [&](row_values& x) {
+      return visit({0, keyed::take_row<Row>(x).uid});
+    });
+  });
+}
+
+} // namespace
+
+result<void> add_uids(state& in, first_names& to) {
+  auto done = add_uids_of<user_row>(in.rows(), to);
+  if (!done || in.mark().feature_level < third_feature_level)
+    return done;
+  return add_uids_of<keyed::last_seen_row>(in.rows(), to);
+}
+
+result<void> add_profile_keys(state& in, first_names& to) {
+  using keyed::profile_row;
+  if (in.mark().feature_level < profile_row::declared.level)
+    return {};
+  return to.add_sorted([&in](const auto& from, const auto& visit) {
+    return in.rows().scan(
+      rows_with<profile_row>().from(from), [&](row_values& x) {
+        return visit(keyed::take_row<profile_row>(x).channel);
+      });
+  });
+}
+
+} // namespace jindou::storage
