@@ -80,6 +80,7 @@ it('answers for a hidden user as for an unknown one', async () => {
       ['ann', 'mal', 'mal|ann'].map((channel_id) => ({ channel_id, channel_type })))])
     assert.deepEqual(await rowOf('mal', 'ann', via), { ...await rowOf('mal', 'nobody', via), channel_id: 'ann' });
   await as('ann').ok('/channel/profile', { ...peer('ann'), hide_presence: 0 });
+  assert.equal((await rowOf('ann', 'max')).exists, undefined, 'a user without a profile');
   const added = async (uid) => JSON.stringify((await as('mal').call('/channel/create',
     { request_id: 'r', subscribers: [uid] })).body).replace(uid, 'UID');
   assert.equal(await added('ann'), await added('nobody'));

@@ -35,6 +35,8 @@ struct channel_description {
   std::string rights = {};
   bool gets_no_alerts = false;
   bool may_list_observers = false;
+  /// It is only read for a user whose profile does not show that.
+  bool user_exists = false;
 };
 
 using channel_descriptions = std::vector<channel_description>;
@@ -103,6 +105,31 @@ waiting<errc> add_notes_to(http_call& call, const std::string& uid,
   for (std::size_t i = 0; i < tickets.size(); ++i)
     if ((*found)[i].subscribed || (uid.empty() && call.caller.is_manager()))
       tickets[i]->notes_group = std::move(queries[i].channel.id);
+  co_return errc::none;
+}
+
+/// Lets a user tell a mistyped uid from a user without a profile. In a closed
+/// service, a stranger must look like an unknown user.
+waiting<errc> add_existence_to(http_call& call, channel_descriptions& all) {
+  if (!call.caller.is_user() || call.options.config->client_api.closed_on)
+    co_return errc::none;
+  std::vector<channel_description*> users;
+  std::vector<fetch_user> queries;
+  for (auto& x : all)
+    if (x.of.named.type == channel_type::person && x.profile.name.empty()
+        && x.profile.logo.empty()) {
+      users.push_back(&x);
+      queries.push_back(
+        {.uid = x.of.named.id, .answer = {}, .with_revocation = true});
+    }
+  if (queries.empty())
+    co_return errc::none;
+  const auto found = co_await call.read_all(std::move(queries));
+  for (std::size_t i = 0; i < users.size(); ++i) {
+    if (!found[i])
+      co_return found[i].error();
+    users[i]->user_exists = !found[i]->never_seen;
+  }
   co_return errc::none;
 }
 
@@ -224,6 +251,8 @@ std::string description_json(const http_call& call, const logo_links& links,
     res.number("final_messages", 1);
   if (x.of.stored.type == channel_type::group)
     add_rules_and_roles(call, x, res);
+  if (x.user_exists)
+    res.number("exists", 1);
   add_labels(res, x.labels);
   add_observation(call, x, res);
   if (!x.rights.empty())
@@ -255,6 +284,8 @@ json_response describe_channels(http_call& call, channels_request request) {
         e != errc::none)
       co_return social_failure(call, e);
   if (auto e = co_await add_notes_to(call, request.uid, *all); e != errc::none)
+    co_return social_failure(call, e);
+  if (auto e = co_await add_existence_to(call, *all); e != errc::none)
     co_return social_failure(call, e);
   std::vector<keyed::profile_row> profiles;
   for (const auto& x : *all)
