@@ -53,7 +53,7 @@ export class ClientApi {
   /** The content epoch, which changes when the node is restored from a backup. */
   epoch?: string;
   /** The node's time minus that of this device, as of the last login. */
-  clockOffsetMs?: number;
+  clockOffsetMs = 0;
   /** Is true if the node has rejected a token before its expiry, until it accepts one. */
   revoked = false;
   /** Says whether the socket works, which shows that the network does. */
@@ -63,7 +63,11 @@ export class ClientApi {
   /** Is called when `identity` knows more. Without it, the node is not asked for the uid. */
   onIdentity?: () => void;
   readonly addresses: readonly string[];
-  private readonly tokens = new Tokens((rejected) => this.fetchToken(rejected), Date.now);
+  private readonly tokens = new Tokens(
+    (rejected) => this.fetchToken(rejected),
+    Date.now,
+    () => this.nodeTime(),
+  );
   readonly writes = new WriteOrder(
     () => (globalThis.performance ?? Date).now(),
     (ms) => this.sleep(ms),
@@ -104,6 +108,10 @@ export class ClientApi {
     return this.addresses[this.current] ?? '';
   }
 
+  nodeTime(deviceTime = Date.now()): number {
+    return deviceTime + this.clockOffsetMs;
+  }
+
   /** Goes on to the next node, unless another failure has done that already. */
   avoid(address: string): void {
     if (address === this.address) this.current = (this.current + 1) % this.addresses.length;
@@ -125,7 +133,7 @@ export class ClientApi {
 
   rejectToken(token: string): void {
     this.tokens.reject(token);
-    this.revoked ||= !hasExpired(token, Date.now() + (this.clockOffsetMs ?? 0));
+    this.revoked ||= !hasExpired(token, this.nodeTime());
     if (this.identity.contradicts(uidClaimsOf(token))) this.endForOtherUser();
   }
 
@@ -202,7 +210,8 @@ export class ClientApi {
     if (response.status === 401) this.rejectToken(token);
     if (response.status >= 500) this.avoid(address);
     this.noteEpoch(response.headers.get('X-WK-Content-Epoch'));
-    if (!response.ok) throw refusal(path, response, text, this.reached ? undefined : address);
+    if (!response.ok)
+      throw refusal(path, response, text, this.nodeTime(), this.reached ? undefined : address);
     try {
       const result: unknown = JSON.parse(text);
       this.reached = true;
@@ -341,7 +350,7 @@ export class ClientApi {
 
   /** Has the next token ready before the node closes the connection for the old one. */
   private renewLater(token: string): void {
-    const wait = lifeOf(token, Date.now()) * renewalPoint + 500;
+    const wait = lifeOf(token, this.nodeTime()) * renewalPoint + 500;
     clearTimeout(this.renewal);
     if (wait < timerMaxMs && !this.closed)
       this.renewal = setTimeout(() => this.token().catch(() => undefined), wait);

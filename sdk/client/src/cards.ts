@@ -47,7 +47,9 @@ export function cardOf(chat: Chat, message: ChatMessage): Card | undefined {
     const chosen = [
       ...stored.map(({ id }) => ({ id, state: 'sent' as const })),
       ...unsent.flatMap((x) =>
-        x.state === 'failed' ? [] : { id: x.choice ?? '', state: x.state },
+        x.state === 'failed' || x.pressState === 'rejected'
+          ? []
+          : { id: x.choice ?? '', state: x.state },
       ),
     ].find(({ id }) => buttons.some((x) => x.id === id));
     const pressableBy = pressersIn(payload.pressable_by);

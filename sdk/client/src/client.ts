@@ -33,6 +33,9 @@ const searchRows = 20;
 
 /** The actions of `Chat`. */
 export class Client extends InboxClient implements Chat {
+  /** The last `createGroup`, until it succeeds. After a failure, the node can have the group. */
+  private creation?: { of: string; requestId: string };
+
   async open(chat: ChatId, around?: number | 'unread'): Promise<void> {
     await this.session.list.ready(chat);
     await this.session.list.of(chat).open(around);
@@ -211,8 +214,8 @@ export class Client extends InboxClient implements Chat {
     const known = () => loader.state.find(message.seq);
     if (data.deleted.length === 0) {
       // The node skips a message that is recalled already, and one of another sender.
-      await loader.refresh(message);
-      if (known()?.recalled === false)
+      const stored = await loader.refresh(message);
+      if ((stored ?? known())?.recalled === false)
         throw new ChatError(403, 'not_allowed', 'the user may not recall this message');
     } else if (!known()?.recalled) {
       loader.state.revise(recalled({ ...message, blocked: false, replyCount: undefined }));
@@ -268,15 +271,14 @@ export class Client extends InboxClient implements Chat {
   }
 
   async createGroup(name: string, uids: readonly string[]): Promise<ChatId> {
-    const group = chatOf(
-      await this.session.api.call('/channel/create', {
-        request_id: randomId(),
-        name,
-        subscribers: uids,
-      }),
-    );
+    const of = JSON.stringify([name, [...uids].sort()]);
+    if (this.creation?.of !== of) this.creation = { of, requestId: randomId() };
+    const { creation } = this;
+    const body = { request_id: creation.requestId, name, subscribers: uids };
+    const group = chatOf(await this.call('/channel/create', body));
+    if (this.creation === creation) this.creation = undefined;
     const state = this.stateOf(group);
-    Object.assign(state, { listed: true, time: state.time || Date.now() });
+    Object.assign(state, { listed: true, time: state.time || this.nodeTime() });
     this.session.list.request(group);
     this.session.changed();
     return group;

@@ -127,7 +127,7 @@ export interface ChatMessage {
   /** The uid of the sender. It is empty for the system account. */
   readonly from: string;
   readonly mine: boolean;
-  /** Milliseconds since 1970. */
+  /** Milliseconds since 1970 on the node's clock. Compare it only with `nodeTime()`. */
   readonly time: number;
   readonly state: 'sending' | 'sent' | 'failed';
   /** The reason code of a failed message. With 0, the message may have been sent. */
@@ -151,6 +151,8 @@ export interface ChatMessage {
   readonly choice?: string;
   /** The node's verdict on a press, if it is known. Events and previews do not follow edits. */
   readonly pressState?: PressState;
+  /** Is true for a valid press that another one came before. In a vote, it counts too. */
+  readonly pressLate?: boolean;
   /** Is true for a valid press whose text is no label of its button, and so not the answer. */
   readonly pressOtherText?: boolean;
   readonly mention?: Mention;
@@ -255,7 +257,7 @@ export interface ChatSummary extends Profile, Settings, InboxMarks {
   /** The ten newest unread messages that mention the user, newest first. */
   readonly mentions: readonly MessageRef[];
   readonly draftDetails?: DraftDetails;
-  /** The newest message, for the preview. If it is recalled, it has no text. */
+  /** The newest message that is not recalled, for the preview. */
   readonly last?: ChatMessage;
   /** The time of the last activity, in milliseconds since 1970. */
   readonly time: number;

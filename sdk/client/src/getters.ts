@@ -151,7 +151,11 @@ export class Getters extends ModerationClient {
 
   changeableUntil({ time }: Pick<ChatMessage, 'time'>): number {
     const { account, api } = this.session;
-    return time + account.editAgeMs - (api.clockOffsetMs ?? 0);
+    return time + account.editAgeMs - api.clockOffsetMs;
+  }
+
+  nodeTime(deviceTime?: number): number {
+    return this.session.api.nodeTime(deviceTime);
   }
 
   typing(chat: ChatId): readonly string[] {

@@ -372,7 +372,7 @@ export class Session implements Host {
         seq: 0,
         clientMsgNo,
         from: this.api.uid,
-        time: Date.now(),
+        time: this.api.nodeTime(),
         setting,
         redDot: true,
         syncOnce: false,

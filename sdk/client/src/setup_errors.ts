@@ -47,7 +47,13 @@ export const notTheApi = (address: string): string =>
   'API of jindou. Check that the URL leads to client-api.addr, and has no further path';
 
 /** Returns the error of a response. `untried` is its address, until a node has executed a call. */
-export function refusal(path: string, response: Response, text: string, untried?: string) {
+export function refusal(
+  path: string,
+  response: Response,
+  text: string,
+  now: number,
+  untried?: string,
+) {
   const { status, headers } = response;
   const { code, msg } = objectIn(text) ?? {};
   const foreign = status === 404 || status === 405 || (!code && status < 500 && status !== 429);
@@ -61,7 +67,7 @@ export function refusal(path: string, response: Response, text: string, untried?
     status,
     textOr(code, 'unknown'),
     `${path}: ${textOr(msg, `status ${status}`)}${advice}`,
-    retryAfterMs(headers.get('Retry-After'), Date.now()),
+    retryAfterMs(headers.get('Retry-After'), now),
     !!advice,
   );
 }

@@ -9,6 +9,8 @@ export function summaryOf(session: Session, chat: ChatId): ChatSummary {
   const { state } = list.of(chat);
   const { blocks } = account;
   const last = state.last && blocks.mark(state.last);
+  // For the node, a recalled message is no activity.
+  const { newest, shown } = state.preview;
   if (last) directory.met(last.from, chat);
   return {
     ...directory.knownProfile(chat),
@@ -23,7 +25,7 @@ export function summaryOf(session: Session, chat: ChatId): ChatSummary {
     mute: state.isSilent,
     unread: state.unread.value,
     badge: state.badge,
-    time: Math.max(state.time, last?.time ?? 0),
+    time: Math.max(newest?.recalled && shown ? 0 : state.time, last?.time ?? 0),
     readTo: state.unread.readTo,
     draft: persistence.drafts.of(chat) ?? state.settings.draft,
     ...persistence.drafts.detailsOf(chat),

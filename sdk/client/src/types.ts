@@ -92,6 +92,11 @@ export interface Chat
   subscribe(listener: () => void): () => void;
   on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void;
 
+  /**
+   * Returns the time on the node's clock, now or at a time of `Date.now()`. The times of messages,
+   * chats and presence are on that clock. Before the first login, it is the clock of this device.
+   */
+  nodeTime(deviceTime?: number): number;
   /** Also works for a chat that is not in the list. */
   summary(chat: ChatId): ChatSummary;
   timeline(chat: ChatId): Timeline;
@@ -181,6 +186,7 @@ export interface Chat
   changeLogo(chat: ChatId, picture: Blob | FileBytes, options?: UploadOptions): Promise<void>;
   /** Hides a chat's messages from this user for good. A new message lists the chat again. */
   deleteChat(chat: ChatId): Promise<void>;
+  /** Until a call has succeeded, another one with the same arguments means the same group. */
   createGroup(name: string, uids: readonly string[]): Promise<ChatId>;
   addMembers(group: ChatId, uids: readonly string[]): Promise<void>;
   removeMembers(group: ChatId, uids: readonly string[]): Promise<void>;

@@ -146,7 +146,21 @@ it('takes recalled text out of the preview, the quotes and the unread count', ()
   state.revise(state.read(row(2, '', { is_deleted: 1 })));
   state.receive(message(2, 'secret')); // a push that is repeated
   assert.doesNotMatch(JSON.stringify([state.timeline(), state.last]), /secret/);
-  assert.deepEqual([state.last.recalled, state.unread.value], [true, 0]);
+  assert.deepEqual([state.last, state.unread.value], [undefined, 0]);
+});
+
+it('previews the message before a recalled one, as the row of the node does', () => {
+  const { state } = chatState();
+  const recall = (seq) => state.revise(state.read(row(seq, '', { is_deleted: 1 })));
+  state.report(conversation(2, { recents: [row(2)] }), true);
+  state.receive(message(3));
+  recall(3);
+  assert.equal(state.last.text, 'text 2');
+  recall(2);
+  state.report(conversation(2, { recents: [row(2)] }), false); // a response from before the recall
+  assert.equal(state.last, undefined);
+  state.report(conversation(1, { recents: [row(1)] }), false);
+  assert.equal(state.last.text, 'text 1');
 });
 
 it('does not let an older copy undo an edit', () => {

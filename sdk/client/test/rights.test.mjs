@@ -79,3 +79,18 @@ test('the time limit of edits does not depend on the clock of the device', async
   const left = chat.changeableUntil(chat.summary(person('ann')).last) - Date.now();
   assert.ok(left > 59_000 && left <= 60_000, `${left} ms`);
 });
+
+test('a waiting message is dated by the clock of the node, and is not too old for that', async (t) => {
+  const node = new FakeNode(t);
+  const behindMs = 3 * 86_400_000;
+  const answer = node.answer.bind(node);
+  node.answer = (method, params) => method === 'send' ? undefined : { ...answer(method, params), timeDiff: Date.now() - behindMs };
+  const chat = await node.start({ offline: true, confirmAfterMs: 86_400_000 });
+  const { time } = chat.send(person('ann'), 'Before the login');
+  chat.restore();
+  await node.pass();
+  chat.send(person('ann'), 'After it');
+  assert.equal(chat.nodeTime(), Date.now() - behindMs);
+  assert.deepEqual(chat.timeline(person('ann')).messages.map((x) => [x.state, x.time]),
+    [['sending', time - behindMs], ['sending', chat.nodeTime()]]);
+});

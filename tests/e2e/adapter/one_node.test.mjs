@@ -120,7 +120,7 @@ it('follows edits and recalls, also in the preview of the SDK', async (t) => {
   await becomes(() => [shown(fay, person('eve')), fay.chats()[0].unread], [['final', null], 1]);
   for (const { sdk } of [eve, fay]) {
     await becomes(() => sdk.conversationManager.conversations.map(({ lastMessage: x }) =>
-      [x.content.conversationDigest, x.remoteExtra.revoke]), [['', true]]);
+      [x.content.conversationDigest, x.remoteExtra.revoke]), [['final', false]]);
   }
   const extras = await fay.sdk.chatManager.syncMessageExtras(new fay.library.Channel('eve', 1), 0);
   assert.deepEqual(extras.map((x) => [x.messageID, x.revoke, x.contentEdit?.text]),
@@ -325,4 +325,13 @@ it('works with a stored token', async (t) => {
   await node.addUsers('温');
   const wen = await online(t, node.url, '温', { token: () => '温-token', uid: '温' });
   assert.equal((await say(wen, person('xia'), 'hello')).from, '温');
+});
+
+it('knows the time of the node on a device whose clock is ahead', async (t) => {
+  const { getTime } = Date.prototype;
+  const aheadMs = 86_400_000;
+  // The SDK writes this time into its CONNECT.
+  t.mock.method(Date.prototype, 'getTime', function () { return getTime.call(this) + aheadMs; });
+  const [chat] = await users(t, 'early');
+  assert.equal(Math.round(chat.nodeTime(0) / aheadMs), -1);
 });

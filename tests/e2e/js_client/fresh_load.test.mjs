@@ -129,12 +129,11 @@ const numbersOf = (chat) => ({ counts: chat.counts(sets), totals: sets.map((labe
 const rowOf = ({ name, labels, observer, alerted, frozen, mute, pinned, archived, markedUnread, unread, badge, mentions, notes }) =>
   ({ name, labels, observer, alerted, frozen, mute, pinned, archived, markedUnread, unread, badge, mentions, notes: notes?.unread ?? 0 });
 
-/** A client can lack older rows. It previews a recall that it has seen, where the node has the message before. */
+/** A client can lack older rows. */
 function compareRows(chat, fresh) {
   const keys = chat.chats().map((x) => x.key);
-  const showsRecall = (id) => [chat, fresh].some((x) => x.summary(id).last?.recalled);
   const rows = (of) => Object.fromEntries(of.chats().filter((x) => keys.includes(x.key) || !chat.hasMoreChats())
-    .map((x) => [x.key, JSON.stringify({ ...rowOf(x), last: showsRecall(x.chat) || x.last?.text })]));
+    .map((x) => [x.key, JSON.stringify({ ...rowOf(x), last: x.last?.text })]));
   assert.deepEqual(rows(chat), rows(fresh));
 }
 

@@ -119,7 +119,7 @@ async function viewOf(chat) {
     while (chat.timeline(id).hasOlder)
       await chat.loadOlder(id);
     const { name, unread, draft, last } = chat.summary(id);
-    view.push([name, unread, draft, last?.recalled || last?.text, chat.timeline(id).messages
+    view.push([name, unread, draft, last?.text, chat.timeline(id).messages
       .map((x) => [x.seq, x.state, x.recalled || x.text, chat.reactions(x)])]);
   }
   return view;

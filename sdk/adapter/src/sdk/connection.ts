@@ -8,6 +8,10 @@ import type { Patches } from './patches.js';
 /** The SDK gives up after four PINGs without a PONG. Its own interval is a minute. */
 const heartbeatMs = 10_000;
 
+/** The SDK reads the difference of the clocks as 64 bits without a sign. */
+const offsetIn = ({ timeDiff: x }: Library.ConnackPacket) =>
+  (x.lt(2 ** 63) ? x : x.minus('18446744073709551616')).toNumber();
+
 export interface SdkOutgoing extends Outgoing {
   readonly packet: Library.SendPacket;
 }
@@ -23,7 +27,7 @@ export class SdkConnection extends Connection {
 
   constructor(
     private readonly library: typeof Library,
-    session: Session,
+    private readonly session: Session,
   ) {
     super(session.api, session, session.options.socketUrl);
     this.sdk = library.WKSDK.shared();
@@ -37,6 +41,11 @@ export class SdkConnection extends Connection {
     // The SDK calls this in `connect`, and after missing PONGs.
     patches.replace(config.provider, 'connectAddrCallback', () => void this.dial());
     patches.replace(manager, 'reConnect', () => this.lost());
+    const notify = manager.notifyConnectStatusListeners.bind(manager);
+    patches.replace(manager, 'notifyConnectStatusListeners', (reason, connack) => {
+      if (connack && manager.connected()) this.session.list.setClock(offsetIn(connack));
+      notify(reason, connack);
+    });
     const listener = this.follow.bind(this);
     const onPong = () => this.heard();
     // The listeners of the application must find the outbox and the status current.

@@ -68,7 +68,11 @@ export const recvackText = ({ id, seq, noPersist, redDot, syncOnce }: Envelope):
 
 const judgedOf = ({ pressVerdict: x, pressOtherText = false }: Fields): Judged | undefined =>
   x
-    ? { pressState: x === 'first' || x === 'late' ? 'accepted' : 'rejected', pressOtherText }
+    ? {
+        pressState: x === 'first' || x === 'late' ? 'accepted' : 'rejected',
+        pressLate: x === 'late',
+        pressOtherText,
+      }
     : undefined;
 
 const envelopeOf = (x: Fields): Envelope => ({

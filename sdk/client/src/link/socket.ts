@@ -123,7 +123,7 @@ class SocketConnection extends Connection {
       session.onEvent(frame.type, frame.data);
     } else if (frame?.kind === 'connack' && frame.reason === success) {
       this.restartHeartbeat();
-      if (frame.time) session.api.clockOffsetMs = frame.time - Date.now();
+      if (frame.time) session.list.setClock(frame.time - Date.now());
       this.loggedIn();
     } else if (frame) {
       this.refused(frame.reason, frame.kind === 'disconnect');

@@ -10,12 +10,12 @@ import {
   hasStatus,
   isCard,
   isLine,
-  later,
   messageOfRow,
   type MessageRow,
   streamTextOf,
 } from './messages.js';
 import { Pins } from './pins.js';
+import { Preview } from './preview.js';
 import { type ReactionRow, Reactions } from './reactions.js';
 import { Replies } from './replies.js';
 import { Sequencer } from './sequencer.js';
@@ -29,6 +29,7 @@ import { MessageWindow } from './window.js';
 export class ChatState {
   readonly sequencer = new Sequencer();
   readonly window = new MessageWindow();
+  readonly preview = new Preview();
   readonly singles = new SingleMessages();
   readonly unread = new UnreadCount();
   readonly streams = new Streams();
@@ -67,8 +68,6 @@ export class ChatState {
   /** Messages from before a restore of the node, until they are read again. */
   samples: ChatMessage[] = [];
   undoneAt?: number;
-  /** The newest stored message, for the preview. */
-  newest?: ChatMessage;
   /** Is set while the chat is removed from the list: the messages up to here were dropped. */
   private droppedTo?: number;
   hiddenTo = 0;
@@ -81,7 +80,7 @@ export class ChatState {
   ) {}
 
   get last(): ChatMessage | undefined {
-    return [...this.pending.values()].pop() ?? this.newest;
+    return [...this.pending.values()].pop() ?? this.preview.shown;
   }
 
   get hasNewer(): boolean {
@@ -172,7 +171,8 @@ export class ChatState {
     this.unread.report(row.unread, row.last_msg_seq, row.readed_to_msg_seq);
     this.sequencer.expect(row.last_msg_seq);
     this.hide(hiddenTo);
-    row.recents?.forEach((x) => this.takeRecent(x));
+    const recents = row.recents?.map((x) => this.takeRecent(x));
+    if (recents) this.preview.report(recents.find((x) => this.isPreviewed(x)));
     this.reportFeedback(row, first || historyEnd !== undefined);
     this.release();
   }
@@ -248,11 +248,7 @@ export class ChatState {
   }
 
   find(seq: number): ChatMessage | undefined {
-    return (
-      this.window.find(seq) ??
-      (this.newest?.seq === seq ? this.newest : undefined) ??
-      this.singles.find(seq)
-    );
+    return this.window.find(seq) ?? this.preview.find(seq) ?? this.singles.find(seq);
   }
 
   /** Returns a message that the application has loaded. The preview does not count. */
@@ -271,13 +267,13 @@ export class ChatState {
     this.replies.hide(seq);
     this.unread.read(seq);
     if (this.sequencer.released !== undefined) this.sequencer.settle([], seq);
-    if (this.newest && this.newest.seq <= seq) this.newest = undefined;
+    this.preview.dropThrough(seq);
   }
 
   /** Takes the chat out of the list. The position stays, so that no message comes twice. */
   unlist(): void {
     this.listed = false;
-    this.newest = undefined;
+    this.preview.dropThrough(Infinity);
     this.droppedTo = this.sequencer.released ?? 0;
     this.unread.forget();
     this.mentions.forget();
@@ -320,19 +316,19 @@ export class ChatState {
   }
 
   /** A shortened message is only a preview. It leaves a gap, so the history is read. */
-  private takeRecent(row: MessageRow): void {
-    if (row.payload_size === undefined) {
-      const message = this.read(row, false);
-      const hasEnded = this.find(message.seq)?.stream === 'open' && message.stream !== 'open';
-      this.preview(message);
-      // No later read would find a difference, so the end of a stream is reported here.
-      if (hasEnded) this.revise(message);
-      else this.store(message);
-      return;
+  private takeRecent(row: MessageRow): ChatMessage {
+    if (row.payload_size !== undefined) {
+      const short = this.convert(row, false);
+      const known = this.find(short.seq);
+      return this.show(known && known.version >= short.version ? known : short);
     }
-    const short = this.convert(row, false);
-    const known = this.find(short.seq);
-    this.preview(known && known.version >= short.version ? known : short);
+    const message = this.read(row, false);
+    const hasEnded = this.find(message.seq)?.stream === 'open' && message.stream !== 'open';
+    this.show(message);
+    // No later read would find a difference, so the end of a stream is reported here.
+    if (hasEnded) this.revise(message);
+    else this.store(message);
+    return this.find(message.seq) ?? message;
   }
 
   private reportFeedback(row: ConversationRow, first: boolean): void {
@@ -349,7 +345,7 @@ export class ChatState {
 
   private store(message: ChatMessage): void {
     this.sequencer.offer(message);
-    if (this.newest?.seq === message.seq) this.preview(message);
+    this.preview.update(message);
     this.window.update(message);
     this.pins.update(message);
     this.singles.update(message);
@@ -361,7 +357,7 @@ export class ChatState {
     const isQuiet = message.quiet ?? (isLine(message, features) && !message.flags.redDot);
     if (isQuiet) this.inbox.skip(message.seq);
     else this.typing.stop(message.from);
-    this.preview(message);
+    this.show(message);
     this.replies.arrive(message, features.threads, this.observer.uid());
     if (message.mine) {
       if (!message.keepsUnread) this.unread.read(message.seq);
@@ -372,17 +368,19 @@ export class ChatState {
     if (!isQuiet && !message.recalled) this.unread.arrive(message.seq);
   }
 
-  private preview(message: ChatMessage): void {
-    if (
-      message.flags.command ||
-      message.seq < (this.newest?.seq ?? 0) ||
-      message.seq <= this.hiddenTo
-    )
-      return;
+  /** Offers a message to the preview, and returns it. */
+  private show(message: ChatMessage): ChatMessage {
+    const { newest } = this.preview;
+    if (!this.isPreviewed(message) || message.seq < (newest?.seq ?? 0)) return message;
     // A row can show the words before a status line. Without a copy, each member would load them.
-    if (this.newest && !this.newest.shortened && hasStatus(message)) this.singles.keep(this.newest);
-    this.newest = later(this.newest?.seq === message.seq ? this.newest : undefined, message);
+    if (newest && !newest.shortened && hasStatus(message)) this.singles.keep(newest);
+    this.preview.take(message);
     this.time = Math.max(this.time, message.time);
+    return message;
+  }
+
+  private isPreviewed({ seq, flags }: ChatMessage): boolean {
+    return !flags.command && seq > this.hiddenTo;
   }
 
   /** Removes the acknowledged messages whose place was passed without them. */

@@ -14,7 +14,7 @@ type FullRow = CallResponse<'/messages'>['messages'][number];
 export type MessageRow = Partial<FullRow> &
   Pick<FullRow, 'message_idstr' | 'message_seq' | 'from_uid' | 'timestamp'>;
 
-export type Judged = Pick<ChatMessage, 'pressState' | 'pressOtherText'>;
+export type Judged = Pick<ChatMessage, 'pressState' | 'pressLate' | 'pressOtherText'>;
 
 export interface Envelope extends Judged {
   chat: ChatId;
@@ -80,6 +80,7 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
       ...(row.quiet === 1 && { quiet: true }),
       ...(row.press_state && {
         pressState: row.press_state as PressState,
+        pressLate: row.press_verdict === 'late',
         pressOtherText: !!row.press_other_text,
       }),
     },

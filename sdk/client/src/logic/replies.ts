@@ -67,7 +67,8 @@ export class Replies {
     if (press && message.choice) {
       const isKnown = !this.mayHaveEnded(press) && !this.notes.get(press.card)?.recalled;
       const pressState = isKnown ? press.pressState : undefined;
-      message = { ...message, pressState, pressOtherText: press.pressOtherText };
+      const { pressLate, pressOtherText } = press;
+      message = { ...message, pressState, pressLate, pressOtherText };
     }
     const replyCount = count + later.length;
     if (root) return { ...message, threadRoot: root };
@@ -179,11 +180,12 @@ export class Replies {
   }
 
   /** Keeps the verdict of a press, unless one for a later version of its card is known. */
-  private judge({ seq, reply, pressState, pressOtherText }: ChatMessage, version: number): void {
+  private judge(message: ChatMessage, version: number): void {
+    const { seq, reply, pressState, pressLate, pressOtherText } = message;
     const note = this.note(seq);
     const card = reply?.seq ?? 0;
     if (version >= (note.press?.version ?? 0))
-      note.press = { pressState, pressOtherText, card, version };
+      note.press = { pressState, pressLate, pressOtherText, card, version };
   }
 
   private mayHaveEnded({ pressState, card, version }: NonNullable<Note['press']>): boolean {

@@ -13,7 +13,8 @@ function samplesOf(messages: readonly ChatMessage[]): ChatMessage[] {
 
 /** Returns a state without the stored messages, because their numbers are used again. */
 export function afterRestore(old: ChatState): ChatState {
-  const { chat, observer, pending, listed, links, window, newest, undoneAt } = old;
+  const { chat, observer, pending, listed, links, window, undoneAt } = old;
+  const { newest } = old.preview;
   const unsent = new Map([...pending].filter(([, x]) => x.state !== 'sent'));
   const shown = window.loaded ? window.messages().concat(old.hasNewer && newest ? newest : []) : [];
   return Object.assign(new ChatState(chat, observer, unsent), {

@@ -23,8 +23,8 @@ export function saveChat(state: ChatState, count: number) {
     inbox: state.inbox.saved as SavedMarks | undefined,
     pinVersion: state.pins.version || undefined,
     messages,
-    last: state.newest,
-    hasOlder: window.hasOlder || messages?.length !== loaded?.length,
+    last: state.preview.newest,
+    fallback: state.preview.newest?.recalled ? state.preview.fallback : undefined,
     mentions: state.mentions.after(unread.readTo),
     reactions: messages?.flatMap((x) => reactions.rowsOf(x.seq)),
     replies: messages && [...state.replies.notes].filter(([seq]) => seq >= (messages[0]?.seq ?? 0)),
@@ -68,7 +68,8 @@ export function restoreChat(state: ChatState, saved: SavedChat): void {
   state.links = saved.links ?? {}; // Version 0.8.0 has not saved them.
   state.inbox.saved = saved.inbox ?? {}; // Version 0.6.0 has not saved it.
   state.pins.expect(saved.pinVersion);
-  state.newest = saved.last;
+  state.preview.newest = saved.last;
+  state.preview.fallback = saved.fallback;
   state.extraVersion = extraVersion;
   state.newestExtraVersion = newestExtraVersion;
   state.unread.report(unread, newest, readTo);
@@ -78,7 +79,8 @@ export function restoreChat(state: ChatState, saved: SavedChat): void {
   marks.expect(newest);
   reactions.position = position;
   if (saved.messages) {
-    state.window.replace(saved.messages, saved.hasOlder, released);
+    const first = saved.messages[0]?.seq ?? released + 1;
+    state.window.replace(saved.messages, first > hiddenTo + 1, released);
     saved.reactions?.forEach((x) => reactions.apply(x));
     reactions.stale = true;
     // Version 0.7.0 has not saved them.

@@ -8,12 +8,12 @@ export function claimsOf(token: string): Payload {
 }
 
 /** Returns the milliseconds for which a token that has just arrived is valid. */
-export function lifeOf(token: string, now: number): number {
+export function lifeOf(token: string, nodeTime: number): number {
   const { exp, iat } = claimsOf(token);
   if (typeof exp !== 'number' || typeof iat !== 'number') return Infinity;
   const whole = (exp - iat) * 1000;
-  const left = exp * 1000 - now;
-  // The clock of a device can be hours off, so it may only shorten a life, not end it.
+  const left = exp * 1000 - nodeTime;
+  // Before the first login, that time can be hours off. So it may shorten a life, but not end it.
   return left > 0 ? Math.min(whole, left) : whole;
 }
 
@@ -36,6 +36,7 @@ export class Tokens {
   constructor(
     private readonly source: (rejected: boolean) => Promise<string>,
     private readonly now: () => number,
+    private readonly nodeTime = now,
   ) {}
 
   async token(): Promise<string> {
@@ -58,7 +59,7 @@ export class Tokens {
       const token = await this.source(this.rejected);
       this.rejected = false;
       const now = this.now();
-      const life = lifeOf(token, now);
+      const life = lifeOf(token, this.nodeTime());
       this.current = { token, renewAt: now + life * renewalPoint, endsAt: now + life };
       return token;
     } catch (error) {

@@ -19,6 +19,7 @@ interface Saved {
   format: number;
   time: number;
   epoch?: string;
+  clockOffsetMs?: number;
   position: ListPosition;
   chats: SavedChat[];
   profiles: KnownChat[];
@@ -49,6 +50,7 @@ export class StoredChats {
     if (this.syncing || list.position.cursor) return; // The node was faster than the storage.
     this.restored = true;
     api.epoch ??= saved.epoch;
+    if (!api.clockOffsetMs) list.setClock(saved.clockOffsetMs ?? 0);
     account.features = { ...account.features, ...saved.features };
     account.blocks.replace(saved.blocks);
     saved.profiles.forEach((x) => directory.restore(x));
@@ -91,6 +93,7 @@ export class StoredChats {
       format,
       time: Date.now(),
       epoch: api.epoch,
+      clockOffsetMs: api.clockOffsetMs,
       position: list.position,
       chats: list.all().flatMap((x) => saveChat(x.state, count) ?? []),
       profiles: [...directory.profiles.values()],

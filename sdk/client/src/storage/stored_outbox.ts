@@ -187,7 +187,7 @@ export class StoredOutbox {
     } of session.list.all()) {
       for (const x of [...pending.values()].sort((a, b) => timeOf(a) - timeOf(b))) {
         pending.delete(x.key);
-        pending.set(x.key, { ...x, time: timeOf(x) || x.time });
+        pending.set(x.key, { ...x, time: timeOf(x) ? session.api.nodeTime(timeOf(x)) : x.time });
       }
     }
   }

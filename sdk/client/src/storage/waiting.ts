@@ -41,15 +41,16 @@ export class Waiting {
 
   constructor(private readonly session: StorageHost<Parts>) {}
 
+  /** `time` is on the clock of this device. */
   isTooOld(time: number): boolean {
     return Date.now() - time > (this.session.options.confirmAfterMs ?? Infinity);
   }
 
   /** Decides for a message that no storage keeps. */
   allows({ chat, clientMsgNo, clientSeq }: Outgoing): boolean {
-    const { list, sender } = this.session;
+    const { api, list, sender } = this.session;
     const message = list.of(chat).state.pending.get(clientMsgNo);
-    if (!message || !this.isTooOld(message.time)) return true;
+    if (!message || !this.isTooOld(message.time - api.clockOffsetMs)) return true;
     if (sender.outbox.find((x) => x.clientSeq === clientSeq)?.mayBeStored)
       this.uncertain.add(clientMsgNo);
     soon(() => sender.hold(clientSeq));
@@ -76,7 +77,7 @@ export class Waiting {
 
   private settle({ chat, clientMsgNo }: Sent, ack: Ack): void {
     const { session } = this;
-    const { reason, id, seq, held, pressState, pressOtherText } = ack;
+    const { reason, id, seq, held, pressState, pressLate, pressOtherText } = ack;
     if (reason === success) this.uncertain.delete(clientMsgNo);
     else if (reason === systemError || (reason === undecided && !held))
       this.uncertain.add(clientMsgNo);
@@ -87,8 +88,8 @@ export class Waiting {
             state: 'sent',
             id,
             seq,
-            ...(pressState && { pressState, pressOtherText }),
-            ...session.account.stamp(),
+            ...(pressState && { pressState, pressLate, pressOtherText }),
+            time: session.api.nodeTime(),
           }
         : failedBy(ack);
     session.touch(chat, ({ state }) => state.acknowledge(clientMsgNo, result));

@@ -88,12 +88,6 @@ export class Account {
     private readonly observer: AccountObserver,
   ) {}
 
-  /** Returns the time that the node gives to a message that it stores now, if that is known. */
-  stamp(): { time?: number } {
-    const { clockOffsetMs } = this.api;
-    return clockOffsetMs === undefined ? {} : { time: Date.now() + clockOffsetMs };
-  }
-
   /** Makes the next `refresh` load these parts, and drop their responses that are under way. */
   outdate(...parts: Part[]): void {
     parts.forEach((x) => this.outdated.add(x));

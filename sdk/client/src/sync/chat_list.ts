@@ -90,14 +90,23 @@ export class ChatList {
   rows(labels: readonly string[]): ChatId[] {
     const rows = this.shown().map((chat) => {
       const loader = this.of(chat);
-      const { links, last, hiddenTo } = loader.state;
-      const hasNote = last && !(last.recalled && last.seq === hiddenTo + 1);
+      const { links, last } = loader.state;
       const ticket = links.ticket && this.of(group(links.ticket));
-      return ticket ? hasNote && !this.lacksRow(ticket) && ticket : loader;
+      return ticket ? last && !this.lacksRow(ticket) && ticket : loader;
     });
     return [...new Set(rows)].flatMap((x) =>
       x && hasLabels(x.state.labels, labels) ? x.state.chat : [],
     );
+  }
+
+  /** Takes the node's time minus that of this device. Unsent messages are dated with it. */
+  setClock(offsetMs: number): void {
+    const step = offsetMs - this.api.clockOffsetMs;
+    this.api.clockOffsetMs = offsetMs;
+    for (const { pending } of this.all().map((x) => x.state))
+      for (const [key, x] of pending)
+        if (x.state !== 'sent') pending.set(key, { ...x, time: x.time + step });
+    this.host.changed();
   }
 
   /** Takes all drafts of one-to-one chats. The sync has them only for listed chats. */

@@ -77,12 +77,17 @@ export class ChatLoader {
       const { window, sequencer, hasNewer, unread } = this.state;
       const around = goal === 'unread' ? unread.value > 0 && unread.readTo + 1 : goal;
       if (around ? window.find(around) : window.loaded && !hasNewer) return;
-      const start = around ? around + screenRows / 2 : 0;
+      // A page that begins past the end has fewer messages.
+      const start = around
+        ? Math.max(around, Math.min(around + screenRows / 2, sequencer.newest))
+        : 0;
       const { messages, more } = await this.page(start, towardOlder, screenRows);
       const last = lastOf(messages)?.seq ?? 0;
       this.state.start(last);
       const end = Math.max(last, Math.min(start || Infinity, sequencer.released ?? 0));
-      window.replace(messages, more, end);
+      // The node takes such a short page for the beginning of the chat.
+      const mayHaveOlder = last < start && (messages[0]?.seq ?? start) > this.state.hiddenTo + 1;
+      window.replace(messages, more || mayHaveOlder, end);
       messages.forEach((x) => sequencer.offer(x));
     });
   }
@@ -113,11 +118,12 @@ export class ChatLoader {
   }
 
   /** Reads a message again that this user has changed. The notice can take a second. */
-  async refresh(message: ChatMessage): Promise<void> {
-    await this.inOrder(() => this.reread({ message_seqs: [message.seq] })).catch((error: unknown) =>
-      this.host.failed(error),
+  async refresh({ seq }: ChatMessage): Promise<ChatMessage | undefined> {
+    const found = await this.inOrder(() => this.reread({ message_seqs: [seq] })).catch(
+      (error: unknown) => this.host.failed(error),
     );
     this.host.changed();
+    return found?.[0];
   }
 
   /** Runs `work` after all calls of this chat that have begun. */
@@ -245,13 +251,15 @@ export class ChatLoader {
     return page?.messages ?? [];
   }
 
-  private async reread(which: object): Promise<void> {
+  private async reread(which: object): Promise<ChatMessage[]> {
     const { state } = this;
     const page = await this.api.call('/messages', { ...named(state.chat), ...which });
-    for (const message of (page.messages ?? []).map((x) => state.read(x))) {
+    const found = (page.messages ?? []).map((x) => state.read(x));
+    for (const message of found) {
       const known = state.find(message.seq);
       if (!known || differs(known, message)) state.revise(message);
     }
+    return found;
   }
 
   private async fetchSingles(): Promise<void> {

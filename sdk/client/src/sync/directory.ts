@@ -46,7 +46,7 @@ const unnamed = (chat: ChatId): Profile => ({
 });
 
 const profileOf = (row: ProfileRow): Profile => ({
-  name: row.name || row.channel_id,
+  name: row.name?.trim() || row.channel_id,
   logo: row.logo,
   memberCount: row.member_count,
   extra: row.extra,
@@ -281,7 +281,7 @@ export class Directory {
     const { uid, name, logo, role, silenced } = row;
     return {
       uid,
-      name: name || uid,
+      name: name?.trim() || uid,
       logo,
       role: roles[role] ?? 'member',
       silenced: !!silenced,

@@ -6,7 +6,7 @@ import { type Host, Job } from './job.js';
 /** The calls of the chat that the reactions must keep their order with. */
 export interface History {
   inOrder(work: () => Promise<void>): Promise<void>;
-  reread(seqs: number[]): Promise<void>;
+  reread(seqs: number[]): Promise<unknown>;
   check(): void;
   /** The size to which the node shortens a pinned message, or 0. */
   previewBytes: number;
