@@ -30,6 +30,15 @@ test('only a JWT that expires is kept, and only until then', () => {
   assert.deepEqual([kept.all(), stored.size], [[], 0]);
 });
 
+test('a login lasts as long as its token, whatever the clock of the device says', () => {
+  for (const start of [0, 86_400_000]) {
+    const { kept, clock } = browser();
+    clock.ms = start;
+    assert.ok(kept.keep('ann', jwtWith({ iat: 1000, exp: 1009 })));
+    assert.deepEqual([8999, 9000].map((ms) => (clock.ms = start + ms, kept.all().length)), [1, 0]);
+  }
+});
+
 test('each user has one login, and a rejected token does not end a newer one', () => {
   const { kept } = browser();
   const [older, newer] = [jwtWith({ exp: 8 }), jwtWith({ exp: 9 })];

@@ -82,7 +82,7 @@ const steps = {
     await bob.view('confirm-dark');
     await bob.page.keyboard.press('Enter');
     await carol.endsWith('Welcome, both of you', '大家好', '消息已撤回');
-    await alice.shows('.row', /Launch.*Message recalled/);
+    await alice.shows('.row', /Launch.*大家好/);
     await carol.view('phone-chat');
   },
 

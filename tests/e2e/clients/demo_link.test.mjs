@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { becomes, ChatTab, sendText } from '../support/chat_page.mjs';
+import { becomes, ChatTab, phone, sendText } from '../support/chat_page.mjs';
 import { freeAddresses } from '../support/cluster.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
@@ -75,6 +75,46 @@ test('a link logs in until the logout, and its token is in no address and no log
   assert.match(actions, /login-link/);
   assert.ok(!(actions + node.output).includes(token.split('.')[2]));
   assert.deepEqual([...tab.problems, ...second.problems], []);
+});
+
+test('New chat finds a user who has only logged in by link', async (t) => {
+  const [fay, gus] = await Promise.all([ChatTab.open(t, browser), ChatTab.open(t, browser)]);
+  for (const [tab, uid] of [[gus, 'gus'], [fay, 'fay']]) {
+    await tab.page.goto(await linkOf(uid));
+    await isUser(tab, uid);
+  }
+  await fay.click('New chat');
+  await fay.page.keyboard.type('guss\n');
+  await fay.shows('.warning', 'Not found: guss.');
+  await fay.page.keyboard.press('Backspace');
+  await fay.page.keyboard.press('Enter');
+  await fay.shows('.conversation h2', 'gus');
+});
+
+test('on a phone, Back closes one view at a time, also after a link to a chat and a reload', async (t) => {
+  await sendText(node, 'ida', 'hal', 'Hello');
+  const tab = await ChatTab.open(t, browser, phone);
+  const isAt = (fragment, ...views) => becomes(async () => [tab.page.url(), ...await tab.page.locator(
+    ':is(.sidebar, .conversation, .details):visible').evaluateAll((all) => all.map((x) => x.classList[0]))],
+  [`${page}#user=hal${fragment}`, ...views]);
+  const back = () => tab.page.evaluate('history.back()');
+  await tab.page.goto(`${await linkOf('hal')}&to=ida`);
+  await tab.click('Details');
+  await isAt('&to=ida', 'details');
+  await back();
+  await isAt('&to=ida', 'conversation');
+  await tab.page.reload();
+  await tab.endsWith('Hello');
+  await becomes(() => tab.page.evaluate('history.state.jindouRun.loadedAt === performance.timeOrigin && history.length'), 3);
+  await back();
+  await isAt('', 'sidebar');
+  await tab.view('back-to-list');
+
+  await tab.page.goto(`${page}#user=hal&to=jo`);
+  await tab.shows('.conversation h2', 'jo');
+  await back();
+  await isAt('', 'sidebar');
+  assert.deepEqual(tab.problems, []);
 });
 
 /** Chromium has no push service here. So it gets a subscription at the stand-in. */

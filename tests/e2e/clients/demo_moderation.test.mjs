@@ -65,7 +65,7 @@ test('a user reports and blocks, the sender recalls, and a moderator reads and b
 
   await bob.act('You fool', 'Recall');
   await bob.click('Recall', 'dialog');
-  await alice.shows('.row', 'Message recalled');
+  await alice.shows('.message', 'Message recalled');
   await bob.click('New chat');
   await bob.page.keyboard.type('alice\n');
   await bob.shows('.conversation h2', 'Alice');

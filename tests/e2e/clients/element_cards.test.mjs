@@ -227,7 +227,8 @@ test('the hooks draw without a bubble, name a message, mark a row, and learn of 
   await previewsAre(`System: ${refund.content}`, refund.content);
   await page.evaluate('void (a.messageText = () => "Parcel")');
   await node.must('/message/delete', { ...chat, message_ids: [message_id] });
-  await previewsAre('Message recalled');
+  await tab.endsWith('Message recalled');
+  await tab.lacks('.preview', 'Parcel');
   await liveAre('Late');
   await page.evaluate('a.remove()');
   await liveAre();

@@ -181,3 +181,47 @@ test('the page of the reader supplies previews and actions, and administrators h
   await tab.shows('[role=menuitem]', 'Forward');
   assert.equal(await tab.page.getByRole('menuitem', { name: 'Make a task' }).count(), 0);
 });
+
+test('an edit survives a visit to another chat, and replaces a newer text only after a warning', async (t) => {
+  const peer = { channel_id: 'lou', channel_type: 1 };
+  await sendText(node, 'kim', 'lou', 'At nine');
+  await sendText(node, 'max', 'kim', 'Hello');
+  const tab = await tabOf(t, 'kim', '');
+  await tab.openChat('lou');
+  await tab.act('At nine', 'Edit');
+  await tab.page.fill('textarea', 'At ten');
+  await tab.openChat('max');
+  assert.equal(await tab.page.inputValue('textarea'), '');
+  await tab.openChat('lou');
+  assert.equal(await tab.page.inputValue('textarea'), 'At ten');
+
+  await tab.page.evaluate(() => {
+    const { chat } = document.querySelector('#a');
+    return chat.edit(chat.timeline({ id: 'lou', type: 1 }).messages[0], 'Cancelled');
+  });
+  await tab.page.click('.send');
+  await tab.shows('.toast', 'The message was changed on another device.');
+  await tab.shows('.target', 'Cancelled');
+  assert.equal((await lastPayload('kim', peer)).content, 'Cancelled');
+  await tab.page.click('.send');
+  await tab.lacks('.target');
+  assert.equal((await lastPayload('kim', peer)).content, 'At ten');
+});
+
+test('a name of two words is offered, and a link and indented code are sent as they are', async (t) => {
+  const surnames = ['Abel', 'Bell', 'Cole', 'Ford', 'Gray', 'Hill', 'King', 'Doe'];
+  const group = await groupOf('janes', ['ned', ...surnames]);
+  await Promise.all(surnames.map((x) => rename(x, `Jane ${x}`)));
+  const tab = await tabOf(t, 'ned', 'group="janes"');
+  const field = tab.page.locator('textarea');
+  await field.pressSequentially('@Jane D');
+  await becomes(() => tab.page.locator('.suggestions .name').allTextContents(), ['Jane Doe']);
+  await field.press('Enter');
+  await field.pressSequentially('see https://example.com/@al');
+  await field.press('Enter');
+  await becomes(() => lastPayload('ned', group),
+    { type: 1, content: '@Jane Doe see https://example.com/@al', mention: { uids: ['Doe'], all: 0 } });
+  const content = '  get https://example.com/@all\n  end';
+  await tab.say(content);
+  await becomes(() => lastPayload('ned', group), { type: 1, content });
+});

@@ -174,6 +174,7 @@ export const keysOf =
     const isOwn = root.contains(event.target as Node); // A custom message has its own keys.
     if (action && isOwn && !event.ctrlKey && !event.metaKey && !event.altKey) {
       event.preventDefault();
+      focusMessage(event.target as Element); // The action can remove a link that has the focus.
       action.run();
     }
   };

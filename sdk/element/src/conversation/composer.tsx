@@ -1,4 +1,4 @@
-import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
+import { ChatError, type ChatId, chatKey, type ChatMessage } from '@jindou/client';
 import type { Thread } from '@jindou/client/threads';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
@@ -8,8 +8,9 @@ import { Boundary, Broken } from '../parts/boundary';
 import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
 import { useChanges, useStore } from '../store';
-import { explained } from '../text/failures';
+import { Explained, explained } from '../text/failures';
 import { replyText } from '../text/names';
+import { trimmed } from '../text/plain';
 import { previewLine } from '../text/previews';
 import { isEditable } from './actions';
 import { Barrier } from './barrier';
@@ -86,7 +87,7 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
   const shown: Target | undefined = editing
     ? { kind: 'edit', message: editing }
     : quoted && { kind: 'reply', message: quoted };
-  const suggestions = useSuggestions(id, field, text, onInput);
+  const suggestions = useSuggestions(id, field, writing, onInput);
   const { uploads, offered, dragging } = useUploads(
     id,
     field,
@@ -146,17 +147,26 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
     x.style.height = '';
     if (text && x.scrollHeight > 0) x.style.height = `${x.scrollHeight}px`;
   }, [text]);
+  // In a low window the pane scrolls, and a bar above the field would push it out of sight.
+  // `scrollIntoView` would also scroll the host page.
+  useLayoutEffect(() => {
+    const pane = field.current?.form?.parentElement;
+    if (pane && (target || hasFiles || records)) pane.scrollTop = pane.scrollHeight;
+  }, [target, quoted?.key, hasFiles, records]);
 
   async function saveEdit(message: ChatMessage, content: string) {
     setSaving(true);
     try {
       if (content !== message.text) {
+        if (writing.takeConflict()) throw new Explained('conflict');
         await explained(chat.edit(message, content, writing.optionsFor(content)), {
           not_allowed: 'editRefused',
         });
       }
       if (currentTarget.current === target) onTarget();
     } catch (error) {
+      // The user is warned only once.
+      if (error instanceof ChatError && error.code === 'version_conflict') writing.takeConflict();
       showFailure(error);
     }
     setSaving(false);
@@ -164,7 +174,7 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
 
   function submit(event: Event) {
     event.preventDefault();
-    const content = field.current?.value.trim() ?? '';
+    const content = trimmed(field.current?.value ?? '');
     if ((!content && !hasFiles) || saving || !canSend) return;
     if (editing) {
       void saveEdit(editing, content);

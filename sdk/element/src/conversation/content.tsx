@@ -12,6 +12,7 @@ import { hasAtSign, isSpelling, mentionFinder, mentionsMax } from '../text/menti
 import { mentionWords } from '../text/names';
 import { hasStacks, readable, rightToLeft } from '../text/plain';
 import { formatOf, isCut, previewOf } from '../text/previews';
+import { mayHaveLink } from '../text/prose';
 import { firstWebLink, type Tree, treeOf } from '../text/trees';
 import type { typedParts } from '../text/typed';
 import { Attachment, WaitingFile } from './files/attachment';
@@ -30,7 +31,6 @@ type Finder = typeof linkFinder;
 const noLinks: Finder =
   () =>
   (text): TextPiece[] => [text];
-const mayHaveLink = /https?:\/\/|www\./i;
 
 /** Each of several parts is a block, so that the browser lays it out alone. */
 function drawnParts(parts: readonly Tree[][], marked?: Marking) {

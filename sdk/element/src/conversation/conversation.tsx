@@ -1,4 +1,4 @@
-import type { ChatId, ChatMessage } from '@jindou/client';
+import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { type Route, useSession } from '../frame/session';
@@ -15,10 +15,10 @@ import { VoiceOutput } from './files/lazy_views';
 import { NotesButton, NotesPanel } from './notes';
 import { PinBar } from './pins';
 import { sourceOf } from './source';
-import type { Target } from './target';
 import { ThreadPanel, type ThreadRoute } from './thread';
 import { Timeline } from './timeline';
 import { UndoneNotice } from './undone_notice';
+import { useTarget } from './use_target';
 
 const pollMs = 2000;
 
@@ -39,7 +39,10 @@ function Subtitle({ id }: { id: ChatId }) {
   const handle = titleOf(summary) !== id.id && handleOf(session, id.id);
   return (
     <p class={typing ? 'subtitle active' : 'subtitle'} part="subtitle">
-      {typing || (id.type === 1 ? dotted(handle, presence && presenceText(t, presence)) : members)}
+      {typing ||
+        (id.type === 1
+          ? dotted(handle, presence && presenceText(t, presence, chat.nodeTime()))
+          : members)}
     </p>
   );
 }
@@ -88,7 +91,7 @@ function Heading({ id }: { id: ChatId }) {
 export function Conversation({ id }: { id: ChatId }) {
   const session = useSession();
   const { chat, can, t, has, titleOf, openChat, single, search, root, route } = session;
-  const [target, setTarget] = useState<Target>();
+  const [target, setTarget] = useTarget(chatKey(id));
   const [panel, setPanel] = useState<Panel | undefined>({ notes: route.value.notes });
   const showsDetails = panel === 'details';
   const hasThreads = has('threads') && has('replies') && chat.features().threads;

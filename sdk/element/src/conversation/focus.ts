@@ -16,7 +16,8 @@ export function useFocusKeeping(box: { current: HTMLElement | null }) {
     if (!last.current || last.current.element.isConnected || dialog.value) return;
     const { message } = last.current;
     last.current = undefined;
-    if (!root.activeElement && mayFocus()) {
+    // The frame has the focus only because nothing else has it, and a closed dialog loses it.
+    if (!root.activeElement?.matches(':not(.frame, dialog:not([open]) *)') && mayFocus()) {
       (message?.isConnected
         ? message
         : box.current?.querySelector<HTMLElement>('.message[tabindex="0"]')

@@ -7,7 +7,7 @@ import { Boundary } from '../parts/boundary';
 import { type CustomContent, useCustomContent } from '../parts/custom_content';
 import { Icon } from '../parts/icon';
 import type { Translate } from '../text/language';
-import { pressLabels, streamLabels } from '../text/previews';
+import { streamLabels, verdictText } from '../text/previews';
 import { clockText } from '../text/times';
 import { ActionButtons, actionsOf, keysOf, removingActionsOf, type Rights } from './actions';
 import { Card } from './card';
@@ -117,11 +117,11 @@ function render(session: Session, props: Props, { custom, stream, picking, pick 
   })
     .filter(([, on]) => on)
     .map(([kind]) => kind);
-  const verdict = x.pressState && pressLabels[x.pressState];
+  const verdict = verdictText(t, x);
   const body = (
     <>
       {/* It comes first, so that nobody reads or hears only the answer. */}
-      {verdict && <span class="verdict">{t(verdict) + t('colon')}</span>}
+      {verdict && <span class="verdict">{verdict}</span>}
       {slot ? <slot name={slot} /> : <Content message={{ ...x, blocked: false }} url={props.url} />}
       <Marks {...props} stream={stream} />
     </>

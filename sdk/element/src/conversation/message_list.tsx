@@ -90,7 +90,7 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
     <>
       {dayOf(x.time) !== dayOf(before?.time ?? 0) && (
         <p class="day" part="day">
-          {(prints ? dateText : dayText)(t, x.time)}
+          {prints ? dateText(t, x.time) : dayText(t, x.time, chat.nodeTime())}
         </p>
       )}
       {x === thread?.first && (

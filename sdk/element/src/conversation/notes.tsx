@@ -1,7 +1,7 @@
 // The internal notes of a ticket. They are a group of their own, which a panel shows.
 import { type ChatId, chatKey, type ChatSummary } from '@jindou/client';
 import { h } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 
 import { useDesk } from '../desk/use_desk';
 import type { Feature } from '../frame/host';
@@ -11,9 +11,9 @@ import { Icon, IconButton } from '../parts/icon';
 import { ComposerOrBarrier } from './composer';
 import { Panel } from './panel';
 import { onlyObserves, sourceOf } from './source';
-import type { Target } from './target';
 import { Timeline } from './timeline';
 import { UndoneNotice } from './undone_notice';
+import { useTarget } from './use_target';
 
 type Notes = NonNullable<ChatSummary['notes']>;
 
@@ -54,7 +54,7 @@ interface Props {
 
 function NoteList({ id, route, onRoute }: Props) {
   const session = useSession();
-  const [target, setTarget] = useState<Target>();
+  const [target, setTarget] = useTarget(chatKey(id));
   const inner = useMemo(
     () => ({
       ...session,

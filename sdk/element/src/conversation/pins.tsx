@@ -55,7 +55,7 @@ function PinList({ id }: { id: ChatId }) {
             <button type="button" class="pin" onClick={() => show(x)}>
               <span class="line">
                 {!x.blocked && <bdi class="name">{nameOf(session, authorOf(session, x))}</bdi>}
-                <time>{shortTimeText(t, x.time)}</time>
+                <time>{shortTimeText(t, x.time, chat.nodeTime())}</time>
               </span>
               <bdi class="preview">{previewLine(session, x)}</bdi>
             </button>

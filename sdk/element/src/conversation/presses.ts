@@ -8,8 +8,8 @@ import type { cardOf } from '@jindou/client/cards';
 export interface Press {
   /**
    * A `chosen` line counts, or counted when its card was closed, and a `void` one does not. An
-   * `answered` line has no verdict, as after a recall of its card. `onCard` and `folded` take
-   * no space.
+   * `answered` line is late, or has no verdict, as after a recall of its card. `onCard` and
+   * `folded` take no space.
    */
   look: 'chosen' | 'void' | 'answered' | 'onCard' | 'folded';
   /** Is true if the card, or a line for it, stands directly above. It then needs no quote. */
@@ -60,7 +60,7 @@ function lookOf({ chat, cardOf }: Context, x: ChatMessage): Press['look'] | unde
   const real = chat.message(x.chat, seq);
   if (x.pressState && x.pressState !== 'accepted') return 'void';
   if (x.pressOtherText) return undefined;
-  const look = x.pressState ? 'chosen' : 'answered';
+  const look = x.pressState && !x.pressLate ? 'chosen' : 'answered';
   if (!real || real.recalled) return look;
   const card = cardOf(chat, real);
   const { message_id: id } = x.payload?.reply as { message_id?: unknown };
@@ -80,7 +80,8 @@ function moveToCard(context: Context, real: ChatMessage, own: ChatMessage[], all
   const shown = isClosed
     ? candidates.find((x) => x.pressState === 'accepted')
     : candidates.filter((x) => x.choice === card.chosen?.id).at(-1);
-  if (!shown) return;
+  // On the card, a late press would look like the one that has decided.
+  if (!shown || shown.pressLate) return;
   if (isClosed) all.answers.set(real.key, shown.text);
   if (!isWanted(context, shown)) all.of.set(shown.key, { look: 'onCard' });
 }

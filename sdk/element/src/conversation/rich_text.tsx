@@ -3,7 +3,7 @@ import { type ComponentChildren, h } from 'preact';
 
 import { useSession } from '../frame/session';
 import type { Link } from '../text/links';
-import type { Tree } from '../text/trees';
+import { isLiteral, type Tree } from '../text/trees';
 
 type AnchorProps = Link & { part?: string; children: ComponentChildren };
 
@@ -45,7 +45,7 @@ export const drawn = (trees: Tree[], marked?: Marking, dir?: 'auto'): ComponentC
   trees.map((x) => {
     if (typeof x === 'string') return marked ? marked(x) : x;
     const { tag, href, start, value, align } = x;
-    const children = drawn(x.children, /^(a|code|pre)$/.test(tag) ? undefined : marked);
+    const children = drawn(x.children, isLiteral(x) ? undefined : marked);
     if (href)
       return (
         <Anchor href={href} target={x.target}>

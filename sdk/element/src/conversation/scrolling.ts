@@ -1,5 +1,5 @@
 // Keeps the reader's place while messages are added, removed and changed.
-import type { ChatMessage } from '@jindou/client';
+import type { Chat, ChatMessage } from '@jindou/client';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { type Range, sliceAround } from './slice';
@@ -69,8 +69,8 @@ export function useSlice(messages: readonly ChatMessage[], view: { range: Range 
 }
 
 /** Calls `onSend` when the user sends the message `last`, but not if that was waiting before. */
-export function useSending(last: ChatMessage | undefined, onSend: () => void) {
-  const openedAt = useRef(Date.now()).current;
+export function useSending(chat: Chat, last: ChatMessage | undefined, onSend: () => void) {
+  const openedAt = chat.nodeTime(useRef(Date.now()).current);
   const key = last && last.state !== 'sent' && last.time >= openedAt ? last.key : undefined;
   useLayoutEffect(() => {
     if (key) onSend();

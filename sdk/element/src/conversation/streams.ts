@@ -12,7 +12,7 @@ const quietMs = 10_000;
 export function isGrowing(chat: Chat, x: ChatMessage): boolean {
   if (x.stream !== 'open') return false;
   const { frozen, disbanded } = chat.summary(x.chat);
-  return !frozen && !disbanded && Date.now() - x.time < streamWaitMs;
+  return !frozen && !disbanded && chat.nodeTime() - x.time < streamWaitMs;
 }
 
 /** Returns the state to show. A back end can also write in a frozen chat. */

@@ -9,7 +9,7 @@ import { rowsOf } from '../parts/boundary';
 import { Icon } from '../parts/icon';
 import { ranked } from '../text/keywords';
 import type { Translate } from '../text/language';
-import { queryBefore, wordFor, wordsForAll } from '../text/mentions';
+import { mayBeName, queryBefore, wordFor, wordsForAll } from '../text/mentions';
 import { handleOf, mentionable } from '../text/names';
 import { may } from './rights';
 
@@ -31,7 +31,7 @@ const rowForAll = (t: Translate) => ({
 export function useSuggestions(
   id: ChatId,
   field: { current: HTMLTextAreaElement | null },
-  text: string,
+  { text, proseOf }: { text: string; proseOf: (text: string) => string },
   onText: (text: string, uid: string) => void,
 ) {
   const session = useSession();
@@ -39,14 +39,17 @@ export function useSuggestions(
   const [caret, setCaret] = useState<number>();
   const [position, setPosition] = useState(0);
   const [closedAt, closeAt] = useState<string>();
-  const query =
-    can.profiles && id.type !== 1 && caret !== undefined && closedAt !== text
-      ? queryBefore(text, caret)
-      : undefined;
+  const isOn = can.profiles && id.type !== 1 && caret !== undefined && closedAt !== text;
+  const typed = isOn ? queryBefore(text, caret) : undefined;
+  const isInProse = typed !== undefined && queryBefore(proseOf(text.slice(0, caret))) !== undefined;
+  const query = isInProse ? typed : undefined;
   const members = query === undefined ? [] : mentionable(session, chat.members(id));
-  const others = members.filter((x) => x.uid !== chat.uid);
+  const others = members.filter((x) => x.uid !== chat.uid && mayBeName(query ?? '', x.name));
   const offersAll =
-    query !== undefined && chat.summary(id).memberCount > 0 && may(chat, id, 'mentionAll');
+    query !== undefined &&
+    mayBeName(query, t('allWord')) &&
+    chat.summary(id).memberCount > 0 &&
+    may(chat, id, 'mentionAll');
   const rows = ranked([...others, ...(offersAll ? [undefined] : [])], query ?? '', (x) =>
     x ? [x.name, has('uids') && x.uid] : ['all', t('allWord')],
   )

@@ -1,7 +1,7 @@
 // The panel with a message and its replies. These also stay in the timeline of the chat.
 import type { ChatId, ChatMessage } from '@jindou/client';
 import type { Thread } from '@jindou/client/threads';
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 
 import { type Route, SessionContext, useSession } from '../frame/session';
 import { usePart } from '../lazy';
@@ -11,8 +11,8 @@ import { previewLine } from '../text/previews';
 import { ComposerOrBarrier } from './composer';
 import { Panel } from './panel';
 import type { Source } from './source';
-import type { Target } from './target';
 import { Timeline } from './timeline';
+import { useTarget } from './use_target';
 
 export interface ThreadRoute extends Route {
   rootSeq: number;
@@ -34,9 +34,8 @@ function Replies({ id, route, onRoute, thread }: Props & { thread: Thread }) {
   const { root, replies, hasOlder } = view;
   const messages = root && !hasOlder ? [root, ...replies] : replies;
   const last = replies.at(-1);
-  const [target, setTarget] = useState<Target>();
   // The root is loaded again after a restore from a backup, and the target can be gone then.
-  useLayoutEffect(() => setTarget(undefined), [root?.id]);
+  const [target, setTarget] = useTarget(`${root?.id ?? route.rootSeq} ${chat.summary(id).key}`);
   const source: Source = {
     ...view,
     key: `${route.rootSeq} ${chat.summary(id).key}`,

@@ -102,7 +102,7 @@ export function Timeline({ source, children, ...props }: Props) {
   const place = usePlace(id, source);
   const { shown, failure = source.error, start, hasNewest, prints } = place;
   const isNotes = !!chat.summary(id).notesOf;
-  useSending(source.sent, place.toNewest);
+  useSending(chat, source.sent, place.toNewest);
   const missing = (label: Label) => (prints ? <p class="hint">{t(label)}</p> : <Spinner />);
   const lacksStart = start > 0 || (loaded ? hasOlder : !failure && !isGuest.value);
   return (

@@ -6,7 +6,6 @@ import { copying } from '../parts/clipboard';
 import { Icon } from '../parts/icon';
 import { useChanges } from '../store';
 import { fileErrorText, reasonText } from '../text/failures';
-import type { Translate } from '../text/language';
 import { isText } from '../text/previews';
 import { may, writingBarrier } from './rights';
 import type { Target } from './target';
@@ -18,13 +17,14 @@ export async function discard({ chat, toast }: Session, message: ChatMessage): P
     toast.set({ icon: 'alert', text: (t) => t(result === 'too_late' ? 'tooLate' : 'perhapsSent') });
 }
 
-function noteOf(t: Translate, x: ChatMessage, allowedTypes?: readonly number[]): string {
+/** Says why a message is not sent. */
+export function noteOf({ chat, t }: Session, x: ChatMessage): string {
   if (x.held) return t('heldQuestion');
   if (x.state === 'sending') return t(x.upload?.memoryOnly ? 'keepOpen' : 'waiting');
   if (x.cause === 'frozen') return `${t('notSent')} ${t('frozen')}`;
   if (x.fileError) return `${t('notSent')} ${fileErrorText(t, x.fileError)}`;
   // Reason 11 has many causes, and its usual text would blame a word.
-  if (x.reason === 11 && allowedTypes?.includes(x.chat.type) === false)
+  if (x.reason === 11 && chat.features().channelTypes?.includes(x.chat.type) === false)
     return `${t('notSent')} ${t('typeRefused', x.chat.type)}`;
   return x.reason ? `${t('notSent')} ${reasonText(t, x.reason)}` : t('perhapsNotSent');
 }
@@ -57,7 +57,7 @@ export function Unsent({ message: x, onTarget }: Props) {
             <Icon name={x.held ? 'clock' : 'alert'} />{' '}
           </>
         )}
-        {noteOf(t, x, chat.features().channelTypes)}
+        {noteOf(session, x)}
       </span>
       <span class="choices">
         {!waits && !isGone && may(chat, x.chat, 'send') && (

@@ -8,14 +8,9 @@ import { usePart } from '../lazy';
 import { directed, hasAtSign, mentionIn, wordsForAll } from '../text/mentions';
 import { draftWords, mentionable } from '../text/names';
 import { formatOf } from '../text/previews';
-import type { Target } from './target';
+import { mayHaveLink, proseIn } from '../text/prose';
+import type { Target, Written } from './target';
 import { discard } from './unsent';
-
-interface Written {
-  text: string;
-  /** The users who were chosen from the list, if the text may not name them by uid. */
-  mentioned: readonly string[];
-}
 
 /** Stands in until the parser has arrived. A mark that has no partner stays in the text. */
 const mayHaveMarks = (text: string) => /\*\*|(^|\s)[*_`]\S|\n[-*] /.test(text);
@@ -40,33 +35,68 @@ function useDraft(id: ChatId, chosen?: ChatMessage, thread?: Thread) {
   return { text, mentioned, change, quoted: quoted?.recalled ? undefined : quoted };
 }
 
+/** Until the user types, the text of an edit follows its message. */
+function useEdit(target?: Target) {
+  const { chat } = useSession();
+  const [, render] = useState({});
+  const editing = target?.kind === 'edit' ? target : undefined;
+  /** After a restore from a backup, another message can have the same number. */
+  function current({ message }: Target) {
+    const now = chat.message(message.chat, message.seq);
+    return now?.id === message.id ? now : message;
+  }
+  const edited = editing && current(editing);
+  const original = edited && { text: edited.text, mentioned: edited.mention?.uids ?? [] };
+
+  function change(next: Written) {
+    if (editing) editing.unsaved = { replaces: current(editing).text, ...editing.unsaved, ...next };
+    render({});
+  }
+
+  /** Returns true once if another device has changed the text. A further save replaces that. */
+  function takeConflict(): boolean {
+    if (!editing?.unsaved || editing.unsaved.replaces === current(editing).text) return false;
+    editing.unsaved.replaces = current(editing).text;
+    return true;
+  }
+
+  return { edited, written: editing?.unsaved ?? original, change, takeConflict };
+}
+
 /** `target` is what the user has chosen last. After an edit, the draft returns with its quote. */
 export function useWriting(id: ChatId, target?: Target, thread?: Thread) {
   const session = useSession();
   const { chat, can, t, has, formats } = session;
-  const hasFormatting = usePart('typed', formats).code?.hasFormatting ?? mayHaveMarks;
   const draft = useDraft(id, target?.message, thread);
-  const [edit, setEdit] = useState<Written & { of: Target }>();
   useLayoutEffect(() => {
     if (target?.kind === 'reply') draft.change({ replySeq: target.message.seq });
     // eslint-disable-next-line react-hooks/exhaustive-deps -- It runs once for each choice.
   }, [target]);
 
-  const editing = target?.kind === 'edit' ? target : undefined;
-  const before = editing?.message;
-  const now = before && chat.message(id, before.seq);
-  /** The current copy has the version for an edit. After a restore, it can be another message. */
-  const edited = now && now.id === before.id ? now : before;
-  const { text, mentioned }: Written = !before
-    ? draft
-    : edit?.of === editing
-      ? edit
-      : { text: before.text, mentioned: before.mention?.uids ?? [] };
+  const { edited, written, ...edit } = useEdit(target);
+  const { text, mentioned } = written ?? draft;
+
+  const typed = usePart('typed', formats || (!!edited && formatOf(edited) === 'typed')).code;
+  const isMarkdown = !!edited && formatOf(edited) === 'markdown';
+  const markdown = usePart('markdown', isMarkdown).code;
+  const links = usePart('links', hasAtSign(text) && mayHaveLink.test(text)).code;
+  function formatFor(content: string) {
+    // The part can come from an older node, which lacks this function.
+    if (isMarkdown && (markdown?.staysMarkdown?.(edited.text, content) ?? true)) return 'markdown';
+    return (typed?.hasFormatting ?? mayHaveMarks)(content) ? 'typed' : 'plain';
+  }
+
+  /** Without `formats`, an edit keeps the format of its message. */
+  function proseOf(content: string) {
+    const format = formats ? formatFor(content) : edited ? formatOf(edited) : 'plain';
+    return proseIn(content, format, { links, typed, markdown });
+  }
 
   function mentionOf(content: string, chosen: readonly string[]) {
-    const people = mentionable(session, hasAtSign(content) ? chat.members(id) : []);
+    const prose = hasAtSign(content) ? proseOf(content) : '';
+    const people = mentionable(session, hasAtSign(prose) ? chat.members(id) : []);
     const forAll = wordsForAll(t, !!edited?.mention?.all);
-    return mentionIn(content, people, forAll, has('uids') ? [] : chosen);
+    return mentionIn(prose, people, forAll, has('uids') ? [] : chosen);
   }
 
   /** A choice ends when its name is deleted, so that the user can choose a namesake instead. */
@@ -74,7 +104,7 @@ export function useWriting(id: ChatId, target?: Target, thread?: Thread) {
     const all = chosenUid && !has('uids') ? [...mentioned, chosenUid] : mentioned;
     const left = all.length > 0 && chat.members(id).length > 0 ? mentionOf(value, all).uids : all;
     const next = { text: value, mentioned: left.filter((x) => all.includes(x)) };
-    if (editing) setEdit({ of: editing, ...next });
+    if (edited) edit.change(next);
     else draft.change(next);
   }
 
@@ -89,13 +119,6 @@ export function useWriting(id: ChatId, target?: Target, thread?: Thread) {
     if (!x.file && !x.upload) void discard(session, x);
   }
 
-  const isMarkdown = !!edited && formatOf(edited) === 'markdown';
-  // The part can come from an older node, which lacks this function.
-  const { staysMarkdown = () => true } = usePart('markdown', isMarkdown).code ?? {};
-  function formatFor(content: string) {
-    if (isMarkdown && staysMarkdown(edited.text, content)) return 'markdown';
-    return hasFormatting(content) ? 'typed' : 'plain';
-  }
   const optionsFor = (content: string): SendOptions => ({
     mention: can.profiles && id.type !== 1 ? mentionOf(content, mentioned) : undefined,
     format: formats ? formatFor(content) : undefined,
@@ -104,7 +127,9 @@ export function useWriting(id: ChatId, target?: Target, thread?: Thread) {
     text,
     dir: directed(text, () => draftWords(session, id)).dir,
     edited,
-    quoted: editing ? undefined : draft.quoted,
+    quoted: edited ? undefined : draft.quoted,
+    takeConflict: edit.takeConflict,
+    proseOf,
     write,
     resume,
     optionsFor,

@@ -116,7 +116,7 @@ export function usePeopleSearch(text: string) {
   };
 }
 
-/** Only a profile, or in a closed service the right to write, shows that a user exists. */
+/** In a closed service, only a profile or the right to write shows that a user exists. */
 async function existingUsers({ chat }: Session, uids: string[]): Promise<string[]> {
   const asked = uids.filter(isUid).map((uid) => ({ channel_id: uid, channel_type: 1 }));
   const { closed } = chat.features();
@@ -124,7 +124,8 @@ async function existingUsers({ chat }: Session, uids: string[]): Promise<string[
   while (asked.length > 0 && chat.status === 'online') {
     const page = await chat.call('/channel/get', { channels: asked.splice(0, profilesMax) });
     for (const x of page.channels)
-      if (x.name || x.logo || (closed && x.rights?.send === 'allowed')) found.push(x.channel_id);
+      if (x.exists || x.name || x.logo || (closed && x.rights?.send === 'allowed'))
+        found.push(x.channel_id);
   }
   return found;
 }

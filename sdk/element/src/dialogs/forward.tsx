@@ -1,8 +1,15 @@
 // Sends copies of a message to other chats.
-import type { Chat, ChatId, ChatMessage, ChatSummary } from '@jindou/client';
-import { useState } from 'preact/hooks';
+import {
+  type Chat,
+  type ChatId,
+  chatKey,
+  type ChatMessage,
+  type ChatSummary,
+} from '@jindou/client';
+import { useLayoutEffect, useState } from 'preact/hooks';
 
 import { writingBarrier } from '../conversation/rights';
+import { noteOf } from '../conversation/unsent';
 import { useSession } from '../frame/session';
 import { useFoundChats } from '../list/found_chats';
 import { rowsOf } from '../parts/boundary';
@@ -19,9 +26,46 @@ export const isForwardable = (chat: Chat, x: ChatMessage) =>
   !!x.file || chat.isCard(x) || (isText(x) && x.stream !== 'open');
 
 /** A text goes out as the user has seen it, without further fields of its payload. */
-async function forward(chat: Chat, x: ChatMessage, to: ChatId) {
-  if (x.file) await chat.forward(x, to);
-  else chat.send(to, x.text, { format: formatOf(x) });
+const forward = async (chat: Chat, x: ChatMessage, to: ChatId) =>
+  x.file ? chat.forward(x, to) : chat.send(to, x.text, { format: formatOf(x) });
+
+const stateLabels = { sending: 'sending', sent: 'sent', failed: 'retry' } as const;
+
+/** Follows the copies, by the keys of their chats. `null` stands for one that is being made. */
+function useCopies(message: ChatMessage) {
+  const { chat } = useSession();
+  const [copies] = useState(new Map<string, ChatMessage | null>());
+  const [, render] = useState({});
+  // A stored message leaves the timeline of a chat that is not open.
+  useLayoutEffect(
+    () =>
+      chat.on('message', (x) => {
+        if (copies.get(chatKey(x.chat))?.key === x.key) copies.set(chatKey(x.chat), x);
+      }),
+    [chat, copies],
+  );
+  for (const [key, x] of copies) {
+    const now = x && chat.timeline(x.chat).messages.find((y) => y.key === x.key);
+    if (now) copies.set(key, now);
+  }
+
+  async function send({ key, chat: to }: ChatSummary) {
+    const failed = copies.get(key);
+    if (failed) return chat.resend(failed);
+    copies.set(key, null);
+    render({});
+    await forward(chat, message, to)
+      .then((x) => copies.set(key, x))
+      .finally(() => {
+        if (!copies.get(key)) copies.delete(key);
+        render({});
+      });
+  }
+
+  const stateOf = ({ key }: ChatSummary) =>
+    copies.has(key) ? (copies.get(key)?.state ?? 'sending') : undefined;
+  const failed = [...copies.values()].flatMap((x) => (x?.state === 'failed' ? x : []));
+  return { send, stateOf, failed };
 }
 
 export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
@@ -31,7 +75,7 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
   const [text, setText] = useState('');
   const [rowsMax, setRowsMax] = useState(rowsStep);
   const { foundIn, end } = useFoundChats(text);
-  const [states, setStates] = useState<Record<string, 'sending' | 'sent' | undefined>>({});
+  const { send, stateOf, failed } = useCopies(message);
   const { problem, run } = useFailure();
   // A sent copy moves its chat to the top, but the rows must stay under the pointer.
   const [order] = useState(new Map<string, ChatId>());
@@ -52,14 +96,18 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
     if (!isCut) run(chat.loadMoreChats({ labels }));
   }
 
-  async function send({ key, chat: to }: ChatSummary) {
-    const note = (state?: 'sending' | 'sent') => setStates((all) => ({ ...all, [key]: state }));
-    note('sending');
-    await forward(chat, message, to).catch((error: unknown) => {
-      note();
-      throw error;
-    });
-    note('sent');
+  function rowOf(x: ChatSummary) {
+    const state = stateOf(x);
+    const maySend = !message.recalled && (state ?? 'failed') === 'failed';
+    return (
+      <PersonRow
+        id={x.chat.id}
+        profile={{ ...x, name: titleOf(x) }}
+        subtitle={x.chat.type === 1 ? handleOf(session, x.chat.id) : membersText(t, x.memberCount)}
+        action={t(state ? stateLabels[state] : 'send')}
+        onClick={maySend ? () => run(send(x)) : undefined}
+      />
+    );
   }
 
   return (
@@ -72,21 +120,7 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
         <input value={text} autocomplete="off" onInput={(e) => onInput(e.currentTarget.value)} />
       </label>
       <ul class="people targets">
-        {rowsOf(
-          targets.slice(0, rowsMax),
-          (x) => x.key,
-          (x) => (
-            <PersonRow
-              id={x.chat.id}
-              profile={{ ...x, name: titleOf(x) }}
-              subtitle={
-                x.chat.type === 1 ? handleOf(session, x.chat.id) : membersText(t, x.memberCount)
-              }
-              action={t(states[x.key] ?? 'send')}
-              onClick={message.recalled || states[x.key] ? undefined : () => run(send(x))}
-            />
-          ),
-        )}
+        {rowsOf(targets.slice(0, rowsMax), (x) => x.key, rowOf)}
         {isCut || (!text.trim() && chat.hasMoreChats({ labels })) ? (
           <li class="member">
             <button type="button" class="link" onClick={showMore}>
@@ -97,6 +131,12 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
           text.trim() && end && <li class="end">{end}</li>
         )}
       </ul>
+      {failed.map((x) => (
+        <p key={x.key} class="problem" role="alert">
+          <bdi>{titleOf(chat.summary(x.chat))}</bdi>
+          {t('colon') + noteOf(session, x)}
+        </p>
+      ))}
       {problem}
     </Dialog>
   );

@@ -5,6 +5,7 @@ import { useSession } from '../frame/session';
 import { isComposing, moveFocus } from '../frame/shortcuts';
 import { Dialog } from '../parts/dialog';
 import { explained } from '../text/failures';
+import { checkedName } from '../text/names';
 import { checkedId, useTypedPeople } from './finding';
 import { addingFailures, PeopleList, UnknownWarning, usePeople } from './people';
 
@@ -38,8 +39,9 @@ export function NewChat() {
   /** Returns nothing if the user has got a warning. */
   async function chosenChat(): Promise<ChatId | undefined> {
     if (creates) {
+      const name = checkedName(text);
       const uids = await people.uids();
-      return uids && explained(chat.createGroup(text.trim(), uids), addingFailures);
+      return uids && explained(chat.createGroup(name, uids), addingFailures);
     }
     if (kind === 'person') {
       const uids = await peer.uidsOf();

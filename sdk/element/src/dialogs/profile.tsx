@@ -9,6 +9,7 @@ import { Icon } from '../parts/icon';
 import { Switch } from '../parts/switch';
 import { explained } from '../text/failures';
 import { isPicture } from '../text/logos';
+import { checkedName } from '../text/names';
 
 const photoPixels = 192;
 
@@ -118,8 +119,10 @@ export function ProfileDialog({ id }: { id: ChatId }) {
   const { chat, t } = useSession();
   const isOwn = id.type === 1;
   const before = isOwn ? chat.profile(id.id) : chat.summary(id);
-  const [name, setName] = useState(before.name);
-  const [logo, setLogo] = useState(before.logo);
+  // Only what the user has changed is saved, so that the change of another user stays.
+  const [newName, setName] = useState<string>();
+  const [newLogo, setLogo] = useState<string>();
+  const [name, logo] = [newName ?? before.name, newLogo ?? before.logo];
   const [photo, setPhoto] = useState<Photo>();
   const [hides, setHides] = useState<boolean>();
   const privacy = usePrivacy(isOwn);
@@ -139,13 +142,15 @@ export function ProfileDialog({ id }: { id: ChatId }) {
   async function submit() {
     if (logo && logo !== before.logo && !isPicture(logo))
       throw new ChatError(400, 'invalid_picture', 'invalid address');
+    const checked = newName === undefined ? undefined : checkedName(newName);
     await privacy.save();
     const changes = {
-      name: renames ? name.trim() : undefined,
+      name: checked,
       hidePresence: hides,
-      logo: logo === photo?.url ? await chat.upload(id, photo.blob, { tracked: true }) : logo,
+      logo: logo === photo?.url ? await chat.upload(id, photo.blob, { tracked: true }) : newLogo,
     };
-    await explained(chat.changeProfile(id, changes), { not_allowed: 'nameRefused' });
+    if (Object.values(changes).some((x) => x !== undefined))
+      await explained(chat.changeProfile(id, changes), { not_allowed: 'nameRefused' });
   }
 
   return (

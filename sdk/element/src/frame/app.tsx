@@ -85,11 +85,12 @@ function Ended() {
 
 /** Renders again at midnight, and in another time zone. A browser has no event for these. */
 function useToday() {
-  const [, setToday] = useState(dayOf(Date.now()));
+  const { chat } = useSession();
+  const [, setToday] = useState(dayOf(chat.nodeTime()));
   useEffect(() => {
-    const timer = setInterval(() => setToday(dayOf(Date.now())), clockCheckMs);
+    const timer = setInterval(() => setToday(dayOf(chat.nodeTime())), clockCheckMs);
     return () => clearInterval(timer);
-  }, []);
+  }, [chat]);
 }
 
 /** The frame takes the focus if a render removes its element. The shortcuts then still work. */

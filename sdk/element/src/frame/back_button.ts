@@ -24,21 +24,23 @@ export class BackButton {
   private isReturning = false;
   private isNew = true;
 
+  /** `addressNow` tells the entries of the page from those of its router. */
   constructor(
     private readonly page: Page,
     private readonly close: (views: number) => void,
+    private readonly addressNow = () => page.location.href,
   ) {}
 
   /** Adds or removes entries, without a change of the address. */
   follow(views: number): void {
-    const { history, location } = this.page;
+    const { history } = this.page;
     if (this.isNew) this.removeEarlierEntries();
     if (views === this.views) return;
     this.views = views;
     if (this.isReturning && this.current() === this.entries) return;
     // An element that was outside the page has missed the event.
     if (this.isReturning) this.entries = this.current();
-    this.address = location.href;
+    this.address = this.addressNow();
     // If the page has gone on to an entry of its own, the earlier ones must stay.
     const isOnTop = this.current() === this.entries;
     this.isReturning = isOnTop && this.entries > views;
@@ -53,7 +55,7 @@ export class BackButton {
     const { views, isReturning } = this;
     this.isReturning = false;
     // A link to a fragment also causes the event.
-    if (this.page.location.href !== this.address) return;
+    if (this.addressNow() !== this.address) return;
     const left = this.entries - this.current();
     this.entries = this.current();
     if (isReturning) {
@@ -74,14 +76,14 @@ export class BackButton {
   }
 
   private stateWith(entries: number, length: number): object {
-    const { history, location, performance } = this.page;
-    const jindouRun: Run = { length, address: location.href, loadedAt: performance.timeOrigin };
+    const { history, performance } = this.page;
+    const jindouRun: Run = { length, address: this.addressNow(), loadedAt: performance.timeOrigin };
     return { ...(history.state as object), [this.key]: entries, jindouRun };
   }
 
   private run(): Run | undefined {
     const run = (this.page.history.state as { jindouRun?: Run } | null)?.jindouRun;
-    return run?.address === this.page.location.href ? run : undefined;
+    return run?.address === this.addressNow() ? run : undefined;
   }
 
   private current(): number {

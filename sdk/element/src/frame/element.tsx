@@ -61,11 +61,13 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     toggle: '{"expanded":false}',
     navigate: '{"canGoBack":false}',
   };
-  readonly #history = new BackButton(window, (count) =>
-    this.#views()
-      .slice(-count)
-      .reverse()
-      .forEach((close) => close()),
+  readonly #history = new BackButton(
+    window,
+    (count) => {
+      for (const close of this.#views().slice(-count).reverse()) close();
+    },
+    // The page at /demo/ writes the open chat into the fragment.
+    () => (this.connector ? location.pathname : location.href),
   );
   /** Views open and close while the element renders. */
   readonly #reportSoon = () => queueMicrotask(() => this.#report());

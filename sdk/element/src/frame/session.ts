@@ -4,6 +4,7 @@ import type { WebPush } from '@jindou/client/push';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
+import type { Target } from '../conversation/target';
 import type { Dialogs, Toasts } from '../parts/overlays';
 import type { Store } from '../store';
 import type { FoundNames } from '../text/found_names';
@@ -78,6 +79,8 @@ export interface State extends Connection, Dialogs, Toasts {
   shownGroup: Store<ChatId | undefined>;
   /** Names each `UndoneNotice` that the user has closed. */
   closedNotices: Store<readonly string[]>;
+  /** The edits that are not saved, by their text field. See `useTarget`. */
+  edits: Map<string, Target>;
   foundNames: FoundNames;
   push?: WebPush;
 }

@@ -1,5 +1,5 @@
 // Creates the state of a connection. Dialogs and toasts import `session.ts`, so this is not there.
-import { type Chat, ChatError, type ChatFilter, type ChatId } from '@jindou/client';
+import { type Chat, ChatError, type ChatFilter, type ChatId, chatKey } from '@jindou/client';
 
 import { createDialogs } from '../parts/dialog';
 import { createToasts } from '../parts/toast';
@@ -16,6 +16,15 @@ function labelWatch(chat: Chat): Store<boolean> {
   return lacks;
 }
 
+/** An edit shows its message, so it must end with its chat. */
+function editsIn(chat: Chat): State['edits'] {
+  const edits: State['edits'] = new Map();
+  chat.on('removed', (id) =>
+    edits.forEach((x, place) => chatKey(x.message.chat) === chatKey(id) && edits.delete(place)),
+  );
+  return edits;
+}
+
 export const stateOf = (connection: Connection): State => ({
   isGuest: new Store(false),
   ...connection,
@@ -27,5 +36,6 @@ export const stateOf = (connection: Connection): State => ({
   tab: new Store(0),
   shownGroup: new Store<ChatId | undefined>(undefined),
   closedNotices: new Store<readonly string[]>([]),
+  edits: editsIn(connection.chat),
   foundNames: new FoundNames(),
 });

@@ -50,7 +50,6 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
         <em>{t('notSent')} </em>
       ) : (
         sender &&
-        !last.recalled &&
         !last.blocked && (
           <>
             <bdi class="from">{sender}</bdi>
@@ -91,7 +90,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
         {summary.archived && has('archive') && filter.value !== 'archived' && (
           <Icon name="archive" label={t('archivedChat')} />
         )}
-        <time>{time > 0 && shortTimeText(t, time)}</time>
+        <time>{time > 0 && shortTimeText(t, time, chat.nodeTime())}</time>
       </span>
       <span class="line">
         <Boundary of={summary} fallback={<span class="preview broken">{t('broken')}</span>}>

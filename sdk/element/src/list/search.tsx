@@ -1,5 +1,5 @@
 import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
-import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 
 import { rowOf } from '../conversation/source';
 import { useSession } from '../frame/session';
@@ -14,114 +14,11 @@ import { fitting } from '../text/keywords';
 import { directed } from '../text/mentions';
 import { mentionWords, nameOf } from '../text/names';
 import { oneLine } from '../text/plain';
-import { formatOf, previewOf } from '../text/previews';
-import { isSystemLine } from '../text/system_lines';
+import { formatOf, previewOf, verdictText } from '../text/previews';
 import { shortTimeText } from '../text/times';
 import { BrokenRow, ChatRows } from './chat_rows';
-import { typingPauseMs, useFoundChats } from './found_chats';
-
-interface Found {
-  messages: readonly ChatMessage[];
-  total: number;
-  more: boolean;
-  page: number;
-  incomplete?: boolean;
-  failure?: unknown;
-}
-
-/** Pages whose hits are hidden load by themselves, until this many hits are new. */
-const newHitsMin = 10;
-
-/** After this many pages, the user must ask for more. */
-const pagesAtOnce = 15;
-
-const keyOf = (x: ChatMessage) => `${chatKey(x.chat)} ${x.seq}`;
-
-/** Only the search names the system account. Everywhere else, its messages have no sender. */
-const asInChat = (x: ChatMessage) => (x.from === '____system' ? { ...x, from: '' } : x);
-
-/** Searches after a pause in typing. The results follow later edits and recalls. */
-function useSearch(text: string, within?: ChatId) {
-  const { chat, labels } = useSession();
-  const [found, setFound] = useState<Found>();
-  const [page, setPage] = useState(1);
-  useEffect(() => {
-    let current = true;
-    const timer = setTimeout(
-      async () => {
-        const next = await chat
-          .search(text, { chat: within, page, labels: within ? [] : labels })
-          .catch((failure: unknown) => ({ messages: [], total: 0, more: false, failure }));
-        if (current) {
-          setFound((before) => ({
-            ...next,
-            page,
-            messages: [
-              ...new Map(
-                [...(before?.messages ?? []), ...next.messages.map(asInChat)].map((x) => [
-                  keyOf(x),
-                  x,
-                ]),
-              ).values(),
-            ],
-          }));
-        }
-      },
-      page === 1 ? typingPauseMs : 0,
-    );
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- Each query has its own component, but `within` can be a new object.
-  }, [page]);
-  useLayoutEffect(
-    () =>
-      chat.on('update', (changed) =>
-        setFound(
-          (x) =>
-            x && {
-              ...x,
-              messages: x.messages.map((old) => (keyOf(old) === keyOf(changed) ? changed : old)),
-            },
-        ),
-      ),
-    [chat],
-  );
-  return {
-    found,
-    isLoading: found?.page !== page,
-    loadMore: () => found && setPage(found.page + 1),
-  };
-}
-
-/** The node knows nothing of `chatFilter`, so its pages and its total include hidden hits. */
-function useHits(words: string, within?: ChatId) {
-  const { chat, isListed, hasOwnFilter } = useSession();
-  const { found, isLoading, loadMore } = useSearch(words, within);
-  const [goal, setGoal] = useState({ hits: newHitsMin, page: pagesAtOnce });
-  const { messages = [], total = 0, more = false, page = 0 } = found ?? {};
-  const filters = hasOwnFilter && !within;
-  const hits = messages.filter(
-    (x) => !isSystemLine(chat, x) && (!filters || isListed(rowOf(chat, x.chat))),
-  );
-  const isWaiting = isLoading || (filters && messages.some((x) => chat.isProfileLoading(x.chat)));
-  const goesOn = !isWaiting && more && hits.length < goal.hits && page < goal.page;
-  useLayoutEffect(() => {
-    if (goesOn) loadMore();
-  });
-  return {
-    found,
-    hits,
-    count: filters || !more ? hits.length : total - (messages.length - hits.length),
-    isCountOpen: filters && more,
-    isBusy: isWaiting || goesOn,
-    showMore: () => {
-      setGoal({ hits: hits.length + newHitsMin, page: page + pagesAtOnce });
-      loadMore();
-    },
-  };
-}
+import { useFoundChats } from './found_chats';
+import { keyOf, useHits } from './hits';
 
 /** Shows the part of `text` around the first of `words`, and marks them. */
 function Excerpt({ text, words }: { text: string; words: string }) {
@@ -158,7 +55,7 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
             <Icon name="note" label={t('note')} />
           </span>
         )}
-        <time>{shortTimeText(t, message.time)}</time>
+        <time>{shortTimeText(t, message.time, chat.nodeTime())}</time>
       </span>
       <span class="preview">
         {!blocked && (
@@ -174,7 +71,10 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
           {message.recalled || blocked || !text ? (
             previewOf(t, { ...message, blocked })
           ) : (
-            <Excerpt text={text} words={words} />
+            <>
+              {verdictText(t, message)}
+              <Excerpt text={text} words={words} />
+            </>
           )}
         </bdi>
       </span>

@@ -1,4 +1,4 @@
-// The user and the open chat are in the fragment of the URL, so links and the Back button work.
+// The user and the open chat are in the fragment of the URL, so links and reloads work.
 import { person } from '@jindou/client';
 import { type NotifiedChat, pushUser } from '@jindou/client/push';
 
@@ -32,10 +32,13 @@ function textOf({ user, chat }: Fragment): string {
   })}`;
 }
 
-/** Only the step from the list to a chat enters the history. */
+/** The element adds the entries of the history. */
 export function writeFragment(x: Fragment) {
-  history[x.chat && !readFragment().chat ? 'pushState' : 'replaceState'](null, '', textOf(x));
+  history.replaceState({ ...(history.state as object), isWritten: true }, '', textOf(x));
 }
+
+/** Is true if the user has come to this entry by a link, and not by Back or Forward. */
+export const isNewEntry = (): boolean => !history.state;
 
 export type Link = Fragment & LoginRequest;
 

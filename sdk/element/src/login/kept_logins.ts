@@ -3,21 +3,25 @@
 export interface KeptLogin {
   uid: string;
   token: string;
+  /** How far the clock of this device can be ahead of the clock that has dated the token. */
+  aheadMs?: number;
 }
 
 /** Beyond this many users in one browser, the oldest login ends. */
 const loginsMax = 20;
 
-/** Returns the claim `exp` in milliseconds, or 0 for any other token. */
-function expiryOf(token: string): number {
+/** Returns a claim of a JWT in milliseconds, or 0 if the token has no such time. */
+function timeIn(token: string, claim: 'exp' | 'iat'): number {
   try {
     const payload = token.split('.')[1]?.replace(/-/g, '+').replace(/_/g, '/');
-    const { exp } = JSON.parse(atob(payload ?? '')) as { exp?: unknown };
-    return typeof exp === 'number' ? exp * 1000 : 0;
+    const time = (JSON.parse(atob(payload ?? '')) as Record<string, unknown>)[claim];
+    return typeof time === 'number' ? time * 1000 : 0;
   } catch {
     return 0;
   }
 }
+
+const expiryOf = ({ token, aheadMs = 0 }: KeptLogin) => timeIn(token, 'exp') + aheadMs;
 
 export class KeptLogins {
   /** `storage` throws if the browser forbids it. */
@@ -31,7 +35,7 @@ export class KeptLogins {
   all(): KeptLogin[] {
     try {
       const stored = JSON.parse(this.storage().getItem(this.key) ?? '[]') as KeptLogin[];
-      const valid = stored.filter((x) => expiryOf(x.token) > this.now());
+      const valid = stored.filter((x) => expiryOf(x) > this.now());
       if (valid.length < stored.length) this.write(valid);
       return valid;
     } catch {
@@ -46,9 +50,10 @@ export class KeptLogins {
   /** Returns false if the token does not outlive the tab. */
   keep(uid: string, token: string): boolean {
     const others = this.all().filter((x) => x.uid !== uid);
-    return (
-      expiryOf(token) > this.now() && this.write([{ uid, token }, ...others].slice(0, loginsMax))
-    );
+    // The node has just accepted the token, so it lasts at most for its whole life from now on.
+    const issuedAt = timeIn(token, 'iat');
+    const login = { uid, token, ...(issuedAt > 0 && { aheadMs: this.now() - issuedAt }) };
+    return expiryOf(login) > this.now() && this.write([login, ...others].slice(0, loginsMax));
   }
 
   /** With `token`, a newer login of the user stays. */

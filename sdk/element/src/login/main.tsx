@@ -13,7 +13,14 @@ import { part } from '../lazy';
 import { IconButton } from '../parts/icon';
 import { useStore } from '../store';
 import { isolated, oneLine } from '../text/plain';
-import { type Fragment, type Link, readFragment, takeLink, writeFragment } from './fragment';
+import {
+  type Fragment,
+  isNewEntry,
+  type Link,
+  readFragment,
+  takeLink,
+  writeFragment,
+} from './fragment';
 import type { CheckedLogin } from './log_in';
 import { Login, type Way } from './login';
 import {
@@ -45,6 +52,11 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: (
   const element = useRef<ChatElement>(null);
   const [unread, setUnread] = useState(0);
   const [name, setName] = useState(uid);
+  const openChat = useRef<Fragment['chat']>();
+
+  function showOpenChat() {
+    if (element.current?.isConnected) writeFragment({ user: uid, chat: openChat.current });
+  }
 
   function leave() {
     saveTabLogin();
@@ -62,12 +74,18 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: (
   useLayoutEffect(() => {
     function follow() {
       const { user = uid, chat } = readFragment();
-      if (user === uid) element.current?.open(chat);
+      const isLink = isNewEntry();
+      if (user !== uid) return;
+      // The element closes views first. An earlier entry can name a chat that is no longer open.
+      setTimeout(() => {
+        if (isLink) element.current?.open(chat);
+        else showOpenChat();
+      });
     }
     writeFragment({ ...readFragment(), user: uid });
-    follow();
-    addEventListener('popstate', follow);
-    return () => removeEventListener('popstate', follow);
+    element.current?.open(readFragment().chat);
+    addEventListener('popstate', follow, true);
+    return () => removeEventListener('popstate', follow, true);
     // eslint-disable-next-line react-hooks/exhaustive-deps -- The fragment is written once for each login.
   }, []);
   useEffect(() => {
@@ -98,12 +116,14 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: (
         lang={t.locale}
         theme={theme.value}
         autofocus
+        back-button
         push-worker={urlOf('jindou-push.js')}
         push-page={urlOf(`./?user=${encodeURIComponent(uid)}`)}
         onjindou-unread={(e: CustomEvent<{ count: number }>) => setUnread(e.detail.count)}
-        onjindou-open={(e: CustomEvent<Fragment>) =>
-          element.current?.isConnected && writeFragment({ user: uid, chat: e.detail.chat })
-        }>
+        onjindou-open={(e: CustomEvent<Fragment>) => {
+          openChat.current = e.detail.chat;
+          showOpenChat();
+        }}>
         <div slot="account">
           <Switches />
           <IconButton icon="leave" label={t('logOut')} onClick={logOut} />
@@ -145,8 +165,8 @@ function Page() {
       writeFragment({ user: next.user, chat: (next.chat ??= link.chat) });
     start(next);
   };
-  // A link that differs only in its fragment does not load the page again. This listener is the
-  // first, so no other one overwrites a token.
+  // A link that differs only in its fragment does not load the page again. This listener comes
+  // before that of the element, so nothing overwrites a token.
   useLayoutEffect(() => addEventListener('popstate', () => onNewAddress.current?.()), []);
 
   async function enter({ credentials, connector }: CheckedLogin, way: Way) {

@@ -159,9 +159,21 @@ export function wordFor(
   return isTaken ? uid : name;
 }
 
-/** Returns what the user has typed after an `@` just before the caret. */
-export const queryBefore = (text: string, caret: number): string | undefined =>
-  /(?<![\w.])[@＠]([^\s@＠]{0,64})$/.exec(text.slice(0, caret))?.[1];
+/** Returns what the user has typed after an `@` just before the caret. It can have spaces. */
+export const queryBefore = (text: string, caret?: number): string | undefined =>
+  /(?<![\w.])[@＠]((?!\s)[^\n@＠]{0,64}(?<!\s))$/.exec(text.slice(0, caret))?.[1];
+
+/**
+ * Is false if the words of `query` are more likely a sentence that goes on after a mention. In a
+ * name, each of them begins a further word.
+ */
+export function mayBeName(query: string, name: string): boolean {
+  const typed = query.split(/\s+/).map(looseForm);
+  if (typed.length === 1) return true;
+  for (const word of name.split(/\s+/).map(looseForm))
+    if (typed[0] !== undefined && word.startsWith(typed[0])) typed.shift();
+  return typed.length === 0;
+}
 
 /**
  * A browser takes the direction of a text from its first letter, which can belong to a mention.

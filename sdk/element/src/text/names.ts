@@ -2,6 +2,7 @@
 import type { ChatId, ChatMessage, Member } from '@jindou/client';
 
 import type { Session } from '../frame/session';
+import { Explained } from './failures';
 import { isUid, wordsForAll } from './mentions';
 import { isolated, oneLine } from './plain';
 
@@ -13,6 +14,12 @@ export const folded = (text: string): string =>
     .normalize('NFKD')
     .replace(/[\p{M}\p{DI}\s]/gu, '')
     .toLowerCase();
+
+/** Returns a name that the user has typed. It throws if a reader would see nothing of it. */
+export function checkedName(text: string): string {
+  if (!folded(text)) throw new Explained('noName');
+  return text.trim();
+}
 
 /** A user without a profile has the uid as the name. */
 export function shownName(

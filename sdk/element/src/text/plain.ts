@@ -53,3 +53,11 @@ export const rightToLeft = new RegExp(`${rightToLeftBlocks}|\\u200f`, 'u');
 /** Does for a line in a text of the direction `dir` what `<bdi>` does in markup. */
 export const isolated = (line: string, dir: 'ltr' | 'rtl'): string =>
   line && (dir === 'rtl' || rightToLeft.test(line)) ? `\u2068${line}\u2069` : line;
+
+/** Trims what the user sends. The first of several lines keeps its indentation, as in code. */
+export function trimmed(text: string): string {
+  const bare = text.trim();
+  if (!bare.includes('\n') || bare.startsWith('```')) return bare;
+  const start = text.length - text.trimStart().length;
+  return text.slice(text.lastIndexOf('\n', start) + 1, start) + bare;
+}

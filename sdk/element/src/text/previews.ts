@@ -59,18 +59,20 @@ function wordsOf(x: ChatMessage): string {
   return markdown ? markdown.withoutMarkdown(start, isCut(x, start)) : source;
 }
 
-export const pressLabels = {
-  accepted: undefined,
-  ended: 'pressEnded',
-  rejected: 'pressRejected',
-} as const;
+const pressLabels = { ended: 'pressEnded', rejected: 'pressRejected' } as const;
+
+/** Returns the words before a press that is not the first answer to its card, or else nothing. */
+export function verdictText(t: Translate, { pressState: state, pressLate }: ChatMessage): string {
+  const label = state === 'accepted' ? pressLate && 'pressLate' : state && pressLabels[state];
+  return label ? t(label) + t('colon') : '';
+}
 
 export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.recalled) return t('recalled');
   if (x.blocked) return t('folded');
   const text = oneLine(wordsOf(x));
-  const verdict = x.pressState && pressLabels[x.pressState];
-  if (verdict) return t(verdict) + t('colon') + text;
+  const verdict = verdictText(t, x);
+  if (verdict) return verdict + text;
   if (!x.file && !x.upload) return text || (formatOf(x) === 'plain' ? t('unsupported') : '…');
   const isPicture = x.file ? x.file.picture : x.upload?.type.startsWith('image/');
   return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && t('colon') + text);

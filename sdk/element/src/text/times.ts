@@ -1,4 +1,4 @@
-// Formats times, which are milliseconds since 1970.
+// Formats times, which are milliseconds since 1970. They are the node's, so `now` must be too.
 import type { Presence } from '@jindou/client';
 
 import { kept, type Translate } from './language';
@@ -22,24 +22,24 @@ export const dateText = (t: Translate, time: number) => format(t, time, 'date');
 
 export const dayOf = (time: number) => new Date(time).setHours(0, 0, 0, 0);
 
-const daysAgo = (time: number) => Math.round((dayOf(Date.now()) - dayOf(time)) / 86_400_000);
+const daysAgo = (time: number, now: number) => Math.round((dayOf(now) - dayOf(time)) / 86_400_000);
 
 /** English and Chinese without a region have 24 hours. All others have the clock of the locale. */
 export const clockText = (t: Translate, time: number) =>
   format(t, time, t.locale === 'en' || t.locale === 'zh' ? 'plainClock' : 'clock');
 
-export function dayText(t: Translate, time: number): string {
-  const days = daysAgo(time);
+export function dayText(t: Translate, time: number, now: number): string {
+  const days = daysAgo(time, now);
   if (days === 0 || days === 1) return t(days === 0 ? 'today' : 'yesterday');
-  const isThisYear = new Date(time).getFullYear() === new Date().getFullYear();
+  const isThisYear = new Date(time).getFullYear() === new Date(now).getFullYear();
   return format(t, time, isThisYear ? 'day' : 'date');
 }
 
 /** Returns the time of today, the weekday of this week, or else the date. */
-export function shortTimeText(t: Translate, time: number): string {
-  const days = daysAgo(time);
+export function shortTimeText(t: Translate, time: number, now: number): string {
+  const days = daysAgo(time, now);
   if (days === 0) return clockText(t, time);
-  return days > 1 && days < 7 ? format(t, time, 'weekday') : dayText(t, time);
+  return days > 1 && days < 7 ? format(t, time, 'weekday') : dayText(t, time, now);
 }
 
 /** The sender states the length of a sound, so it has a limit. */
@@ -54,10 +54,10 @@ export function durationText(seconds: number): string {
 export const localDuration = (seconds: number, t: Translate) =>
   durationText(seconds).replace(/\d/g, (x) => t.number(Number(x)));
 
-export function presenceText(t: Translate, { online, lastSeen }: Presence): string {
+export function presenceText(t: Translate, { online, lastSeen }: Presence, now: number): string {
   if (online || !lastSeen) return t(online ? 'online' : 'away');
-  const days = daysAgo(lastSeen);
+  const days = daysAgo(lastSeen, now);
   return days > 1
-    ? t('lastSeenOn', dayText(t, lastSeen))
+    ? t('lastSeenOn', dayText(t, lastSeen, now))
     : t(days === 1 ? 'lastSeenYesterday' : 'lastSeenToday', clockText(t, lastSeen));
 }

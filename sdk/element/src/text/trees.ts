@@ -18,6 +18,9 @@ export type Tree = string | Branch;
 export const textOf = (x: Tree): string =>
   typeof x === 'string' ? x : x.children.map(textOf).join('');
 
+/** A link and code have no mentions. */
+export const isLiteral = ({ tag }: Branch): boolean => /^(a|code|pre)$/.test(tag);
+
 export const treeOf = (x: TextPiece): Tree =>
   typeof x === 'string' ? x : { tag: 'a', href: x.href, target: x.target, children: [x.label] };
 

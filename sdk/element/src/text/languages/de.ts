@@ -162,6 +162,7 @@ export default {
   cardClosed: 'Abgeschlossen',
   pressRejected: 'Nicht gezählt',
   pressEnded: 'Zählt nicht mehr',
+  pressLate: 'Spätere Antwort',
   cardIsFor: 'Nur für {0}',
   cardIsForOthers: 'Nur für andere Personen',
   finalMessages:
@@ -429,6 +430,7 @@ export default {
   invalidUid: 'Eine ID darf nicht leer sein und weder @, # noch & enthalten.',
   invalidPicture: 'Die Adresse muss mit https:// beginnen',
   noMembers: 'Wähle mindestens eine Person.',
+  noName: 'Gib einen Namen ein.',
   notMember: 'Du bist kein Mitglied dieses Chats.',
   notAllowed: 'Dazu bist du nicht berechtigt.',
   blocked: 'Du kannst in diesem Chat nicht schreiben.',

@@ -96,6 +96,7 @@ export default {
   unreachable: 'Der Server ist nicht erreichbar. Bitte versuchen Sie es erneut.',
   serverFailed: 'Der Server kann das im Moment nicht ausführen. Versuchen Sie es später erneut.',
   noMembers: 'Wählen Sie mindestens eine Person.',
+  noName: 'Geben Sie einen Namen ein.',
   notMember: 'Sie sind kein Mitglied dieses Chats.',
   notAllowed: 'Dazu sind Sie nicht berechtigt.',
   blocked: 'Sie können in diesem Chat nicht schreiben.',

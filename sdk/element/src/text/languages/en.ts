@@ -178,6 +178,8 @@ export default {
   // After a press on a card: the node has rejected it, or an edit of the card has ended it.
   pressRejected: 'Not counted',
   pressEnded: 'No longer counts',
+  // Before a valid press that another one came before. In a vote, it counts too.
+  pressLate: 'Later answer',
   // {0} is a list of names.
   cardIsFor: 'Only {0} can answer.',
   cardIsForOthers: 'Only other people can answer.',
@@ -464,6 +466,7 @@ export default {
   invalidUid: 'An ID must not be empty or contain @, # or &.',
   invalidPicture: 'The address must start with https://',
   noMembers: 'Choose at least one person.',
+  noName: 'Enter a name.',
   notMember: 'You are not a member of this chat.',
   notAllowed: 'You are not allowed to do this.',
   blocked: 'You cannot write in this chat.',

@@ -161,6 +161,7 @@ export default {
   cardClosed: 'Cerrada',
   pressRejected: 'No contó',
   pressEnded: 'Ya no cuenta',
+  pressLate: 'Respuesta posterior',
   cardIsFor: 'Solo para {0}',
   cardIsForOthers: 'Solo para otras personas',
   finalMessages:
@@ -426,6 +427,7 @@ export default {
   invalidUid: 'Un ID no puede estar vacío ni contener @, # o &.',
   invalidPicture: 'La dirección debe empezar por https://',
   noMembers: 'Elige al menos a una persona.',
+  noName: 'Escribe un nombre.',
   notMember: 'No eres miembro de este chat.',
   notAllowed: 'No tienes permiso para hacer esto.',
   blocked: 'No puedes escribir en este chat.',

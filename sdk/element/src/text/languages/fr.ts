@@ -162,6 +162,7 @@ export default {
   cardClosed: 'Fermée',
   pressRejected: 'Non prise en compte',
   pressEnded: 'Ne compte plus',
+  pressLate: 'Réponse ultérieure',
   cardIsFor: 'Réservé à {0}',
   cardIsForOthers: 'Réservé à d’autres personnes',
   finalMessages:
@@ -427,6 +428,7 @@ export default {
   invalidUid: 'Un identifiant ne doit pas être vide ni contenir @, # ou &.',
   invalidPicture: 'L’adresse doit commencer par https://',
   noMembers: 'Choisissez au moins une personne.',
+  noName: 'Saisissez un nom.',
   notMember: 'Vous n’êtes pas membre de cette discussion.',
   notAllowed: 'Vous n’avez pas le droit de faire cela.',
   blocked: 'Vous ne pouvez pas écrire dans cette discussion.',

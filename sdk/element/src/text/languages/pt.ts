@@ -159,6 +159,7 @@ export default {
   cardClosed: 'Encerrado',
   pressRejected: 'Não contou',
   pressEnded: 'Não conta mais',
+  pressLate: 'Resposta posterior',
   cardIsFor: 'Somente para {0}',
   cardIsForOthers: 'Somente para outras pessoas',
   finalMessages:
@@ -423,6 +424,7 @@ export default {
   invalidUid: 'Um ID não pode estar vazio nem conter @, # ou &.',
   invalidPicture: 'O endereço deve começar com https://',
   noMembers: 'Escolha pelo menos uma pessoa.',
+  noName: 'Digite um nome.',
   notMember: 'Você não é membro desta conversa.',
   notAllowed: 'Você não tem permissão para fazer isso.',
   blocked: 'Você não pode escrever nesta conversa.',
