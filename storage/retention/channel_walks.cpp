@@ -103,8 +103,9 @@ bool policy_walk::visit(stored_history& in, const retention_terms& by,
 void removal_walk::begin(stored_history& in, raft::log_index trimmed) {
   if (busy() || in.checkpoint().hidden_at == 0)
     return;
-  bounds now{in.checkpoint().hidden_at, trimmed, in.entry_position(trimmed),
-             in.entry_position(std::min(trimmed, in.reported()))};
+  bounds now{
+    in.checkpoint().hidden_at, trimmed, in.entry_position(trimmed), {trimmed}};
+  now.reported.restrict_to(in.reported());
   if (now == bounds_ && !awaits_compaction_)
     return;
   // Each edit causes a trim, which need not cause a pass over all channels.
@@ -149,9 +150,12 @@ bool removal_walk::visit(stored_history& in, const channel& x,
   // expensive to read, because they are not cached and each is in a different
   // page.
   auto streamed = in.may_have_streams(x.row.chan_no);
+  const auto reported_at
+    = in.entry_position(bounds_.reported.of_channel(x.row.chan_no));
   for (; res.to < last && !out.full(); ++res.to, ++out.rows) {
     auto pos = in.position_of(x, res.to + 1);
-    if (!may_go(pos != 0 ? pos : later_position(in, x, res.to + 1)))
+    if (!may_go(pos != 0 ? pos : later_position(in, x, res.to + 1),
+                reported_at))
       break;
     if (res.to - before == removed_rows_max) {
       before = res.to;
@@ -169,12 +173,12 @@ bool removal_walk::visit(stored_history& in, const channel& x,
   return removed_to_ >= last || !out.full();
 }
 
-bool removal_walk::may_go(position pos) {
+bool removal_walk::may_go(position pos, position reported_at) {
   if (pos == 0 || pos > bounds_.trimmed_at)
     return false;
   // A row is kept until all webhooks have processed it. This includes imported
   // messages, because a webhook would count a missing row as a lost message.
-  auto reported = pos <= bounds_.reported_at;
+  auto reported = pos <= reported_at;
   awaits_webhook_ = awaits_webhook_ || !reported;
   return reported;
 }

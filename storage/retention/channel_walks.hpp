@@ -58,13 +58,13 @@ private:
     raft::log_index hidden_at = 0;
     raft::log_index trimmed = 0;
     position trimmed_at = 0;
-    position reported_at = 0;
+    reported_position reported = {};
 
     bool operator==(const bounds&) const = default;
   };
 
   bool visit(stored_history& in, const channel& x, retention_step& out);
-  bool may_go(position pos);
+  bool may_go(position pos, position reported_at);
 
   bounds bounds_;
   chan_t next_ = 0;

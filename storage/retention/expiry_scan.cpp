@@ -91,7 +91,10 @@ bool expiry_scan::expire(stored_history& in, const overdue& found,
                          retention_step& out) {
   const auto& [x, row, index] = found;
   wanted_ = std::max(wanted_, index);
-  if (index > removable)
+  const auto is_reported = index <= in.reported().of_channel(x.chan_no);
+  if (!is_reported)
+    unreported_ = {x.chan_no, index};
+  if (index > removable || !is_reported)
     return true;
   auto of = in.channel_at(x.chan_no).value_or(channel{});
   auto seq = x.seq != 0 ? x.seq : in.seq_of(of, row);

@@ -3,6 +3,7 @@
 #include "storage/retention/retention_step.hpp"
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 namespace jindou::storage {
@@ -30,8 +31,14 @@ public:
     return wanted_;
   }
 
+  /// True if an expired message stays because a webhook has not reported it.
+  bool awaits_webhook(stored_history& in) const {
+    return unreported_.second > in.reported().of_channel(unreported_.first);
+  }
+
   /// Continues the scan and adds expire commands to `out`. Only messages with a
-  /// log index up to `removable` get a command.
+  /// log index up to `removable` get a command, once the webhooks have
+  /// reported them.
   /// Units: `now` is in ms since 1970.
   void go_on(stored_history& in, std::uint64_t now, raft::log_index removable,
              retention_step& out);
@@ -56,6 +63,9 @@ private:
   /// that the log has grown.
   raft::log_index end_ = 0;
   raft::log_index wanted_ = 0;
+  /// The channel and the log index of the last expired message that the scan
+  /// has left to a webhook.
+  std::pair<chan_t, raft::log_index> unreported_;
   std::size_t first_block_ = 0;
   std::size_t next_ = 0;
   /// The progress within the current block of log entries: the number of

@@ -49,7 +49,7 @@ result<void> group_retention::look(stored_history& in,
   needs_time_
     = by.now == 0
       && (expires || by.by_default.age_s_max != 0 || in.has_policies());
-  held_ = removal_.awaits_webhook() || expiry_.wanted() > in.reported()
+  held_ = removal_.awaits_webhook() || expiry_.awaits_webhook(in)
           || (away_ && (wanted > trimmed_ || removal_.busy()));
   if (!away_) {
     // Keep the last entry that all members have, because a member that catches
@@ -87,8 +87,7 @@ result<retention_step> group_retention::step(stored_history& in,
   else if (turn_ == 2 && removal_.busy() && !away_)
     removal_.go_on(in, res);
   else if (turn_ == 3 && expiry_.busy())
-    expiry_.go_on(in, by.now, away_ ? 0 : std::min(trimmed_, in.reported()),
-                  res);
+    expiry_.go_on(in, by.now, away_ ? 0 : trimmed_, res);
   if (!in.outcome())
     return in.outcome().error();
   return res;

@@ -43,10 +43,8 @@ stored_history::stored_history(connection db)
                          "grp = ? AND state = 1)"),
       policies_(db_, "SELECT 1 FROM control WHERE rep = ?1 AND name > ?2 AND "
                      "name < ?2 || '~' AND length(value) > 0 LIMIT 1"),
-      reported_(
-        db_,
-        "SELECT min(CAST(value AS INTEGER)) FROM control WHERE rep = ? AND "
-        "name > 'webhook ' AND name < 'webhook!' AND length(value) > 0"),
+      positions_(db_, "SELECT CAST(value AS TEXT) FROM control WHERE rep = ? "
+                      "AND name > 'webhook ' AND name < 'webhook!'"),
       hidden_(db_, "SELECT k FROM channel WHERE k BETWEEN ? AND ? AND "
                    "hidden_to > removed_to ORDER BY k LIMIT 1"),
       any_stream_(db_, "SELECT 1 FROM msg_event WHERE k = ?1 UNION ALL "
@@ -70,6 +68,7 @@ std::int64_t stored_history::number_from(statement& query) {
 
 bool stored_history::open(group_id group) {
   outcome_ = {};
+  reported_.reset();
   if (!or_absent(checkpoint_of_.bind(group).step()))
     return false;
   auto wrong = read_row(checkpoint_of_, checkpoint_);
@@ -88,9 +87,18 @@ std::string stored_history::policy_of(const channel_key& key) {
   return own.value_or("");
 }
 
-raft::log_index stored_history::reported() {
-  auto least = number_from(reported_.bind(checkpoint_.rep));
-  return least > 0 ? static_cast<raft::log_index>(least) : index_max;
+const reported_position& stored_history::reported() {
+  if (reported_)
+    return *reported_;
+  auto& res = reported_.emplace(reported_position{index_max});
+  const auto done = positions_.bind(checkpoint_.rep).each([&] {
+    const auto one = reported_position::decode(positions_.text(0), index_max);
+    if (one.passed != 0)
+      res.restrict_to(one);
+  });
+  if (outcome_)
+    outcome_ = done;
+  return res;
 }
 
 raft::log_index stored_history::index_named(std::string_view name) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/log/state/reported_position.hpp"
 #include "messages/log/state/retention.hpp"
 #include "storage/retention/seq_search.hpp"
 #include "storage/state/checkpoints/journal.hpp"
@@ -68,9 +69,9 @@ public:
   /// the policy of its channel type, or an empty string.
   std::string policy_of(const channel_key& key);
 
-  /// Returns the log index up to which all webhooks have processed the log.
-  /// Returns `index_max` if there are no webhooks.
-  raft::log_index reported();
+  /// Returns how far all webhooks have processed the log. Without webhooks,
+  /// that is `index_max`.
+  const reported_position& reported();
 
   /// Returns the group's deletion mark, or 0 if it has none.
   raft::log_index deletion_mark();
@@ -170,12 +171,13 @@ private:
   state_tables tables_;
   statement checkpoint_of_;
   statement policies_;
-  statement reported_;
+  statement positions_;
   statement hidden_;
   statement any_stream_;
   cut_row checkpoint_;
   keyed_overlay rows_{tables_.keyed(), checkpoint_};
   std::map<std::pair<rep_t, std::uint64_t>, position_block> rebuilt_;
+  std::optional<reported_position> reported_;
   result<void> outcome_;
   bool all_expire_ = false;
 };

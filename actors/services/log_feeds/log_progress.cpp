@@ -1,6 +1,7 @@
 #include "actors/services/log_feeds/log_progress.hpp"
 
 #include "messages/basics/number_list.hpp"
+#include "messages/log/state/reported_position.hpp"
 
 #include <algorithm>
 
@@ -54,19 +55,10 @@ log_progress log_progress::decode(std::string_view text,
                                   record::log_index applied) {
   const auto plus = text.find('+');
   auto indexes = plus == std::string_view::npos ? "" : text.substr(plus + 1);
-  text = text.substr(0, text.find('@'));
-  record::log_index complete = 0;
-  log_progress res;
-  auto valid = take_number(text, complete) && take_number(text, res.passed)
-               && res.passed <= applied;
-  while (valid && !text.empty()) {
-    std::uint32_t number = 0;
-    held_channel x{.last = res.passed};
-    valid = take_number(text, number) && take_number(text, x.passed);
-    res.held[number] = x;
-  }
-  if (!valid || res.complete_to() != complete)
-    res = {std::min(complete, applied)};
+  const auto saved = reported_position::decode(text, applied);
+  log_progress res{saved.passed};
+  for (const auto& [number, index] : saved.held)
+    res.held[number] = {.passed = index, .last = res.passed};
   for (record::log_index x = 0; take_number(indexes, x);)
     if (x > 0 && x <= res.passed)
       res.parked.insert(x);

@@ -69,8 +69,8 @@ struct log_progress {
   /// Shape: `complete_to()`. If channels are held, then also `passed` and a
   /// pair `channel:index` for each, separated by spaces. Then `@` and
   /// `accepted_ms`, and `+index` for each parked entry, unless there is
-  /// neither. Retention and release 0.2.0 read only the first number, which is
-  /// always safe. Releases up to 0.5.0 ignore the parked entries.
+  /// neither. Release 0.2.0 reads only the first number, which is always
+  /// safe. Releases up to 0.5.0 ignore the parked entries.
   std::string encode() const;
 
   /// Reads a saved value of a log that ends at `applied`. If the part after the

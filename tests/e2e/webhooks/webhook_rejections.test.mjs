@@ -51,6 +51,23 @@ describe('a rejected message', { concurrency: 2 }, () => {
     assert.ok(inOrder(back.taken(event)));
   });
 
+  it('holds back the removal of messages only in its channel', async (t) => {
+    const back = await strictBackEnd(t);
+    const node = await nodeFor(t, [...back.options, ...options, '--cluster.groups=1',
+      '--retention.interval=100ms', '--storage.fold-age=1s']);
+    const [held, other] = ['held', 'other'].map((id) => ({ channel_id: id, channel_type: 2 }));
+    await say(node, 'bad', 'held', 2);
+    await say(node, 'good', 'other', 2);
+    for (const x of [held, other])
+      await node.must('/channel/purge', x);
+    const removed = async (x) => (await node.must('/retention/get', x)).removed_to_seq;
+    await eventually(() => removed(other), 'the removal in the other channel');
+    assert.equal(await removed(held), 0);
+    back.answer = () => 200;
+    await back.hears(event, 'bad');
+    await eventually(() => removed(held), 'the removal in the held channel');
+  });
+
   it('is skipped, and sent again from any node of a cluster', async (t) => {
     const back = await strictBackEnd(t);
     const cluster = await Cluster.start(...back.options, ...options,

@@ -384,6 +384,39 @@ TEST_F(retention_test, keeps_messages_that_a_webhook_has_not_sent) {
   EXPECT_EQ(on_disk("a"), 0);
 }
 
+TEST_F(retention_test, waits_for_a_webhook_only_in_the_channel_that_it_holds) {
+  fill(1, 10);
+  run(command::control_put{"webhook x", "6 20 1:6@1700000000000"});
+  purge("b");
+  settle();
+  EXPECT_FALSE(work.held());
+  EXPECT_EQ(on_disk("b"), 0);
+  purge("a");
+  settle();
+  EXPECT_TRUE(work.held());
+  EXPECT_EQ(on_disk("a"), 7);
+}
+
+TEST_F(retention_test, expires_messages_beside_a_channel_that_a_webhook_holds) {
+  terms.expire = true;
+  send("a", 1);
+  send("a", 2, 120);
+  send("b", 1, 60);
+  run(command::control_put{"webhook x", "1 3 1:1"});
+  terms.now += 60'000;
+  settle();
+  EXPECT_FALSE(work.held());
+  EXPECT_EQ(on_disk("b"), 0);
+  terms.now += 60'000;
+  settle();
+  EXPECT_TRUE(work.held());
+  EXPECT_EQ(on_disk("a"), 2);
+  run(command::control_put{"webhook x", "3"});
+  settle();
+  EXPECT_FALSE(work.held());
+  EXPECT_EQ(on_disk("a"), 1);
+}
+
 TEST_F(retention_test, keeps_an_import_that_a_webhook_has_not_passed) {
   run(command::control_put{"webhook x", "2"});
   command::append_message x;
