@@ -22,6 +22,8 @@ namespace jindou {
 /// Bit `i` stands for item `i` of `quotes_in`.
 using quote_set = std::uint32_t;
 
+constexpr quote_set all_quotes = ~quote_set{0};
+
 /// The quotes of one payload are limited, because each costs a row.
 constexpr std::size_t quotes_max = 32;
 

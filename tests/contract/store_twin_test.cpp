@@ -35,6 +35,7 @@ void revise(twin_driver& twin, random_commands& next) {
     x = twin.make(random_revision(*twin.memory, next));
   all.push_back(twin.make(random_reaction(*twin.memory, next)));
   all.push_back(twin.make(random_reply(*twin.memory, next)));
+  all.push_back(twin.make(random_quote(*twin.memory, next)));
   twin.run(std::move(all));
 }
 

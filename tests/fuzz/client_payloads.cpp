@@ -3,6 +3,7 @@
 #include "messages/threads/card.hpp"
 #include "messages/threads/card_digests.hpp"
 #include "messages/threads/message_details.hpp"
+#include "messages/threads/quotes.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/wire/strict_payload.hpp"
 #include "tests/fuzz/target.hpp"
@@ -43,10 +44,19 @@ void check_card_and_reply(std::string_view text) {
   require(line_flags_of(card) <= command::detail_flags::status_line);
 }
 
+void check_quotes(std::string_view text) {
+  const auto all = quotes_in(text);
+  require(all.size() <= quotes_max);
+  const auto emptied = without_quotes(text, all_quotes);
+  require(all.empty() == (emptied == text));
+  require(reply_in(emptied).link == reply_in(text).link);
+}
+
 void run(byte_span input) {
   const auto text = as_text(input);
   check_watch_list(text);
   check_card_and_reply(text);
+  check_quotes(text);
   const auto mentions = mentions_in(text).list;
   std::string joined;
   for (const auto uid : split_mentions(mentions))
@@ -80,6 +90,8 @@ inputs seeds() {
              R"([{"channel_id":"g","channel_type":2,"uid":"a"}]}})"),
     bytes_of(R"({"type":1200,"buttons":[{"id":"a","label":"A"},7]})"),
     bytes_of(R"({"choice":"a","reply":{"message_seq":1,"message_id":2}})"),
+    bytes_of(R"({"reply":{"message_seq":2,"message_id":"3","payload":)"
+             R"({"reply":{"message_seq":1,"from_name":"A"}}}})"),
     bytes_of(R"({"type":98,"cmd":"x","a":[[{"type":99}],null,true]})")};
 }
 

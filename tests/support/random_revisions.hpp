@@ -2,6 +2,7 @@
 
 #include "messages/log/state/revision.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/threads/quote_rules.hpp"
 #include "tests/support/twin_driver.hpp"
 
 #include <optional>
@@ -52,7 +53,9 @@ inline command::any random_reaction(storage::state& in,
 }
 
 /// Returns a reply or a press. Some name a wrong or missing parent.
+/// Shape: its payload is valid until the next call.
 inline command::any random_reply(storage::state& in, random_commands& random) {
+  static thread_local std::string payload;
   auto* of = *in.channels().find(
     static_cast<storage::chan_t>(1 + random.below(in.mark().next_chan)));
   if (of == nullptr || of->head.last_seq == 0)
@@ -68,7 +71,23 @@ inline command::any random_reply(storage::state& in, random_commands& random) {
   x.reply = {static_cast<std::uint32_t>(seq),
              parent && random.below(8) != 0 ? parent->body.message_id : 1,
              random.below(3)};
+  payload = R"({"reply":{"from_name":"Ann","message_seq":)"
+            + std::to_string(seq) + R"(,"message_id":)"
+            + std::to_string(x.reply.parent_id) + "}}";
+  x.payload = payload;
   return x;
+}
+
+/// Returns the command for a stale quote, or one that notes any quote.
+inline command::any random_quote(storage::state& in, random_commands& random) {
+  const auto stale = storage::view_of(fetch_stale_quotes{}, in)->rows;
+  if (stale.empty())
+    return command::quote_put{random.channel(), random.below(40),
+                              random.below(80)};
+  const auto& x = stale[random.below(stale.size())];
+  auto* of = *in.channels().find(x.channel.type, x.channel.id);
+  const auto reply = message_facts_of(in, *of, x.seq);
+  return quote_drop_of(x, reply ? &*reply : nullptr);
 }
 
 /// Returns one of the commands above feature level 1 for the messages in `in`.

@@ -1,6 +1,7 @@
 #include "actors/node_api/reports/message_removal.hpp"
 
 #include "actors/node_api/files/hold_writes.hpp"
+#include "actors/node_api/history/quote_removal.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/files/payload_keys.hpp"
 #include "messages/log/commands/command.hpp"
@@ -48,6 +49,8 @@ waiting<result<std::size_t>> message_removal::run(node_call& call,
   for (const auto& x : *done)
     res += static_cast<std::size_t>(std::popcount(x.changed));
   stats.add(counter::messages_deleted, res);
+  for (const auto& entry : messages_)
+    co_await remove_quotes_of(call, entry.first);
   co_return res;
 }
 

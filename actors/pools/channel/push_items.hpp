@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/pools/push.hpp"
+#include "messages/threads/quotes.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -14,6 +15,10 @@ namespace jindou::actors {
 inline void add_item(push_content& to, stored_message&& x,
                      connection_id origin = 0,
                      const command::applied& as = {}) {
+  if (as.removed_quotes != 0) {
+    x.record = as_stored(std::move(x.record), as);
+    x.body = *command::decode_append(x.record.span());
+  }
   read_mark_ptr mark;
   if (x.seq != 0 && (x.body.flags & command::append_flags::sync_once) != 0)
     mark = std::make_shared<const read_mark>(read_mark{to.channel, x.seq});

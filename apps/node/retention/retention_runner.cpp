@@ -1,5 +1,7 @@
 #include "apps/node/retention/retention_runner.hpp"
 
+#include "actors/node_api/history/quote_removal.hpp"
+#include "actors/node_api/reads.hpp"
 #include "actors/services/expiry/report_sweep.hpp"
 #include "actors/services/expiry/revocation_sweep.hpp"
 #include "apps/node/retention/erasure_runner.hpp"
@@ -19,6 +21,9 @@ namespace {
 
 /// The longest interval between two checks for purged and expired messages.
 constexpr std::chrono::nanoseconds retention_look_max = std::chrono::seconds{5};
+
+/// The same for stale quotes. Reads return them until then.
+constexpr std::chrono::nanoseconds quote_look_max = std::chrono::seconds{1};
 
 /// A shorter pause is not logged in a cluster, where a late heartbeat causes
 /// it.
@@ -77,10 +82,12 @@ retention_runner::retention_runner(actors::service_context& context,
 actors::waiting<void> retention_runner::run() {
   options_.ages->keep_file();
   erasure_runner erasure{context_, options_, look_interval()};
-  for (auto due = context_.now();;) {
+  for (auto due = context_.now(), quotes_due = due;;) {
     if (context_.now() >= due)
       due = co_await turn(due);
-    const auto until = std::min(due, erasure.turn());
+    if (context_.now() >= quotes_due)
+      quotes_due = co_await remove_quotes();
+    const auto until = std::min({due, quotes_due, erasure.turn()});
     co_await context_.wait_for_work(until);
   }
 }
@@ -133,6 +140,32 @@ actors::waiting<void> retention_runner::sweep_tables(clock::time_point now) {
     options_.health->report_waited_s = open.oldest_waited_s;
   }
   co_await old_registrations_.step(ages.confirmed());
+}
+
+/// Runs one step in each data group that this node leads. Returns the time at
+/// which to call again.
+actors::waiting<retention_runner::clock::time_point>
+retention_runner::remove_quotes() {
+  const auto now = context_.now();
+  std::size_t rows = 0;
+  for (auto& x : groups_) {
+    const std::uint64_t applied = options_.health->applied[x.id];
+    if (x.id == 0 || !leads(x) || x.without_stale_quotes == applied)
+      continue;
+    const auto done
+      = co_await actors::remove_some_quotes(context_.call(), x.id);
+    if (done && *done == 0) {
+      x.without_stale_quotes = applied;
+    } else if (done) {
+      rows += *done;
+    } else if (!actors::is_down(done.error())) {
+      has_failed_ = true;
+      context_.note_error(std::string{to_string(done.error())});
+    }
+  }
+  const storage::work_pace pace{options_.config->retention.rate};
+  co_return rows == 0 ? now + std::min(look_interval(), quote_look_max)
+                      : pace.next(now, now, rows);
 }
 
 /// Returns the next group that this node leads and that has such work.

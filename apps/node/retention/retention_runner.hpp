@@ -26,7 +26,7 @@ raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
 /// Runs `storage::group_retention` for the groups that this node leads, and
 /// erases removed data. The options `retention.rate` and
 /// `retention.delete-rate` limit its speed. It also runs the sweeps of
-/// `actors/services/expiry`.
+/// `actors/services/expiry`, and removes stale quotes.
 class retention_runner final : public actors::service {
 public:
   retention_runner(actors::service_context& context, retention_options options);
@@ -40,12 +40,15 @@ private:
     group_id id = 0;
     storage::group_retention work;
     std::optional<clock::time_point> walked = {};
+    /// The applied log index at which the group has had no stale quotes.
+    std::optional<std::uint64_t> without_stale_quotes = {};
   };
 
   bool leads(const group& x) const;
   clock::duration look_interval() const;
   actors::waiting<clock::time_point> turn(clock::time_point due);
   actors::waiting<void> sweep_tables(clock::time_point now);
+  actors::waiting<clock::time_point> remove_quotes();
   group* next_with(bool (storage::group_retention::*has_work)() const);
   void look(clock::time_point now);
   void log_pause(bool paused, clock::time_point now);

@@ -1,6 +1,7 @@
 // The part of `user_eraser` that scans the groups and hides the data.
 
 #include "actors/node_api/groups/succession.hpp"
+#include "actors/node_api/history/quote_removal.hpp"
 #include "apps/node/users/saved_state.hpp"
 #include "apps/node/users/user_eraser.hpp"
 #include "messages/metrics/counter.hpp"
@@ -211,6 +212,12 @@ user_eraser::stepped user_eraser::end_scans(group_id group) {
            && other->shared_at + shared_scan_wait > now;
   };
   if (std::ranges::any_of(work_, ends_soon))
+    co_return no_job_work;
+  // The user's texts are hidden only when no reply quotes them.
+  const auto left = co_await actors::remove_some_quotes(context_.call(), group);
+  if (!left)
+    co_return left.error();
+  if (*left != 0)
     co_return no_job_work;
   std::vector<const erasure_job*> jobs;
   for (const auto& job : jobs_) {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
+import { differs, later } from '../build/logic/messages.js';
 import { commandOf } from '../build/logic/notices.js';
 import { previewText, replyTo } from '../build/logic/payloads.js';
 import { StreamText } from '../build/logic/stream_text.js';
@@ -15,6 +16,14 @@ it('reads any payload', () => {
   for (const [bytes, text] of cases)
     assert.equal(message(1, '', { payload: base64(bytes) }).text, text);
   assert.equal(message(1, '', { payload: '%%' }).text, '');
+});
+
+it('takes a reply that has lost its quote, and never gets the quote back', () => {
+  const of = (reply) => message(2, { type: 1, content: 'own', reply: { message_seq: 1, ...reply } });
+  const [full, emptied] = [of({ from_uid: 'ann', payload: { content: 'PIN' } }), of({ is_deleted: 1 })];
+  assert.ok(differs(full, emptied));
+  for (const x of [later(full, emptied), later(emptied, full)])
+    assert.deepEqual([x.reply, x.edited], [{ seq: 1, from: '', text: '', recalled: true }, false]);
 });
 
 it('makes no preview of JSON in the content of a custom type', () => {

@@ -95,6 +95,26 @@ extra_of_stream(state& of, channel& in, const keyed::finished_stream_row& x) {
   return res;
 }
 
+/// A client keeps one extra for each message. So that of a streamed reply which
+/// has lost a quote must repeat the text of its stream.
+result<void> add_revised(state& of, message_change x, extras_page& to) {
+  if ((x.message.body.setting & wire::setting::stream) != 0) {
+    const auto in = of.channels().find(x.message.body.chan_no);
+    if (!in)
+      return in.error();
+    auto extra = extra_of_stream(
+      of, **in, {x.channel, x.change, x.message.seq, x.message.time});
+    if (!extra)
+      return extra.error();
+    if (auto& streamed = *extra) {
+      to.extras.push_back(*std::move(streamed));
+      return {};
+    }
+  }
+  to.extras.push_back({x.change, std::move(x.message)});
+  return {};
+}
+
 /// Adds the finished streams up to `to.passed`, and lowers that number if the
 /// page cannot take all of them.
 result<void> add_finished_streams(const fetch_extras& what, state& of,
@@ -261,7 +281,8 @@ result<extras_page> view_of(const fetch_extras& what, state& of) {
     return done.error();
   for (auto& x : revised->changes)
     if (x.change <= res.passed && x.message.seq > res.hidden_to)
-      res.extras.push_back({x.change, std::move(x.message)});
+      if (auto done = add_revised(of, std::move(x), res); !done)
+        return done.error();
   std::ranges::sort(res.extras, {}, &message_extra::change);
   if (res.extras.size() > what.limit) {
     res.extras.resize(what.limit);

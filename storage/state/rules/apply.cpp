@@ -131,7 +131,10 @@ result<applied> applying::run(byte_span rec) {
   };
   if (head_.op == static_cast<std::uint8_t>(command::op::append_message)) {
     auto x = command::decode_append(rec);
-    return finish(x ? on(*x) : refuse(x.error()));
+    const auto stored = x ? on(*x) : refuse(x.error());
+    return finish(stored && stored_seq_ != 0
+                    ? quote_rules{state_, head_, res_}.on_stored(*x)
+                    : stored);
   }
   const auto x = decode_at_level(state_.mark(), head_, rec);
   if (!x)
@@ -206,6 +209,8 @@ result<void> apply_other(state& s, const record::head& head, byte_span rec) {
       return error{fault::newer_schema, 0, 0, unknown_level_text(*level)};
     const auto before = mark.feature_level;
     mark.feature_level = std::max(before, *level);
+    if (before < tenth_feature_level && *level >= tenth_feature_level)
+      request_quote_scan(s, head.index);
     if (before < fourth_feature_level && *level >= fourth_feature_level)
       return pending_changes{s, head}.request_sweep();
     if (before == fifth_feature_level && *level > before)

@@ -50,6 +50,22 @@ test('a replaced member gets no erased text', async (t) => {
   assert.ok(!holdsText(...storeOf(three), await backupOf(three)));
 });
 
+test('a quote leaves all members, also one that was absent at the recall', async (t) => {
+  const cluster = await Cluster.start('--cluster.groups=1', '--storage.reserve-bytes=0', '--retention.interval=100ms');
+  t.after(() => cluster.discard());
+  const [one, two, three] = cluster.nodes;
+  await say(one, text);
+  const reply = JSON.stringify({ type: 1, content: 'own', reply: { message_seq: 1, payload: { type: 1, content: text } } });
+  await say(three, reply);
+  await three.stop();
+  await eventually(async () => (await one.post('/message/delete',
+    { login_uid: 'ann', channel_id: 'ben', channel_type: 1, message_seqs: [1] })).status === 200, 'the recall');
+  await cluster.run();
+  for (const x of [two, three])
+    await eventually(async () => JSON.parse(atob((await x.history('ann', 'ben', 1)).at(-1).payload)).reply.is_deleted, 'the reply');
+  await eventually(() => !holdsText(...cluster.nodes.flatMap(storeOf)), 'the erasure', 60_000);
+});
+
 test('the first backup of a member that was absent has no erased text', async (t) => {
   const cluster = await eraseWithoutNode3(t);
   await cluster.run();

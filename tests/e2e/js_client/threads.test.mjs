@@ -31,6 +31,17 @@ function answer(chat, replyTo, ...texts) {
 
 const shown = (thread) => [thread.view().count, ...textsOf(thread.view().replies)];
 
+it('takes the quote of a recalled message out of an open timeline', async (t) => {
+  const { id, author, root } = await groupOf(t, 'una', 'vic');
+  const reader = await online(t, node.url, 'vic');
+  await answer(author, root, 'a');
+  await reader.open(id);
+  await author.recall(root);
+  await settleChats(node, [reader]);
+  const { text, edited, reply, payload } = reader.timeline(id).messages.at(-1);
+  assert.deepEqual([text, edited, reply.recalled, payload.reply.payload.content], ['a', false, true, '']);
+});
+
 it('keeps a count right through recalls, a reload, missed messages and an erasure', async (t) => {
   const { id, author, root } = await groupOf(t, 'ann', 'ben', 'cem');
   const a = await answer(author, root, 'a');

@@ -16,6 +16,8 @@ export const chatOptions = ['--cluster.groups=2', clientApiOn, '--client-api.cal
 
 export const text = (content = 'Hello') => ({ type: 1, content });
 export const replyTo = ({ id, seq }, content) => ({ ...text(content), reply: { message_id: id, message_seq: seq } });
+export const quoting = ({ id, seq }, quote) => ({ ...text('Own text'),
+  reply: { message_id: id, message_seq: seq, from_uid: 'author', from_name: 'Author', payload: text(quote) } });
 export const pressOf = (card, choice) => ({ ...replyTo(card, `Label ${choice}`), choice });
 export const buttonOf = (id) => ({ id, label: `Label ${id}` });
 export const cardWith = (...ids) => ({ type: 1200, content: 'Refund?', buttons: ids.map(buttonOf) });

@@ -4,6 +4,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/history/message_search.hpp"
+#include "actors/node_api/history/quote_removal.hpp"
 #include "messages/log/state/revision.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -194,6 +195,7 @@ json_response delete_messages(http_call& call, delete_request request) {
   auto deleted = deleted_by(*commands, *done);
   call.options.counters->add(counter::messages_deleted, deleted.size());
   call.order += fmt::format(", {} deleted", deleted.size());
+  co_await remove_quotes_of(call, channel);
   if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
     co_return error_of(everywhere.error(), call.options.node);
   co_return deleted_json(deleted, call.ids());

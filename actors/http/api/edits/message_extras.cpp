@@ -25,6 +25,9 @@ std::string extra_json(const message_extra* x) {
     .number("extra_version", x->change);
   if (message.deleted)
     return res.number("revoke", 1).end();
+  // The SDKs show a message with `content_edit` as edited.
+  if (!x->stream && message.version == 0)
+    return res.end();
   if (x->stream)
     res.base64("content_edit", text_payload_of(x->stream->text))
       .number("stream", 1)

@@ -29,6 +29,8 @@ struct message_form {
   /// The mobile SDKs store a message under its client message number, and a
   /// tombstone has lost that number. If true, it gets one from its id.
   bool numbers_tombstones = false;
+  /// In the update feed, a reply that has only lost a quote has version 0.
+  bool names_version_0 = false;
 };
 
 void add_revision_fields(const stored_message& x, json_object& to) {
@@ -64,6 +66,8 @@ std::string message_object(const stored_message& x, const message_form& form,
     .base64("payload", body.payload);
   if (x.version != 0)
     add_revision_fields(x, out);
+  else if (form.names_version_0)
+    out.text("version", "0");
   return out.end();
 }
 
@@ -130,7 +134,9 @@ std::string notified_json(const channel_key& channel, const stored_message& x,
 
 std::string feed_row_json(const channel_key& named, const stored_message& x) {
   return message_object(
-    x, {shown_sender(x), named.id, named.type, id_form::text, true}, {});
+    x,
+    {shown_sender(x), named.id, named.type, id_form::text, true, false, true},
+    {});
 }
 
 std::string sent_message_json(const channel_key& as_sent,

@@ -9,6 +9,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/raft/cache_validity.hpp"
+#include "messages/threads/quotes.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -79,9 +80,12 @@ void add_sorted_checksum(const http_call& call, send_request& to) {
 waiting<result<message_id, api_error>>
 find_first_attempt(http_call& call, channel_key channel,
                    const send_request& request, api_error why) {
+  // The first attempt can have lost a quote since.
   message_filter is_same = [&request](const stored_message& x) {
     return x.body.from_uid == request.from_uid
-           && (x.version != 0 || is_same_json(x.body.payload, request.payload));
+           && (x.version != 0
+               || is_same_json(without_quotes(x.body.payload, all_quotes),
+                               without_quotes(request.payload, all_quotes)));
   };
   call.renew_deadline();
   result<message_id> id = message_id{0};

@@ -117,8 +117,9 @@ read_change_events(node_call call, hook which, change_range range) {
   if (!page)
     co_return page.error();
   change_event_page res{{}, page->passed, page->latest};
+  // A message with version 0 has only lost a quote.
   for (const auto& x : page->changes)
-    if (x.message.deleted == (which == hook::deleted))
+    if (x.message.deleted == (which == hook::deleted) && x.message.version != 0)
       res.events.push_back(
         {x.change, x.message.updated, change_json(x), describe_change(x)});
   co_return res;

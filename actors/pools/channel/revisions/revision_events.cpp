@@ -1,7 +1,8 @@
 #include "actors/pools/channel/revisions/revision_events.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/log/commands/command_traits.hpp"
+#include "messages/threads/quotes.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/update_events.hpp"
 
@@ -35,7 +36,7 @@ void append_revision_line(const channel_key& shown, const revised_message& x,
   writer.number("channel_type", shown.type);
   writer.text("message_id", std::to_string(x.id));
   writer.text("message_seq", std::to_string(x.seq));
-  if (x.version != 0)
+  if (x.record.size() != 0)
     writer.text("version", std::to_string(x.version));
   writer.close();
   to.append(to.empty() ? "" : "\n").append(as_text(json));
@@ -48,7 +49,7 @@ bool revises_messages(const channel_news& x) {
     return false;
   auto op = static_cast<command::op>(
     record::peek(x.entries.front().record.span()).op);
-  return op == command::op::message_edit || op == command::op::messages_delete;
+  return command::traits_of(op).notifies == command::notifies::revision;
 }
 
 std::vector<revised_message> revised_by(const channel_news& x) {
@@ -60,7 +61,10 @@ std::vector<revised_message> revised_by(const channel_news& x) {
     const auto& done = x.results[i];
     if (auto* edit = std::get_if<command::message_edit>(&*any))
       res.push_back({done.message_id, done.seq, done.changed,
-                     shared_bytes{std::move(edit->message)}});
+                     as_stored(shared_bytes{std::move(edit->message)}, done)});
+    else if (auto* reply = std::get_if<command::quote_drop>(&*any))
+      res.push_back({done.message_id, done.seq, reply->version,
+                     as_stored(shared_bytes{std::move(reply->message)}, done)});
     else if (const auto* gone = std::get_if<command::messages_delete>(&*any))
       add_deletions(*gone, done.changed, res);
   }
@@ -77,8 +81,8 @@ revision_pushes(const channel_news& from,
   std::vector<std::shared_ptr<push_content>> res;
   pushed_event* last = nullptr;
   for (const auto& x : changes) {
-    auto type = x.version == 0 ? wire::update_events::deleted
-                               : wire::update_events::updated;
+    auto type = x.record.size() == 0 ? wire::update_events::deleted
+                                     : wire::update_events::updated;
     if (last == nullptr || last->type != type
         || last->json.size() >= revision_push_bytes_enough) {
       auto fresh = std::make_shared<credited_event>(

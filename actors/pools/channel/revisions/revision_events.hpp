@@ -17,7 +17,7 @@ namespace jindou::actors {
 struct revised_message {
   message_id id = 0;
   message_seq seq = 0;
-  /// The version that an edit has made. It is 0 for a deletion.
+  /// It is 0 for a deletion, and for a reply that has only lost a quote.
   std::uint32_t version = 0;
   /// The edited message as an encoded `append_message`. It is empty for a
   /// deletion.

@@ -123,7 +123,11 @@ export const recalled = (message: ChatMessage): ChatMessage => ({
 export function later(known: ChatMessage | undefined, other: ChatMessage): ChatMessage {
   if (!known) return other;
   const reopens = other.stream === 'open' && known.stream !== undefined && known.stream !== 'open';
-  if (known.recalled || reopens || (other.version < known.version && !other.recalled)) return known;
+  // A reply keeps its version when it loses its quote.
+  const requotes =
+    other.version === known.version && known.reply?.recalled && !other.reply?.recalled;
+  const isOlder = other.version < known.version || requotes;
+  if (known.recalled || reopens || (isOlder && !other.recalled)) return known;
   return { ...other, key: known.key };
 }
 
@@ -148,4 +152,5 @@ export const differs = (a: ChatMessage, b: ChatMessage): boolean =>
   a.version !== b.version ||
   a.recalled !== b.recalled ||
   a.stream !== b.stream ||
-  a.text !== b.text;
+  a.text !== b.text ||
+  JSON.stringify(a.payload?.reply) !== JSON.stringify(b.payload?.reply);

@@ -33,7 +33,12 @@ export function objectIn(text: string): Payload | undefined {
 function quoteIn(reply: unknown): Quote | undefined {
   if (!isObject(reply) || typeof reply.message_seq !== 'number') return undefined;
   const text = isObject(reply.payload) ? textOr(reply.payload.content) : '';
-  return { seq: reply.message_seq, from: textOr(reply.from_uid), text, recalled: false };
+  return {
+    seq: reply.message_seq,
+    from: textOr(reply.from_uid),
+    text,
+    recalled: !!reply.is_deleted,
+  };
 }
 
 function mentionIn(mention: unknown): Mention | undefined {

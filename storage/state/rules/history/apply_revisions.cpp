@@ -9,6 +9,7 @@
 #include "storage/state/rules/history/apply_reactions.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
 #include "storage/state/threads/card_rules.hpp"
+#include "storage/state/threads/quote_rules.hpp"
 
 #include <string>
 #include <utility>
@@ -125,11 +126,11 @@ result<void> drop_message_rows(table_tag<revision_row>,
   return {};
 }
 
-/// Stores the next revision of a message. Its log row stays while other members
-/// may need it. If the log is already trimmed past it, it is released now.
+/// If the log is already trimmed past the row, it is released now. The first
+/// revision has version 0 if it only removes a quote.
 result<void> revision_rules::revise(channel& of, revision_row x,
                                     std::uint64_t time) {
-  if (x.version == 1 && x.entry <= state_.mark().keep_from)
+  if (x.version <= 1 && x.entry <= state_.mark().keep_from)
     if (auto done = release_row(state_, of, x.seq); !done)
       return done;
   stamp_revision(x, head_.group, time);
@@ -206,11 +207,11 @@ result<void> revision_rules::edit(channel& in, const command::message_edit& x,
   state_.rows().put(edit_request_row{in.row.chan_no, x.seq, x.request_id,
                                      x.payload_digest, res_.changed,
                                      head_.time});
-  return revise(in,
-                {x.seq, *old ? (*old)->entry : x.entry,
-                 change_number_of(head_.index, 0), false, res_.message_id,
-                 res_.changed, head_.time, x.message},
-                x.time);
+  return quote_rules{state_, head_, res_}.revise(
+    in,
+    {x.seq, *old ? (*old)->entry : x.entry, change_number_of(head_.index, 0),
+     false, res_.message_id, res_.changed, head_.time, x.message},
+    body, x.time);
 }
 
 result<void> revision_rules::on(const command::messages_delete& x) {

@@ -3,6 +3,7 @@
 #include "messages/basics/assert.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/threads/quote_rules.hpp"
 
 #include <algorithm>
 
@@ -142,7 +143,7 @@ result<void> drop_rows_of(const leaving_messages& x) {
     if (is_due(*of, x))
       if (auto done = drop_from_table(*of, x); !done)
         return done;
-  return {};
+  return note_stale_quotes(x);
 }
 
 /// A deleted message is marked like an expired one.
