@@ -4,7 +4,8 @@
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 
-#include <ctime>
+#include <cctz/time_zone.h>
+#include <chrono>
 
 namespace jindou::actors::inspection {
 
@@ -50,16 +51,11 @@ void add_silent_of_events(table& to, const table& events) {
 std::optional<std::uint64_t> parse_moment(std::string_view text) {
   if (const auto ms = decimal_in(text))
     return *ms <= INT64_MAX ? ms : std::nullopt;
-  const std::string all{text};
-  for (const auto* format : {"%Y-%m-%dT%H:%M%z", "%Y-%m-%dT%H:%M:%S%z"}) {
-    std::tm x{};
-    if (::strptime(all.c_str(), format, &x) != all.c_str() + all.size())
-      continue;
-    const auto given = x; // `timegm` turns February 30 into a day of March.
-    const auto seconds = ::timegm(&x) - given.tm_gmtoff;
-    if (seconds >= 0 && x.tm_mday == given.tm_mday)
-      return static_cast<std::uint64_t>(seconds) * 1'000;
-  }
+  for (const auto* format : {"%Y-%m-%dT%H:%M%Ez", "%Y-%m-%dT%H:%M:%E*S%Ez"})
+    if (std::chrono::sys_time<std::chrono::milliseconds> x;
+        cctz::parse(format, std::string{text}, cctz::utc_time_zone(), &x)
+        && x.time_since_epoch().count() >= 0)
+      return x.time_since_epoch().count();
   return std::nullopt;
 }
 

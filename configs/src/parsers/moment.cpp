@@ -1,154 +1,175 @@
 #include "configs/src/parsers/moment.hpp"
 
-#include <spdlog/fmt/fmt.h>
-
 #include <algorithm>
-#include <chrono>
+#include <array>
+#include <cctype>
+#include <cctz/civil_time.h>
+#include <cctz/time_zone.h>
 #include <cstdlib>
-#include <ctime>
 #include <optional>
 #include <set>
+#include <sstream>
 
 namespace jindou::configs {
 
 namespace {
 
-/// Takes the parts of a moment from the beginning of a text.
-class moment_reader {
-public:
-  explicit moment_reader(std::string_view text) : rest_(text) {
-    // nop
-  }
+using moment = std::chrono::sys_time<std::chrono::milliseconds>;
 
-  bool skip_one_of(std::string_view characters) {
-    const auto found
-      = !rest_.empty() && characters.find(rest_[0]) != std::string_view::npos;
-    rest_.remove_prefix(found ? 1 : 0);
-    return found;
-  }
+/// A space stands for any number of spaces, also for none.
+constexpr std::array moment_formats{
+  // The manual, systemd, RFC 3339, and the name of a backup.
+  "%Y-%m-%d %H:%M:%E*S", "%Y-%m-%d %H:%M", "%Y/%m/%d %H:%M:%E*S",
+  "%Y/%m/%d %H:%M", "%Y-%m-%dT%H:%M:%E*S", "%Y-%m-%dT%H:%M",
+  "%Y-%m-%dt%H:%M:%E*S", "%Y-%m-%dt%H:%M", "%Y-%m-%dT%H%M%S",
+  // `date`, in English and in Chinese.
+  "%b %d %H:%M:%E*S %Y", "%b %d %I:%M:%S %p %Y", "%d %b %Y %H:%M:%S",
+  "%d %b %Y %I:%M:%S %p", "%d %b %H:%M:%S %Y", "%Y年 %m月 %d日 %H:%M:%S"};
 
-  std::string_view digits(std::size_t least, std::size_t most) {
-    const auto res
-      = rest_.substr(0, std::min(most, rest_.find_first_not_of("0123456789")));
-    is_good_ = is_good_ && res.size() >= least;
-    rest_.remove_prefix(res.size());
-    return res;
-  }
-
-  int number(std::size_t least, std::size_t most) {
-    auto res = 0;
-    for (const auto digit : digits(least, most))
-      res = res * 10 + (digit - '0');
-    return res;
-  }
-
-  int number_after(std::string_view separators, std::size_t least) {
-    is_good_ = skip_one_of(separators) && is_good_;
-    return number(least, 2);
-  }
-
-  /// Units: ms.
-  int fraction() {
-    if (!skip_one_of(".,"))
-      return 0;
-    const auto padded = std::string{digits(1, 9)} + "000";
-    return moment_reader{padded}.number(3, 3);
-  }
-
-  /// Returns nothing if the text names no zone. Units: seconds east of UTC.
-  std::optional<int> offset() {
-    skip_one_of(" ");
-    if (rest_ == "Z" || rest_ == "z" || rest_ == "UTC" || rest_ == "GMT") {
-      rest_ = {};
-      return 0;
-    }
-    const auto sign = rest_.starts_with('-') ? -1 : 1;
-    if (!skip_one_of("+-"))
-      return std::nullopt;
-    const auto hours = number(1, 2);
-    const auto minutes = skip_one_of(":") || !rest_.empty() ? number(2, 2) : 0;
-    is_good_ = is_good_ && hours <= 14 && minutes < 60;
-    return sign * (hours * 3'600 + minutes * 60);
-  }
-
-  bool has_ended_well() const {
-    return is_good_ && rest_.empty();
-  }
-
-private:
-  std::string_view rest_;
-  bool is_good_ = true;
-};
-
-std::tm local_parts_at(std::time_t seconds) {
-  std::tm res{};
-  ::localtime_r(&seconds, &res);
+/// The C library also knows zones such as `CST-8`, and `date` follows it.
+cctz::time_zone zone_of_machine() {
+  cctz::time_zone res;
+  cctz::load_time_zone("libc:localtime", &res);
   return res;
 }
 
-std::string utc_offset_text(std::int64_t seconds) {
-  const auto minutes = std::abs(seconds) / 60;
-  return fmt::format("{}{:02}:{:02}", seconds < 0 ? '-' : '+', minutes / 60,
-                     minutes % 60);
+/// The C library would silently take UTC for such a zone.
+bool is_zone_of_machine_unknown() {
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread calls setenv
+  const auto* variable = std::getenv("TZ");
+  std::string name = variable == nullptr ? "" : variable;
+  name.erase(0, name.starts_with(':') ? 1 : 0);
+  const auto offset = name.find_first_of("0123456789");
+  const auto is_rule = offset != std::string::npos && offset < name.find('/');
+  cctz::time_zone ignored;
+  return !name.empty() && !is_rule && !cctz::load_time_zone(name, &ignored);
 }
 
-/// Returns the offset that the local zone had when its clocks showed `shown`.
-/// Units: seconds, counted as if the zone were UTC.
-result<std::int64_t, std::string> local_offset_for(std::int64_t shown) {
-  constexpr std::int64_t day = 86'400;
-  std::set<std::int64_t> fitting;
-  for (const auto near : {shown - day, shown, shown + day})
-    if (const auto offset = local_parts_at(near).tm_gmtoff;
-        local_parts_at(shown - offset).tm_gmtoff == offset)
-      fitting.insert(offset);
+/// A time without its weekday, and with its zone apart.
+struct moment_words {
+  std::string time;
+  /// Such as `+01:00` or `CET`. It is empty if `time` ends with the zone.
+  std::string zone;
+};
+
+bool is_weekday(std::string_view x) {
+  constexpr std::string_view all = "Mon,Tue,Wed,Thu,Fri,Sat,Sun,";
+  return x.starts_with("星期")
+         || (x.size() >= 3 && x.size() <= 4 && all.find(x) % 4 == 0);
+}
+
+bool is_zone_name(std::string_view x) {
+  return x.size() >= 3 && std::ranges::all_of(x, [](unsigned char c) {
+           return std::isupper(c) != 0;
+         });
+}
+
+moment_words words_of_moment(std::string_view text) {
+  moment_words res;
+  std::istringstream in{std::string{text}};
+  for (std::string x; in >> x;)
+    if (res.zone.empty() && (x[0] == '+' || x[0] == '-' || is_zone_name(x)))
+      res.zone = x == "UTC" || x == "GMT" ? "Z" : x;
+    else if (!is_weekday(x))
+      res.time.append(x).append(" ");
+  std::ranges::replace(res.time, ',', '.');
+  return res;
+}
+
+/// cctz would take the `3` of a time that was cut short for `03`.
+bool has_whole_fields(std::string_view x) {
+  for (auto at = x.find(':'); at != std::string_view::npos;
+       at = x.find(':', at + 1))
+    if (std::min(x.find_first_not_of("0123456789", at + 1), x.size()) < at + 3)
+      return false;
+  return true;
+}
+
+/// Without an offset, it reads the time as one of UTC.
+std::optional<moment> moment_in(const std::string& text, bool has_offset) {
+  for (const std::string format : moment_formats)
+    if (moment res; has_whole_fields(text)
+                    && cctz::parse(format + (has_offset ? " %Ez" : ""), text,
+                                   cctz::utc_time_zone(), &res))
+      return res;
+  return std::nullopt;
+}
+
+/// `journalctl` prints no year. It is that of the last such date.
+std::optional<moment> moment_without_year(const std::string& text, moment now) {
+  const auto year = cctz::convert(now, cctz::utc_time_zone()).year();
+  for (const auto x : {year + 1, year, year - 1})
+    if (const auto res = moment_in(text + std::to_string(x), false);
+        res && std::isalpha(static_cast<unsigned char>(text[0])) != 0
+        && *res < now + std::chrono::days{1})
+      return res;
+  return std::nullopt;
+}
+
+/// Returns the moment at which the clocks of this machine's zone showed the
+/// time that `shown` is in UTC.
+result<moment, std::string> local_moment(moment shown,
+                                         const std::string& zone_name) {
+  if (is_zone_of_machine_unknown())
+    return std::string{
+      "the variable TZ names no time zone that this machine knows. Correct it, "
+      "or add Z or an offset such as +08:00 to the time"};
+  const auto zone = zone_of_machine();
+  // With the C library, cctz 2.3 takes each local time for a repeated one.
+  std::set<moment> fitting;
+  for (const auto days : {-1, 0, 1}) {
+    const auto offset = zone.lookup(shown + std::chrono::days{days}).offset;
+    if (const auto x = shown - std::chrono::seconds{offset};
+        zone.lookup(x).offset == offset)
+      fitting.insert(x);
+  }
   if (fitting.empty())
     return std::string{"this time does not exist in the local time zone, "
                        "because daylight saving time skips it"};
-  if (fitting.size() > 1)
+  if (fitting.size() > 1 && zone_name.empty())
     return "this time occurs twice in the local time zone, because daylight "
            "saving time ends. Add "
-           + utc_offset_text(*fitting.rbegin()) + " for the first or "
-           + utc_offset_text(*fitting.begin()) + " for the second";
-  return *fitting.begin();
+           + cctz::format("%Ez", *fitting.begin(), zone) + " for the first or "
+           + cctz::format("%Ez", *fitting.rbegin(), zone) + " for the second";
+  for (const auto x : fitting)
+    if (zone_name.empty() || zone.lookup(x).abbr == zone_name)
+      return x;
+  // Several zones share a name such as CST.
+  return "write an offset such as +01:00 instead of " + zone_name
+         + ", which is not the time zone of this machine at that time";
+}
+
+result<moment, std::string> moment_of(std::string_view text, moment now) {
+  const auto [time, zone] = words_of_moment(text);
+  if (const auto res = moment_in(time + zone, true))
+    return *res;
+  auto shown = moment_in(time, false);
+  if (!shown)
+    shown = moment_without_year(time, now);
+  if (shown && (zone.empty() || is_zone_name(zone)))
+    return local_moment(*shown, zone);
+  return std::string{
+    "write a date and a time that exist, in quotes, such as \"2027-03-01 "
+    "14:02\". Seconds can follow, and Z or an offset such as +01:00"};
 }
 
 } // namespace
 
-result<std::uint64_t, std::string> parse_moment(std::string_view text) {
+result<std::uint64_t, std::string>
+parse_moment(std::string_view text, std::chrono::system_clock::time_point now) {
   using namespace std::chrono;
-  moment_reader in{text};
-  const year_month_day date{
-    year{in.number(4, 4)},
-    month{static_cast<unsigned>(in.number_after("-/", 1))},
-    day{static_cast<unsigned>(in.number_after("-/", 1))}};
-  const hours hour{in.number_after(" Tt", 1)};
-  const minutes minute{in.number_after(":", 2)};
-  const auto has_seconds = in.skip_one_of(":");
-  const seconds second{has_seconds ? in.number(2, 2) : 0};
-  const auto ms = has_seconds ? in.fraction() : 0;
-  const auto given = in.offset();
-  if (!in.has_ended_well())
-    return std::string{
-      "write a date and a time in quotes, such as \"2027-03-01 14:02\". "
-      "Seconds can follow, and Z or an offset such as +01:00"};
-  if (!date.ok() || date.year() <= 1970y || hour >= 24h || minute >= 60min
-      || second >= 60s)
-    return std::string{"there is no such date or time after 1970"};
-  const std::int64_t shown
-    = (sys_days{date} + hour + minute + second).time_since_epoch() / 1s;
-  const auto offset = given ? std::int64_t{*given} : local_offset_for(shown);
-  if (!offset)
-    return offset.error();
-  return static_cast<std::uint64_t>((shown - *offset) * 1'000 + ms);
+  const auto res = moment_of(text, floor<milliseconds>(now));
+  if (!res)
+    return res.error();
+  if (*res < sys_days{1971y / 1 / 1} || *res >= sys_days{10'000y / 1 / 1})
+    return std::string{"write a date whose year has four digits, after 1970"};
+  return static_cast<std::uint64_t>(res->time_since_epoch().count());
 }
 
 std::string moment_text(std::uint64_t ms) {
-  const auto x = local_parts_at(static_cast<std::time_t>(ms / 1'000));
-  const auto fraction
-    = ms % 1'000 == 0 ? "" : fmt::format(".{:03}", ms % 1'000);
-  return fmt::format("{}-{:02}-{:02} {:02}:{:02}:{:02}{} {}", x.tm_year + 1'900,
-                     x.tm_mon + 1, x.tm_mday, x.tm_hour, x.tm_min, x.tm_sec,
-                     fraction, utc_offset_text(x.tm_gmtoff));
+  return cctz::format(ms % 1'000 == 0 ? "%Y-%m-%d %H:%M:%S %Ez"
+                                      : "%Y-%m-%d %H:%M:%E3S %Ez",
+                      moment{std::chrono::milliseconds{ms}}, zone_of_machine());
 }
 
 } // namespace jindou::configs

@@ -22,7 +22,11 @@ protected:
   void SetUp() override {
     if (const auto* zone = std::getenv("TZ"))
       before_ = zone;
-    ::setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
+    use_zone("CET-1CEST,M3.5.0,M10.5.0/3");
+  }
+
+  static void use_zone(const char* name) {
+    ::setenv("TZ", name, 1);
     ::tzset();
   }
 
@@ -33,7 +37,8 @@ protected:
 
   /// Returns the moment as it is printed, or the error.
   static std::string read(std::string_view text) {
-    const auto ms = parse_moment(text);
+    using namespace std::chrono;
+    const auto ms = parse_moment(text, sys_days{2027y / 3 / 5});
     return ms ? moment_text(*ms) : ms.error();
   }
 
@@ -71,12 +76,44 @@ TEST_F(moment_test, accepts_the_ordinary_forms) {
 TEST_F(moment_test, rejects_other_texts) {
   for (const auto* text :
        {"", "yesterday", "14:02", "2027-03-01", "2027-03-01 14",
-        "27-03-01 14:02", "2027-03-01 14:02 CST", "2027-03-01 2:02 pm",
-        "2027-03-01 14:02+25", "2027-03-01 14:02:3", "2027-03-01 14:02:00."})
+        "27-03-01 14:02", "2027-03-01 2:02 pm", "2027-03-01 14:02+25",
+        "2027-03-01 14:02:3", "2027-03-01 14:02:00."})
     EXPECT_TRUE(read(text).starts_with("write a date")) << text;
   for (const auto* text : {"2027-02-29 14:02", "2027-03-01 24:00",
                            "2027-03-01 14:60", "1970-01-01 00:00"})
-    EXPECT_TRUE(read(text).starts_with("there is no such")) << text;
+    EXPECT_TRUE(read(text).starts_with("write a date")) << text;
+  for (const auto* text : {"2027-03-01 14:02 CST", "2027-03-01 14:02 CEST"})
+    EXPECT_TRUE(read(text).starts_with("write an offset")) << text;
+}
+
+TEST_F(moment_test, accepts_what_the_product_systemd_and_date_print) {
+  for (const auto* text :
+       {"2027-03-01T13:02:00.000Z", "2027-03-01T130200Z",
+        "Mon 2027-03-01 14:02:00 CET", "Mon 2027-03-01 21:02:00 +08",
+        "Mar 01 14:02:00", "Mar 01 14:02:00.000000",
+        "Mon Mar  1 14:02:00 CET 2027", "Mon Mar  1 13:02:00 UTC 2027",
+        "Mon Mar  1 21:02:00 +08 2027", "Mon Mar  1 02:02:00 PM CET 2027",
+        "Mon 01 Mar 2027 02:02:00 PM CET", "Mon  1 Mar 13:02:00 GMT 2027",
+        "Mon, 01 Mar 2027 14:02:00 +0100",
+        "2027-03-01T14:02:00,000000000+01:00",
+        "2027年 03月 01日 星期一 14:02:00 CET", " 2027-03-01 14:02\r\n"})
+    EXPECT_EQ(read(text), "2027-03-01 14:02:00 +01:00") << text;
+  EXPECT_EQ(read("Dec 31 23:00:00"), "2026-12-31 23:00:00 +01:00");
+  EXPECT_EQ(read("Sun 2027-10-31 02:30:00 CEST"), "2027-10-31 02:30:00 +02:00");
+  EXPECT_EQ(read("Sun 2027-10-31 02:30:00 CET"), "2027-10-31 02:30:00 +01:00");
+}
+
+TEST_F(moment_test, rejects_a_local_time_in_an_unknown_zone) {
+  for (const auto* zone : {"Asia/Shangai", ":Berlin", "Etc/GMT+80"}) {
+    use_zone(zone);
+    EXPECT_TRUE(read("2027-03-01 14:02").starts_with("the variable TZ"))
+      << zone;
+    EXPECT_TRUE(parse_moment("2027-03-01 14:02Z"));
+  }
+  use_zone("CST-8");
+  EXPECT_EQ(read("2027-03-01 14:02"), "2027-03-01 14:02:00 +08:00");
+  use_zone("UTC");
+  EXPECT_EQ(read("2027-03-01 14:02"), "2027-03-01 14:02:00 +00:00");
 }
 
 TEST_F(moment_test, rejects_what_daylight_saving_time_skips_or_repeats) {
