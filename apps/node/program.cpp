@@ -9,6 +9,7 @@
 #include "apps/node/commands/check_files.hpp"
 #include "apps/node/commands/compare_stores.hpp"
 #include "apps/node/commands/restore_files.hpp"
+#include "apps/node/commands/restoring_user.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
@@ -158,6 +159,8 @@ std::optional<int> maintain(const configs::options& chosen) {
     return backup_to(chosen);
   if (!chosen.maintenance.restore_from.empty()) {
     auto why = restore_rejection(chosen);
+    if (why.empty())
+      why = rejection_of_root(chosen.node.data_dir);
     return why.empty() ? restore_from(chosen) : reject(why);
   }
   if (!chosen.maintenance.make_backup_key.empty())
