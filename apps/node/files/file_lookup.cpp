@@ -1,6 +1,6 @@
 #include "apps/node/files/file_lookup.hpp"
 
-#include "actors/http/api/files/url_signer.hpp"
+#include "actors/http/api/files/s3_client.hpp"
 #include "apps/node/files/bucket_client.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "messages/files/file_keys.hpp"
@@ -44,28 +44,18 @@ size_of_whole_object(const actors::http::bucket_response& x) {
   return res;
 }
 
-/// It reads one byte, because the response to HEAD has no error code. A wrong
-/// address would then look like a missing file.
-file_lookup look_in_bucket(option_sections::files files, const std::string& key,
-                           std::int64_t now_ms, std::chrono::seconds timeout) {
-  using namespace std::chrono_literals;
-  const auto is_direct = !files.delete_url.empty();
-  if (is_direct)
-    files.bucket_url = files.delete_url;
-  const actors::http::url_signer signer{
-    files,
-    std::chrono::system_clock::time_point{std::chrono::milliseconds{now_ms}}};
-  const auto got = send_to_bucket(
-    {"GET", signer.sign({"GET", key, 600s}), {{"Range", "bytes=0-0"}}},
-    timeout);
+file_lookup look_in_bucket(const option_sections::files& files,
+                           const std::string& key, std::int64_t now_ms,
+                           std::chrono::seconds timeout) {
+  actors::http::s3_client bucket{files, now_ms, [timeout](const auto& x) {
+                                   return send_to_bucket(x, timeout);
+                                 }};
+  const auto got = bucket.get_first_byte(key);
   if (got.status == 200 || got.status == 206 || got.status == 416)
     return stored_file{true, size_of_whole_object(got)};
-  // AWS denies the read of a missing file to a key that may not list files.
-  const auto code = actors::http::store_code_in(got.body);
-  if (code == "NoSuchKey" || code == "AccessDenied")
+  if (actors::http::says_file_is_missing(got))
     return stored_file{};
-  return actors::http::store_failure(got, is_direct ? "files.delete-url"
-                                                    : "files.bucket-url");
+  return bucket.failure_of(got);
 }
 
 } // namespace

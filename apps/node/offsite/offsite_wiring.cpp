@@ -47,7 +47,7 @@ result<void, start_error> add_offsite(actors::service_host& to,
   to.add<offsite::offsite_service>(
     actors::service_id::offsite,
     offsite::offsite_parts{of.config,
-                           *std::move(access),
+                           access->for_node(x.node.data_dir),
                            of.data_uuid,
                            {x.node.data_dir, std::move(named)},
                            of.backups});

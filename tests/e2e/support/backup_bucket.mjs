@@ -1,5 +1,6 @@
 // An S3 bucket on loopback for off-site backups. It verifies signatures, and can have outages.
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -45,6 +46,18 @@ export class BackupBucket {
   keysPerPage = 1_000;
   /** The path of the bucket. It is '/' for a bucket whose name is in the host. */
   root = '/backups/';
+  /** With 10, one request in ten fails, in several ways. Which ones is the same in each run. */
+  failsOneIn = Infinity;
+  /** How many requests have failed because of `failsOneIn`. */
+  failures = 0;
+  /** If it is set, the bucket rejects a signature for another region. */
+  region = '';
+  /** If true, the read of a missing object gets status 403, as from Ceph. */
+  deniesMissing = false;
+  /** @type {'on' | 'locked' | undefined} A locked bucket lets nobody delete a version. */
+  versioning;
+  /** @type {Map<string, { body?: Buffer, at: Date }>} The objects below a delete marker. The marker can outlive `body`. */
+  hidden = new Map();
   server = createServer((req, res) => this.serve(req, res).catch(() => res.destroy()));
 
   /** @param {{ after: (f: () => unknown) => void }} t Stops the bucket at its end. */
@@ -76,8 +89,8 @@ export class BackupBucket {
   async serve(req, res) {
     const url = new URL(req.url, this.origin);
     const key = url.pathname.slice(this.root.length);
-    const request = { method: url.searchParams.has('list-type') ? 'LIST' : req.method, key };
-    this.requests.push(request);
+    const request = { method: url.searchParams.has('list-type') || url.searchParams.has('versions') ? 'LIST' : req.method, key };
+    const number = this.requests.push(request);
     const body = await buffer(req);
     await this.before(request);
     // The client of a request that hangs learns of the end of the outage at once.
@@ -93,23 +106,71 @@ export class BackupBucket {
       return reject(res, 403, 'SignatureDoesNotMatch');
     if (!url.pathname.startsWith(this.root))
       return reject(res, 404, 'NoSuchBucket');
+    if (this.region && !url.searchParams.get('X-Amz-Credential').includes(`/${this.region}/`))
+      return res.writeHead(400).end(`<Error><Code>AuthorizationQueryParametersError</Code><Region>${this.region}</Region></Error>`);
+    if (req.method === 'PUT' && req.headers['content-md5'] !== createHash('md5').update(body).digest('base64'))
+      return reject(res, 400, 'InvalidRequest');
+    const chance = createHash('sha256').update(String(number)).digest().readUInt32BE();
+    if (chance < 2 ** 32 / this.failsOneIn)
+      return this.fail(request, url.searchParams, body, res);
     return this.answer(request, url.searchParams, body, res);
+  }
+
+  fail(request, query, body, res) {
+    const kind = this.failures++ % 5;
+    if (kind < 3)
+      return reject(res, ...[[503, 'SlowDown'], [500, 'InternalError'], [429, 'TooManyRequests']][kind]);
+    // The connection breaks before the request has its effect, or after it.
+    res.destroy();
+    return kind === 4 && this.answer(request, query, body, res);
   }
 
   answer({ method, key }, query, body, res) {
     if (method === 'LIST' && key === '')
-      return this.list(query, res);
+      return query.has('versions') ? this.listVersions(query, res) : this.list(query, res);
+    if (this.versioning)
+      res.setHeader('x-amz-version-id', 'version');
     if (method === 'PUT' && this.outage === 'full')
       return reject(res, 403, 'QuotaExceeded');
     if (method === 'PUT') {
       this.objects.set(key, body);
       return res.end();
     }
-    if (method === 'DELETE') {
-      this.objects.delete(key);
-      return res.writeHead(204).end();
+    if (method === 'DELETE')
+      return query.has('versionId') ? this.deleteVersion(key, query.get('versionId'), res) : this.delete(key, res);
+    if (this.objects.has(key))
+      return res.end(this.objects.get(key));
+    return this.deniesMissing ? reject(res, 403, 'AccessDenied') : reject(res, 404, 'NoSuchKey');
+  }
+
+  delete(key, res) {
+    if (this.versioning) {
+      this.hidden.set(key, { body: this.objects.get(key) ?? this.hidden.get(key)?.body, at: new Date() });
+      res.setHeader('x-amz-delete-marker', 'true');
     }
-    return this.objects.has(key) ? res.end(this.objects.get(key)) : reject(res, 404, 'NoSuchKey');
+    this.objects.delete(key);
+    return res.writeHead(204).end();
+  }
+
+  deleteVersion(key, id, res) {
+    if (this.versioning === 'locked')
+      return reject(res, 403, 'AccessDenied');
+    const x = this.hidden.get(key) ?? {};
+    if (id === 'marker' && this.hidden.delete(key) && x.body)
+      this.objects.set(key, x.body);
+    delete x.body;
+    return res.writeHead(204).end();
+  }
+
+  listVersions(query, res) {
+    const entry = (kind, key, id, isLatest, at = new Date()) => (key.startsWith(query.get('prefix'))
+      ? `<${kind}><Key>${key}</Key><VersionId>${id}</VersionId><IsLatest>${isLatest}</IsLatest><LastModified>${at.toISOString()}</LastModified></${kind}>`
+      : '');
+    return res.end(`<ListVersionsResult>${[
+      ...this.names().map((key) => entry('Version', key, 'version', true)),
+      ...[...this.hidden].map(([key, x]) => entry('DeleteMarker', key, 'marker', true, x.at)
+        + (x.body ? entry('Version', key, 'version', false) : '')),
+    ].join('')}</ListVersionsResult>`);
   }
 
   list(query, res) {

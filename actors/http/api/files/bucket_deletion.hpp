@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/files/bucket_exchange.hpp"
+#include "actors/http/api/files/s3_client.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/files/file_page.hpp"
 #include "messages/options.hpp"
@@ -18,12 +18,6 @@ constexpr std::string_view versioning_advice
   = "the bucket has versioning, so it only hides a deleted file, also that of "
     "an erased user. Turn versioning off, or add a lifecycle rule that deletes "
     "old versions";
-
-enum class deletion : std::uint8_t {
-  complete,
-  /// The store has added a delete marker, and can keep the bytes.
-  hidden,
-};
 
 /// True only if the store says that it has no such file.
 bool is_missing_in_bucket(const option_sections::files& files,

@@ -1,5 +1,6 @@
 #include "actors/http/api/files/bucket_exchange.hpp"
 
+#include "actors/http/api/files/bucket_xml.hpp"
 #include "messages/basics/visible_text.hpp"
 
 #include <utility>
@@ -25,6 +26,7 @@ constexpr std::pair<std::string_view, std::string_view> store_code_advice[]{
   {"SecondLevelDomainForbidden", bucket_in_host_advice},
   {"PathStyleDomainForbidden", bucket_in_host_advice},
   {"RequestTimeTooSkewed", "Check the clock of this machine"},
+  {"ExpiredToken", "The node needs a permanent key in files.access-key-id"},
   {"NotImplemented", "Check files.store"},
   {"AccessDenied", "Check the bucket's name in URL, the rights of the access "
                    "key, and the clock"},
@@ -54,45 +56,21 @@ std::string store_advice(long status, std::string_view code) {
 
 } // namespace
 
-std::string store_code_in(std::string_view body) {
-  constexpr std::string_view tag = "<Code>";
-  const auto at = body.find(tag);
-  if (at == std::string_view::npos)
-    return {};
-  body = body.substr(at + tag.size(), 64);
-  return std::string{body.substr(0, body.find('<'))};
-}
-
-bool says_no_such_key(const bucket_response& x) {
-  return x.status == 404 && store_code_in(x.body) == "NoSuchKey";
-}
-
-std::vector<bucket_and_folder> possible_buckets_of(const bucket_url& x) {
-  const auto origin = x.scheme + x.host;
-  if (x.path.empty())
-    return {{origin, ""}};
-  const auto path = x.path.substr(1) + '/';
-  const auto name = path.substr(0, path.find('/') + 1);
-  return {{origin + '/' + name, path.substr(name.size())}, {origin, path}};
-}
-
-bool is_bucket_listing(const bucket_response& x) {
-  return x.status == 200
-         && x.body.find("</ListBucketResult>") != std::string::npos;
-}
-
 std::string store_failure(const bucket_response& x,
                           std::string_view url_option) {
   if (x.status == 0)
     return "no response from " + std::string{url_option} + ": " + x.body;
-  const auto code = store_code_in(x.body);
+  const auto said = store_error_in(x.body);
+  const auto& code = said.code;
   auto advice = store_advice(x.status, code);
   if (url_option.starts_with("backup."))
     advice = backup_store_advice(std::move(advice));
   if (const auto at = advice.find(url_option_mark); at != std::string::npos)
     advice.replace(at, url_option_mark.size(), url_option);
+  const auto message = said.message.empty() ? "" : ": " + said.message;
   return "status " + std::to_string(x.status)
-         + (code.empty() ? "" : " (" + visible(code) + ')') + ". " + advice;
+         + (code.empty() ? "" : " (" + visible(code) + message + ')') + ". "
+         + advice;
 }
 
 } // namespace jindou::actors::http

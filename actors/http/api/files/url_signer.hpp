@@ -29,6 +29,10 @@ struct bucket_access {
   std::string region;
   std::string access_key_id;
   std::string secret_access_key;
+  /// It belongs to a temporary access key, or is empty.
+  std::string session_token = {};
+  /// True if the store may correct `region`.
+  bool is_region_guessed = false;
 };
 
 /// Makes presigned URLs with AWS Signature Version 4. Pure.

@@ -87,6 +87,10 @@ result<age_key> key_in_word(const std::string& word) {
   return key_with_secret(secret);
 }
 
+std::string key_word_at(const std::string& line, std::size_t at) {
+  return line.substr(at, line.find_first_of(" \t\r\"'#\\", at) - at);
+}
+
 } // namespace
 
 result<age_key> new_age_key() {
@@ -108,10 +112,18 @@ result<age_key> parse_key_file(std::string_view saved) {
   const auto text = lower_case(as_utf8(saved));
   const auto prefix = std::string{secret_key_label} + '1';
   std::set<std::string> words;
+  std::set<std::string> joined;
   std::istringstream lines{text};
-  for (std::string line; std::getline(lines, line);)
-    if (const auto at = line.find(prefix); at < line.find('#'))
-      words.insert(line.substr(at, line.find_first_of(" \t\r\"'#", at) - at));
+  for (std::string line; std::getline(lines, line);) {
+    // A password manager can join the key to the comment before it.
+    const auto comment = line.find('#');
+    for (auto at = line.find(prefix); at != std::string::npos;
+         at = line.find(prefix, at + 1))
+      if (at < comment || line.find_first_not_of("# \t", comment) < at)
+        (at < comment ? words : joined).insert(key_word_at(line, at));
+  }
+  if (words.empty())
+    words = std::move(joined);
   if (words.size() == 1)
     return key_in_word(*words.begin());
   if (!words.empty())

@@ -1,63 +1,53 @@
 // The object store in a folder, with one file for each object.
 
+#include "apps/node/offsite/stores/folder_mount.hpp"
 #include "apps/node/offsite/stores/local_files.hpp"
-#include "apps/node/offsite/stores/object_store.hpp"
+#include "apps/node/offsite/stores/offsite_access.hpp"
+#include "storage/copies/file_folder.hpp"
 
 #include <cerrno>
-#include <cstdio>
 #include <filesystem>
+#include <tuple>
 #include <unistd.h>
-#include <utility>
 
 namespace jindou::app::offsite {
 
 namespace {
 
-/// A kill can leave such a file. It is listed, so that it can be removed.
-constexpr std::string_view object_draft_suffix = ".new";
-
-result<void> write_new_durably(const std::string& path, std::string_view body) {
-  auto file
-    = storage::plain_file::open(path, storage::plain_file::mode::create);
-  if (!file)
-    return file.error();
-  const auto done = file->write(as_bytes(body));
-  return done ? file->sync() : done;
-}
-
 class folder_objects final : public object_store {
 public:
-  folder_objects(std::string path, std::uint64_t free_bytes_min)
-      : root_(std::move(path)), free_bytes_min_(free_bytes_min) {
+  explicit folder_objects(const offsite_access& access)
+      : root_(access.folder),
+        data_dir_(access.data_dir),
+        free_bytes_min_(access.free_bytes_min),
+        watch_(access.watch) {
     if (!root_.ends_with('/'))
       root_ += '/';
   }
 
   result<void> put(const std::string& name, std::string body) override {
+    const store_watch::operation running{*watch_};
     const auto path = root_ + name;
-    const auto folder = path.substr(0, path.rfind('/'));
-    const auto draft = path + std::string{object_draft_suffix};
-    auto done = check_space(body.size());
+    auto done = check_root();
     if (done)
-      done = storage::make_folder(folder);
-    ::unlink(draft.c_str());
+      done = check_space(body.size());
     if (done)
-      done = write_new_durably(draft, body);
-    if (done && std::rename(draft.c_str(), path.c_str()) != 0)
-      done = storage::system_error(errno, "rename " + draft);
+      done = storage::make_folder(path.substr(0, path.rfind('/')));
     if (done)
-      done = storage::sync_folder(folder);
-    ::unlink(draft.c_str());
+      done = replace_whole_file(path, body);
     return done ? done : failure(fault::io, text_of(done.error()));
   }
 
   result<std::string> get(const std::string& name) override {
+    const store_watch::operation running{*watch_};
     if (auto there = check_root(); !there)
       return there.error();
     return read_whole_file(root_ + name, object_bytes_max);
   }
 
+  /// It also lists the drafts that a kill has left, so that they get removed.
   result<void> list(const std::string& folder, const visitor& each) override {
+    const store_watch::operation running{*watch_};
     if (auto there = check_root(); !there)
       return there;
     std::error_code code;
@@ -65,9 +55,12 @@ public:
     if (code == std::errc::no_such_file_or_directory)
       return {};
     for (; !code && i != end(i); i.increment(code)) {
-      std::error_code no_file;
-      if (const auto bytes = i->file_size(no_file); !no_file)
-        each(i->path().native().substr(root_.size()), bytes);
+      running.note_step();
+      const auto bytes = storage::size_of_file(i->path());
+      if (bytes)
+        each(i->path().native().substr(root_.size()), *bytes);
+      else if (bytes.error().what != fault::not_found)
+        return failure(fault::io, text_of(bytes.error()));
     }
     if (code)
       return failure(fault::io,
@@ -75,7 +68,18 @@ public:
     return {};
   }
 
+  result<void> maintain(const std::vector<std::string>&) override {
+    const store_watch::operation running{*watch_};
+    // Unlike the attributes of a folder, its free space comes from no cache.
+    std::error_code ignored;
+    std::ignore = std::filesystem::space(root_, ignored);
+    return check_root();
+  }
+
   result<void> remove(const std::string& name) override {
+    const store_watch::operation running{*watch_};
+    if (auto there = check_root(); !there)
+      return there;
     const auto path = root_ + name;
     if (::unlink(path.c_str()) != 0 && errno != ENOENT)
       return storage::system_error(errno, "remove " + path);
@@ -89,31 +93,36 @@ public:
 private:
   /// A disk that is not mounted must not look like an empty copy.
   result<void> check_root() const {
-    if (std::error_code code; std::filesystem::is_directory(root_, code))
+    if (std::error_code code; !std::filesystem::is_directory(root_, code))
+      return failure(fault::io, "cannot find the folder " + root_
+                                  + ". Create it, or mount its disk");
+    if (data_dir_.empty())
       return {};
-    return failure(fault::io, "cannot find the folder " + root_
-                                + ". Create it, or mount its disk");
+    const auto place = check_mount(root_, data_dir_);
+    watch_->is_on_disk_of_store = place && place->is_on_disk_of_store;
+    return place ? result<void>{} : failure(fault::io, text_of(place.error()));
   }
 
   result<void> check_space(std::uint64_t bytes) const {
     std::error_code unknown;
     const auto free = std::filesystem::space(root_, unknown).available;
     if (unknown || free >= free_bytes_min_ + bytes)
-      return check_root();
+      return {};
     return failure(fault::full, "the disk of " + root_ + " has only "
                                   + std::to_string(free >> 20) + " MiB free");
   }
 
   /// It ends with a slash.
   std::string root_;
+  std::string data_dir_;
   std::uint64_t free_bytes_min_;
+  std::shared_ptr<store_watch> watch_;
 };
 
 } // namespace
 
-std::unique_ptr<object_store> folder_store(std::string path,
-                                           std::uint64_t free_bytes_min) {
-  return std::make_unique<folder_objects>(std::move(path), free_bytes_min);
+std::unique_ptr<object_store> folder_store(const offsite_access& access) {
+  return std::make_unique<folder_objects>(access);
 }
 
 } // namespace jindou::app::offsite

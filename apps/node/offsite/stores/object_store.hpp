@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/http/api/files/url_signer.hpp"
 #include "apps/node/offsite/errors.hpp"
 
 #include <cstdint>
@@ -8,6 +7,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace jindou::app::offsite {
 
@@ -34,18 +34,24 @@ public:
 
   /// An object that does not exist counts as removed.
   virtual result<void> remove(const std::string& name) = 0;
+
+  /// The node calls it every few seconds, also when it is idle. It may delete
+  /// what is left of the objects that were removed from `own_folders`.
+  virtual result<void>
+  maintain(const std::vector<std::string>& /*own_folders*/) {
+    return {};
+  }
 };
 
 /// Returns true if the caller wants no result any more.
 using cancel_check = std::function<bool()>;
 
-/// `session_token` belongs to a temporary access key, or is empty.
-std::unique_ptr<object_store> bucket_store(actors::http::bucket_access access,
-                                           std::string session_token,
+struct offsite_access;
+
+std::unique_ptr<object_store> bucket_store(const offsite_access& access,
                                            cancel_check is_cancelled);
 
-/// It never creates `path` itself, and leaves `free_bytes_min` on its disk.
-std::unique_ptr<object_store> folder_store(std::string path,
-                                           std::uint64_t free_bytes_min);
+/// It never creates the folder itself.
+std::unique_ptr<object_store> folder_store(const offsite_access& access);
 
 } // namespace jindou::app::offsite

@@ -49,16 +49,18 @@ result<void> add_bucket(offsite_access& to, const std::string& address,
       "backup.url: the address of a bucket has the form "
       "https://HOST/BUCKET/FOLDER or https://BUCKET.HOST/FOLDER, without a "
       "user or a query. The folder is optional");
-  auto region = option_or_variable(
-    option_or_variable(x.backup.region, "AWS_REGION"), "AWS_DEFAULT_REGION");
+  auto region = x.backup.region;
   if (region.empty())
     region = region_in_host(url->host);
+  region = option_or_variable(option_or_variable(region, "AWS_REGION"),
+                              "AWS_DEFAULT_REGION");
   to.bucket
     = {address, region.empty() ? "us-east-1" : region,
        option_or_variable(x.backup.access_key_id, "AWS_ACCESS_KEY_ID"),
        option_or_variable(x.backup.secret_access_key, "AWS_SECRET_ACCESS_KEY")};
+  to.bucket.is_region_guessed = x.backup.region.empty();
   if (x.backup.access_key_id.empty())
-    to.session_token = option_or_variable({}, "AWS_SESSION_TOKEN");
+    to.bucket.session_token = option_or_variable({}, "AWS_SESSION_TOKEN");
   if (to.bucket.access_key_id.empty())
     return wrong_setting("backup.access-key-id: a bucket needs this option, or "
                          "the variable AWS_ACCESS_KEY_ID");
@@ -72,9 +74,15 @@ result<void> add_bucket(offsite_access& to, const std::string& address,
 
 std::unique_ptr<object_store>
 offsite_access::open_store(cancel_check is_cancelled) const {
-  return folder.empty()
-           ? bucket_store(bucket, session_token, std::move(is_cancelled))
-           : folder_store(folder, free_bytes_min);
+  return folder.empty() ? bucket_store(*this, std::move(is_cancelled))
+                        : folder_store(*this);
+}
+
+offsite_access offsite_access::for_node(std::string its_data_dir) const {
+  auto res = *this;
+  res.patience = std::chrono::seconds{4};
+  res.data_dir = std::move(its_data_dir);
+  return res;
 }
 
 bool is_url(std::string_view address) {
@@ -82,11 +90,19 @@ bool is_url(std::string_view address) {
 }
 
 std::string region_in_host(std::string_view host) {
+  if (host.ends_with(".r2.cloudflarestorage.com"))
+    return "auto";
+  if (host.ends_with(".amazonaws.com.cn"))
+    host.remove_suffix(3);
   std::vector<std::string> labels;
   std::istringstream in{std::string{host}};
   for (std::string x; std::getline(in, x, '.');)
     if (x != "dualstack")
       labels.push_back(x);
+  // OVHcloud has s3.REGION.io.cloud.ovh.net and s3.REGION.cloud.ovh.net.
+  if (const auto s3 = std::ranges::find(labels, "s3");
+      host.ends_with(".cloud.ovh.net") && s3 != labels.end())
+    return s3[1];
   // The last two labels are the provider, and a bucket's name can come first.
   if (labels.size() < 3)
     return {};

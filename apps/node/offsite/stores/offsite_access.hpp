@@ -1,9 +1,12 @@
 #pragma once
 
+#include "actors/http/api/files/url_signer.hpp"
 #include "apps/node/offsite/age/age_key.hpp"
 #include "apps/node/offsite/stores/object_store.hpp"
+#include "apps/node/offsite/stores/store_watch.hpp"
 #include "messages/options.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -18,7 +21,14 @@ struct offsite_access {
   std::string folder = {};
   std::uint64_t free_bytes_min = 0;
   actors::http::bucket_access bucket = {};
-  std::string session_token = {};
+  /// A request to a bucket is repeated for this long. Nobody repeats a command.
+  std::chrono::seconds patience{120};
+  /// The data directory of the node that writes the copy. Empty for a command.
+  std::string data_dir = {};
+  std::shared_ptr<store_watch> watch = std::make_shared<store_watch>();
+
+  /// Returns the access for a node, which reports a failure within seconds.
+  offsite_access for_node(std::string its_data_dir) const;
 
   std::unique_ptr<object_store> open_store(cancel_check is_cancelled) const;
 };

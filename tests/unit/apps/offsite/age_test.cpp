@@ -87,12 +87,19 @@ TEST_F(age_test, rejects_each_change_each_truncation_and_another_key) {
 TEST_F(age_test, reads_a_key_file_as_people_save_it) {
   const auto text = key_file_text(key);
   const auto word = text.substr(text.find("AGE-SECRET"), 74);
+  const auto replaced = [&text](const std::string& line_break) {
+    std::string res;
+    for (const auto x : text)
+      res += x == '\n' ? line_break : std::string{x};
+    return res;
+  };
   std::string utf16 = "\xff\xfe";
   for (const auto x : text)
     utf16.append({x, '\0'});
   for (const auto& saved :
        {word, "\xef\xbb\xbf" + word + "\r\n\r\n", "  " + word + " \t\n", utf16,
-        lower_case(word), '"' + word + '"', text + text})
+        lower_case(word), '"' + word + '"', text + text, replaced(" "),
+        replaced(""), replaced("\r"), replaced("\\n")})
     EXPECT_EQ(parse_key_file(saved)->secret, key.secret);
   auto mistyped = word;
   mistyped[30] = mistyped[30] == 'Q' ? 'P' : 'Q';
@@ -137,6 +144,9 @@ TEST(offsite_access_test, finds_the_region_in_a_host) {
         {"chat.s3-us-west-2.amazonaws.com", "us-west-2"},
         {"s3.us-west-004.backblazeb2.com", "us-west-004"},
         {"chat-1.cos.ap-beijing.myqcloud.com", "ap-beijing"},
+        {"s3.cn-north-1.amazonaws.com.cn", "cn-north-1"},
+        {"chat.s3.gra.io.cloud.ovh.net", "gra"},
+        {"1a2b.eu.r2.cloudflarestorage.com", "auto"},
         {"chat.s3.amazonaws.com", ""},
         {"s3.example.org", ""},
         {"s3.example.co.uk", ""},
