@@ -130,6 +130,21 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }}: the command after a backup has failed
+      - alert: JindouOffsiteFailing
+        expr: >-
+          jindou_offsite_failing == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the off-site copy fails
+      - alert: JindouOffsiteDamaged
+        expr: >-
+          jindou_offsite_damaged == 1
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the off-site copy has lost an object
       - alert: JindouOffsiteBehind
         expr: >-
           jindou_offsite_lag_seconds > 15 * 60

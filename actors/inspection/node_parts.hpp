@@ -108,6 +108,7 @@ struct node_parts {
   std::function<std::vector<option_value>()> options;
   std::function<store_state()> store;
   std::function<backup_report()> backups;
+  std::function<void(offsite_request)> ask_offsite;
   std::shared_ptr<const admin_actions> actions;
   std::function<search_status()> search = [] { return search_status{}; };
   std::function<std::vector<service_report>()> services

@@ -40,11 +40,36 @@ std::int64_t offsite_age_s(const offsite_report& x, std::uint64_t now_ms) {
   return x.oldest_ms == 0 ? -1 : offsite_seconds_since(x.oldest_ms, now_ms);
 }
 
+bool was_offsite_damaged(const offsite_report& x, std::uint64_t now_ms) {
+  constexpr std::uint64_t hour_ms = 3'600'000;
+  return x.damage_ms != 0 && now_ms < x.damage_ms + hour_ms
+         && x.damage_ms < now_ms + hour_ms;
+}
+
+std::string offsite_note(const offsite_report& x, std::uint64_t now_ms) {
+  std::vector<std::string> all;
+  if (x.is_on_disk_of_store)
+    all.emplace_back("the copy is not off-site, because its folder is on the "
+                     "disk of the store");
+  if (x.keeps_versions)
+    all.emplace_back("erased text stays in the bucket, because the access key "
+                     "may not delete old versions");
+  if (!x.is_failing && was_offsite_damaged(x, now_ms))
+    all.push_back("the node has repaired the copy: " + x.damage);
+  return fmt::format("{}", fmt::join(all, ". "));
+}
+
 std::vector<alert> offsite_alerts(const offsite_report& x,
                                   std::uint64_t now_ms) {
   constexpr std::int64_t minute_s = 60;
   constexpr std::int64_t day_s = 86'400;
   std::vector<alert> res;
+  if (x.is_failing)
+    res.push_back({alert_rows::offsite_failing.name, "backup",
+                   "the off-site copy fails: " + x.problem});
+  if (was_offsite_damaged(x, now_ms))
+    res.push_back({alert_rows::offsite_damaged.name, "backup",
+                   "the off-site copy was incomplete: " + x.damage});
   if (const auto lag = offsite_lag_s(x, now_ms);
       lag > alert_rows::offsite_behind.threshold * minute_s)
     res.push_back(

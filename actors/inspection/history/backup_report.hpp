@@ -10,8 +10,8 @@ namespace jindou::actors::inspection {
 
 /// The off-site copy of one node. Units: times are ms since 1970, or 0.
 struct offsite_report {
-  /// "off", "waiting" for a local backup, "uploading" or "checking" a base, or
-  /// "ok".
+  /// "off", "waiting" for a local backup, "uploading" or "checking" a base,
+  /// "failed" or "ok".
   std::string_view state = "off";
   /// When the node began to write the copy.
   std::uint64_t started_ms = 0;
@@ -25,7 +25,19 @@ struct offsite_report {
   std::string oldest_name = {};
   /// The last failure, or why the node deletes nothing. Otherwise "".
   std::string problem = {};
+  /// True if the node cannot write the copy, or has not repaired it yet.
+  bool is_failing = false;
+  /// What the node has last found missing or damaged, and when.
+  std::string damage = {};
+  std::uint64_t damage_ms = 0;
+  /// True for a folder that is not off-site.
+  bool is_on_disk_of_store = false;
+  /// True if the node may not delete the old versions of its objects.
+  bool keeps_versions = false;
 };
+
+/// What the operator can ask of the off-site copy.
+enum class offsite_request : std::uint8_t { new_base, verify };
 
 /// The backups of one node, as the command `backups` shows them.
 struct backup_report {
@@ -52,6 +64,8 @@ struct backup_report {
   /// Units: ms since 1970.
   std::uint64_t log_until_ms = 0;
   offsite_report offsite = {};
+  /// What the operator should know of an off-site copy that works, or "".
+  std::string offsite_note = {};
 };
 
 } // namespace jindou::actors::inspection

@@ -33,7 +33,8 @@ table backup_status(const node_parts& of) {
                  {"offsite"},
                  {"offsite_until", kind::time},
                  {"files_waiting", kind::number},
-                 {"offsite_oldest", kind::time}};
+                 {"offsite_oldest", kind::time},
+                 {"offsite_note"}};
   const auto time
     = [](std::uint64_t ms) { return ms == 0 ? "" : std::to_string(ms); };
   res.rows.push_back(
@@ -44,7 +45,7 @@ table backup_status(const node_parts& of) {
      x.last == "running" ? with_one_decimal(x.progress) : "", x.problem,
      digits(given.interval), time(x.log_until_ms), std::string{x.offsite.state},
      time(x.offsite.until_ms), std::to_string(x.offsite.files_waiting),
-     time(x.offsite.oldest_ms)});
+     time(x.offsite.oldest_ms), x.offsite_note});
   return res;
 }
 
@@ -72,6 +73,20 @@ table stored_backups(const node_parts& of) {
   return res;
 }
 
+/// It only begins the work. The status shows its progress.
+table ask_of_offsite(const node_parts& of, const request& asked) {
+  if (selected_nodes(of, asked) != std::vector{of.node}
+      && asked.options.contains("node"))
+    return ended(outcome::usage, "run this command on the node itself");
+  if (of.config->backup.url.empty())
+    return ended(outcome::failed, "this node has no backup.url");
+  const auto is_base = asked.arguments[0] == "new-base";
+  of.ask_offsite(is_base ? offsite_request::new_base : offsite_request::verify);
+  return ended(outcome::ok, is_base
+                              ? "The node uploads its newest scheduled backup."
+                              : "The node reads the whole off-site copy back.");
+}
+
 void answer_backups(const node_parts& of, const request& asked,
                     const reply_ptr<table>& answer) {
   const auto verb = asked.arguments.empty() ? "status" : asked.arguments[0];
@@ -80,8 +95,11 @@ void answer_backups(const node_parts& of, const request& asked,
   };
   if (verb == "list")
     answer_dated_page(of, asked, [&of] { return stored_backups(of); }, answer);
+  else if (verb == "new-base" || verb == "verify")
+    answer->answer(ask_of_offsite(of, asked));
   else if (verb != "status")
-    answer->answer(ended(outcome::usage, "usage: backups [status|list]"));
+    answer->answer(
+      ended(outcome::usage, "usage: backups [status|list|new-base|verify]"));
   else if (asked.relayed)
     here(asked, answer);
   else
@@ -93,12 +111,17 @@ void answer_backups(const node_parts& of, const request& asked,
 void add_backups_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = x.example = "backups";
-  x.usage = "[status|list]";
+  x.usage = "[status|list|new-base|verify]";
   x.sentence = "Show the backups of all nodes";
   x.forms
     = {{"status", "Show each node's schedule, and up to when its data is safe",
         "backups"},
-       {"list", "List the scheduled backups of all nodes", "backups list"}};
+       {"list", "List the scheduled backups of all nodes", "backups list"},
+       {"new-base", "Upload this node's newest backup to its off-site copy",
+        "backups new-base"},
+       {"verify", "Read this node's off-site copy back, and repair it",
+        "backups verify"}};
+  x.admin_arguments = {"new-base", "verify"};
   x.arguments_max = 1;
   x.options = {dated_after_option, node_option};
   x.complete = first_words_of(x.forms);

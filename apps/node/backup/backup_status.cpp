@@ -51,6 +51,7 @@ actors::inspection::backup_report backup_status::describe() const {
   const auto written = log();
   res.log_until_ms = written.complete_until_ms;
   res.offsite = offsite();
+  res.offsite_note = offsite_note(res.offsite, backup_clock_ms());
   add_backup_problem(res.problem, "", written.fault);
   add_backup_problem(res.problem, "off-site: ", res.offsite.problem);
   if (known.all)
@@ -133,6 +134,17 @@ void backup_status::add_alert_gauges(metrics& to,
   to.gauge("jindou_backup_files",
            "Number of files from files.dir in the newest scheduled backup.", "",
            [this] { return static_cast<double>(last().files); });
+  to.gauge("jindou_offsite_failing",
+           "1 if the node cannot write or read the copy at backup.url, or has "
+           "not repaired it yet. Otherwise 0.",
+           "", [this] { return offsite().is_failing ? 1.0 : 0.0; });
+  to.gauge("jindou_offsite_damaged",
+           "1 for an hour after the node has found a missing or damaged object "
+           "at backup.url. Otherwise 0.",
+           "", [this] {
+             return was_offsite_damaged(offsite(), backup_clock_ms()) ? 1.0
+                                                                      : 0.0;
+           });
   to.gauge("jindou_backup_command_failed",
            "1 if the last run of backup.command failed. Otherwise 0.", "",
            [this] { return last().command_fault.empty() ? 0.0 : 1.0; });

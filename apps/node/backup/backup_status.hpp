@@ -85,6 +85,13 @@ public:
   /// Units: ms since 1970.
   std::atomic<std::uint64_t> last_good_manual{0};
 
+  void ask(actors::inspection::offsite_request x) {
+    (x == decltype(x)::new_base ? asks_for_base : asks_for_reading) = true;
+  }
+
+  /// The service of the off-site copy resets them.
+  std::atomic<bool> asks_for_base{false}, asks_for_reading{false};
+
 private:
   void add_continuous_gauges(metrics& to) const;
   void add_alert_gauges(metrics& to, const shared_options& config) const;

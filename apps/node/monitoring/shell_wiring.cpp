@@ -229,6 +229,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.options = [this] { return values_of(*config_); };
   x.store = [this] { return store_state_of(*replicas_, *backup_status_); };
   x.backups = [this] { return backup_status_->describe(); };
+  x.ask_offsite = [this](auto what) { backup_status_->ask(what); };
   if (port_->index)
     x.search = [this] { return *search_status_.load(); };
   x.actions = actions_;

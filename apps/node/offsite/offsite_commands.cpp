@@ -92,8 +92,14 @@ int remove_history(const configs::options& chosen) {
       configs::exit_disk,
       text_of(done.error()) + ". To remove the rest, repeat the command"
         + (plan->is_whole ? " with the name " + plan->data_uuid : ""));
-  return configs::finish({configs::exit_ok, "removed the history " + name
-                                              + " from the off-site copy\n"});
+  const auto* const rest
+    = access->watch->keeps_versions
+        ? "The bucket keeps its old versions, with their erased text, because "
+          "the access key may not delete them.\n"
+        : "";
+  return configs::finish(
+    {configs::exit_ok,
+     "removed the history " + name + " from the off-site copy\n" + rest});
 }
 
 } // namespace jindou::app::offsite

@@ -155,6 +155,33 @@ tests:
             exp_annotations:
               summary: "n1: the command after a backup has failed"
 
+  - name: the off-site copy loses an object, and its repair fails
+    interval: 15s
+    input_series:
+      - series: jindou_offsite_damaged{instance="n1"}
+        values: 0x4 1x15
+      - series: jindou_offsite_failing{instance="n1"}
+        values: 0x4 1x15
+    alert_rule_test:
+      - alertname: JindouOffsiteDamaged
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: JindouOffsiteDamaged
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the off-site copy has lost an object"
+      - alertname: JindouOffsiteFailing
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: JindouOffsiteFailing
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the off-site copy fails"
+
   - name: the off-site copy lags, and keeps an old history
     interval: 15s
     input_series:

@@ -42,6 +42,10 @@ tests:
         values: 1x20
       - series: jindou_backup_command_failed{instance="n1"}
         values: 1x20
+      - series: jindou_offsite_failing{instance="n1"}
+        values: 1x20
+      - series: jindou_offsite_damaged{instance="n1"}
+        values: 1x20
       - series: jindou_offsite_lag_seconds{instance="n1"}
         values: 901x20
       - series: jindou_offsite_history_age_seconds{instance="n1"}
@@ -130,6 +134,8 @@ tests:
           - {labels: '{alertname="JindouJwtKeysDiffer"}', value: 1}
           - {labels: '{alertname="JindouBackupMissing"}', value: 1}
           - {labels: '{alertname="JindouBackupCommandFailed"}', value: 1}
+          - {labels: '{alertname="JindouOffsiteFailing"}', value: 1}
+          - {labels: '{alertname="JindouOffsiteDamaged"}', value: 1}
           - {labels: '{alertname="JindouOffsiteBehind"}', value: 1}
           - {labels: '{alertname="JindouOffsiteHistoryOld"}', value: 1}
           - {labels: '{alertname="JindouDiskFilling"}', value: 1}

@@ -6,12 +6,11 @@ import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Machine } from '../../cluster/machine.mjs';
 import { BackupBucket, backupKey, safeOffsite } from '../support/backup_bucket.mjs';
 import { keyId, secret } from '../support/bucket.mjs';
-import { send, shell, upload } from '../support/file_nodes.mjs';
+import { send, upload } from '../support/file_nodes.mjs';
 import { eventually } from '../support/node_process.mjs';
-import { planNode, post, restoredNode, startTeam, statusOf, textsOf } from '../support/offsite_nodes.mjs';
+import { alertsOf, clockOf, planNode, post, problem, restoredNode, startTeam, statusOf, textsOf } from '../support/offsite_nodes.mjs';
 import { erased, verb } from '../support/verbs.mjs';
 
 /** @param {import('node:test').TestContext} t */
@@ -21,16 +20,6 @@ async function safeNode(t, ...options) {
   await post(node, 'first');
   await safeOffsite(node);
   return { bucket, node };
-}
-
-const problem = (node, pattern) => eventually(async () => pattern.test((await statusOf(node)).problem ?? ''), pattern);
-const alertsOf = async (node) => (await shell(node, 'alerts', 'look')).out.replaceAll('\n', '');
-
-/** Returns a function that sets the node's clock ahead by some seconds. */
-function clockOf(t, node) {
-  const machine = new Machine(node);
-  t.after(() => rmSync(machine.folder, { recursive: true }));
-  return (clockSeconds) => machine.set({ clockSeconds });
 }
 
 describe('the off-site copy', { concurrency: 4 }, () => {
@@ -108,7 +97,7 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     await node.says(/\[offsite-ready\]/);
   });
 
-  test('makes no request while the node is idle', async (t) => {
+  test('makes no request between its listings while the node is idle', async (t) => {
     const { bucket, node } = await safeNode(t, '--storage.cut-age=20ms', '--storage.fold-age=100ms');
     // The last digests follow the last message. After that, two intervals must pass in silence.
     await eventually(async () => {
@@ -154,7 +143,7 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     const { bucket, node } = await safeNode(t);
     const [name] = readdirSync(join(node.backupDir, 'log-node-1'));
     const remove = (...options) => verb(...bucket.options, ...options, '--remove-history', name);
-    assert.match((await remove()).err, /Stop that node, or wait/);
+    assert.match((await remove()).err, /may still be writing/);
     await node.stop();
     assert.match((await remove(`--backup.dir=${node.backupDir}`)).err, /current history/);
     const old = bucket.names();
@@ -172,6 +161,7 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     await post(next, 'unsafe');
     await problem(next, /503/);
     setClock(17 * 86_400 + 1_400);
+    await eventually(async () => /JindouOffsiteFailing.*503/.test(await alertsOf(next)), 'the alert', 180_000);
     await eventually(async () => /JindouOffsiteBehind.*503/.test(await alertsOf(next)), 'the alert');
   });
 

@@ -4,9 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { Machine } from '../../cluster/machine.mjs';
 import { clientApiOn } from './client_api.mjs';
-import { team } from './file_nodes.mjs';
-import { NodeProcess } from './node_process.mjs';
+import { shell, team } from './file_nodes.mjs';
+import { eventually, NodeProcess } from './node_process.mjs';
 import { ask } from './shell.mjs';
 import { verb } from './verbs.mjs';
 
@@ -57,3 +58,16 @@ export const post = (node, text) => node.must('/message/send', { ...team, from_u
 
 /** @param {NodeProcess} node */
 export const textsOf = async (node) => (await node.history('ben', 'team', 2)).map((x) => atob(x.payload));
+
+/** @type {(node: NodeProcess, pattern: RegExp) => Promise<unknown>} */
+export const problem = (node, pattern) => eventually(async () => pattern.test((await statusOf(node)).problem ?? ''), pattern);
+
+/** @param {NodeProcess} node */
+export const alertsOf = async (node) => (await shell(node, 'alerts', 'look')).out.replaceAll('\n', '');
+
+/** Returns a function that sets the node's clock ahead by some seconds. */
+export function clockOf(t, node) {
+  const machine = new Machine(node);
+  t.after(() => rmSync(machine.folder, { recursive: true }));
+  return (clockSeconds) => machine.set({ clockSeconds });
+}

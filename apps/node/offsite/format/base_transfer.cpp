@@ -52,7 +52,8 @@ result<std::string> base_upload::next_piece() const {
   return res;
 }
 
-result<void> base_upload::run(archive& to, const run_id& by) {
+result<void> base_upload::run(archive& to, const run_id& by,
+                              const step_fun& step) {
   while (file_ < base_file_count) {
     const auto content = next_piece();
     if (!content)
@@ -70,6 +71,8 @@ result<void> base_upload::run(archive& to, const run_id& by) {
     offset_ += content->size();
     previous_ = content_hash(*content);
     sums_.add(static_cast<base_file>(file_), *content);
+    if (auto done = step(); !done)
+      return done;
   }
   if (!sums_.matches(manifest_))
     return failure(fault::corrupt,
@@ -80,8 +83,9 @@ result<void> base_upload::run(archive& to, const run_id& by) {
 
 result<storage::copy_manifest> base_download::run(archive& from,
                                                   const stored_base& base,
-                                                  const piece_fun& each) {
-  for (; pieces_ < base.pieces.size(); ++pieces_) {
+                                                  const piece_fun& each,
+                                                  const step_fun& step) {
+  while (pieces_ < base.pieces.size()) {
     const auto& piece = *base.pieces[pieces_];
     const auto content = from.get_after(piece.name, previous_);
     if (!content)
@@ -91,6 +95,9 @@ result<storage::copy_manifest> base_download::run(archive& from,
       return done.error();
     previous_ = content_hash(*content);
     sums_.add(file, *content);
+    ++pieces_;
+    if (auto done = step ? step() : result<void>{}; !done)
+      return done.error();
   }
   const auto text = from.get_after(base.object->name, previous_);
   auto res = text ? storage::parse_manifest(*text) : text.error();

@@ -14,6 +14,9 @@
 /// object store, `run` continues with the piece that has failed.
 namespace jindou::app::offsite {
 
+/// It is called after each step of some long work, which its error ends.
+using step_fun = std::function<result<void>()>;
+
 /// Returns the path of a file of the backup in `dir`.
 std::string path_of(base_file x, const std::string& dir);
 
@@ -44,7 +47,7 @@ public:
   }
 
   /// Errors: `is_loss` if the local backup is gone or corrupt.
-  result<void> run(archive& to, const run_id& by);
+  result<void> run(archive& to, const run_id& by, const step_fun& step);
 
 private:
   result<std::string> next_piece() const;
@@ -65,7 +68,8 @@ public:
   /// Passes each piece to `each`, and then returns the manifest.
   /// Errors: `is_loss` if the base is not what was uploaded.
   result<storage::copy_manifest> run(archive& from, const stored_base& base,
-                                     const piece_fun& each);
+                                     const piece_fun& each,
+                                     const step_fun& step = {});
 
 private:
   std::size_t pieces_ = 0;

@@ -15,11 +15,6 @@ namespace {
 
 constexpr std::size_t file_hash_digits = 32;
 
-/// An empty file has one piece too.
-std::uint64_t pieces_of_file(std::uint64_t bytes) {
-  return bytes == 0 ? 1 : ((bytes - 1) / piece_bytes) + 1;
-}
-
 /// Names go into URLs, so this skips what somebody else has put there.
 bool is_piece_of_file(std::string_view x) {
   return x.find_first_not_of("0123456789abcdef") >= file_hash_digits
@@ -46,6 +41,10 @@ result<void> take_listed_files(std::string& text, const listed_file_fun& each) {
 
 } // namespace
 
+std::uint64_t pieces_of_file(std::uint64_t bytes) {
+  return bytes == 0 ? 1 : ((bytes - 1) / piece_bytes) + 1;
+}
+
 std::string user_files::hash_of(std::string_view key) const {
   return archive_.keyed_hash("file " + std::string{key});
 }
@@ -60,15 +59,22 @@ std::string user_files::piece_name(std::string_view key, std::uint64_t index,
   return folder_ + hash_of(key) + (is_last ? "" : '-' + std::to_string(index));
 }
 
+result<void>
+user_files::each_piece(const std::function<void(const piece&)>& each) const {
+  return archive_.list(
+    folder_, [&](std::string_view name, std::uint64_t bytes) {
+      if (const auto last = name.substr(folder_.size()); is_piece_of_file(last))
+        each({name, bytes, id_in(last), last.size() == file_hash_digits,
+              last.ends_with(".new")});
+    });
+}
+
 result<file_ids> user_files::list(bool only_complete) const {
   file_ids res;
-  const auto done
-    = archive_.list(folder_, [&](std::string_view name, std::uint64_t) {
-        name.remove_prefix(folder_.size());
-        if (is_piece_of_file(name)
-            && (!only_complete || name.size() == file_hash_digits))
-          res.insert(id_in(name));
-      });
+  const auto done = each_piece([&](const piece& x) {
+    if (!only_complete || x.is_last)
+      res.insert(x.id);
+  });
   if (!done)
     return done.error();
   return res;
@@ -134,10 +140,9 @@ result<void> user_files::remove(const file_ids& these) const {
   if (these.empty())
     return {};
   std::vector<std::string> names;
-  auto done = archive_.list(folder_, [&](std::string_view name, std::uint64_t) {
-    const auto last = name.substr(folder_.size());
-    if (is_piece_of_file(last) && these.contains(id_in(last)))
-      names.emplace_back(name);
+  auto done = each_piece([&](const piece& x) {
+    if (these.contains(x.id))
+      names.emplace_back(x.name);
   });
   // A file stops being complete before it loses its other pieces.
   std::ranges::sort(names);

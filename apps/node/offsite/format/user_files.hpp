@@ -21,10 +21,26 @@ using file_ids = std::unordered_set<std::uint64_t>;
 /// so on.
 class user_files {
 public:
+  /// An object in a listing.
+  struct piece {
+    std::string_view name;
+    std::uint64_t bytes = 0;
+    /// That of its file.
+    std::uint64_t id = 0;
+    bool is_last = false;
+    bool is_draft = false;
+  };
+
   user_files(archive& in, const std::string& data_uuid)
-      : archive_(in), folder_("files/" + data_uuid + '/') {
+      : archive_(in), folder_(folder_of(data_uuid)) {
     // nop
   }
+
+  static std::string folder_of(const std::string& data_uuid) {
+    return "files/" + data_uuid + '/';
+  }
+
+  result<void> each_piece(const std::function<void(const piece&)>& each) const;
 
   std::uint64_t id_of(std::string_view key) const;
 
@@ -53,6 +69,9 @@ private:
   archive& archive_;
   std::string folder_;
 };
+
+/// An empty file has one piece too.
+std::uint64_t pieces_of_file(std::uint64_t bytes);
 
 /// Logs that files could not be uploaded, unless `count` is 0.
 void report_missing_files(std::size_t count);

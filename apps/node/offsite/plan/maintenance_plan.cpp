@@ -1,5 +1,7 @@
 #include "apps/node/offsite/plan/maintenance_plan.hpp"
 
+#include "apps/node/offsite/plan/live_history.hpp"
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -221,21 +223,6 @@ deletion objects_of_span(const offsite_span& span, const object_list& all,
   return res;
 }
 
-/// A node that is in use writes every 10 seconds, and once more at its stop.
-bool is_being_written(const deletion& x, std::uint64_t now_ms) {
-  constexpr std::uint64_t pause_ms = 300'000;
-  const stored_object* last = nullptr;
-  for (const auto& some : {x.heads, x.others})
-    for (const auto* y : some)
-      if (!is_from_future(*y, now_ms)
-          && (last == nullptr || y->written_ms > last->written_ms))
-        last = y;
-  if (last == nullptr || last->written_ms + pause_ms < now_ms)
-    return false;
-  const auto* part = last->as<log_part>();
-  return part == nullptr || (part->flags & log_part::ends_at_stop) == 0;
-}
-
 } // namespace
 
 deletion objects_of(const std::string& data_uuid, const object_list& all) {
@@ -320,9 +307,10 @@ jindou::result<deletion, std::string> removal_of(const std::string& name,
   if (span == spans.end() && res.is_empty())
     return "the off-site copy has no history " + name
            + ". --list-backups shows the names";
-  if (is_being_written(res, now_ms))
-    return "a node has written the history " + name
-           + " in the last 5 minutes. Stop that node, or wait if it has ended";
+  if (may_be_live(res, all, now_ms))
+    return "a node may still be writing the history " + name
+           + ". Stop that node. If it is lost, wait until 9 days after its "
+             "last upload";
   const auto is_current = [current_history](const stored_object* x) {
     return x->as<base_head>()->history == current_history;
   };

@@ -6,40 +6,74 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <tuple>
 
 namespace jindou::app::offsite {
 
 namespace {
 
-/// The alert ends this long after the operator has removed an old history.
-constexpr std::uint64_t old_history_look_ms = 300'000;
-constexpr std::uint64_t second_writer_look_ms = 3'600'000;
+/// The node lists the copy this often, also when it is idle.
+constexpr std::uint64_t listing_interval_ms = 300'000;
+
+/// Long work stops for the next listing after this time, and then continues.
+constexpr std::uint64_t round_time_max_ms = 120'000;
+
+/// This error only ends a round.
+constexpr auto round_is_over = fault::locked;
+
+/// The operator can ask for a second upload of the same backup.
+const stored_base& newest_base_of(const offsite_span& span) {
+  return *std::ranges::max_element(span.bases, {}, [](const stored_base& x) {
+    return std::tuple{x.head().segment, x.head().made_ms, x.object->written_ms};
+  });
+}
 
 } // namespace
 
 bool chain_keeper::is_due(const maintenance_facts& x) const {
-  // An active node begins a segment at least once an hour.
   return state_.loss.empty()
-         && (archive_.now_ms() >= due_ms_ || x.tip.segment != listed_segment_
+         && (archive_.now_ms() >= due_ms_
+             || has_passed(listing_interval_ms, listed_ms_)
+             || x.tip.segment != listed_segment_
              || x.pauses_deletions != listed_in_pause_ || wants_base(x)
              || base_to_check(x) != nullptr);
 }
 
 result<void> chain_keeper::run_round(const maintenance_facts& x) {
-  has_changed_ = false;
+  has_changed_ = state_.has_progress = false;
+  state_.damage.clear();
   auto res = survey(x);
   if (res)
     for (const auto task :
-         {&chain_keeper::upload_base, &chain_keeper::check_base,
-          &chain_keeper::delete_expired, &chain_keeper::join_parts}) {
+         {&chain_keeper::audit_files, &chain_keeper::upload_base,
+          &chain_keeper::check_base, &chain_keeper::delete_expired,
+          &chain_keeper::join_parts, &chain_keeper::read_back}) {
       if (has_changed_ || !state_.loss.empty())
         break;
-      if (auto done = (this->*task)(x); res)
+      auto done = (this->*task)(x);
+      if (!done && done.error().what == round_is_over)
+        has_changed_ = true;
+      else if (res)
         res = std::move(done);
     }
   if (!res || has_changed_)
     due_ms_ = 0;
   return res;
+}
+
+/// It is also true if the clock has gone back.
+bool chain_keeper::has_passed(std::uint64_t time_ms,
+                              std::uint64_t since_ms) const {
+  const auto now = archive_.now_ms();
+  return now < since_ms || now >= since_ms + time_ms;
+}
+
+result<void> chain_keeper::step() {
+  if (!std::exchange(state_.has_progress, true))
+    first_step_ms_ = archive_.now_ms();
+  if (has_passed(round_time_max_ms, first_step_ms_))
+    return failure(round_is_over, {});
+  return {};
 }
 
 /// The tip is from before the listing, so the listing must reach it.
@@ -48,16 +82,16 @@ result<void> chain_keeper::survey(const maintenance_facts& x) {
   if (!listed)
     return listed.error();
   objects_ = *std::move(listed);
+  hide_damaged();
   spans_ = spans_in(objects_);
   span_ = nullptr;
   for (const auto& y : spans_)
     if (y.chain() == own_.chain && y.reaches(x.tip.end))
       span_ = &y;
-  if (span_ == nullptr && state_.has_base)
-    state_.loss = "objects of the off-site copy have disappeared";
+  note_losses(x);
   const auto now = archive_.now_ms();
   state_.has_base = span_ != nullptr;
-  state_.is_checked = span_ != nullptr && span_->bases.back().is_checked;
+  state_.is_checked = span_ != nullptr && newest_base_of(*span_).is_checked;
   state_.has_files
     = span_ != nullptr
       && std::ranges::any_of(span_->bases, &stored_base::is_checked);
@@ -67,12 +101,6 @@ result<void> chain_keeper::survey(const maintenance_facts& x) {
   listed_segment_ = x.tip.segment;
   listed_in_pause_ = x.pauses_deletions;
   due_ms_ = next_expiry(spans_, own_.run.data_uuid, now);
-  if (state_.oldest)
-    due_ms_
-      = std::min(due_ms_, std::max(state_.oldest->since_ms + history_age_max_ms,
-                                   now + old_history_look_ms));
-  if (state_.has_second_writer)
-    due_ms_ = std::min(due_ms_, now + second_writer_look_ms);
   return {};
 }
 
@@ -83,7 +111,8 @@ bool chain_keeper::wants_base(const maintenance_facts& x) const {
     return false;
   const auto is_first = x.tip.end == log_place{} && span_ == nullptr;
   return (is_first || x.tip.until_ms >= x.newest->seen_ms)
-         && (span_ == nullptr || is_base_due(*span_, *x.newest));
+         && (span_ == nullptr || state_.needs_base
+             || is_base_due(*span_, *x.newest));
 }
 
 result<void> chain_keeper::upload_base(const maintenance_facts& x) {
@@ -91,7 +120,7 @@ result<void> chain_keeper::upload_base(const maintenance_facts& x) {
     return {};
   auto done = upload_ ? result<void>{} : begin_upload(x);
   if (done)
-    done = upload_->run(archive_, own_.run);
+    done = upload_->run(archive_, own_.run, [this] { return step(); });
   if (!done && !is_loss(done.error()))
     return done;
   if (done) {
@@ -99,7 +128,7 @@ result<void> chain_keeper::upload_base(const maintenance_facts& x) {
                  "copy",
                  upload_->dir());
     has_changed_ = state_.has_base = true;
-    state_.is_checked = false;
+    state_.is_checked = state_.needs_base = false;
   } else {
     rejected_ = upload_ ? upload_->dir() : x.newest->path;
   }
@@ -130,7 +159,7 @@ const stored_base*
 chain_keeper::base_to_check(const maintenance_facts& x) const {
   if (span_ == nullptr)
     return nullptr;
-  const auto& last = span_->bases.back();
+  const auto& last = newest_base_of(*span_);
   const auto time_ms = std::min(last.head().made_ms, listed_ms_);
   return last.is_checked || x.tip.until_ms < time_ms ? nullptr : &last;
 }
@@ -141,9 +170,9 @@ result<void> chain_keeper::check_base(const maintenance_facts& x) {
     return {};
   if (std::exchange(checking_, base->head().base) != base->head().base)
     check_ = {};
-  const auto read
-    = check_.run(archive_, *base,
-                 [](base_file, std::string_view) { return result<void>{}; });
+  const auto read = check_.run(
+    archive_, *base, [](base_file, std::string_view) { return result<void>{}; },
+    [this] { return step(); });
   if (!read && is_loss(read.error())) {
     state_.loss = "a base has failed its check: " + text_of(read.error());
     return may_delete(x) ? archive_.remove(base->object->name) : result<void>{};
@@ -169,8 +198,10 @@ result<void> chain_keeper::upload_files_of(const stored_base& base,
       if (known->contains(files.id_of(y.key)))
         return {};
       const auto found = files.upload(y.key, &y.sum, x.file_folders);
-      missing += found && !*found ? 1 : 0;
-      return found ? result<void>{} : found.error();
+      if (!found)
+        return found.error();
+      missing += *found ? 0 : 1;
+      return *found ? step() : result<void>{};
     });
   if (done)
     report_missing_files(missing);
@@ -191,6 +222,7 @@ result<void> chain_keeper::delete_expired(const maintenance_facts& x) {
   });
   if (plan.is_empty())
     return {};
+  known_bases_.clear();
   if (auto done = carry_out(archive_, plan); !done)
     return done;
   // A proxy can answer each deletion with a success.
@@ -210,6 +242,8 @@ result<void> chain_keeper::join_parts(const maintenance_facts& x) {
     if (auto done = join(parts); !done)
       return done;
     has_changed_ = true;
+    if (auto done = step(); !done)
+      return done;
   }
   return {};
 }

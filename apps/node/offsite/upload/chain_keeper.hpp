@@ -3,10 +3,13 @@
 #include "apps/node/offsite/format/base_transfer.hpp"
 #include "apps/node/offsite/format/user_files.hpp"
 #include "apps/node/offsite/plan/maintenance_plan.hpp"
+#include "apps/node/offsite/upload/copy_reader.hpp"
+#include "apps/node/offsite/upload/file_audit.hpp"
 #include "apps/node/offsite/upload/log_uploader.hpp"
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -33,6 +36,10 @@ struct maintenance_facts {
   std::vector<std::string> file_folders = {};
   /// The keys of the files that the lane of the log's files will upload.
   std::vector<std::string> files_waiting = {};
+  /// It also has the files that arrived after the newest backup.
+  std::optional<storage::backup_log::history_folder> log_folder = {};
+  /// The name of the last settings that the node has uploaded, or "".
+  std::string settings = {};
 };
 
 /// What the last round has found.
@@ -46,14 +53,35 @@ struct maintenance_state {
   std::optional<oldest_history> oldest = {};
   /// Says why the chain cannot go on, or is empty.
   std::string loss = {};
+  /// Says what else the round has found missing or damaged, or is empty.
+  std::string damage = {};
+  /// The damaged objects of the history that are not deleted yet.
+  std::set<std::string> damaged = {};
+  /// What the copy needs after a loss, or what the operator has asked for.
+  bool needs_base = false;
+  bool lacks_files = false;
+  bool lacks_settings = false;
+  bool reads_all = false;
+  /// True if the round has done a part of its work, also if it has failed.
+  bool has_progress = false;
+
+  bool is_sound() const {
+    return is_checked && loss.empty() && !needs_base && !lacks_files
+           && !lacks_settings;
+  }
 };
 
 /// Does the slow work of a chain: it uploads and checks bases, joins the parts
-/// of the log, and deletes what is too old. Each round lists the objects first.
+/// of the log, deletes what is too old, and repairs what is lost or damaged.
+/// Each round lists the objects first.
 class chain_keeper {
 public:
-  chain_keeper(archive in, chain_identity own, bool has_base)
-      : archive_(std::move(in)), own_(std::move(own)), state_{has_base} {
+  /// `damaged` is what the keeper of the previous chain has found.
+  chain_keeper(archive in, chain_identity own, bool has_base,
+               std::set<std::string> damaged = {})
+      : archive_(std::move(in)),
+        own_(std::move(own)),
+        state_{.has_base = has_base, .damaged = std::move(damaged)} {
     // nop
   }
 
@@ -67,8 +95,20 @@ public:
   /// Blocks. After a failure of one task, it still tries the others.
   result<void> run_round(const maintenance_facts& x);
 
+  /// The next rounds upload the newest backup, also if the copy has it already.
+  void ask_for_base();
+
+  /// The next rounds read the whole copy back.
+  void ask_for_reading();
+
 private:
+  bool has_passed(std::uint64_t time_ms, std::uint64_t since_ms) const;
+  result<void> step();
   result<void> survey(const maintenance_facts& x);
+  void hide_damaged();
+  void note_losses(const maintenance_facts& x);
+  result<void> audit_files(const maintenance_facts& x);
+  result<void> read_back(const maintenance_facts& x);
   bool wants_base(const maintenance_facts& x) const;
   result<void> upload_base(const maintenance_facts& x);
   result<void> begin_upload(const maintenance_facts& x);
@@ -92,7 +132,7 @@ private:
   std::uint64_t listed_ms_ = 0;
   std::uint64_t listed_segment_ = 0;
   bool listed_in_pause_ = false;
-  /// When the next round is due on an idle node. Units: ms since 1970.
+  /// When the next round is due at the latest. Units: ms since 1970.
   std::uint64_t due_ms_ = 0;
   /// True if the round has changed the objects.
   bool has_changed_ = false;
@@ -103,6 +143,15 @@ private:
   std::string deleted_;
   std::uint64_t checking_ = 0;
   base_download check_;
+  /// When the round has made its first step.
+  std::uint64_t first_step_ms_ = 0;
+  /// The bases that the next listing must have.
+  std::set<std::uint64_t> known_bases_;
+  std::uint64_t begun_ms_ = archive_.now_ms();
+  std::uint64_t audited_ms_ = begun_ms_;
+  bool may_read_ = false;
+  file_audit files_;
+  copy_reader reader_;
 };
 
 } // namespace jindou::app::offsite

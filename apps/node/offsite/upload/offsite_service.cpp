@@ -19,11 +19,6 @@ constexpr std::chrono::seconds last_upload_time_max{1};
 
 } // namespace
 
-std::chrono::seconds lane_failures::pause() const {
-  return std::min(std::chrono::seconds{1U << std::min(count, 16U)} / 2,
-                  pause_max);
-}
-
 /// What the jobs of the log's lane use.
 struct offsite_service::log_lane {
   archive store;
@@ -46,6 +41,8 @@ offsite_service::offsite_service(actors::service_context& context,
 actors::waiting<void> offsite_service::run() {
   context_.start(run_files());
   context_.start(run_bases());
+  context_.start(run_store_maintenance());
+  context_.start(run_reports());
   while (!context_.stop_token().stop_requested()) {
     is_log_busy_ = true;
     const auto done = co_await step_log();
@@ -131,21 +128,25 @@ actors::waiting<result<void>> offsite_service::begin_run() {
 }
 
 actors::waiting<result<void>> offsite_service::copy_settings() {
-  auto job = [lane = lane_, paths = parts_.settings,
-              run = *run_](const std::stop_token&) -> result<void> {
+  auto job = [lane = lane_, paths = parts_.settings, last = settings_name_,
+              run = *run_](const std::stop_token&) -> result<std::string> {
     const auto packed = pack_settings(paths);
     auto hash = content_hash(packed);
-    if (hash == lane->settings_hash)
-      return {};
-    auto done = lane->store.add(run, settings_copy{}, {}, packed);
-    if (done)
-      lane->settings_hash = std::move(hash);
-    return done;
+    if (hash == lane->settings_hash && !last.empty())
+      return std::string{};
+    auto name = lane->store.new_name(run, settings_copy{});
+    if (auto done = lane->store.put(name, {}, packed); !done)
+      return done.error();
+    lane->settings_hash = std::move(hash);
+    return name;
   };
-  auto done = co_await context_.run_blocking(std::move(job));
-  if (done)
-    settings_due_ = context_.now() + log_upload_interval;
-  co_return done;
+  const auto written = co_await context_.run_blocking(std::move(job));
+  if (!written)
+    co_return written.error();
+  if (!written->empty())
+    settings_name_ = *written;
+  settings_due_ = context_.now() + log_upload_interval;
+  co_return result<void>{};
 }
 
 actors::waiting<result<void>>
@@ -203,13 +204,13 @@ void offsite_service::adopt(started_chain x, const std::string& history) {
   };
   const chain_identity own{*run_, parts_.config->node.id, id_in(history),
                            x.log.chain()};
-  chain_ = std::make_shared<running_chain>(
-    running_chain{history,
-                  is_over,
-                  std::move(x.log),
-                  {archive{parts_.access, is_cancelled}, parts_.data_uuid,
-                   local_history_of(history).folder},
-                  {archive{parts_.access, is_cancelled}, own, x.is_continued}});
+  chain_ = std::make_shared<running_chain>(running_chain{
+    history,
+    is_over,
+    std::move(x.log),
+    {archive{parts_.access, is_cancelled}, parts_.data_uuid,
+     local_history_of(history).folder},
+    {archive{parts_.access, is_cancelled}, own, x.is_continued, damaged_}});
   // The node has created its secrets before its first backup.
   settings_due_ = {};
   chain_->add_files(std::move(x.files));
@@ -232,24 +233,44 @@ void offsite_service::end_chain(const std::string& loss,
 actors::waiting<void> offsite_service::run_bases() {
   while (!context_.stop_token().stop_requested()) {
     const auto of = chain_;
+    if (of)
+      pass_requests(*of);
     auto facts = of ? facts_of(*of) : maintenance_facts{};
-    if (!of || context_.now() < bases_due_ || !of->keeper.is_due(facts)) {
+    // The first round after a loss of the settings must see their new copy.
+    if (!of || context_.now() < bases_due_ || settings_name_.empty()
+        || !(of->keeper.is_due(facts) || of->maintenance.lacks_settings)) {
       co_await context_.sleep_for(poll_interval);
       continue;
     }
     for (const auto& x : of->waiting)
       facts.files_waiting.push_back(x.file.key);
     facts.file_folders = file_folders();
+    facts.log_folder = local_history_of(of->history).folder;
+    const auto settings = facts.settings = settings_name_;
     auto job = [of, x = std::move(facts)](const std::stop_token&) {
       return of->keeper.run_round(x);
     };
     const auto done = co_await context_.run_blocking(std::move(job));
     if (of == chain_)
-      end_round(done);
+      end_round(done, settings);
   }
 }
 
-void offsite_service::end_round(const result<void>& done) {
+void offsite_service::pass_requests(running_chain& to) const {
+  const auto asks_for_base = parts_.backups->asks_for_base.exchange(false);
+  const auto asks_for_reading
+    = parts_.backups->asks_for_reading.exchange(false);
+  if (asks_for_base)
+    to.keeper.ask_for_base();
+  if (asks_for_reading)
+    to.keeper.ask_for_reading();
+  if (asks_for_base || asks_for_reading)
+    to.maintenance = to.keeper.state();
+}
+
+/// `settings` is the name that the round has looked for.
+void offsite_service::end_round(const result<void>& done,
+                                const std::string& settings) {
   const auto before
     = std::exchange(chain_->maintenance, chain_->keeper.state());
   const auto found = chain_->maintenance;
@@ -261,15 +282,30 @@ void offsite_service::end_round(const result<void>& done) {
     spdlog::warn("[offsite-second-writer] another node writes the off-site "
                  "copy with the identity of this data directory, so this node "
                  "deletes nothing there. Stop the copy of this node");
-  if (!found.loss.empty())
+  damaged_ = found.damaged;
+  const auto is_new_loss = !found.loss.empty() || !found.damage.empty();
+  if (is_new_loss)
+    note_damage(found.loss.empty() ? found.damage : found.loss);
+  if (found.lacks_settings && settings == settings_name_) {
+    settings_name_.clear();
+    settings_due_ = {};
+  }
+  if (!found.loss.empty()) {
+    report_.until_ms = 0;
+    // The next chain has the same files, which can be damaged too.
+    if (found.reads_all)
+      parts_.backups->asks_for_reading = true;
     end_chain(found.loss, 0);
+  }
   // A store that loses each base must not get the next one at once.
-  if (!done || !found.loss.empty() || found.is_checked)
-    note(base_failures_,
-         found.loss.empty() ? done : failure(fault::io, found.loss));
-  if (!done || !found.loss.empty())
-    bases_due_ = context_.now() + base_failures_.pause();
-  publish();
+  repairs_.count += is_new_loss ? 1 : 0;
+  if (done && found.is_sound())
+    repairs_.note(done);
+  note(base_failures_, done, found.has_progress);
+  bases_due_
+    = context_.now()
+      + std::max(base_failures_.pause(),
+                 is_new_loss ? repairs_.pause() : std::chrono::seconds{});
 }
 
 // -- what the node knows ------------------------------------------------------
@@ -313,58 +349,6 @@ std::vector<std::string> offsite_service::file_folders() const {
     for (const auto& x : *all)
       res.push_back(storage::copy_files_path(x.path));
   return res;
-}
-
-void offsite_service::note(lane_failures& lane, const result<void>& done) {
-  if (context_.stop_token().stop_requested())
-    return;
-  const auto text = done ? "" : text_of(done.error());
-  const auto had_failure = !failure_text().empty();
-  if (!done && !had_failure)
-    spdlog::error("[offsite-failed] cannot write the off-site copy, the node "
-                  "tries again: {}",
-                  text);
-  // The end of an outage also ends the long pause of the bases.
-  if (done && &lane == &log_failures_ && lane.count > 0)
-    bases_due_ = {};
-  lane.count = done ? 0 : lane.count + 1;
-  lane.text = text;
-  publish();
-  if (!done)
-    context_.note_error(text);
-  if (!failure_text().empty())
-    return;
-  context_.note_success();
-  if (had_failure)
-    spdlog::info("[offsite-recovered] the node writes the off-site copy again");
-}
-
-std::string offsite_service::failure_text() const {
-  for (const auto* lane : {&log_failures_, &file_failures_, &base_failures_})
-    if (!lane->text.empty())
-      return lane->text;
-  return {};
-}
-
-std::string offsite_service::pause_text() const {
-  if (parts_.backups->log().pauses_deletions)
-    return "the node deletes nothing, because its data directory is a copy. If "
-           "the original is gone, run `files resume`";
-  if (chain_ && chain_->maintenance.has_second_writer)
-    return "the node deletes nothing, because another node has written with "
-           "the identity of its data directory. Stop that node, and remove its "
-           "history";
-  return {};
-}
-
-void offsite_service::publish() {
-  report_.problem = failure_text().empty() ? pause_text() : failure_text();
-  report_.state = "waiting";
-  report_.files_waiting = 0;
-  if (chain_)
-    chain_->describe(report_);
-  context_.set_backlog(report_.files_waiting);
-  parts_.backups->publish(report_);
 }
 
 } // namespace jindou::app::offsite

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,11 +31,14 @@ struct lane_failures {
   /// The last one in words, or "" after a success.
   std::string text = {};
 
+  /// Progress makes the next pause short again.
+  void note(const result<void>& done, bool has_progress = false);
+
   std::chrono::seconds pause() const;
 };
 
-/// The service `offsite`. Its three lanes each have a connection and run one
-/// blocking job at a time: the log, the users' files, and the bases.
+/// The service `offsite`. Its lanes each have a connection and run one blocking
+/// job at a time: the log, the users' files, the bases, and the store itself.
 class offsite_service final : public actors::service {
 public:
   offsite_service(actors::service_context& context, offsite_parts parts);
@@ -58,7 +62,10 @@ private:
   actors::waiting<result<void>> upload_files(std::shared_ptr<running_chain> of);
   actors::waiting<result<void>> upload_last_files() const;
   actors::waiting<void> run_bases();
-  void end_round(const result<void>& done);
+  void pass_requests(running_chain& to) const;
+  void end_round(const result<void>& done, const std::string& settings);
+  actors::waiting<void> run_store_maintenance();
+  actors::waiting<void> run_reports();
   void adopt(started_chain x, const std::string& history);
   void end_chain(const std::string& loss, std::uint64_t next_segment);
   local_history local_history_of(const std::string& id) const;
@@ -66,7 +73,9 @@ private:
   std::vector<std::string> file_folders() const;
   std::string failure_text() const;
   std::string pause_text() const;
-  void note(lane_failures& lane, const result<void>& done);
+  void note(lane_failures& lane, const result<void>& done,
+            bool has_progress = false);
+  void note_damage(const std::string& text);
   void publish();
 
   actors::service_context& context_;
@@ -84,7 +93,14 @@ private:
   clock::time_point log_due_, settings_due_;
   lane_failures log_failures_{std::chrono::seconds{10}};
   lane_failures file_failures_{std::chrono::seconds{60}};
-  lane_failures base_failures_{std::chrono::minutes{15}};
+  lane_failures base_failures_{std::chrono::minutes{2}};
+  lane_failures store_failures_{std::chrono::seconds{30}};
+  /// The losses since the copy was last sound.
+  lane_failures repairs_{std::chrono::minutes{15}};
+  bool has_failure_ = false;
+  std::set<std::string> damaged_;
+  /// The name of the last settings in the copy, or "" if it lacks them.
+  std::string settings_name_;
   clock::time_point bases_due_;
   actors::inspection::offsite_report report_;
 };

@@ -20,14 +20,13 @@ constexpr std::chrono::seconds last_files_time_max{3};
 
 actors::waiting<void> offsite_service::run_files() {
   while (!context_.stop_token().stop_requested()) {
-    const auto has_work = chain_ && !chain_->waiting.empty();
+    const auto of = chain_ && !chain_->waiting.empty() ? chain_ : nullptr;
     result<void> done;
-    if (has_work)
-      done = co_await upload_files(chain_);
-    if (has_work || file_failures_.count > 0)
-      note(file_failures_, done);
-    co_await context_.sleep_for(has_work ? file_failures_.pause()
-                                         : poll_interval);
+    if (of)
+      done = co_await upload_files(of);
+    if (of || file_failures_.count > 0)
+      note(file_failures_, done, of && of->files.done() > 0);
+    co_await context_.sleep_for(of ? file_failures_.pause() : poll_interval);
   }
 }
 

@@ -30,8 +30,9 @@ void running_chain::drop_finished_files() {
 
 void running_chain::describe(actors::inspection::offsite_report& to) const {
   to.state = "uploading";
-  if (maintenance.has_base)
-    to.state = maintenance.is_checked ? "ok" : "checking";
+  if (maintenance.has_base && !maintenance.needs_base)
+    to.state
+      = maintenance.is_checked && !maintenance.reads_all ? "ok" : "checking";
   if (maintenance.has_files)
     to.until_ms = tip.until_ms;
   if (maintenance.oldest) {

@@ -239,7 +239,11 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(filling_disk(0, 1, 1).at(0).rule);
   ours.emplace(failed_backup_command("failed").at(0).rule);
   ours.emplace(erasure_alerts({.blocked_checkpoints = 3}).at(0).rule);
-  for (const auto& one : offsite_alerts({.started_ms = 1, .oldest_ms = 1}, ~0U))
+  for (const auto& one : offsite_alerts({.started_ms = 1,
+                                         .oldest_ms = 1,
+                                         .is_failing = true,
+                                         .damage_ms = ~0U},
+                                        ~0U))
     ours.emplace(one.rule);
   ours.merge(rules_about_files());
   ours.merge(rules_about_services());

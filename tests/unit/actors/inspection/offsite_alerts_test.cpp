@@ -20,5 +20,17 @@ TEST(offsite_alerts_test, the_lag_counts_the_start_the_log_and_the_files) {
   EXPECT_EQ(offsite_lag_s(x, now), 5);
 }
 
+TEST(offsite_alerts_test, a_repair_raises_an_alert_for_an_hour) {
+  constexpr std::uint64_t now = 9'000'000;
+  offsite_report x{.is_failing = true, .damage = "gone", .damage_ms = now};
+  EXPECT_EQ(offsite_alerts(x, now).size(), 2U);
+  EXPECT_EQ(offsite_note(x, now), "");
+  x.is_failing = false;
+  EXPECT_EQ(offsite_alerts(x, now + 3'599'999).size(), 1U);
+  EXPECT_EQ(offsite_note(x, now), "the node has repaired the copy: gone");
+  EXPECT_EQ(offsite_alerts(x, now + 3'600'000).size(), 0U);
+  EXPECT_EQ(offsite_alerts(x, now - 3'600'000).size(), 0U);
+}
+
 } // namespace
 } // namespace jindou::actors::inspection

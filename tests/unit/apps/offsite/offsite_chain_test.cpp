@@ -114,15 +114,15 @@ TEST_F(offsite_chain_test, erased_data_leaves_an_idle_copy_in_the_stated_time) {
   ASSERT_TRUE(node.sync());
   node.numbers = node.files = {2};
   const auto erased_ms = site.now_ms;
-  std::size_t days_with_requests = 0;
+  std::size_t days_with_uploads = 0;
   while (site.now_ms + day_ms < erased_ms + history_age_max_ms) {
     site.now_ms += day_ms;
     node.back_up();
-    const auto before = site.requests;
+    const auto before = site.uploads;
     ASSERT_TRUE(node.sync());
-    days_with_requests += site.requests > before ? 1 : 0;
+    days_with_uploads += site.uploads > before ? 1 : 0;
   }
-  EXPECT_LE(days_with_requests, 3U);
+  EXPECT_LE(days_with_uploads, 3U);
   EXPECT_EQ(*restored(0, spans()[0].bases_ms[0]), number_set{2});
   EXPECT_EQ(site.names_with("-log-").size(), 0U);
   EXPECT_EQ(site.names_with("files/").size(), 1U);
@@ -203,8 +203,11 @@ TEST_F(offsite_chain_test, a_disk_image_makes_a_fork_and_stops_all_deletions) {
   EXPECT_EQ(spans()[0].history, names[0].history);
   EXPECT_EQ(*restored(0), image.numbers);
   EXPECT_EQ(*restored(1), node.numbers);
-  EXPECT_NE(remove(spans()[0].history).find("5 minutes"), std::string::npos);
+  const auto name = spans()[0].history;
+  EXPECT_NE(remove(name).find("still be writing"), std::string::npos);
+  image.stop();
   live_a_day(node);
+  EXPECT_NE(remove("aa").find("still be writing"), std::string::npos);
   EXPECT_EQ(remove(spans()[0].history), "");
   live_a_day(node);
   ASSERT_EQ(spans().size(), 1U);
@@ -244,6 +247,22 @@ TEST_F(offsite_chain_test, only_the_operator_removes_another_identity) {
   EXPECT_EQ(remove(name), "");
   EXPECT_EQ(site.names_with("/aa/").size(), 0U);
   EXPECT_EQ(*restored(), restored_node.numbers);
+}
+
+TEST_F(offsite_chain_test, nobody_removes_the_history_of_an_idle_node) {
+  write_and_sync(node, 1);
+  node.stop();
+  ASSERT_TRUE(node.start());
+  const auto name = spans()[0].history;
+  EXPECT_NE(remove(name), "");
+  write_and_sync(node, 2);
+  const auto written_ms = site.now_ms;
+  for (const auto days : {-30, 0, 1, 8}) {
+    site.now_ms = written_ms + (static_cast<std::uint64_t>(days) * day_ms);
+    EXPECT_NE(remove(name), "") << days;
+  }
+  site.now_ms = written_ms + run_silence_max_ms + 1;
+  EXPECT_EQ(remove(name), "");
 }
 
 TEST_F(offsite_chain_test, a_missing_part_ends_the_span_at_a_gap) {

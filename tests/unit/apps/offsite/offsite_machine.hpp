@@ -24,7 +24,7 @@ namespace jindou::app::offsite {
 struct fake_site {
   std::map<std::string, std::string> objects;
   std::uint64_t now_ms = 20'000 * day_ms;
-  std::size_t requests = 0;
+  std::size_t requests = 0, uploads = 0;
   age_key key = *new_age_key();
   /// It can change an upload. If it returns false, the stored upload times out.
   std::function<bool(const std::string&, std::string&)> on_put;
@@ -55,7 +55,10 @@ struct fake_site {
     result<void> put(const std::string& name, std::string body) override {
       ++site.requests;
       const auto is_answered = !site.on_put || site.on_put(name, body);
-      EXPECT_TRUE(site.objects.emplace(name, body).second) << name;
+      EXPECT_TRUE(site.objects.insert_or_assign(name, body).second
+                  || name.starts_with("files/"))
+        << name;
+      ++site.uploads;
       ++site.now_ms;
       return is_answered ? result<void>{} : failure(fault::io, "timeout");
     }
@@ -159,6 +162,27 @@ public:
     return res;
   }
 
+  /// Does what the service does after the loss of a chain.
+  void begin_next_chain() {
+    log_.emplace(new_chain(local).log);
+    keeper.emplace(
+      site_.open(),
+      chain_identity{run_, 1, id_in(local.folder.id()), log_->chain()}, false,
+      std::set{keeper->state().damaged});
+  }
+
+  /// Ends the log as a stop of the node does.
+  void stop() {
+    namespace log = storage::backup_log;
+    append(log::frame_of(
+      log::batch{.time_ms = ++site_.now_ms, .end = log::batch_end::stop}));
+    EXPECT_TRUE(sync());
+  }
+
+  const log_tip& tip() const {
+    return log_->tip();
+  }
+
   /// Does all that is due, and returns the first error.
   result<void> sync() {
     durable_.complete_until_ms = site_.now_ms;
@@ -174,10 +198,12 @@ public:
       log_->tip(),
       local.bases.front(),
       pauses,
-      {storage::copy_files_path(local.bases[0].path)}};
-    for (auto rounds = 0; keeper->is_due(facts); ++rounds)
+      {storage::copy_files_path(local.bases[0].path), dir_ / "files"}};
+    for (auto rounds = 0; keeper->is_due(facts); ++rounds) {
       if (auto done = keeper->run_round(facts); !done || rounds == 20)
         return done ? failure(fault::io, "the rounds do not end") : done;
+      losses += (keeper->state().loss + keeper->state().damage).empty() ? 0 : 1;
+    }
     return {};
   }
 
@@ -215,6 +241,8 @@ public:
   /// The numbers that have a file in use.
   std::set<std::uint64_t> files;
   bool pauses = false;
+  /// The number of rounds that have found something lost or damaged.
+  std::size_t losses = 0;
   std::optional<chain_keeper> keeper;
 };
 

@@ -20,6 +20,21 @@ const state = (x: Row) => (
   </>
 );
 
+const offsite = (x: Row) => {
+  const failure = x.offsite === 'failed' ? x.problem?.split('off-site: ').pop() : '';
+  const detail = [failure, x.offsite_note].filter(Boolean).join('. ');
+  return (
+    <>
+      <State word={x.offsite} />
+      {detail && (
+        <span class="detail">
+          <Text value={detail} />
+        </span>
+      )}
+    </>
+  );
+};
+
 const last = (x: Row) => (
   <span class="gauge">
     <State word={x.last === 'none' ? '' : x.last} />
@@ -58,7 +73,7 @@ export function Backups({ node }: { node?: string }) {
             columns={[
               'node',
               'log_until',
-              { name: 'offsite', show: (x) => <State word={x.offsite} /> },
+              { name: 'offsite', show: offsite },
               'offsite_until',
               'files_waiting',
               'offsite_oldest',
