@@ -204,8 +204,10 @@ std::string node::impl::not_ready() const {
 
 node::request node::impl::poll() {
   replicas_->hangs()->look();
-  if (member_)
+  if (member_) {
+    member_->note_offsite(backup_status_->offsite().safe_until_ms());
     member_->advertise(back_end_, jwt_, push_);
+  }
   if (replicas_->requests().removed) {
     spdlog::warn(
       "[member-removed] node {} is no longer a member of the cluster "

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -34,6 +35,11 @@ struct offsite_report {
   bool is_on_disk_of_store = false;
   /// True if the node may not delete the old versions of its objects.
   bool keeps_versions = false;
+
+  /// Returns up to when the copy has all messages and files, or 0.
+  std::uint64_t safe_until_ms() const {
+    return files_waiting == 0 ? until_ms : std::min(until_ms, files_since_ms);
+  }
 };
 
 /// What the operator can ask of the off-site copy.

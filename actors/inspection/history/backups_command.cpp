@@ -1,6 +1,7 @@
 // The `backups` command. It shows what the backup service has last seen on the
 // disk, so it never waits for the disk.
 
+#include "actors/inspection/alerts/cluster_copy.hpp"
 #include "actors/inspection/figures.hpp"
 #include "actors/inspection/history/dated_page.hpp"
 #include "actors/inspection/history/history_commands.hpp"
@@ -34,7 +35,8 @@ table backup_status(const node_parts& of) {
                  {"offsite_until", kind::time},
                  {"files_waiting", kind::number},
                  {"offsite_oldest", kind::time},
-                 {"offsite_note"}};
+                 {"offsite_note"},
+                 {"cluster_until", kind::time}};
   const auto time
     = [](std::uint64_t ms) { return ms == 0 ? "" : std::to_string(ms); };
   res.rows.push_back(
@@ -45,7 +47,8 @@ table backup_status(const node_parts& of) {
      x.last == "running" ? with_one_decimal(x.progress) : "", x.problem,
      digits(given.interval), time(x.log_until_ms), std::string{x.offsite.state},
      time(x.offsite.until_ms), std::to_string(x.offsite.files_waiting),
-     time(x.offsite.oldest_ms), x.offsite_note});
+     time(x.offsite.oldest_ms), x.offsite_note,
+     time(of.raft ? cluster_copy_of(*of.raft()).until_ms : 0)});
   return res;
 }
 

@@ -1,5 +1,6 @@
 // Connects the service of the backups to the store and the cluster.
 
+#include "actors/inspection/alerts/cluster_copy.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
 #include "apps/node/backup/erasure_check.hpp"
 #include "apps/node/backup/log/log_service.hpp"
@@ -57,9 +58,21 @@ schedule_parts schedule_parts_of(const local_replicas& replicas,
           [clock = replicas.ages()] { return clock->confirmed() != 0; }};
 }
 
+void add_cluster_copy_gauge(metrics& to, const local_replicas& replicas) {
+  to.gauge("jindou_offsite_member_gone",
+           "1 if members of the cluster had backup.url, and none of them "
+           "responds. Otherwise 0.",
+           "", [host = replicas.host()] {
+             const auto x
+               = actors::inspection::cluster_copy_of(*host->snapshot());
+             return x.is_gone ? 1.0 : 0.0;
+           });
+}
+
 } // namespace
 
 result<void, start_error> node::impl::open_backups() {
+  add_cluster_copy_gauge(*stats_, *replicas_);
   const auto copied_ms = look_for_copy(config_->node.data_dir);
   if (!copied_ms)
     return copied_ms.error();
@@ -92,9 +105,9 @@ result<void, start_error> node::impl::open_backups() {
   backups_ = services_->add<backup_scheduler>(
     actors::service_id::backups, std::move(parts),
     schedule_parts_of(*replicas_, built_));
-  return add_offsite(
-    *services_,
-    {config_, config_file_, replicas_->lineage().data_uuid, backup_status_});
+  return add_offsite(*services_,
+                     {config_, config_file_, replicas_->lineage().data_uuid,
+                      backup_status_, replicas_->ages()});
 }
 
 } // namespace jindou::app

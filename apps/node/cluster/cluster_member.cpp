@@ -1,5 +1,6 @@
 #include "apps/node/cluster/cluster_member.hpp"
 
+#include "actors/inspection/alerts/cluster_copy.hpp"
 #include "apps/node/cluster/member_pages.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/cluster/peer_tls.hpp"
@@ -141,6 +142,13 @@ void cluster_member::advertise(const back_end& webhooks, const jwt_login& jwt,
     next.options = configs::cluster_wide_options(*config_);
     jwt.describe(next, *config_);
     push.describe(next);
+    const auto copy
+      = config_->backup.url.empty()
+          ? actors::inspection::cluster_copy_of(*replicas_.host()->snapshot())
+          : actors::inspection::cluster_copy{replicas_.node(),
+                                             offsite_until_ms_};
+    next.offsite_node = copy.node;
+    next.offsite_until_ms = copy.until_ms;
     next.restart_problem = why_no_return();
     const auto in_use = tls_.load();
     next.link_problem = verification_error(in_use.get(), in_use.get());

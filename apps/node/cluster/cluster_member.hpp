@@ -36,6 +36,12 @@ public:
   void advertise(const back_end& webhooks, const jwt_login& jwt,
                  const push_offer& push);
 
+  /// Says for the next `advertise` up to when the node's off-site copy is
+  /// complete. Units: ms since 1970.
+  void note_offsite(std::uint64_t until_ms) {
+    offsite_until_ms_ = until_ms;
+  }
+
   /// See `member_pages.hpp`. Any thread may call it.
   bool needs_large_pages() const;
 
@@ -73,6 +79,7 @@ private:
   /// is open.
   std::atomic<std::shared_ptr<const std::string>> listen_delay_;
   /// Only the main thread uses these two fields.
+  std::uint64_t offsite_until_ms_ = 0;
   member_profile profile_;
   std::chrono::steady_clock::time_point next_file_check_;
   std::unique_ptr<cluster::link::network> network_;

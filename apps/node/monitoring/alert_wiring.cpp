@@ -2,6 +2,7 @@
 
 #include "actors/basics/http_client/blocking_client.hpp"
 #include "actors/basics/steady_ms.hpp"
+#include "actors/inspection/alerts/cluster_copy.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
 #include "actors/inspection/alerts/hang_alerts.hpp"
@@ -68,6 +69,9 @@ void add_upkeep_alerts(actors::inspection::watch& to,
   to.add_rules([upkeep] {
     return actors::inspection::offsite_alerts(upkeep->offsite(),
                                               backup_clock_ms());
+  });
+  to.add_rules([host = of.host()] {
+    return actors::inspection::gone_offsite_member(*host->snapshot());
   });
   to.add_rules([from = std::move(upkeep)] {
     return actors::inspection::failed_backup_command(

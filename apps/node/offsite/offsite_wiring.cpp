@@ -46,11 +46,14 @@ result<void, start_error> add_offsite(actors::service_host& to,
   std::erase(named, "");
   to.add<offsite::offsite_service>(
     actors::service_id::offsite,
-    offsite::offsite_parts{of.config,
-                           access->for_node(x.node.data_dir),
-                           of.data_uuid,
-                           {x.node.data_dir, std::move(named)},
-                           of.backups});
+    offsite::offsite_parts{
+      of.config,
+      access->for_node(x.node.data_dir),
+      of.data_uuid,
+      {x.node.data_dir, std::move(named)},
+      of.backups,
+      of.clock,
+      storage::backup_log::restore_note::read(x.node.data_dir, of.data_uuid)});
   return {};
 }
 

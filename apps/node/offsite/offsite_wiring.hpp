@@ -2,6 +2,7 @@
 
 #include "actors/services/supervision/service_host.hpp"
 #include "apps/node/backup/backup_status.hpp"
+#include "apps/node/retention/age_clock.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "configs/src/config_error.hpp"
 #include "messages/basics/result.hpp"
@@ -20,6 +21,7 @@ struct offsite_node {
   std::string config_file;
   std::string data_uuid;
   std::shared_ptr<backup_status> backups;
+  std::shared_ptr<age_clock> clock;
 };
 
 /// Adds the service `offsite` if `backup.url` is set.

@@ -209,6 +209,22 @@ tests:
             exp_annotations:
               summary: "n1: an off-site history is more than 16 days old"
 
+  - name: a cluster whose only uploading member is gone
+    interval: 15s
+    input_series:
+      - series: jindou_offsite_member_gone{instance="n1"}
+        values: 0x4 1x15
+    alert_rule_test:
+      - alertname: JindouOffsiteMemberGone
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: JindouOffsiteMemberGone
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: no member writes the off-site copy"
+
   - name: each waiting deletion of a file has one alert
     interval: 15s
     input_series:

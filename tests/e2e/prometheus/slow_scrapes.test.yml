@@ -50,6 +50,8 @@ tests:
         values: 901x20
       - series: jindou_offsite_history_age_seconds{instance="n1"}
         values: 1382401x20
+      - series: jindou_offsite_member_gone{instance="n1"}
+        values: 1x20
       - series: jindou_store_free_bytes{instance="n1"}
         values: 1x20
       - series: jindou_store_free_threshold_bytes{instance="n1"}
@@ -138,6 +140,7 @@ tests:
           - {labels: '{alertname="JindouOffsiteDamaged"}', value: 1}
           - {labels: '{alertname="JindouOffsiteBehind"}', value: 1}
           - {labels: '{alertname="JindouOffsiteHistoryOld"}', value: 1}
+          - {labels: '{alertname="JindouOffsiteMemberGone"}', value: 1}
           - {labels: '{alertname="JindouDiskFilling"}', value: 1}
           - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
           - {labels: '{alertname="JindouErasureBlocked"}', value: 1}

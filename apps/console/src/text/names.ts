@@ -240,6 +240,7 @@ export const names = {
   log_until: ['Local log complete until', '本地日志完整至'],
   offsite: ['Off-site copy', '异地副本'],
   offsite_until: ['Off-site complete until', '异地副本完整至'],
+  cluster_until: ['Cluster safe until', '集群数据安全至'],
   files_waiting: ['Waiting files', '等待上传的文件'],
   offsite_oldest: ['Oldest off-site history', '最早的异地历史记录'],
   backup_age: ['Age of last good backup', '距上次成功备份'],

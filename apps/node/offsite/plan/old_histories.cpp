@@ -32,7 +32,7 @@ bool has_gone_on(const std::string& data_uuid,
 
 std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
                             const run_id& own) {
-  if (x.running_ms >= clock_probation_ms)
+  if (x.is_past_probation)
     return x.confirmed_ms;
   std::uint64_t stopped_ms = 0;
   for (const auto& y : all)

@@ -3,6 +3,7 @@
 #include "apps/node/offsite/plan/maintenance_plan.hpp"
 #include "storage/backup_log/history_note.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <vector>
 
@@ -12,7 +13,7 @@ namespace jindou::app::offsite {
 
 /// A start cannot tell a wrong clock from the time for which the node was
 /// stopped. A time service corrects the clock long before this has passed.
-constexpr std::uint64_t clock_probation_ms = 3'600'000;
+constexpr std::chrono::hours clock_probation{1};
 
 /// An earlier store that has written nothing for so long is gone.
 constexpr std::uint64_t ancestor_silence_ms = 16 * day_ms;
@@ -20,9 +21,9 @@ constexpr std::uint64_t ancestor_silence_ms = 16 * day_ms;
 /// What the node knows of its clock.
 struct clock_trust {
   /// See `age_clock::confirmed`.
-  std::uint64_t confirmed_ms = 0;
-  /// For how long the service has run, by the monotonic clock.
-  std::uint64_t running_ms = 0;
+  std::uint64_t confirmed_ms = UINT64_MAX;
+  /// True if the service has run for `clock_probation`.
+  bool is_past_probation = true;
 };
 
 /// Returns the time by which objects expire, or 0 if nothing may expire.

@@ -1,6 +1,7 @@
 #include "apps/node/offsite/upload/chain_keeper.hpp"
 
 #include "apps/node/offsite/format/log_parts.hpp"
+#include "apps/node/offsite/upload/ancestor_removal.hpp"
 #include "apps/node/offsite/upload/removal.hpp"
 
 #include <spdlog/spdlog.h>
@@ -215,11 +216,20 @@ bool chain_keeper::may_delete(const maintenance_facts& x) const {
 result<void> chain_keeper::delete_expired(const maintenance_facts& x) {
   if (!may_delete(x))
     return {};
-  auto plan = expired_objects(objects_, spans_, *span_, archive_.now_ms());
+  const auto now
+    = std::min(archive_.now_ms(), deletion_time(x.clock, objects_, own_.run));
+  auto plan = expired_objects(objects_, spans_, *span_, now);
   std::erase_if(plan.others, [this](const stored_object* y) {
     const auto* piece = y->as<base_piece>();
     return upload_ && piece != nullptr && piece->base == upload_->id();
   });
+  if (plan.is_empty() && x.files_waiting.empty()) {
+    auto earlier = replaced_ancestor(
+      archive_, silent_ancestor(objects_, spans_, x.restored, now), *span_);
+    if (!earlier)
+      return earlier.error();
+    plan = *std::move(earlier);
+  }
   if (plan.is_empty())
     return {};
   known_bases_.clear();

@@ -2,7 +2,7 @@
 
 #include "apps/node/offsite/format/base_transfer.hpp"
 #include "apps/node/offsite/format/user_files.hpp"
-#include "apps/node/offsite/plan/maintenance_plan.hpp"
+#include "apps/node/offsite/plan/old_histories.hpp"
 #include "apps/node/offsite/upload/copy_reader.hpp"
 #include "apps/node/offsite/upload/file_audit.hpp"
 #include "apps/node/offsite/upload/log_uploader.hpp"
@@ -40,6 +40,8 @@ struct maintenance_facts {
   std::optional<storage::backup_log::history_folder> log_folder = {};
   /// The name of the last settings that the node has uploaded, or "".
   std::string settings = {};
+  clock_trust clock = {};
+  storage::backup_log::restore_note restored = {};
 };
 
 /// What the last round has found.

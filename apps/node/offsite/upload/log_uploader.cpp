@@ -92,12 +92,16 @@ log_uploader::upload(archive& to, const run_id& run,
         !done)
       return failure(fault::io, text_of(done.error()));
     files = pass_part();
+    // A member that is cut off also writes batches.
+    if (durable.bytes != UINT64_MAX)
+      tip_.until_ms = std::min(tip_.until_ms, durable.complete_until_ms);
     if (std::pair{tip_.segment, tip_.end.offset}
         < std::pair{durable.segment, durable.bytes})
       return files;
   }
   has_more_ = false;
-  tip_.until_ms = std::max(tip_.until_ms, durable.complete_until_ms);
+  if (durable.bytes != UINT64_MAX)
+    tip_.until_ms = durable.complete_until_ms;
   return files;
 }
 

@@ -5,6 +5,7 @@
 #include "apps/node/offsite/format/settings.hpp"
 #include "apps/node/offsite/upload/chain_start.hpp"
 #include "apps/node/offsite/upload/running_chain.hpp"
+#include "apps/node/retention/age_clock.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -22,6 +23,8 @@ struct offsite_parts {
   std::string data_uuid;
   settings_paths settings;
   std::shared_ptr<backup_status> backups;
+  std::shared_ptr<age_clock> clock;
+  storage::backup_log::restore_note restored;
 };
 
 /// The failures of one lane, and the pauses between its attempts. Pure.
@@ -81,6 +84,7 @@ private:
   actors::service_context& context_;
   offsite_parts parts_;
   std::shared_ptr<log_lane> lane_;
+  clock::time_point begun_ = context_.now();
   std::optional<run_id> run_;
   std::shared_ptr<running_chain> chain_;
   /// Only the first chain of a run can be that of an earlier run.

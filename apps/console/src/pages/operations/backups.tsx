@@ -75,6 +75,7 @@ export function Backups({ node }: { node?: string }) {
               'log_until',
               { name: 'offsite', show: offsite },
               'offsite_until',
+              'cluster_until',
               'files_waiting',
               'offsite_oldest',
             ]}

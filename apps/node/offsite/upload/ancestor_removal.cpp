@@ -1,0 +1,51 @@
+#include "apps/node/offsite/upload/ancestor_removal.hpp"
+
+#include "apps/node/offsite/format/user_files.hpp"
+
+#include <spdlog/spdlog.h>
+
+namespace jindou::app::offsite {
+
+namespace {
+
+result<bool> has_all_files(archive& in, const stored_base& base) {
+  const auto text = in.get(base.object->name);
+  const auto manifest
+    = text ? storage::parse_manifest(text->content) : text.error();
+  if (!manifest)
+    return manifest.error();
+  if (manifest->files.missing.lost != 0)
+    return false;
+  const user_files files{in, base.object->run.data_uuid};
+  const auto known = files.list();
+  if (!known)
+    return known.error();
+  auto res = true;
+  const auto done
+    = each_file_of_base(in, base.pieces, [&](const storage::listed_file& x) {
+        res = res && known->contains(files.id_of(x.key));
+        return result<void>{};
+      });
+  if (!done)
+    return done.error();
+  return res;
+}
+
+} // namespace
+
+result<deletion> replaced_ancestor(archive& in, deletion plan,
+                                   const offsite_span& own) {
+  if (plan.is_empty() || !is_proved(own.bases.back()))
+    return deletion{};
+  const auto is_complete = has_all_files(in, own.bases.back());
+  if (!is_complete)
+    return is_complete.error();
+  if (!*is_complete)
+    return deletion{};
+  spdlog::info("[offsite-history-removed] the node removes the off-site "
+               "histories of the store {}, from which it was restored",
+               plan.data_uuid);
+  return plan;
+}
+
+} // namespace jindou::app::offsite

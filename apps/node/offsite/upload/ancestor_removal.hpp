@@ -1,0 +1,14 @@
+#pragma once
+
+#include "apps/node/offsite/format/archive.hpp"
+#include "apps/node/offsite/plan/maintenance_plan.hpp"
+
+namespace jindou::app::offsite {
+
+/// Returns the result of `silent_ancestor` if `own` can take its place, and
+/// otherwise an empty one. That needs a checked base with all files in use,
+/// because a restore takes missing files from the ancestor.
+result<deletion> replaced_ancestor(archive& in, deletion plan,
+                                   const offsite_span& own);
+
+} // namespace jindou::app::offsite
