@@ -1,10 +1,11 @@
-// Writes a small base with its log, which every later release must restore. Run it once for each
-// new version of the log's format:
-//   node tests/golden/make_backup_log.mjs tests/golden/backup-log-vN
+// Writes a small backup.dir and its off-site copy, which every later release must restore. Run it with the
+// programs of each release that changes their formats:
+//   JINDOU_BIN_DIR=... node tests/golden/make_backup_log.mjs tests/golden/backups-VERSION
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { backupKey, safeOffsite } from '../e2e/support/backup_bucket.mjs';
 import { basesIn } from '../e2e/support/backup_log.mjs';
 import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { send, team, upload } from '../e2e/support/file_nodes.mjs';
@@ -15,6 +16,7 @@ import { exported } from '../e2e/support/verbs.mjs';
 const [folder] = process.argv.slice(2);
 const node = new NodeProcess([clientApiOn, '--files.dir=files', '--cluster.groups=2', '--backup.free-bytes-min=0']);
 const dir = join(node.dataFolder, 'backups');
+const away = join(node.dataFolder, 'away');
 /** @type {{ time: string, texts: string[], files: Record<string, string> }[]} */
 const moments = [];
 
@@ -31,9 +33,11 @@ try {
   await node.must('/channel', { ...team, subscribers: ['ann'] });
   await post('in the base');
   await node.stop();
-  node.options.push(`--backup.dir=${dir}`);
+  mkdirSync(away);
+  node.options.push(`--backup.dir=${dir}`, `--backup.url=${away}`, `--backup.key-file=${backupKey(node.dataFolder, 'backup.key')}`);
   await node.run();
   await eventually(() => basesIn(dir).length > 0, 'the base');
+  await safeOffsite(node);
   await post('recalled later');
   await noteMoment({});
   await node.stop();
@@ -43,10 +47,13 @@ try {
   await node.must('/message/delete', { ...team, message_seqs: [2] });
   await noteMoment({ [key]: 'a picture' });
   await post('after the last moment');
+  await safeOffsite(node);
   await node.stop();
   mkdirSync(folder);
   execFileSync('tar', ['--owner=0', '--group=0', '--numeric-owner', '--exclude=*.token', '--exclude=*.secret',
     '--exclude=*.key', '-czf', join(folder, 'backups.tar.gz'), '-C', dir, '.']);
+  execFileSync('tar', ['--owner=0', '--group=0', '--numeric-owner', '-czf', join(folder, 'offsite.tar.gz'),
+    '-C', node.dataFolder, 'away', 'backup.key']);
   writeFileSync(join(folder, 'moments.json'), `${JSON.stringify(moments, null, 1)}\n`);
 } finally {
   await node.discard();

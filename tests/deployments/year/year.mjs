@@ -150,13 +150,7 @@ async function loseTheDataDirectory() {
   await until('the backup log', async () => await metric('jindou_backup_log_lag_seconds') < (Date.now() - sent) / 1000 - 1);
   await run('find /var/lib/jindou -mindepth 1 -delete');
   await until('the end of the node', () => run('systemctl is-failed jindou-node'));
-  await follow('troubleshooting: Recover a single node', async (text) => {
-    if (!text.includes('--restore-from'))
-      return run(text);
-    // This is the second restore, so the operator takes the history that the command names.
-    const [choice] = /--history \w+/.exec(await run(text, 1));
-    return run(`${text.trimEnd()} ${choice}`);
-  });
+  await follow('troubleshooting: Recover a single node');
   await ledger.send(100);
 }
 

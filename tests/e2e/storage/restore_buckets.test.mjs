@@ -23,7 +23,7 @@ function folderFor(t) {
   return res;
 }
 
-test('a restore does not take the history of a copy for that of the idle service', async (t) => {
+test('a restore does not take the history of a copy for that of a service that goes on', async (t) => {
   const bucket = await BackupBucket.start(t);
   const node = await startTeam(planNode(t, bucket.options));
   await post(node, 'of the service');
@@ -35,6 +35,10 @@ test('a restore does not take the history of a copy for that of the idle service
   await post(copy, 'of the copy');
   await safeOffsite(copy);
   await copy.stop();
+  await node.run();
+  await node.addUsers('cat');
+  await safeOffsite(node);
+  await node.stop();
 
   const unsure = await verb(`--node.data-dir=${folderFor(t)}`, ...bucket.accessOptions, '--restore-from', bucket.url);
   assert.equal(unsure.code, 1, unsure.out);

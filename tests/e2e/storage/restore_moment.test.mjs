@@ -92,7 +92,7 @@ after(() => rmSync(top, { recursive: true }));
 test('restores the moment before a mistake, and then another one', async (t) => {
   const node = emptyMachine(t);
   const listed = await node.verb('--list-backups');
-  assert.match(listed.out, new RegExp(`^HISTORY .* UNTIL\n${history} +1 +\\w{8} +1 +\\S+ \\S+ \\+08:00 +\\S+ \\S+ \\+08:00\n$`));
+  assert.match(listed.out, new RegExp(`^HISTORY .* UNTIL\n${history} +1 +\\w{8} +- +5 +1 +\\S+ \\S+ \\+08:00 +\\S+ \\S+ \\+08:00\n$`));
   const done = await node.verb('--restore-from', node.dir, '--restore-until', local(times.good));
   t.diagnostic(listed.out + done.out + done.err);
   assert.equal(done.code, 0, done.err);
@@ -115,10 +115,11 @@ test('restores the moment before a mistake, and then another one', async (t) => 
 
   assert.match((await node.verb('--restore-from', node.dir)).err, /holds a store already/);
   rmSync(join(node.dataFolder, 'store.db'));
-  const unsure = await node.verb('--restore-from', node.dir);
-  t.diagnostic(unsure.err);
-  assert.equal(unsure.code, 1);
-  assert.match(unsure.err, new RegExp(`more than one history .* --history (\\w{16})\nHISTORY.*\n${history} .*\n\\1 .*\n$`));
+  const [, next] = new RegExp(`^(\\w{16}) +1 +\\w{8} +${history} `, 'm').exec((await node.verb('--list-backups')).out);
+  const newest = await node.verb('--restore-from', node.dir);
+  assert.equal(newest.code, 0, newest.err);
+  assert.ok(newest.out.includes(` in history ${next}\n`), newest.out);
+  rmSync(join(node.dataFolder, 'store.db'));
   assert.equal((await node.verb('--restore-from', node.dir, '--restore-until', local(times.early))).code, 0);
   assert.deepEqual((await exported(node.dataFolder)).texts, ['1 recalled text']);
   rmSync(join(node.dataFolder, 'store.db'));
@@ -161,19 +162,25 @@ test('the check compares digests, and notices a damaged entry', async (t) => {
   assert.equal(rejected.code, 1);
   assert.match(rejected.err, /because the log has a gap/);
   assert.ok(!existsSync(join(node.dataFolder, 'store.db')));
+  const newest = await node.verb('--restore-from', node.dir);
+  assert.equal(newest.code, 65);
+  assert.match(newest.err, /the store is restored, but it lacks the changes after the gap/);
 });
 
-test('restores each moment of a backup log of version 1', async () => {
-  const golden = fileURLToPath(new URL('../../golden/backup-log-v1', import.meta.url));
-  const dir = mkdtempSync(join(top, 'golden-'));
-  execFileSync('tar', ['-xzf', join(golden, 'backups.tar.gz'), '-C', dir]);
-  for (const { time, texts, files } of JSON.parse(readFileSync(join(golden, 'moments.json')))) {
-    const data = mkdtempSync(join(top, 'data-'));
-    const done = await verb(`--node.data-dir=${data}`, ...options, '--restore-from', dir, '--restore-until', time);
-    assert.equal(done.code, 0, done.err);
-    assert.deepEqual((await exported(data)).texts, texts);
-    for (const [key, content] of Object.entries(files))
-      assert.equal(readFileSync(join(data, 'files', key), 'utf8'), content);
-  }
-  assert.match((await verb('--check-backup', dir)).out, /compared [1-9]\d* digests[^]*the backup is good\n$/);
-});
+for (const [name, archive] of [['backup-log-v1', 'backups'], ['backups-0.10.0', 'backups'], ['backups-0.10.0', 'offsite']]) {
+  test(`restores each moment of the golden ${name}/${archive}`, async () => {
+    const golden = fileURLToPath(new URL(`../../golden/${name}`, import.meta.url));
+    const dir = mkdtempSync(join(top, 'golden-'));
+    execFileSync('tar', ['-xzf', join(golden, `${archive}.tar.gz`), '-C', dir]);
+    const source = archive === 'offsite' ? [join(dir, 'away'), `--backup.key-file=${dir}/backup.key`] : [dir];
+    for (const { time, texts, files } of JSON.parse(readFileSync(join(golden, 'moments.json')))) {
+      const data = mkdtempSync(join(top, 'data-'));
+      const done = await verb(`--node.data-dir=${data}`, ...options, '--restore-from', ...source, '--restore-until', time);
+      assert.equal(done.code, 0, done.err);
+      assert.deepEqual((await exported(data)).texts, texts);
+      for (const [key, content] of Object.entries(files))
+        assert.equal(readFileSync(join(data, 'files', key), 'utf8'), content);
+    }
+    assert.match((await verb('--check-backup', ...source)).out, /compared [1-9]\d* digests[^]*the backup is good\n$/);
+  });
+}

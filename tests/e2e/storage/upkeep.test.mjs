@@ -151,6 +151,15 @@ describe('a node', { concurrency: true }, () => {
       if (backup)
         assert.equal((await verb(`--node.data-dir=${node.dataFolder}`,
           '--restore-from', join(dir, backup))).code, 0);
+      if (n === 2) {
+        // Only a store that already has data starts beside the backups of another one.
+        const given = node.options;
+        node.options = given.filter((x) => !x.startsWith('--backup.'));
+        await node.run();
+        await node.addUsers('ann');
+        await node.stop();
+        node.options = given;
+      }
       await node.run();
       if (n !== 2)
         await backedUp(node);

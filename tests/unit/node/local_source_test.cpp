@@ -109,7 +109,7 @@ TEST_F(local_source_test, knows_a_recorded_gap_and_a_backup_without_a_log) {
   node.end_batch();
   node.now_ms += 1'000;
   node.make_base({});
-  EXPECT_EQ(spans(), "10 to 10 gap;1 4 7 to 9 gap;");
+  EXPECT_EQ(spans(), "1 4 7 to 9 gap;10 to 10 gap;");
   EXPECT_TRUE(source.damage().empty());
 }
 

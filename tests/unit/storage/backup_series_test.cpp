@@ -91,7 +91,7 @@ TEST_F(backup_series_test, takes_no_backup_from_before_a_restore_as_its_base) {
   EXPECT_FALSE(series.has_base_for(""));
 }
 
-TEST_F(backup_series_test, makes_a_backup_of_the_future_spare_after_a_new_one) {
+TEST_F(backup_series_test, a_backup_of_the_future_goes_after_a_new_one) {
   const auto spare = [this] {
     std::vector<std::string> res;
     const auto all = series.facts();
@@ -107,8 +107,10 @@ TEST_F(backup_series_test, makes_a_backup_of_the_future_spare_after_a_new_one) {
   EXPECT_EQ(spare(), std::vector{path(now + 1)});
   make(2);
   series.expect(path(2), 2);
-  EXPECT_EQ(rotate(1), "2");
-  EXPECT_EQ(spare(), (std::vector{path(now + 1), path(now + 2)}));
+  EXPECT_EQ(rotate(4), "12");
+  EXPECT_EQ(spare().size(), 3U);
+  EXPECT_EQ(rotate(2), "12");
+  EXPECT_FALSE(series.knows(path(now + 1)) || series.knows(path(now + 2)));
 }
 
 TEST_F(backup_series_test, reports_no_loss_of_a_backup_that_it_has_forgotten) {

@@ -194,11 +194,13 @@ public:
         EXPECT_TRUE(*user_files(archive_, uuid_)
                        .upload(x.key, &*x.sum, {dir_ / "files"}));
     } while (log_->has_more());
-    const maintenance_facts facts{
+    maintenance_facts facts{
       log_->tip(),
       local.bases.front(),
       pauses,
       {storage::copy_files_path(local.bases[0].path), dir_ / "files"}};
+    facts.clock = clock;
+    facts.restored = restored;
     for (auto rounds = 0; keeper->is_due(facts); ++rounds) {
       if (auto done = keeper->run_round(facts); !done || rounds == 20)
         return done ? failure(fault::io, "the rounds do not end") : done;
@@ -243,6 +245,8 @@ public:
   bool pauses = false;
   /// The number of rounds that have found something lost or damaged.
   std::size_t losses = 0;
+  clock_trust clock;
+  storage::backup_log::restore_note restored;
   std::optional<chain_keeper> keeper;
 };
 

@@ -23,10 +23,10 @@ protected:
     db.emplace(*connection::open({.path = data / "store.db", .create = true}));
     sql("PRAGMA synchronous=OFF;"
         "CREATE TABLE replica(rep, grp, state);"
-        "CREATE TABLE cut(rep, applied, digest);"
+        "CREATE TABLE cut(rep, applied, digest, dd_next);"
         "CREATE TABLE log(pos INTEGER PRIMARY KEY, rec);"
         "INSERT INTO replica VALUES (1, 0, 1), (2, 1, 1);"
-        "INSERT INTO cut VALUES (1, 1, 0), (2, 1, 0)");
+        "INSERT INTO cut VALUES (1, 1, 0, 0), (2, 1, 0, 40)");
     start();
     write(1'000);
   }
@@ -197,6 +197,45 @@ TEST_F(log_keeper_test, never_appends_to_the_history_of_another_store) {
     EXPECT_NE(history().id(), before.id());
     EXPECT_EQ(entries_in(before), entries);
   }
+}
+
+TEST_F(log_keeper_test, names_its_predecessor_and_where_that_has_ended) {
+  const auto first = history();
+  commit(0, 900'000);
+  write(900'000);
+  write(2'000);
+  const earlier_history ended{first.id(), {1, first.bytes()}};
+  EXPECT_EQ(keeper->history()->segment().descent,
+            (history_descent{first.id(), 3, {ended}}));
+  EXPECT_GE(keeper->history()->tally()->messages, 40U);
+  const restore_note note{{"00000000000000aa", 0, {}, {"uuid"}}, 5};
+  ASSERT_TRUE(note.write(data.path(), parts.data_uuid = "restored"));
+  start();
+  write(3'000, true);
+  start();
+  write(4'000);
+  const auto descent = keeper->history()->segment().descent;
+  EXPECT_EQ(descent.predecessor, note.descent.predecessor);
+  EXPECT_EQ(descent.ancestors, note.descent.ancestors);
+  EXPECT_EQ(descent.earlier.size(), 2U);
+  EXPECT_EQ(restore_note::read(data.path(), "another").restored_ms, 0U);
+}
+
+TEST_F(log_keeper_test, records_the_absence_of_a_member_over_restarts) {
+  parts.is_single_node = false;
+  commit(0, 1'100);
+  ASSERT_TRUE(keeper->write({.now_ms = 2'000, .cluster = 7}));
+  for (const std::uint64_t time : {8'000U, 9'000U}) {
+    start();
+    commit(0, time);
+    ASSERT_TRUE(keeper->write({.now_ms = time, .absences = {{0}}}));
+  }
+  EXPECT_TRUE(batches_in(history()).back().tally->absence_at(9'500));
+  ASSERT_TRUE(keeper->write({.now_ms = 9'900, .absences = {{0, 9'400}}}));
+  const auto last = *batches_in(history()).back().tally;
+  EXPECT_EQ(last.absences, (std::vector<absence>{{2'000, 9'400}}));
+  EXPECT_EQ(last.cluster, 7U);
+  EXPECT_EQ(last.position, position_of(stored));
 }
 
 TEST_F(log_keeper_test, leaves_a_history_to_the_node_that_is_writing_it) {

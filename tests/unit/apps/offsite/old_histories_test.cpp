@@ -1,0 +1,143 @@
+#include "apps/node/offsite/upload/ancestor_removal.hpp"
+#include "apps/node/restore/descent.hpp"
+#include "tests/unit/apps/offsite/offsite_machine.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+namespace jindou::app::offsite {
+namespace {
+
+class old_histories_test : public testing::Test {
+protected:
+  old_histories_test() {
+    begin(node);
+  }
+
+  void begin(fake_machine& x) {
+    x.back_up();
+    x.start();
+    x.write(++last_number);
+    ASSERT_TRUE(x.sync());
+  }
+
+  void live(fake_machine& x, int days) {
+    for (auto i = 0; i < days; ++i) {
+      site.now_ms += day_ms;
+      x.back_up();
+      x.write(++last_number);
+      ASSERT_TRUE(x.sync());
+    }
+  }
+
+  std::vector<restorable_span> spans() {
+    return *site.source()->spans();
+  }
+
+  void restore_to(fake_machine& x) {
+    x.restored = {descent_after(spans()[0], spans()), site.now_ms};
+    x.files = node.files;
+    begin(x);
+  }
+
+  bool has_first_store() const {
+    return !site.names_with("/aa/").empty();
+  }
+
+  fake_site site;
+  fake_machine node{site};
+  std::uint64_t last_number = 0;
+};
+
+TEST_F(old_histories_test, a_clock_that_jumps_ahead_deletes_nothing) {
+  live(node, 8);
+  const auto first_ms = spans()[0].bases_ms[0];
+  for (const clock_trust clock : {clock_trust{UINT64_MAX, false}, {0, true}}) {
+    node.clock = clock;
+    site.now_ms += 6 * day_ms;
+    ASSERT_TRUE(node.start());
+    ASSERT_TRUE(node.sync());
+    EXPECT_EQ(spans()[0].bases_ms[0], first_ms);
+  }
+  node.clock = {};
+  live(node, 1);
+  EXPECT_NE(spans()[0].bases_ms[0], first_ms);
+}
+
+TEST_F(old_histories_test, a_base_from_the_future_goes_in_the_stated_time) {
+  for (const std::uint64_t days : {1U, 3U, 8U, 9U, 365U}) {
+    site.objects.clear();
+    fake_machine wrong{site};
+    const auto true_ms = site.now_ms;
+    site.now_ms += days * day_ms;
+    begin(wrong);
+    site.now_ms = true_ms + 1'000;
+    fake_machine corrected{site};
+    begin(corrected);
+    for (auto day = 1; day <= 15; ++day) {
+      live(corrected, 1);
+      const auto all = spans();
+      const auto& own = *std::ranges::find(all, corrected.local.folder.id(),
+                                           &restorable_span::id);
+      EXPECT_LE(own.bases_ms[0],
+                std::max(true_ms + day_ms, site.now_ms - history_kept_ms));
+    }
+    EXPECT_EQ(spans().size(), 1U) << days;
+  }
+}
+
+TEST_F(old_histories_test, a_restored_node_removes_its_silent_ancestor) {
+  fake_machine stranger{site, "cc"};
+  begin(stranger);
+  fake_machine next{site, "bb"};
+  restore_to(next);
+  live(next, 15);
+  EXPECT_TRUE(has_first_store());
+  live(next, 2);
+  EXPECT_FALSE(has_first_store());
+  EXPECT_EQ(spans().size(), 2U);
+}
+
+TEST_F(old_histories_test, a_rehearsal_keeps_a_service_that_has_gone_on) {
+  fake_machine rehearsal{site, "bb"};
+  restore_to(rehearsal);
+  live(node, 1);
+  live(rehearsal, 18);
+  EXPECT_TRUE(has_first_store());
+}
+
+TEST_F(old_histories_test, the_ancestor_stays_while_it_has_the_only_file) {
+  node.write(++last_number, true);
+  ASSERT_TRUE(node.sync());
+  fake_machine next{site, "bb"};
+  restore_to(next);
+  live(next, 15);
+  site.objects.erase(site.names_with("files/bb/").at(0));
+  const jindou::test::temp_folder work;
+  const auto source = site.source();
+  const auto got
+    = source->fetch(source->spans()->at(1), UINT64_MAX, work.path(), {});
+  EXPECT_TRUE(
+    storage::size_of_file(storage::copy_files_path(got->base_dir) + '/'
+                          + fake_machine::key_of(*node.files.begin())));
+  auto in = site.open();
+  const auto all = *in.history();
+  EXPECT_TRUE(
+    replaced_ancestor(in, objects_of("aa", all), spans_in(all)[1])->is_empty());
+}
+
+TEST_F(old_histories_test, two_machines_on_one_disk_image_are_forks) {
+  fake_machine image{site};
+  image.copy_disk(node);
+  node.write(++last_number);
+  ASSERT_TRUE(node.sync());
+  image.start();
+  image.write(++last_number);
+  ASSERT_TRUE(image.sync());
+  const auto all = spans();
+  EXPECT_FALSE(supersedes(all.at(0), all.at(1)) || supersedes(all[1], all[0]));
+}
+
+} // namespace
+} // namespace jindou::app::offsite
