@@ -144,6 +144,7 @@ exit codes:
   2      The arguments are wrong.
   65     --backup-to made a backup that may be corrupt or incomplete,
          --restore-from or --restore-files did not restore all files,
+         --restore-from stopped at a gap or could not read all of SOURCE,
          --check-store, --check-backup, --list-backups or --export found
          corruption, --check-files found a missing or damaged file, or
          --compare-stores found no complete store.

@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
+import { Machine } from '../../cluster/machine.mjs';
 import { BackupBucket, safeOffsite } from '../support/backup_bucket.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { send, upload } from '../support/file_nodes.mjs';
-import { Machine } from '../support/machine.mjs';
 import { momentNow } from '../support/modelled_chats.mjs';
 import { eventually } from '../support/node_process.mjs';
 import { planNode, post, restoredNode, startTeam, textsOf } from '../support/offsite_nodes.mjs';
