@@ -203,6 +203,7 @@ TEST_F(log_keeper_test, names_its_predecessor_and_where_that_has_ended) {
   const auto first = history();
   commit(0, 900'000);
   write(900'000);
+  checkpoint();
   write(2'000);
   const earlier_history ended{first.id(), {1, first.bytes()}};
   EXPECT_EQ(keeper->history()->segment().descent,
