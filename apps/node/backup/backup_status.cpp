@@ -52,7 +52,8 @@ actors::inspection::backup_report backup_status::describe() const {
   res.log_until_ms = written.complete_until_ms;
   res.offsite = offsite();
   res.offsite_note = offsite_note(res.offsite, backup_clock_ms());
-  add_backup_problem(res.problem, "", written.fault);
+  add_backup_problem(res.problem, "",
+                     written.problem(std::chrono::steady_clock::now()));
   add_backup_problem(res.problem, "off-site: ", res.offsite.problem);
   if (known.all)
     for (const auto& x : *known.all)

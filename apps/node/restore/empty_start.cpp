@@ -61,8 +61,8 @@ storage::result<bool> has_foreign_backups(const option_values& x,
 storage::result<bool> has_foreign_copy(const option_values& x,
                                        const std::string& own) {
   const auto access = offsite::access_to(x.backup.url, x);
-  const auto all
-    = access ? offsite::archive{*access}.history() : access.error();
+  const auto all = access ? offsite::archive{access->for_node("")}.history()
+                          : access.error();
   if (!all)
     return all.error().what == storage::fault::foreign
              ? storage::result<bool>{true}

@@ -147,10 +147,13 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     await node.stop();
     assert.match((await remove(`--backup.dir=${node.backupDir}`)).err, /current history/);
     const old = bucket.names();
-    const next = planNode(t, bucket.options);
+    const next = planNode(t, []);
     const setClock = clockOf(t, next);
     setClock(17 * 86_400);
     await startTeam(next);
+    await next.stop();
+    next.options.push(...bucket.options);
+    await next.run();
     await eventually(async () => new RegExp(`JindouOffsiteHistoryOld.*${name}`).test(await alertsOf(next)),
       'the alert', 180_000);
     assert.equal((await remove()).code, 0);

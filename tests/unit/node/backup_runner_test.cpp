@@ -114,6 +114,13 @@ protected:
 
 } // namespace
 
+TEST(log_progress_test, a_write_that_hangs_is_a_problem) {
+  const std::chrono::steady_clock::time_point begun{};
+  const log_progress x{.writing_since = begun};
+  EXPECT_EQ(x.problem(begun + std::chrono::seconds{30}), "");
+  EXPECT_NE(x.problem(begun + std::chrono::seconds{31}), "");
+}
+
 TEST_F(backup_runner_test, took_a_copy_whose_sync_failed_for_a_good_one) {
   start_service();
   ASSERT_EQ(begin("copy"), "");

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace jindou::app {
@@ -23,6 +25,17 @@ struct log_progress {
   /// True if another node may use the same backups, because the data directory
   /// is a copy. Then no off-site backup may be deleted.
   bool pauses_deletions = false;
+  /// When the write that is under way has begun.
+  std::optional<std::chrono::steady_clock::time_point> writing_since = {};
+
+  /// Returns `fault`, or else says that the disk hangs.
+  std::string problem(std::chrono::steady_clock::time_point now) const {
+    constexpr std::chrono::seconds write_time_max{30};
+    return fault.empty() && writing_since
+               && now > *writing_since + write_time_max
+             ? "a write to the backup log hangs. Check the disk of backup.dir"
+             : fault;
+  }
 };
 
 } // namespace jindou::app

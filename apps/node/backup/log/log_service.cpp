@@ -138,11 +138,14 @@ actors::waiting<void> log_service::write(bool is_last) {
   written_ = context_.now();
   const auto files = std::ssize(staged_);
   is_writing_ = true;
+  progress_.writing_since = std::chrono::steady_clock::now();
+  publish();
   auto job = [parts = parts_, x = next](const std::stop_token&) {
     return write_if_space(parts, x);
   };
   const auto done = co_await context_.run_blocking(std::move(job));
   is_writing_ = false;
+  progress_.writing_since.reset();
   if (const auto since = parts_.keeper->take_unsaved_since_ms();
       since && file_store_of(parts_.space.config->files) == file_store::disk)
     inlet.add_files_since(*since);

@@ -264,7 +264,7 @@ std::uint64_t start_of_run(const object_list& all, const std::string& data_uuid,
 }
 
 bool has_second_writer(const object_list& all, const run_id& own,
-                       std::uint64_t now_ms) {
+                       std::uint64_t now_ms, const std::set<run_id>& known) {
   std::map<run_id, std::uint64_t> last_writes{{own, UINT64_MAX}};
   for (const auto& x : all)
     if (x.run.data_uuid == own.data_uuid && !is_from_future(x, now_ms)
@@ -272,10 +272,13 @@ bool has_second_writer(const object_list& all, const run_id& own,
       last_writes[x.run] = std::max(last_writes[x.run], x.written_ms);
   // The map has the runs in the order of their starts.
   std::uint64_t busy_until = 0;
+  std::uint64_t unknown_until = 0;
   for (const auto& [run, last] : last_writes) {
-    if (run.started_ms <= busy_until)
+    const auto is_known = known.contains(run);
+    if (run.started_ms <= (is_known ? unknown_until : busy_until))
       return true;
-    busy_until = last;
+    busy_until = std::max(busy_until, last);
+    unknown_until = is_known ? unknown_until : last;
   }
   return false;
 }

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -56,8 +57,11 @@ std::uint64_t start_of_run(const object_list& all, const std::string& data_uuid,
                            std::uint64_t now_ms);
 
 /// True if two runs write under the identity of `own`, or have done so lately.
+/// Two of the `known` runs do not count, because only a wrong clock lets them
+/// overlap.
 bool has_second_writer(const object_list& all, const run_id& own,
-                       std::uint64_t now_ms);
+                       std::uint64_t now_ms,
+                       const std::set<run_id>& known = {});
 
 /// What a node or the operator deletes, in this order. An interruption leaves
 /// no base that lacks a part of itself, and no file without a history.

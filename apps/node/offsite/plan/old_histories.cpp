@@ -18,14 +18,28 @@ bool is_silent(const std::string& data_uuid, const object_list& all,
   });
 }
 
+/// Returns the chains of the earlier histories that have grown since `descent`
+/// was written, or else of those that have not.
+std::set<std::uint64_t>
+earlier_chains(const std::vector<offsite_span>& spans,
+               const storage::backup_log::history_descent& descent,
+               bool has_grown) {
+  std::set<std::uint64_t> res;
+  const auto all = restorable_spans(spans, {});
+  for (std::size_t i = 0; i < all.size(); ++i)
+    for (const auto& known : descent.earlier)
+      if (all[i].id == known.id && (all[i].end > known.end) == has_grown)
+        res.insert(spans[i].chain());
+  return res;
+}
+
 bool has_gone_on(const std::string& data_uuid,
                  const std::vector<offsite_span>& spans,
                  const storage::backup_log::history_descent& descent) {
-  for (const auto& x : restorable_spans(spans, {}))
-    for (const auto& known : descent.earlier)
-      if (x.data_uuid == data_uuid && x.id == known.id && x.end > known.end)
-        return true;
-  return false;
+  const auto grown = earlier_chains(spans, descent, true);
+  return std::ranges::any_of(spans, [&](const offsite_span& x) {
+    return x.data_uuid() == data_uuid && grown.contains(x.chain());
+  });
 }
 
 } // namespace
@@ -39,6 +53,33 @@ std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
     if (y.run.data_uuid == own.data_uuid && y.run != own)
       stopped_ms = std::max(stopped_ms, y.written_ms);
   return std::min(x.confirmed_ms, stopped_ms);
+}
+
+std::set<run_id>
+known_runs(const object_list& all, const std::vector<offsite_span>& spans,
+           const offsite_span& own, const run_id& run,
+           const storage::backup_log::history_descent& descent) {
+  auto ended = earlier_chains(spans, descent, false);
+  for (const auto chain : earlier_chains(spans, descent, true))
+    ended.erase(chain);
+  std::set<run_id> res;
+  std::set<run_id> unknown;
+  for (const auto& x : all) {
+    const auto* part = x.as<log_part>();
+    const auto* head = x.as<base_head>();
+    if (part == nullptr && head == nullptr)
+      continue;
+    const auto chain = part != nullptr ? part->chain : head->chain;
+    const auto is_own
+      = chain == own.chain()
+        && own.reaches(part != nullptr ? log_place{part->segment_id, part->to}
+                                       : head->place);
+    (is_own || ended.contains(chain) ? res : unknown).insert(x.run);
+  }
+  std::erase_if(res,
+                [&unknown](const run_id& x) { return unknown.contains(x); });
+  res.insert(run);
+  return res;
 }
 
 deletion silent_ancestor(const object_list& all,

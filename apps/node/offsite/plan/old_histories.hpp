@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <set>
 #include <vector>
 
 /// Decides when time alone lets a node delete something. Pure.
@@ -29,6 +30,13 @@ struct clock_trust {
 /// Returns the time by which objects expire, or 0 if nothing may expire.
 std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
                             const run_id& own);
+
+/// Returns `run`, and the runs that have written only to `own` or to the
+/// histories that had ended when it began.
+std::set<run_id>
+known_runs(const object_list& all, const std::vector<offsite_span>& spans,
+           const offsite_span& own, const run_id& run,
+           const storage::backup_log::history_descent& descent);
 
 /// Returns all objects of one data directory that the store was
 /// restored from, if they are due. Otherwise the result is empty. A directory

@@ -1,6 +1,7 @@
 #include "apps/node/offsite/upload/chain_keeper.hpp"
 
 #include "apps/node/offsite/format/log_parts.hpp"
+#include "apps/node/offsite/format/span_facts.hpp"
 #include "apps/node/offsite/upload/ancestor_removal.hpp"
 #include "apps/node/offsite/upload/removal.hpp"
 
@@ -96,13 +97,24 @@ result<void> chain_keeper::survey(const maintenance_facts& x) {
   state_.has_files
     = span_ != nullptr
       && std::ranges::any_of(span_->bases, &stored_base::is_checked);
-  state_.has_second_writer = has_second_writer(objects_, own_.run, now);
+  state_.has_second_writer = finds_second_writer(now);
   state_.oldest = oldest_in(objects_, spans_);
   listed_ms_ = now;
   listed_segment_ = x.tip.segment;
   listed_in_pause_ = x.pauses_deletions;
   due_ms_ = next_expiry(spans_, own_.run.data_uuid, now);
   return {};
+}
+
+/// A run that has begun with a wrong clock seems to overlap with later ones.
+bool chain_keeper::finds_second_writer(std::uint64_t now_ms) {
+  if (!has_second_writer(objects_, own_.run, now_ms))
+    return false;
+  restorable_span facts;
+  return span_ == nullptr || !read_span_facts(archive_, *span_, facts)
+         || has_second_writer(
+           objects_, own_.run, now_ms,
+           known_runs(objects_, spans_, *span_, own_.run, facts.descent));
 }
 
 /// The place of a later base is known when the log has passed its time.

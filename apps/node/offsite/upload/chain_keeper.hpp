@@ -111,6 +111,7 @@ private:
   void note_losses(const maintenance_facts& x);
   result<void> audit_files(const maintenance_facts& x);
   result<void> read_back(const maintenance_facts& x);
+  bool finds_second_writer(std::uint64_t now_ms);
   bool wants_base(const maintenance_facts& x) const;
   result<void> upload_base(const maintenance_facts& x);
   result<void> begin_upload(const maintenance_facts& x);

@@ -101,6 +101,10 @@ std::string offsite_service::pause_text() const {
     return "the node deletes nothing, because another node has written with "
            "the identity of its data directory. Stop that node, and remove its "
            "history";
+  if (report_.oldest_ms != 0
+      && report_.oldest_ms + history_age_max_ms < backup_clock_ms()
+      && parts_.clock->confirmed() == 0)
+    return "the node deletes nothing old, because " + parts_.clock->advice();
   return {};
 }
 

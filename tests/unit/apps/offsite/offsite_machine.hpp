@@ -112,8 +112,13 @@ public:
     if (std::exchange(needs_segment_, false)) {
       durable_ = {local.folder.id(), durable_.segment + 1};
       append(as_bytes(log::segment_magic));
-      append(log::frame_of(log::segment_header{
-        local.folder.id(), durable_.segment, uuid_, 0, {0}}));
+      append(log::frame_of(log::segment_header{local.folder.id(),
+                                               durable_.segment,
+                                               uuid_,
+                                               0,
+                                               {0},
+                                               log::history_tally{},
+                                               descent}));
     }
     log::batch x{.time_ms = ++site_.now_ms, .digests = {{0, 0, number}}};
     if (has_file) {
@@ -246,6 +251,7 @@ public:
   /// The number of rounds that have found something lost or damaged.
   std::size_t losses = 0;
   clock_trust clock;
+  storage::backup_log::history_descent descent;
   storage::backup_log::restore_note restored;
   std::optional<chain_keeper> keeper;
 };

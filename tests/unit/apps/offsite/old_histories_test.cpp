@@ -74,9 +74,11 @@ TEST_F(old_histories_test, a_base_from_the_future_goes_in_the_stated_time) {
     begin(wrong);
     site.now_ms = true_ms + 1'000;
     fake_machine corrected{site};
+    corrected.descent = descent_after(spans()[0], spans());
     begin(corrected);
     for (auto day = 1; day <= 15; ++day) {
       live(corrected, 1);
+      EXPECT_FALSE(corrected.keeper->state().has_second_writer) << days;
       const auto all = spans();
       const auto& own = *std::ranges::find(all, corrected.local.folder.id(),
                                            &restorable_span::id);
