@@ -162,6 +162,14 @@ groups:
           summary: >-
             {{ $labels.instance }}: an off-site history is more than 16
             days old
+      - alert: JindouOffsiteMemberGone
+        expr: >-
+          jindou_offsite_member_gone > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: no member writes the off-site copy
       - alert: JindouDiskFilling
         expr: >-
           (jindou_store_available_bytes
