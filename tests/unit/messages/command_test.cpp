@@ -262,7 +262,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 80U);
+  EXPECT_EQ(command::op_count, 82U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

@@ -386,7 +386,7 @@ TEST_F(retention_test, keeps_messages_that_a_webhook_has_not_sent) {
 
 TEST_F(retention_test, waits_for_a_webhook_only_in_the_channel_that_it_holds) {
   fill(1, 10);
-  run(command::control_put{"webhook x", "6 20 1:6@1700000000000"});
+  run(command::control_put{"webhook x", "6 21 1:6@1700000000000"});
   purge("b");
   settle();
   EXPECT_FALSE(work.held());
@@ -402,7 +402,7 @@ TEST_F(retention_test, expires_messages_beside_a_channel_that_a_webhook_holds) {
   send("a", 1);
   send("a", 2, 120);
   send("b", 1, 60);
-  run(command::control_put{"webhook x", "1 3 1:1"});
+  run(command::control_put{"webhook x", "2 4 1:2"});
   terms.now += 60'000;
   settle();
   EXPECT_FALSE(work.held());
@@ -411,7 +411,7 @@ TEST_F(retention_test, expires_messages_beside_a_channel_that_a_webhook_holds) {
   settle();
   EXPECT_TRUE(work.held());
   EXPECT_EQ(on_disk("a"), 2);
-  run(command::control_put{"webhook x", "3"});
+  run(command::control_put{"webhook x", "4"});
   settle();
   EXPECT_FALSE(work.held());
   EXPECT_EQ(on_disk("a"), 1);
