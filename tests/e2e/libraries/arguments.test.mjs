@@ -137,6 +137,7 @@ for (const library of libraries) describe(library.name, () => {
 
   it('keeps a stream open after a wrong text', async (t) => {
     const { chat, group } = await setUp(t);
+    await chat.groups.set(group);
     const stream = await chat.stream({ group });
     for (const method of ['write', 'replace', 'close', 'fail'])
       await isRejected(() => stream[method](7), method);

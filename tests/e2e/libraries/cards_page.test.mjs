@@ -14,6 +14,7 @@ const page = 'docs/back-end/cards-and-threads.md';
 async function setUp(t, flags = []) {
   const node = await startNode({ program, flags: ['--cluster.groups=2', ...flags] });
   t.after(node.stop);
+  await node.chat.groups.set('team');
   const printedBy = async (code, ...args) => (await promisify(execFile)(python, ['-c', `import json, sys, jindou
 chat = jindou.Jindou("${node.managerUrl}", token="${node.managerToken}", webhook_secret="${node.webhookSecret}")
 ${code}`, ...args], { env: pythonEnv })).stdout;
@@ -74,7 +75,7 @@ for (const [language, run] of Object.entries(runners)) {
     };
     const refund = await ask();
     await chat.edit(refund, { group, text: '2?' });
-    assert.deepEqual([await press('on_message', refund, 'ann', 0), await press('on_message', refund, 'ann', 2)], ['', '42\n']);
+    assert.deepEqual([await press('on_message', refund, 'ann', 0), await press('on_message', refund, 'ann', 1)], ['', '42\n']);
     const poll = await ask();
     for (const uid of ['ann', 'jonas', 'ann'])
       await press('on_vote', poll, uid, 0);

@@ -31,6 +31,7 @@ for (const library of libraries) describe(library.name, () => {
     const [proxy, group] = [await LossyProxy.start(t, node.http), `${library.name} ${t.name}`];
     const other = await library.open(`http://${node.http}`, { token: node.token, timeoutMs: 120_000 });
     const chat = await library.open(proxy.url, { token: node.token, timeoutMs });
+    await other.groups.set(group);
     return { chat, other, proxy, group, id: await other.send({ group, text: 'Open' }) };
   }
 

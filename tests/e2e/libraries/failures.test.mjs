@@ -38,6 +38,7 @@ for (const library of libraries) describe(library.name, () => {
   async function setUp(t, rule, more) {
     const proxy = Object.assign(await LossyProxy.start(t, node.http), { rule });
     const group = `${library.name}-${groups++}`;
+    await node.must('/channel', { channel_id: group, channel_type: 2, subscribers: ['ann'] });
     const stored = async () => (await node.history('ann', group, 2)).length;
     return { proxy, group, stored, chat: await open([proxy.url, proxy.url], more) };
   }

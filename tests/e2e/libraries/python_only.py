@@ -27,6 +27,11 @@ def streams_in(group):
 
 
 class PythonOnly(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        for group in ("block", "gone", "all"):
+            chat.groups.set(group)
+
     def test_a_block_closes_its_stream_or_lets_it_fail(self):
         async def with_asyncio():
             async with AsyncJindou(URL, **OPTIONS) as own, own.stream(group="block") as stream:

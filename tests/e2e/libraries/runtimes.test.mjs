@@ -74,6 +74,7 @@ it('parses each kind of request in JavaScript, with exact ids', async () => {
 });
 
 it('keeps the order of writes that JavaScript does not await, and the halves of an emoji', async () => {
+  await chat.groups.set('halves');
   const stream = await chat.stream({ group: 'halves' });
   await stream.write('\ud83d');
   await Promise.all([...'\udeb2 by bike'.split('').map((x) => stream.write(x)), stream.close()]);
@@ -87,6 +88,7 @@ it('starts the waiting sends of JavaScript in their order', async (t) => {
     : new Promise((pass) => { held.push({ group: JSON.parse(text).channel_id, pass }); });
   const queued = new Jindou(proxy.url, { token: node.token, timeoutMs: 120_000 });
   const groups = Array.from({ length: 40 }, (_, i) => `queue${i}`);
+  await Promise.all(groups.map((x) => chat.groups.set(x)));
   const sends = Promise.all(groups.map((group) => queued.send({ group, text: 'hi' })));
   for (let arrived = 32; arrived <= groups.length; ++arrived) {
     await eventually(() => held.length >= arrived, `${arrived} sends`);

@@ -63,6 +63,8 @@ test('one node of three is killed', { concurrency: true }, async (t) => {
 
   await t.test('sends that are under way are stored once, and in order', async () => {
     const sent = libraries.flatMap((library) => ['a', 'b'].map((x) => ({ library, group: library.name + x, ids: [] })));
+    for (const { group } of sent)
+      await node.must('/channel', { channel_id: group, channel_type: 2 });
     let isKilled = false;
     const senders = sent.map(async ({ library, group, ids }) => {
       const chat = await open(library, urls, node);
