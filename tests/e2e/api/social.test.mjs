@@ -197,7 +197,7 @@ for (const size of [1, 3]) describe(`profiles, groups and settings on ${size} no
 
   it('keeps settings private, also through a time on the deny list', async () => {
     const g = await c.create('sue', ['tom', 'uma']);
-    const [tom, sue] = [await c.login('tom'), await c.login('sue')];
+    const [tom, sue] = [await c.login('tom', { device_level: 0 }), await c.login('sue')];
     await c.must('tom', '/conversation/settings', { ...g, mute: 1, draft: 'secret' });
     await c.must('tom', '/conversation/settings', { ...g, stick: 1 });
     await c.must('tom', '/conversation/settings', { ...user('sue'), mute: 1 });

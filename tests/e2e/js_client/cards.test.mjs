@@ -27,8 +27,8 @@ const post = (where, payload, more, at = node) =>
 const first = (chat, id = shop) => chat.timeline(id).messages[0];
 const chosen = (chat) => Object.values(cardOf(chat, first(chat)).chosen ?? {}).join(' ');
 
-const setButtons = (chat, version, next, more) => node.must('/message/update', { login_uid: 'shop',
-  channel_id: chat.uid, channel_type: 1, message_id: first(chat).id, expected_version: `${version}`,
+const setButtons = (chat, version, next, more, keep_presses) => node.must('/message/update', { login_uid: 'shop',
+  channel_id: chat.uid, channel_type: 1, message_id: first(chat).id, expected_version: `${version}`, keep_presses,
   expected_content_epoch: '0', request_id: `r${version}`, payload: base64({ ...card, buttons: next, ...more }) });
 
 async function tabOf(t, uid, browser = new Browser()) {
@@ -78,7 +78,7 @@ it('shows the first of two different presses on all devices, and none to the oth
   assert.equal(cardOf(other, first(other, person('ben'))).chosen, undefined);
 });
 
-it('keeps a choice after its recall, forbids its edit, and follows the edit of the card', async (t) => {
+it('keeps a choice after its removal, forbids its edit and recall, and follows the edit of the card', async (t) => {
   await post(to('cem'), card);
   const [{ chat }, away] = [await tabOf(t, 'cem'), await tabOf(t, 'cem')];
   await cut(away);
@@ -90,7 +90,8 @@ it('keeps a choice after its recall, forbids its edit, and follows the edit of t
   await assert.rejects(chat.edit(pressed, 'Refund'), { code: 'not_allowed' });
   for (const x of [old, pressed])
     assert.deepEqual((await chat.forward(x, person('friend'))).payload, { type: 1, content: x.text });
-  await chat.recall(pressed);
+  await assert.rejects(chat.recall(pressed), { code: 'not_allowed' });
+  await node.must('/message/delete', { login_uid: 'shop', channel_id: 'cem', channel_type: 1, message_ids: [pressed.id] });
   away.restore();
   await becomes(() => [chat, away.chat].map(chosen), ['no sent', 'no sent']);
 
@@ -143,7 +144,7 @@ for (const [uid, when, act] of [
   });
 }
 
-it('keeps a choice through a change of the text, and goes back in a menu', async (t) => {
+it('keeps a choice through a new text with keep_presses, and goes back in a menu', async (t) => {
   await post(to('kai'), card);
   const { chat } = await tabOf(t, 'kai');
   const old = first(chat);
@@ -154,10 +155,10 @@ it('keeps a choice through a change of the text, and goes back in a menu', async
     await settleChats(node, [chat]);
     return screenOf(chat);
   };
-  await edit(buttons, { content: 'One vote' });
+  await edit(buttons, { content: 'One vote' }, 1);
   press(chat, old, 'yes');
   await settleChats(node, [chat]);
-  assert.deepEqual([screenOf(chat), await edit(buttons)], ['yes sent', 'yes sent']);
+  assert.deepEqual([screenOf(chat), await edit(buttons, {}, 1)], ['yes sent', 'yes sent']);
   for (const id of ['back', 'yes', 'back', 'yes']) {
     assert.equal(await edit(id === 'back' ? [{ id, label: 'Back' }] : buttons), '');
     press(chat, first(chat), id);

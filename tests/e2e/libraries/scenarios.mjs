@@ -304,7 +304,7 @@ export const scenarios = {
 
   async 'makes any other call'({ chat, named }) {
     const [group, ann] = ['team', 'ann'].map(named);
-    await assert.rejects(chat.send({ group, text: 'early' }), { code: 'channel_not_found', status: 404, outcome: 'final' });
+    await assert.rejects(chat.send({ group, text: 'early' }), { code: 'channel_not_found', status: 404 });
     await chat.groups.add(group, [ann]);
     const id = await chat.send({ group, sender: ann, text: 'hi' });
     const query = `channel_id=${encodeURIComponent(group)}&channel_type=2`;

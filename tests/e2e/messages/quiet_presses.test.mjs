@@ -51,7 +51,7 @@ it('raises only the count of the sender in a vote of 900', async () => {
 
   await ann.ok('/conversations/setUnread', { unread: 3 });
   assert.equal(await unreadOf(ann), 3);
-  assert.equal(await ben.recall(last), '200');
+  assert.equal(await back.recall(last), '200');
   assert.deepEqual([await unreadOf(ann), await unreadOf(cat)], [2, 0]);
 });
 
