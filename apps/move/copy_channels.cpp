@@ -105,6 +105,7 @@ public:
     auto res = flags_ != wanted_flags_;
     if (res) {
       auto record = json_of(key_);
+      record["ban"] = record["send_ban"] = 0; // An omitted ban would stay.
       record.update(json_of_flags(wanted_flags_));
       if (by_.got(by_.node.post("/channel/info", record), record_name()))
         by_.log.count(subject::records, {0, 0, 1});

@@ -64,6 +64,16 @@ test('groups that no list of v2 names keep their flags and members', async () =>
   }
 });
 
+test('a later run lifts the bans that v2 has lifted', async () => {
+  const v2 = await startV2();
+  v2.record('pardoned', { ban: 1, send_ban: 1 });
+  await v2.move(0);
+  assert.deepEqual(await stateOf('pardoned'), { exists: 1, ban: 1, send_ban: 1 });
+  v2.record('pardoned', {});
+  await v2.move(0, '--final');
+  assert.deepEqual(await stateOf('pardoned'), { exists: 1 });
+});
+
 test('outdated rows of former replicas restore no token and lift no ban', async () => {
   const v2 = await startV2(3);
   for (const id of ['s1', 's2', 's3', 's4']) {
