@@ -5,6 +5,7 @@
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/reads/social_reads.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/users/user_rows.hpp"
 
 #include <algorithm>
@@ -170,7 +171,7 @@ void user_records::add_memberships(user_scan& scan, const user_channel& in) {
   if (in.allowed)
     add(exported_membership{row.key, command::list::allow, *in.allowed},
         row.key.id.size());
-  if (in.own && (row.flags & ~command::channel_flags::exists) != 0)
+  if (in.own && has_settings(row.flags))
     add(exported_settings{row.flags}, 0);
   at_.stage = in.own ? 1 : stage_of_messages;
 }

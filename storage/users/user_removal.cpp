@@ -5,6 +5,7 @@
 #include "messages/basics/notes_id.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/wire/json_text.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/users/user_rows.hpp"
 
 #include <algorithm>
@@ -23,7 +24,7 @@ std::vector<command::any> reset_own_channel(const channel_row& x) {
   for (auto which : {list::subscriber, list::deny, list::allow})
     if (size_of_list(x, which) > 0)
       res.emplace_back(command::members_clear{x.key, which});
-  if ((x.flags & ~command::channel_flags::exists) != 0)
+  if (has_settings(x.flags))
     res.emplace_back(command::channel_put{x.key, 0});
   return res;
 }

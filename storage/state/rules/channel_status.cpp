@@ -21,6 +21,11 @@ result<void> note_status(state& in, raft::log_index index, const channel_row& x,
   return change_marks{in, index}.profile(x.key);
 }
 
+bool has_settings(std::uint32_t flags) {
+  using namespace command::channel_flags;
+  return (flags & ~(exists | has_lifetimes)) != 0;
+}
+
 bool is_frozen(const channel_row& x) {
   return (x.flags & command::channel_flags::frozen) != 0;
 }

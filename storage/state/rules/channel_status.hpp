@@ -13,6 +13,9 @@ namespace jindou::storage {
 result<void> note_status(state& in, raft::log_index index, const channel_row& x,
                          std::uint32_t before);
 
+/// False if the flags say only that the channel has had a record or messages.
+bool has_settings(std::uint32_t flags);
+
 bool is_frozen(const channel_row& x);
 
 /// True if a freeze of the channel forbids this message or edit.

@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
 import { eventually } from '../support/node_process.mjs';
-import { newGroup, nodeWithoutExpiry, startExpiry, text } from '../support/raw_chat.mjs';
+import { newGroup, newPair, nodeWithoutExpiry, startExpiry, text } from '../support/raw_chat.mjs';
 import { exportOf } from '../support/reminders.mjs';
+import { ask } from '../support/shell.mjs';
 
 it('removes a new message after its time, and keeps older and final ones', async (t) => {
   const node = await nodeWithoutExpiry(t);
@@ -23,6 +24,13 @@ it('removes a new message after its time, and keeps older and final ones', async
   assert.equal((await exportOf(node, ann.uid)).filter((x) => x.type === 'message').length, 2);
   await eventually(async () => await node.metric('jindou_messages_removed_total') > 0, 'the removal');
   assert.ok(await back.read(older) && await record.back.read(final));
+
+  const pair = await newPair(node);
+  await pair.ann.send(text(), { expire: 3_600 });
+  const isListed = async () => JSON.stringify(await ask(node, 'channels')).includes(pair.ann.uid);
+  assert.ok(await isListed());
+  await pair.back.ok('/channel/purge');
+  assert.ok(!await isListed(), 'a lifetime leaves no trace in an empty chat');
 
   await startExpiry(node);
   assert.deepEqual([await back.read(older), await back.read(brief), await record.back.read(final)], Array(3).fill(undefined));

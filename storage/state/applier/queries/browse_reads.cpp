@@ -14,6 +14,7 @@
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/reads/unread_reads.hpp"
 #include "storage/state/replica_store.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/history/apply_retention.hpp"
 
 #include <algorithm>
@@ -35,7 +36,7 @@ bool is_empty_chat(const browsed_channel& x) {
   if (x.messages != 0)
     return false;
   return (x.flags & flags::lost_conversations) != 0 || x.is_erased()
-         || (has_two_ends(x.key) && (x.flags & ~flags::exists) == 0
+         || (has_two_ends(x.key) && !has_settings(x.flags)
              && x.counts == decltype(x.counts){});
 }
 

@@ -5,6 +5,7 @@
 #include "messages/tables/feature_tables.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 #include "storage/state/replica_store.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
 
 #include <algorithm>
@@ -106,7 +107,7 @@ result<bool> stored_ids::has_data(replica_store& in, const channel_key& x) {
   if (row.counts != decltype(row.counts){})
     return true;
   if (x.type == channel_type::person)
-    return (row.flags & ~flags::exists) != 0;
+    return has_settings(row.flags);
   const auto last = last_erasure_of(in, row);
   if (!last)
     return last.error();
