@@ -1,5 +1,6 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/recording_session.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
@@ -247,7 +248,7 @@ TEST_F(endpoints_test, channel_puts_record_and_subscribers) {
   channel_key g{2, "g1"};
   expect_ok("/channel",
             R"({"channel_id":"g1","channel_type":2,"large":1,"ban":1,)"
-            R"("reset":1,"subscribers":["a","b"]})");
+            R"("send_ban":0,"reset":1,"subscribers":["a","b"]})");
   EXPECT_EQ(node.order().event, event_type::channel_create);
   EXPECT_EQ(node.order().channel, g);
   ASSERT_EQ(node.order().commands.size(), 2u);
@@ -267,7 +268,21 @@ TEST_F(endpoints_test, channel_says_when_apply_refuses) {
   expect_failure("/channel", good_postings[1].body, "too_large");
 }
 
+TEST_F(endpoints_test, channel_info_leaves_an_omitted_ban) {
+  namespace bits = command::channel_flags;
+  const channel_key user{1, "u1"};
+  expect_ok("/channel/info",
+            R"({"channel_id":"u1","channel_type":1,"send_ban":1})");
+  ASSERT_EQ(node.order().commands.size(), 2U);
+  EXPECT_EQ(first_command<command::flag_put>(),
+            (command::flag_put{user, bits::send_ban, true}));
+  EXPECT_EQ(first_command<command::flag_put>(1),
+            (command::flag_put{user, bits::large | bits::disband
+                                       | bits::allow_stranger}));
+}
+
 TEST_F(endpoints_test, channel_info_overwrites_the_flags_only) {
+  jindou::test::edit(options.config)->node.v2_rules = true;
   expect_ok("/channel/info", R"({"channel_id":"u1","channel_type":1,)"
                              R"("send_ban":1,"subscribers":["x"]})");
   EXPECT_EQ(node.order().event, event_type::channel_update);
@@ -440,6 +455,9 @@ TEST_F(endpoints_test, message_send_makes_a_number_of_its_own) {
 TEST_F(endpoints_test, message_send_hides_refusals_but_not_failures) {
   for (auto e : {errc::banned, errc::disbanded}) {
     node.verdict = e;
+    jindou::test::edit(options.config)->node.v2_rules = false;
+    EXPECT_EQ(post("/message/send", good_postings[15].body).status, 403u);
+    jindou::test::edit(options.config)->node.v2_rules = true;
     EXPECT_EQ(post("/message/send", good_postings[15].body).status, 200u);
   }
   for (auto e :

@@ -135,6 +135,14 @@ TEST_F(channel_subscription_test, lets_go_of_who_is_denied_later) {
   EXPECT_EQ(again->verdict, errc::denied);
 }
 
+TEST_F(channel_subscription_test, lets_go_of_strangers_at_feature_level_10) {
+  subscribe("a", 7, feed);
+  settle();
+  takes_switches = true;
+  settled(send("boss", feed, {message("1")}, true));
+  EXPECT_EQ(pushed_uids(), uids{});
+}
+
 TEST_F(channel_subscription_test, tells_others_whether_they_receive_anyway) {
   struct rule {
     const char* sentence;
