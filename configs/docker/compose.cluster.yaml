@@ -30,6 +30,8 @@ x-options: &options
   JINDOU_CLUSTER_PRIVATE_NETWORK: "true"
   # The ports of the web console are published only on 127.0.0.1.
   JINDOU_CONSOLE_REMOTE_ON: "true"
+  # Daily backups, in a volume of their own.
+  JINDOU_BACKUP_DIR: /var/backups/jindou
   # With one token for all nodes, a back end can call any of them.
   JINDOU_HTTP_MANAGER_TOKEN: ${MANAGER_TOKEN:?set it in configs/docker/.env}
 

@@ -16,6 +16,8 @@ services:
       JINDOU_GATEWAY_EXTERNAL_IP: ${EXTERNAL_IP:-127.0.0.1}
       # The port of the web console is published only on 127.0.0.1.
       JINDOU_CONSOLE_REMOTE_ON: "true"
+      # Daily backups, in a volume of their own.
+      JINDOU_BACKUP_DIR: /var/backups/jindou
     ports:
       - 5100:5100 # clients over TCP
       - 5200:5200 # clients over WebSocket
