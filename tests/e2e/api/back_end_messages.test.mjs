@@ -81,3 +81,12 @@ it('lets the members of a banned or disbanded group recall their messages', asyn
     assert.equal(await seller.api.outcome('/message/delete', { ...group, message_ids: [data.message_idstr] }), '200');
   }
 });
+
+it('a one-to-one message needs a sender, unless it is a command or not stored', async (t) => {
+  const own = await NodeProcess.startFor(t, '--cluster.groups=1');
+  const statusOf = async (more) =>
+    (await own.post('/message/send', { channel_id: 'ann', channel_type: 1, payload: btoa('hi'), ...more })).status;
+  assert.equal(await statusOf({}), 400);
+  for (const more of [{ from_uid: '____system' }, { header: { no_persist: 1 } }, { header: { sync_once: 1 } }])
+    assert.equal(await statusOf(more), 200, JSON.stringify(more));
+});

@@ -38,7 +38,7 @@ async function pair(t, ...options) {
 
 describe('webhooks', { concurrency: 4 }, () => {
   it('have the bodies that v2 has sent', async (t) => {
-    const [back, node] = await pair(t);
+    const [back, node] = await pair(t, '--node.v2-rules=true');
     for (const [id, type, subscribers] of [
       ['team', 2, ['alice', 'ben', 'carol', 'dave']], ['alice|shop', 3, ['carol']],
       ['alice', 10, ['carol']], ['show', 9, ['alice', 'carol']]])
@@ -101,7 +101,7 @@ describe('webhooks', { concurrency: 4 }, () => {
       if (!on)
         await settle(node);
       await node.stop();
-      node.options = on ? back.options : [];
+      node.options = on ? back.options : ['--webhook.http-addr='];
       await node.run();
       if (on)
         await say(node, `on ${i}`).then(() => back.hears(events[0], `on ${i}`));

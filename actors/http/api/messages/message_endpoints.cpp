@@ -79,6 +79,14 @@ waiting<result<std::string>> sync_messages(http_call& call,
   co_return co_await render_by_size(call, is_large, std::move(work));
 }
 
+json_response send_with_sender(http_call& call, send_request request) {
+  if (request.lacks_sender && !call.options.config->node.v2_rules)
+    co_return invalid_request(
+      "a one-to-one message needs from_uid, because no chat list has the chat "
+      "with the system account. Send it from an account of your own");
+  co_return co_await send_message(call, std::move(request));
+}
+
 } // namespace
 
 std::span<const route> message_routes() {
@@ -88,7 +96,7 @@ std::span<const route> message_routes() {
     {"event_summary_mode"}, {"reactions_max"},
   };
   static constexpr route rows[]{
-    route::write("/message/send", steps<parse_send, send_message>),
+    route::write("/message/send", steps<parse_send, send_with_sender>),
     route::write("/message/sendbatch", steps<parse_send_batch, send_to_each>),
     route::read("/channel/messagesync", steps<parse_sync, sync_messages>)
       .with_epoch()

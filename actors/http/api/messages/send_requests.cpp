@@ -79,6 +79,9 @@ send_request parse_send(json_fields& x) {
   out.expire = static_cast<std::uint32_t>(x.number("expire", 0, UINT32_MAX));
   out.stream = x.flag("is_stream");
   out.subscribers = x.names("subscribers");
+  out.lacks_sender = out.from_uid.empty() && out.subscribers.empty()
+                     && out.channel_type == channel_type::person
+                     && !out.flags.no_persist && !out.flags.sync_once;
   if (out.from_uid.empty())
     out.from_uid = well_known::system_uid;
   check_payload_of(x, out);

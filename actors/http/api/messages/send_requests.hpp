@@ -29,6 +29,9 @@ struct send_request {
   bool keep_unread = false;
   /// Identifies a retry in place of the payload's own checksum, unless it is 0.
   std::uint64_t sorted_checksum = 0;
+  /// True for a stored one-to-one message without `from_uid`. No chat list has
+  /// the chat with the system account, so nobody would find it.
+  bool lacks_sender = false;
 };
 
 /// POST /message/send.
