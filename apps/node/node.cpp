@@ -1,5 +1,6 @@
 #include "actors/services/admin_actions/action_saver.hpp"
 #include "apps/node/back_end/push_providers.hpp"
+#include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/monitoring/busy_wiring.hpp"
 #include "apps/node/monitoring/erasure_monitoring.hpp"
@@ -10,9 +11,11 @@
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/background_tasks.hpp"
 #include "apps/node/wiring/channel_links.hpp"
+#include "configs/src/table/remembered.hpp"
 #include "messages/rate_limits.hpp"
 #include "messages/scheduling/parallel_parts.hpp"
 #include "storage/start/damage_list.hpp"
+#include "storage/start/last_options.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>
@@ -136,6 +139,9 @@ result<void, start_error> node::impl::open_store() {
   port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this);
   services_
     = std::make_unique<actors::service_host>(*system_, *port_, config_, stats_);
+  keep_note(replicas_->writer(),
+            storage::last_options_row(replicas_->lineage().data_uuid,
+                                      configs::options_in_use(*config_)));
   if (auto ok = open_backups(); !ok)
     return ok;
   watch_ = std::make_shared<actors::inspection::watch>(
@@ -208,6 +214,9 @@ node::request node::impl::poll() {
     member_->note_offsite(backup_status_->offsite().safe_until_ms());
     member_->advertise(back_end_, jwt_, push_);
   }
+  // The node has just written that file, so it can read it.
+  const auto sign_again
+    = [this] { static_cast<void>(back_end_.read_files(*config_)); };
   if (replicas_->requests().removed) {
     spdlog::warn(
       "[member-removed] node {} is no longer a member of the cluster "
@@ -216,7 +225,7 @@ node::request node::impl::poll() {
       "data directory.",
       replicas_->node(), config_->node.data_dir);
     requested_ = request::exit;
-  } else if (joining_ && joining_->prepare_restart()) {
+  } else if (joining_ && joining_->prepare_restart(sign_again)) {
     spdlog::info(
       "[member-restarts] node joins the cluster, and restarts inside "
       "this process to use a new boot number and the cluster's secrets");

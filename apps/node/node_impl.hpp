@@ -56,8 +56,7 @@ public:
       : node_core(
           configs::fitted_to_memory(chosen, configs::memory_limit(chosen))),
         caf_config_(chosen),
-        config_file_(chosen.config_file),
-        is_backup_keep_set_(chosen.is_backup_keep_set) {
+        config_file_(chosen.config_file) {
     caf_config_.add_message_types<caf::id_block::jindou_messages>();
   }
 
@@ -123,7 +122,6 @@ private:
   configs::node_config caf_config_;
   std::string config_file_;
   /// At the start. `backup_space_` follows a reload.
-  bool is_backup_keep_set_;
   std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();
   file_shares files_;

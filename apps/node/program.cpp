@@ -192,10 +192,10 @@ std::optional<int> maintain(const configs::options& chosen) {
 /// cluster is stopped and started again on the way.
 class node_runner {
 public:
-  node_runner(const option_reader& read, const configs::options& chosen,
+  node_runner(const option_reader& read, configs::options chosen,
               const sigset_t& signals, const throw_away_node& throw_away)
       : read_(read),
-        chosen_(chosen),
+        chosen_(std::move(chosen)),
         signals_(signals),
         throw_away_(throw_away) {
     // nop
@@ -269,6 +269,7 @@ private:
         why == node::request::enlarge_pages)
       if (auto done = storage::shrink(dir, storage::large_page_bytes); !done)
         return store_fault(dir, done.error());
+    use_fetched_secrets();
     if (auto done = start([] {}); !done)
       return done;
     if (reloaded_)
@@ -276,6 +277,15 @@ private:
     if (running_->ports() != ports)
       running_->announce();
     return {};
+  }
+
+  /// The defaults of these options depend on files that a join can bring.
+  void use_fetched_secrets() {
+    const auto parsed = read_();
+    if (const auto* fresh = std::get_if<configs::options>(&parsed)) {
+      chosen_.jwt.secret_file = fresh->jwt.secret_file;
+      chosen_.push.web_key_file = fresh->push.web_key_file;
+    }
   }
 
   int failed(const start_error& why) const {
@@ -314,7 +324,7 @@ private:
   }
 
   const option_reader& read_;
-  const configs::options& chosen_;
+  configs::options chosen_;
   sigset_t signals_;
   const throw_away_node& throw_away_;
   std::unique_ptr<node> running_;

@@ -20,7 +20,7 @@ services:
     env_file:
       - defaults.env
       - {path: .env, required: false}
-    # The node connects to the bucket only if files.delete-url is set.
+    # The node deletes from the bucket only if files.delete-url names its inner address.
     networks: [default, bucket]
     volumes:
       - bucket-key:/etc/jindou/bucket:ro

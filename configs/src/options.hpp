@@ -58,8 +58,10 @@ struct options : option_values {
   std::vector<std::string> warnings{};
   /// The path of the configuration file, or "".
   std::string config_file{};
-  /// True if the operator has set `backup.keep`, even to its default.
-  bool is_backup_keep_set = false;
+  /// The result of `omitted_options`.
+  std::vector<std::string> omitted{};
+  /// Why no node may serve with these options, or "". Commands still work.
+  std::string start_rejection{};
   /// The flag `--throw-away`.
   bool is_throw_away = false;
 };

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 /// Says where a node keeps files, and what its parts report about them.
 namespace jindou {
@@ -19,14 +20,22 @@ file_store file_store_of(const option_sections::files& x);
 std::string files_folder_of(const option_values& x);
 
 /// Returns `files.delete-delay`, or its default for the store.
-std::chrono::nanoseconds delete_delay_of(const option_sections::files& x);
+std::chrono::nanoseconds delete_delay_of(const option_values& x);
+
+/// Returns how long the file of an erased user or group stays.
+std::chrono::nanoseconds erasure_delay_of(const option_values& x);
+
+/// Group 0 has this control value if the default of `files.delete-url` may
+/// delete files. A new store gets it, and an older one from `files resume`.
+constexpr std::string_view bucket_deletion_name = "bucket_deletion";
 
 /// Says why the sweeper deletes no files.
 enum class deletion_pause : std::uint8_t {
   none,
   /// The files are in a bucket, and `files.delete-url` is empty.
   no_delete_url,
-  /// Until the shell's `files resume`.
+  /// Until the shell's `files resume`. A set-up that has never deleted from its
+  /// bucket begins so.
   by_operator,
   /// Also on a copy of a data directory.
   after_restore,

@@ -41,7 +41,7 @@ inputs seeds() {
              bytes_of("[auth]\ntoken-auth-on = false\n"),
              bytes_of("node { id = 1 }\n"),
              bytes_of("[node]\nid = [1, {a = <b>}, 1.5e3, 0x10]\n")};
-  auto manual = configs::manual();
+  auto manual = configs::dump(configs::options{});
   for (std::size_t at = 0; at < manual.size(); at += 2'000)
     res.push_back(bytes_of(manual.substr(at, 2'000)));
   configs::options defaults;

@@ -27,7 +27,9 @@ void run(byte_span input) {
     else
       yaml.append(line).append("\n");
   }
-  require(configs::unknown_variable_warnings(from.variables).size()
+  configs::configuration found;
+  configs::check_unknown_variables(from.variables, found);
+  require(found.errors.size() + found.values.warnings.size()
           <= from.variables.size());
   from.flags = configs::assignments_of(from.variables);
   auto made = configs::wk::converted(yaml, "wk.yaml", from);

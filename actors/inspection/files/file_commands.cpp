@@ -26,7 +26,7 @@ waiting<table> show_file_holds(shell_call& call) {
     co_return ended(outcome::usage,
                     "expected the key of a file: three parts of 32 hex digits "
                     "with slashes between them, and its extension");
-  hold_table holds{key, call.of.config->files};
+  hold_table holds{key, *call.of.config};
   for (hold_pages pages{key, true}; is_managed_key(key) && !pages.ended();) {
     const auto some = co_await pages.next(call);
     if (!some)

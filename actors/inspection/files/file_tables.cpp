@@ -83,10 +83,11 @@ file_state state_in_store(const stored_file& found, const held_file& x) {
 
 } // namespace
 
-hold_table::hold_table(std::string key, const option_sections::files& files)
+hold_table::hold_table(std::string key, const option_values& options)
     : key_(std::move(key)),
-      delay_ms_(file_wait_ms(delete_delay_of(files))),
-      unsent_ms_(file_wait_ms(files.unsent_age)) {
+      delay_ms_(file_wait_ms(delete_delay_of(options))),
+      erasure_delay_ms_(file_wait_ms(erasure_delay_of(options))),
+      unsent_ms_(file_wait_ms(options.files.unsent_age)) {
   res_.columns = {{"holder"},
                   {"channel"},
                   {"phase"},
@@ -104,7 +105,7 @@ std::uint64_t hold_table::end_of(const file_hold& x) const {
     return x.waits_from + unsent_ms_ + delay_ms_;
   if (x.phase != keyed::hold_phase::released)
     return 0;
-  return x.revoked == keyed::revocation::erased ? x.changed
+  return x.revoked == keyed::revocation::erased ? x.changed + erasure_delay_ms_
                                                 : x.waits_from + delay_ms_;
 }
 
@@ -182,7 +183,7 @@ table file_store_table(const option_values& options, const file_status& status,
      {"size", std::to_string(status.bytes), kind::bytes},
      {"full", yes_or_no(status.is_full)},
      {"deletion", file_word(deletion_state_names, pause)},
-     {"delete_delay", digits(delete_delay_of(options.files)), kind::duration},
+     {"delete_delay", digits(delete_delay_of(options)), kind::duration},
      {"waiting", std::to_string(status.waiting_deletions), kind::number},
      {"waited", waited.count() == 0 ? "" : digits(waited), kind::duration}});
   if (store == file_store::disk)

@@ -18,7 +18,7 @@ namespace jindou::actors::inspection {
 /// Builds the response of `file KEY` from the holds of all Raft groups.
 class hold_table {
 public:
-  hold_table(std::string key, const option_sections::files& files);
+  hold_table(std::string key, const option_values& options);
 
   /// Ignores the hold of another key.
   void add(const file_hold& x);
@@ -32,6 +32,7 @@ private:
 
   std::string key_;
   std::uint64_t delay_ms_;
+  std::uint64_t erasure_delay_ms_;
   std::uint64_t unsent_ms_;
   table res_;
   /// The phase that is furthest from the deletion.

@@ -47,9 +47,8 @@ erasure_setting erasure_setting_of(const node_parts& of,
   const auto groups = of.raft();
   while (res.level > first_feature_level && !groups->has_level(res.level))
     --res.level;
-  if (of.jwt)
-    res.revocation.push_back(
-      jwt_revocation_of(*of.port, uid, of.config->jwt.life_max));
+  res.revocation.push_back(
+    jwt_revocation_of(*of.port, uid, of.config->jwt.life_max));
   return res;
 }
 

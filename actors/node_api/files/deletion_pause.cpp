@@ -56,8 +56,11 @@ deletion_pause pause_by(const control_values& values,
       && config.files.delete_url.empty())
     return deletion_pause::no_delete_url;
   const auto is_restored = !epoch.empty() && stored != epoch;
-  return (is_restored || is_copy) && has_files_elsewhere(config)
-           ? deletion_pause::after_restore
+  if ((is_restored || is_copy) && has_files_elsewhere(config))
+    return deletion_pause::after_restore;
+  return config.has_default_delete_url
+             && value_named(values, bucket_deletion_name).empty()
+           ? deletion_pause::by_operator
            : deletion_pause::none;
 }
 
@@ -82,9 +85,12 @@ waiting<result<void>> store_deletion_pause(node_call& call, bool pauses,
     command::control_put{std::string{deletion_switch_name},
                          pauses ? std::string{paused_deletion}
                                 : value_named(*values, content_epoch_name)});
-  if (!pauses)
+  if (!pauses) {
     all.emplace_back(command::control_put{std::string{resumed_copy_name},
                                           std::to_string(now_ms)});
+    all.emplace_back(
+      command::control_put{std::string{bucket_deletion_name}, "1"});
+  }
   co_return first_error(co_await call.propose(data_owner::cluster(), all));
 }
 

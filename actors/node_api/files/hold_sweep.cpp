@@ -59,23 +59,30 @@ waiting<result<void>> add_all_holds(node_call& call, dead_files& to) {
   co_return result<void>{};
 }
 
-} // namespace
-
 waiting<std::vector<file_hold>>
-read_due_holds(node_call& call, keyed::hold_phase phase, std::uint64_t until) {
+read_hold_pages(node_call& call, std::vector<fetch_due_holds> queries) {
   // Each command names the version that it has seen, so old data does no harm.
   auto local = call.next_call();
   local.tolerate_lag({});
-  std::vector<fetch_due_holds> queries;
-  for (const auto owner : call.data_groups())
-    queries.push_back(
-      {call.group_of(owner), phase, until, command::holds_per_command_max});
   auto found = co_await local.read_all(std::move(queries));
   std::vector<file_hold> res;
   for (auto& x : found)
     if (x)
       std::ranges::move(*x, std::back_inserter(res));
   co_return res;
+}
+
+} // namespace
+
+waiting<std::vector<file_hold>> read_due_holds(node_call& call,
+                                               keyed::hold_phase phase,
+                                               std::uint64_t until,
+                                               std::uint64_t since) {
+  std::vector<fetch_due_holds> queries;
+  for (const auto owner : call.data_groups())
+    queries.push_back({call.group_of(owner), phase, until,
+                       command::holds_per_command_max, since});
+  return read_hold_pages(call, std::move(queries));
 }
 
 sweep_finding finding_of(const file_hold& x, command::sweep_result result) {
@@ -134,6 +141,33 @@ std::vector<file_hold> hold_waits::ended(std::vector<file_hold> first,
     return now - since < wait;
   });
   return first;
+}
+
+waiting<std::vector<file_hold>>
+erased_holds::ended(node_call& call, std::chrono::nanoseconds delay,
+                    std::uint64_t now_ms, hold_waits::time_point now) {
+  std::vector<fetch_due_holds> queries;
+  for (const auto owner : call.data_groups()) {
+    const auto group = call.group_of(owner);
+    queries.push_back({group, keyed::hold_phase::released, 0,
+                       command::holds_per_command_max, 0, pages_[group]});
+  }
+  auto found = co_await read_hold_pages(call, std::move(queries));
+  // The last hold of a full page begins the next one.
+  std::map<group_id, keyed::hold_id> next;
+  std::map<group_id, std::size_t> sizes;
+  for (auto& x : found) {
+    if (++sizes[x.group] == command::holds_per_command_max)
+      next[x.group] = x.id;
+    // No backup from after the release needs the file.
+    if (delay.count() != 0)
+      x.waits_from = x.changed;
+  }
+  auto res = waits_.ended(std::move(found), delay, now_ms, now);
+  for (const auto& x : res)
+    next[x.group] = pages_[x.group];
+  pages_ = std::move(next);
+  co_return res;
 }
 
 bool may_await_upload(const file_hold& x, std::uint64_t now_ms) {

@@ -23,10 +23,13 @@ constexpr std::chrono::seconds released_hold_wait{15};
 
 static_assert(released_hold_wait > hold_write_time + dead_check_time);
 
-/// Returns the holds in `phase` that have waited since `until` or longer, up to
-/// `holds_per_command_max` of each group. It skips groups that it cannot read.
-waiting<std::vector<file_hold>>
-read_due_holds(node_call& call, keyed::hold_phase phase, std::uint64_t until);
+/// Returns the holds in `phase` whose wait began between `since` and `until`,
+/// up to `holds_per_command_max` of each group. It skips groups that it cannot
+/// read.
+waiting<std::vector<file_hold>> read_due_holds(node_call& call,
+                                               keyed::hold_phase phase,
+                                               std::uint64_t until,
+                                               std::uint64_t since = 0);
 
 /// What the sweeper has found out about a hold.
 struct sweep_finding {
@@ -65,7 +68,7 @@ public:
   using time_point = std::chrono::steady_clock::time_point;
 
   /// Takes the first holds of the phase, and forgets all others. `now_ms` is 0
-  /// while the clock may be wrong. Only an erasure ends a wait then.
+  /// while the clock may be wrong. Only a wait from time 0 ends then.
   std::vector<file_hold> ended(std::vector<file_hold> first,
                                std::chrono::nanoseconds wait,
                                std::uint64_t now_ms, time_point now);
@@ -73,6 +76,22 @@ public:
 private:
   std::map<std::tuple<group_id, keyed::hold_id, std::uint64_t>, time_point>
     first_seen_;
+};
+
+/// Finds the released holds of erased users and groups whose delay has ended.
+/// Their `waits_from` is 0, so they are not in the order of time. Each call
+/// therefore reads one page of each group, and moves on if none of it is due.
+class erased_holds {
+public:
+  /// The parameters are those of `hold_waits::ended`.
+  waiting<std::vector<file_hold>> ended(node_call& call,
+                                        std::chrono::nanoseconds delay,
+                                        std::uint64_t now_ms,
+                                        hold_waits::time_point now);
+
+private:
+  std::map<group_id, keyed::hold_id> pages_;
+  hold_waits waits_;
 };
 
 /// True if `x` is a dead hold of an erased user, and so young that its upload

@@ -86,10 +86,10 @@ std::uint64_t file_sweeper::cluster_ms() const {
   return static_cast<std::uint64_t>(context_.node().cluster_ms());
 }
 
-waiting<file_sweeper::holds> file_sweeper::due(phase in,
-                                               std::uint64_t until) const {
+waiting<file_sweeper::holds> file_sweeper::due(phase in, std::uint64_t until,
+                                               std::uint64_t since) const {
   auto call = context_.call();
-  co_return co_await read_due_holds(call, in, until);
+  co_return co_await read_due_holds(call, in, until, since);
 }
 
 waiting<bool> file_sweeper::store(std::vector<sweep_finding> all) {
@@ -164,20 +164,28 @@ waiting<void> file_sweeper::recount_uses() {
   }
 }
 
-waiting<file_sweeper::holds> file_sweeper::may_end(phase in) const {
-  auto res = co_await due(in, INT64_MAX);
-  std::erase_if(res, [this](const auto& x) { return !recount_.may_end(x); });
-  co_return res;
+file_sweeper::holds file_sweeper::may_end(holds all) const {
+  std::erase_if(all, [this](const auto& x) { return !recount_.may_end(x); });
+  return all;
+}
+
+/// Erased holds come first in the order, and must not hide the others.
+waiting<file_sweeper::holds> file_sweeper::past_delay(std::uint64_t now) {
+  auto call = context_.call();
+  auto res = co_await erased_.ended(call, erasure_delay_of(*options_.config),
+                                    now, context_.now());
+  auto others = co_await due(phase::released, INT64_MAX, 1);
+  others = delete_delays_.ended(
+    std::move(others), delete_delay_of(*options_.config), now, context_.now());
+  std::ranges::move(others, std::back_inserter(res));
+  co_return may_end(std::move(res));
 }
 
 waiting<void> file_sweeper::end_waits(std::uint64_t now) {
-  const auto delay = delete_delay_of(options_.config->files);
-  auto released = co_await may_end(phase::released);
-  released
-    = delete_delays_.ended(std::move(released), delay, now, context_.now());
+  const auto released = co_await past_delay(now);
   auto all = released_.update(released, context_.now());
   const auto unsent_age = options_.config->files.unsent_age;
-  auto unsent = co_await may_end(phase::unsent);
+  auto unsent = may_end(co_await due(phase::unsent, INT64_MAX));
   unsent
     = unsent_waits_.ended(std::move(unsent), unsent_age, now, context_.now());
   for (const auto& x : unsent)

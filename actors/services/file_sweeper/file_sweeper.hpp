@@ -28,14 +28,16 @@ private:
   waiting<void> look_for_uploads(bool is_last) const;
   waiting<void> turn();
   std::uint64_t cluster_ms() const;
-  waiting<holds> due(phase in, std::uint64_t until) const;
+  waiting<holds> due(phase in, std::uint64_t until,
+                     std::uint64_t since = 0) const;
   waiting<bool> store(std::vector<sweep_finding> all);
   void fail(std::string why);
   waiting<void> read_pause() const;
   waiting<bool> count_files();
   void report_waiting(const holds& dead) const;
   waiting<void> recount_uses();
-  waiting<holds> may_end(phase in) const;
+  holds may_end(holds all) const;
+  waiting<holds> past_delay(std::uint64_t now);
   waiting<void> end_waits(std::uint64_t now);
   waiting<void> delete_files(holds dead);
   waiting<bool> is_paused() const;
@@ -45,6 +47,7 @@ private:
   file_sweeper_options options_;
   hold_waits unsent_waits_;
   hold_waits delete_delays_;
+  erased_holds erased_;
   released_holds released_;
   use_recount recount_;
   bool turn_failed_ = false;

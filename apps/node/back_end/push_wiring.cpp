@@ -37,10 +37,8 @@ result<signing_key, start_error> load_web_key(const secret_file& x) {
     return fault(code.message());
   if (fs::is_directory(found))
     return fault("this is a directory, but it must be a file");
-  // The group may have access, because Kubernetes mounts secrets that way.
-  if ((found.permissions() & fs::perms::others_all) != fs::perms::none)
-    return fault("the file is readable by others. Run chmod 600 on it, or "
-                 "mount it with mode 0440");
+  if (is_readable_by_all(x.path))
+    return fault(readable_by_all);
   std::ifstream in{x.path, std::ios::binary};
   if (!in)
     return fault(std::generic_category().message(errno));

@@ -11,6 +11,7 @@
 #include "actors/sessions/presence/presence_service.hpp"
 #include "apps/node/back_end/device_pushes.hpp"
 #include "apps/node/back_end/reminder_wiring.hpp"
+#include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "configs/src/command_line.hpp"
@@ -260,9 +261,8 @@ result<void, start_error>
 back_end::open_client(const parts& of, const webhooks::destinations& all) {
   // Only a start creates the secret. After a reload, the back end would reject
   // the signatures of a secret that it does not know.
-  if (const auto& path = of.config->webhook.secret_file; !path.empty())
-    if (auto secret = secret_of({"webhook secret", path}); !secret)
-      return secret.error();
+  if (auto secret = secret_of(webhook_secret_file(*of.config)); !secret)
+    return secret.error();
   uses_tls_
     = std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; });
   client_ = std::make_unique<webhooks::http_client>(
@@ -283,14 +283,13 @@ back_end::read_hook_files(const option_values& chosen) const {
   if (!client_)
     return {};
   result<void, start_error> res;
-  if (const auto& path = chosen.webhook.secret_file; !path.empty()) {
-    // `secret_of` also checks the permissions, but would create a missing file.
-    auto* read = access(path.c_str(), F_OK) == 0 ? secret_of : read_secret;
-    if (auto secret = read({"webhook secret", path}))
-      client_->sign_with(*std::move(secret));
-    else
-      res = secret.error();
-  }
+  const auto file = webhook_secret_file(chosen);
+  // `secret_of` also checks the permissions, but would create a missing file.
+  auto* read = access(file.path.c_str(), F_OK) == 0 ? secret_of : read_secret;
+  if (auto secret = read(file))
+    client_->sign_with(*std::move(secret));
+  else
+    res = secret.error();
   if (!uses_tls_)
     return res;
   auto trust = actors::load_trust(chosen.webhook.ca_file);

@@ -41,17 +41,9 @@ void warn_unless_removed(const storage::result<void>& done) {
 }
 
 backup_space::backup_space(shared_options config,
-                           std::shared_ptr<storage::store_health> health,
-                           bool is_keep_set)
-    : config_(std::move(config)),
-      health_(std::move(health)),
-      is_on_(!is_keep_set && !config_->backup.dir.empty()) {
+                           std::shared_ptr<storage::store_health> health)
+    : config_(std::move(config)), health_(std::move(health)) {
   // nop
-}
-
-void backup_space::turn_off() {
-  is_on_ = false;
-  health_->spare_backup_bytes = 0;
 }
 
 bool backup_space::is_short_for_messages() const {
@@ -91,7 +83,7 @@ void backup_space::update(storage::backup_series& series,
     series.forget(path);
   work();
   const auto applies
-    = is_on_ && share_file_system(config_->backup.dir, config_->node.data_dir);
+    = is_on() && share_file_system(config_->backup.dir, config_->node.data_dir);
   take(applies ? series.facts() : std::vector<storage::backup_facts>{});
   for (auto& x : all_)
     x.is_read = x.path == read;
@@ -140,7 +132,7 @@ void backup_space::make_space(std::uint64_t free_wanted, space_need need) {
       || storage::spare_backup_bytes(all_, verified) >= free_wanted - free;
   // The indexes descend, so a deletion changes none of the later ones.
   for (const auto i : spare) {
-    if (!helps || !is_on_ || free >= free_wanted)
+    if (!helps || free >= free_wanted)
       break;
     // Some file systems show the freed space only after seconds.
     if (const auto freed = all_[i].freed_bytes; delete_backup(i, need))
@@ -187,7 +179,7 @@ void backup_space::publish() {
   if (expects_backup_ && (all_.empty() || !all_.front().is_suspect))
     soon.insert(soon.begin(), {.is_verified = false, .follows_ahead = true});
   health_->spare_backup_bytes
-    = is_on_ ? storage::spare_backup_bytes(soon, expected) : 0;
+    = is_on() ? storage::spare_backup_bytes(soon, expected) : 0;
 }
 
 } // namespace jindou::app

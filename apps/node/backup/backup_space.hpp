@@ -23,20 +23,17 @@ void warn_unless_removed(const storage::result<void>& done);
 
 /// Deletes spare backups when the disk of the store lacks space. It publishes
 /// their size, which messages and uploads count as free space. So these need
-/// not wait for a deletion. It does nothing if `backup.keep` is set, or if the
+/// not wait for a deletion. It does nothing if the
 /// backups have a disk of their own. Any thread may use it.
 class backup_space {
 public:
   backup_space(shared_options config,
-               std::shared_ptr<storage::store_health> health, bool is_keep_set);
+               std::shared_ptr<storage::store_health> health);
 
   // -- these do not block -----------------------------------------------------
 
-  /// For a reload that finds `backup.keep`.
-  void turn_off();
-
   bool is_on() const {
-    return is_on_;
+    return !config_->backup.dir.empty();
   }
 
   /// Includes the backups whose successor is not yet verified.
@@ -89,7 +86,6 @@ private:
 
   shared_options config_;
   std::shared_ptr<storage::store_health> health_;
-  std::atomic<bool> is_on_;
   std::atomic<bool> awaits_verification_{false};
   std::atomic<std::uint64_t> deletions_{0};
   /// It guards the following members, and the backups in `backup.dir`.

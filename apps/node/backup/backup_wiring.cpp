@@ -88,7 +88,7 @@ result<void, start_error> node::impl::open_backups() {
                 peers_ ? cluster_origin_of(*replicas_) : nullptr});
   user_files_ = std::make_shared<node_files>(config_, *port_);
   backup_space_ = std::make_shared<backup_space>(
-    config_, replicas_->shared_health_to_update(), is_backup_keep_set_);
+    config_, replicas_->shared_health_to_update());
   backup_parts parts{
     config_,
     backup_status_,

@@ -25,10 +25,11 @@ member_join::member_join(const option_values& config,
       host_(replicas.host()),
       send_(std::move(send)),
       spans_machines_(spans_machines(peer::configured_members(config))),
-      secrets_(secret_files_of(config), config.node.data_dir),
+      secrets_(secret_files_of(config), config.node.data_dir,
+               replicas.boot() == 1),
       transfer_({replicas.node(), replicas.lineage().data_uuid,
-                 secrets_.values(), !secrets_.generated().empty(),
-                 secrets_.due()}) {
+                 secrets_.values(), secrets_.wants_secrets(), secrets_.due(),
+                 secrets_.wants_webhook_secret()}) {
   // nop
 }
 
@@ -54,7 +55,8 @@ secret_transfer::action member_join::next_action(bool must_restart) {
   return res;
 }
 
-bool member_join::prepare_restart() {
+bool member_join::prepare_restart(
+  const std::function<void()>& on_webhook_secret) {
   using enum secret_transfer::action;
   const std::uint64_t above = replicas_.requests().restart_above;
   for (;;) {
@@ -74,6 +76,13 @@ bool member_join::prepare_restart() {
       break;
     case warn:
       report_missing("no member has sent them");
+      break;
+    case keep_webhook_secret:
+      secrets_.keep_webhook_secret();
+      break;
+    case store_webhook_secret:
+      share_webhook_secret();
+      on_webhook_secret();
       break;
     case restart:
       // The log writer commits the row before it stops. The next start uses
@@ -102,6 +111,21 @@ void member_join::store_secrets() {
                  "generated with those of another member");
   // Another attempt would end in the same way, and restart the node again.
   secrets_.keep();
+}
+
+void member_join::share_webhook_secret() {
+  secret_set given;
+  given[webhook_secret_place] = transfer_.received_webhook_secret();
+  if (const auto done = secrets_.replace(given); !done)
+    return spdlog::warn(
+      "[webhook-secret-not-stored] cannot store the webhook secret of "
+      "the cluster: {}. Restart this node to try again.",
+      done.error().text);
+  secrets_.keep();
+  // The operator may have replaced the file meanwhile.
+  reload_secrets();
+  spdlog::info("[webhook-secret-fetched] node signs its webhooks with the "
+               "secret of the cluster");
 }
 
 void member_join::report_missing(const std::string& why) const {

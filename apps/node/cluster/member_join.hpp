@@ -4,6 +4,7 @@
 #include "apps/node/cluster/secret_transfer.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 
+#include <functional>
 #include <memory>
 #include <mutex>
 
@@ -23,8 +24,9 @@ public:
   peer::receiver receiver();
 
   /// Does the work that is due. Returns true if the node must now be stopped
-  /// and started again. The main thread calls it periodically.
-  bool prepare_restart();
+  /// and started again. The main thread calls it periodically. It calls
+  /// `on_webhook_secret` if it has changed the file of the webhook secret.
+  bool prepare_restart(const std::function<void()>& on_webhook_secret);
 
   /// Reads the secret files again, so that no joining node gets a secret that
   /// was replaced. The main thread calls it after a reload.
@@ -33,6 +35,7 @@ public:
 private:
   secret_transfer::action next_action(bool must_restart);
   void store_secrets();
+  void share_webhook_secret();
   void report_missing(const std::string& why) const;
   void report_unshared() const;
 

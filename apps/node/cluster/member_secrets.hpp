@@ -28,6 +28,10 @@ std::string given_manager_token(const option_values& x);
 /// Returns the file that holds the manager token if none is given as a value.
 secret_file manager_token_file(const option_values& x);
 
+/// Returns the file of the secret that signs webhooks. Its path is empty if the
+/// node has neither that option nor a webhook.
+secret_file webhook_secret_file(const option_values& x);
+
 secret_files secret_files_of(const option_values& x);
 
 /// Returns the paths of all secret files that the options name. These include
@@ -41,8 +45,10 @@ std::vector<std::string> secret_paths_of(const option_values& x);
 class member_secrets {
 public:
   /// Generates the missing files, and reads all. A file that cannot be written
-  /// or read is left out. Its user reports that later.
-  member_secrets(secret_files files, const std::string& data_dir);
+  /// or read is left out. Its user reports that later. A node with a new store
+  /// also waits for the optional files that it lacks.
+  member_secrets(secret_files files, const std::string& data_dir,
+                 bool is_new_store = false);
 
   const secret_set& values() const {
     return values_;
@@ -52,27 +58,43 @@ public:
   /// manager token and the key of Web Push. An unreadable file keeps its value.
   void reload();
 
-  /// Returns the paths of the generated files, separated by commas.
+  /// True if the node would take secrets from a cluster that it joins.
+  bool wants_secrets() const;
+
+  /// True until the members have agreed on the webhook secret.
+  bool wants_webhook_secret() const {
+    return is_generated(webhook_secret_place);
+  }
+
+  /// Returns the paths of the generated files that only a join replaces,
+  /// separated by commas.
   std::string generated() const;
 
   /// The same for the secrets on which other programs depend: the manager
-  /// token, the webhook secret and the key of Web Push.
+  /// token and the key of Web Push.
   std::string generated_for_back_end() const;
 
   /// True if the node has joined a cluster, but still has generated secrets.
   bool due() const {
-    return due_ && !generated().empty();
+    return stage_ == stage::due && wants_secrets();
   }
 
   result<void, start_error> mark_due();
 
-  /// Overwrites each generated file for which `from` has a secret.
+  /// Writes each generated or awaited file for which `from` has a secret.
   result<void, start_error> replace(const secret_set& from);
 
-  /// Keeps the current secrets for good, by removing the record.
+  /// Keeps the current secrets for good, apart from a generated webhook secret.
   void keep();
 
+  void keep_webhook_secret();
+
 private:
+  /// The record has these numbers.
+  enum class stage : std::uint8_t { undecided, due, kept };
+
+  void prepare(std::size_t i, bool is_new_store);
+  bool is_wanted(std::size_t i) const;
   result<std::string, start_error> read(std::size_t i) const;
   bool is_generated(std::size_t i) const;
   std::string generated_among(std::initializer_list<std::size_t> which) const;
@@ -82,7 +104,7 @@ private:
   secret_file record_;
   secret_set values_;
   std::array<std::uint64_t, std::tuple_size_v<secret_set>> hashes_{};
-  bool due_ = false;
+  stage stage_ = stage::undecided;
 };
 
 } // namespace jindou::app

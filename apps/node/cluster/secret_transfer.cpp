@@ -2,6 +2,8 @@
 
 #include "apps/node/start/secret_file.hpp"
 
+#include <algorithm>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -10,9 +12,13 @@ namespace jindou::app {
 namespace {
 
 /// The record types. A request has no body. A response has one line for each
-/// secret, and a receiver ignores further lines.
+/// secret, and the JWT secrets take the rest. Releases up to 0.10.0 ignore that
+/// rest, and the types above 2.
 constexpr std::uint8_t secrets_wanted = 1;
 constexpr std::uint8_t secrets_given = 2;
+constexpr std::uint8_t webhook_secret_wanted = 3;
+/// Its body is a set with only that secret.
+constexpr std::uint8_t webhook_secret_given = 4;
 
 shared_bytes encode_secrets(const secret_set& x) {
   std::string text;
@@ -25,7 +31,7 @@ shared_bytes encode_secrets(const secret_set& x) {
 /// Accepts only secrets that `read_secret` can read back.
 std::optional<secret_set> decode_secrets(std::string_view text) {
   secret_set res;
-  for (auto& one : res) {
+  for (auto& one : std::span{res}.first(jwt_secrets_place)) {
     // Releases up to 0.4.0 have only the first four.
     if (text.empty() && &one >= &res[4])
       break;
@@ -36,6 +42,11 @@ std::optional<secret_set> decode_secrets(std::string_view text) {
     one = text.substr(0, end);
     text.remove_prefix(end + 1);
   }
+  if (text.ends_with('\n'))
+    text.remove_suffix(1);
+  if (text.size() > jwt_secrets_bytes_max)
+    return std::nullopt;
+  res[jwt_secrets_place] = text;
   return res;
 }
 
@@ -43,6 +54,13 @@ bool has_state(const member_list* list, node_id node, std::string_view uuid,
                member_state state) {
   const auto* x = list != nullptr ? list->find(node) : nullptr;
   return x != nullptr && x->state == state && x->runs_on(uuid);
+}
+
+/// True if no active member has a lower id.
+bool is_first_member(const member_list& list, node_id node) {
+  return std::ranges::none_of(list.all, [node](const auto& x) {
+    return x.state == member_state::active && x.address.node < node;
+  });
 }
 
 } // namespace
@@ -69,7 +87,7 @@ void secret_transfer::on_link(const peer::link_state& x,
   // Ask at once, even without a list. A node that was killed while it joined
   // can be promoted within moments, and then gets no response any more.
   if (options_.generated && !is_listed_as(member_state::active, list))
-    ask(x.node, known);
+    send(x.node, known, secrets_wanted);
 }
 
 void secret_transfer::on_batch(const peer::batch& x, const member_list* list) {
@@ -77,27 +95,47 @@ void secret_transfer::on_batch(const peer::batch& x, const member_list* list) {
   if (from == links_.end() || from->second.epoch != x.epoch)
     return;
   auto wanted = false;
+  auto is_webhook_wanted = false;
   for (const auto& one : x.records)
     if (one.kind == secrets_wanted)
       wanted = true;
+    else if (one.kind == webhook_secret_wanted)
+      is_webhook_wanted = true;
     else if (one.kind == secrets_given && options_.generated && !received_)
       received_ = decode_secrets(as_text(one.body.span()));
+    else if (one.kind == webhook_secret_given)
+      webhook_secret_ = decode_secrets(as_text(one.body.span()))
+                          .value_or(secret_set{})[webhook_secret_place];
   // A node that has joined without the cluster's secrets must not pass its own
   // ones on.
-  if (wanted && !options_.due && is_listed_as(member_state::active, list)
-      && has_state(list, x.node, from->second.data_uuid, member_state::joining))
-    out_.push_back(
-      {x.node,
-       x.epoch,
-       peer::service::secrets,
-       {{secrets_given, peer::lane::control, encode_secrets(options_.own)}}});
+  if (options_.due || !is_listed_as(member_state::active, list))
+    return;
+  const auto& over = from->second;
+  if (wanted && has_state(list, x.node, over.data_uuid, member_state::joining))
+    send(x.node, over, secrets_given, encode_secrets(offered(list)));
+  if (!is_webhook_wanted
+      || !has_state(list, x.node, over.data_uuid, member_state::active))
+    return;
+  secret_set only;
+  only[webhook_secret_place] = offered(list)[webhook_secret_place];
+  if (only != secret_set{})
+    send(x.node, over, webhook_secret_given, encode_secrets(only));
+}
+
+/// Leaves out a webhook secret that this node may still replace.
+secret_set secret_transfer::offered(const member_list* list) const {
+  auto res = options_.own;
+  if (options_.wants_webhook_secret && !is_first_member(*list, options_.self))
+    res[webhook_secret_place].clear();
+  return res;
 }
 
 secret_transfer::action secret_transfer::next(const member_list* list,
                                               bool must_restart,
                                               std::int64_t now_ms) {
   if (!options_.generated)
-    return must_restart || received_ ? action::restart : action::none;
+    return must_restart || received_ ? action::restart
+                                     : next_for_webhook_secret(list);
   if (received_) {
     options_.generated = false;
     return action::store;
@@ -113,7 +151,7 @@ secret_transfer::action secret_transfer::next(const member_list* list,
     return action::restart;
   if (joins)
     for (const auto& [node, over] : links_)
-      ask(node, over);
+      send(node, over, secrets_wanted);
   return action::none;
 }
 
@@ -127,11 +165,31 @@ secret_transfer::action secret_transfer::decide(bool joins,
   return options_.generated ? action::none : action::keep;
 }
 
-void secret_transfer::ask(node_id node, const link& over) {
+secret_transfer::action
+secret_transfer::next_for_webhook_secret(const member_list* list) {
+  if (!options_.wants_webhook_secret
+      || !is_listed_as(member_state::active, list))
+    return action::none;
+  if (!webhook_secret_.empty()) {
+    options_.wants_webhook_secret = false;
+    options_.own[webhook_secret_place] = webhook_secret_;
+    return action::store_webhook_secret;
+  }
+  if (is_first_member(*list, options_.self)) {
+    options_.wants_webhook_secret = false;
+    return action::keep_webhook_secret;
+  }
+  for (const auto& [node, over] : links_)
+    send(node, over, webhook_secret_wanted);
+  return action::none;
+}
+
+void secret_transfer::send(node_id node, const link& over, std::uint8_t kind,
+                           shared_bytes body) {
   out_.push_back({node,
                   over.epoch,
                   peer::service::secrets,
-                  {{secrets_wanted, peer::lane::control, {}}}});
+                  {{kind, peer::lane::control, std::move(body)}}});
 }
 
 std::vector<peer::batch> secret_transfer::take() {

@@ -4,6 +4,7 @@
 #include "messages/peers/peer.hpp"
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -13,13 +14,21 @@
 namespace jindou::app {
 
 /// The manager token, the shell's look and operate secrets, the webhook
-/// secret, the moderators' secret and the key of Web Push. An empty string
-/// means that the node has no such secret. The order is part of the protocol
-/// between nodes.
-using secret_set = std::array<std::string, 6>;
+/// secret, the moderators' secret, the key of Web Push and the text of the file
+/// with the JWT secrets. An empty string means that the node has no such
+/// secret. The order is part of the protocol between nodes.
+using secret_set = std::array<std::string, 7>;
+
+constexpr std::size_t webhook_secret_place = 3;
+constexpr std::size_t web_key_place = 5;
+constexpr std::size_t jwt_secrets_place = 6;
+
+constexpr std::size_t jwt_secrets_bytes_max = 32'768;
 
 /// Passes the secrets of a cluster to a node that joins it, and decides when
-/// that node restarts. Every member runs both sides. Pure.
+/// that node restarts. It also lets active members agree on a generated webhook
+/// secret: the first of them keeps its own, and the others fetch it. Every
+/// member runs both sides. Pure.
 class secret_transfer {
 public:
   /// How long a joining node waits before it continues without the secrets.
@@ -29,10 +38,13 @@ public:
     node_id self = 0;
     std::string data_uuid;
     secret_set own = {};
-    /// True if this node has generated at least one of its secrets.
+    /// True if this node has generated or still lacks one of its secrets.
     bool generated = false;
     /// True if an earlier start has got `action::remember`.
     bool due = false;
+    /// True if the webhook secret is generated, and not yet that of the
+    /// cluster.
+    bool wants_webhook_secret = false;
   };
 
   /// What the caller of `next` must do.
@@ -47,6 +59,10 @@ public:
     /// Report that no member has sent the secrets.
     warn,
     restart,
+    /// The webhook secret of this node becomes that of the cluster.
+    keep_webhook_secret,
+    /// Write the `received_webhook_secret`, and sign with it.
+    store_webhook_secret,
   };
 
   explicit secret_transfer(options x);
@@ -73,6 +89,11 @@ public:
     return *received_;
   }
 
+  /// Shape: `next` must have returned `action::store_webhook_secret`.
+  const std::string& received_webhook_secret() const {
+    return options_.own[webhook_secret_place];
+  }
+
 private:
   struct link {
     std::uint64_t epoch = 0;
@@ -81,13 +102,17 @@ private:
 
   bool is_listed_as(member_state state, const member_list* list) const;
   action decide(bool joins, const member_list* list);
-  void ask(node_id node, const link& over);
+  action next_for_webhook_secret(const member_list* list);
+  secret_set offered(const member_list* list) const;
+  void send(node_id node, const link& over, std::uint8_t kind,
+            shared_bytes body = {});
 
   options options_;
   /// The links to peers that support this service.
   std::map<node_id, link> links_;
   std::vector<peer::batch> out_;
   std::optional<secret_set> received_;
+  std::string webhook_secret_;
   std::optional<std::int64_t> give_up_ms_;
   bool warned_ = false;
 };

@@ -127,10 +127,9 @@ retention_runner::turn(clock::time_point due) {
 /// The confirmed time is 0 while the clock may be wrong. Nothing expires then.
 actors::waiting<void> retention_runner::sweep_tables(clock::time_point now) {
   auto& ages = *options_.ages;
-  if (uses_jwt(*options_.config))
-    co_await actors::sweep_revocations(context_, next_revocations_++,
-                                       ages.confirmed(),
-                                       options_.config->jwt.life_max);
+  co_await actors::sweep_revocations(context_, next_revocations_++,
+                                     ages.confirmed(),
+                                     options_.config->jwt.life_max);
   // Without `moderation.on`, there can only be reports from earlier times.
   if (options_.config->moderation.on || now >= next_report_sweep_) {
     next_report_sweep_ = now + std::chrono::minutes{1};

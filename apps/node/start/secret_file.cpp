@@ -60,6 +60,12 @@ void sync_folder_of(const std::string& path) {
 
 } // namespace
 
+bool is_readable_by_all(const std::string& path) {
+  struct stat info{};
+  return stat(path.c_str(), &info) == 0 && !S_ISDIR(info.st_mode)
+         && (info.st_mode & S_IRWXO) != 0;
+}
+
 std::string random_secret() {
   std::array<unsigned char, 24> raw{};
   if (RAND_bytes(raw.data(), static_cast<int>(raw.size())) != 1)
@@ -109,11 +115,8 @@ result<std::string, start_error> secret_of(const secret_file& x) {
     // Docker mounts an empty directory if the file is missing on the host.
     if (S_ISDIR(info.st_mode))
       return content_fault(x, "this is a directory, but it must be a file");
-    // The group may have access, because Kubernetes mounts secrets that way.
-    return (info.st_mode & S_IRWXO) == 0
-             ? read_secret(x)
-             : content_fault(x, "the file is readable by others. Run chmod 600 "
-                                "on it, or mount it with mode 0440");
+    return is_readable_by_all(x.path) ? content_fault(x, readable_by_all)
+                                      : read_secret(x);
   }
   auto secret = random_secret();
   if (secret.empty())

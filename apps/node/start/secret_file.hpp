@@ -15,7 +15,18 @@ struct secret_file {
   /// The name of the secret in error messages, for example "manager token".
   std::string name;
   std::string path;
+  /// True if the node runs without this file, and does not create it.
+  bool is_optional = false;
 };
+
+/// The advice for a file for which `is_readable_by_all` is true.
+constexpr auto readable_by_all
+  = "the file is readable by others. Run chmod 600 "
+    "on it, or mount it with mode 0440";
+
+/// True if users outside the group of an existing file have access to it. The
+/// group may have access, because Kubernetes mounts secrets that way.
+bool is_readable_by_all(const std::string& path);
 
 /// Returns the secret from its file. If the file does not exist, creates it
 /// with a random secret, readable only by its owner.

@@ -10,6 +10,7 @@
 #include "apps/node/files/disk_wiring.hpp"
 #include "apps/node/offsite/offsite_wiring.hpp"
 #include "apps/node/replicas/replica_options.hpp"
+#include "apps/node/start/omission_check.hpp"
 #include "apps/node/start/start_advice.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/start/words_file.hpp"
@@ -185,8 +186,9 @@ private:
     auto all = actors::webhooks::destinations::of(x_);
     if (!all || all->empty())
       return {};
-    const secret_file file{"webhook secret", x_.webhook.secret_file};
-    if (auto good = check_secret("webhook.secret-file", file); !good)
+    if (auto good
+        = check_secret("webhook.secret-file", webhook_secret_file(x_));
+        !good)
       return good;
     if (std::ranges::none_of(all->urls, [](auto& x) { return x && x->tls; })
         || is_unseen({x_.webhook.ca_file}))
@@ -244,8 +246,10 @@ private:
 
   /// The access key can be in variables that only the service has.
   start_verdict check_backup_url() const {
-    auto good
-      = is_unseen({x_.backup.key_file}) ? start_verdict{} : check_offsite(x_);
+    const auto& key = x_.backup.key_file;
+    if (!x_.backup.url.empty() && is_readable_by_all(key))
+      return wrong_option("backup.key-file", key + ": " + readable_by_all);
+    auto good = is_unseen({key}) ? start_verdict{} : check_offsite(x_);
     if (good || !warn_
         || good.error().key.find("access-key") == std::string::npos)
       return good;
@@ -320,7 +324,9 @@ start_verdict check_before_start(const configs::options& x) {
   // The secrets in an unusable data directory are not the cause.
   if (!check_data_access(x.node.data_dir))
     return {};
-  return start_checker{x, nullptr}.check();
+  if (auto good = start_checker{x, nullptr}.check(); !good)
+    return good;
+  return check_omissions(x);
 }
 
 start_verdict preview_start(const configs::options& x,
@@ -339,7 +345,7 @@ start_verdict preview_start(const configs::options& x,
   if (!store)
     return wrong_option("node.data-dir", store_fault(dir, store.error()).text);
   checker.warn_of_optional_parts();
-  return {};
+  return check_omissions(x);
 }
 
 } // namespace jindou::app

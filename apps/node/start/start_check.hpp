@@ -11,8 +11,8 @@
 namespace jindou::app {
 
 /// Finds the errors that another attempt to start would not fix: unusable
-/// secret files, TLS files and ports. It leaves the data directory and missing
-/// addresses to the start, because they can appear later.
+/// secret files, TLS files, ports and omitted options. It leaves the data
+/// directory and missing addresses to the start, because they can appear later.
 result<void, configs::config_error>
 check_before_start(const configs::options& x);
 

@@ -2,7 +2,6 @@
 
 #include "configs/src/table/reload.hpp"
 
-#include "apps/node/backup/backup_space.hpp"
 #include "apps/node/node_impl.hpp"
 #include "configs/src/logging/logging.hpp"
 
@@ -28,8 +27,6 @@ void node::impl::reload(const configs::options& given) {
   auto fresh = configs::fitted_to_memory(given, memory_->limit());
   log_changes(*config_, fresh);
   config_.replace(configs::taken_over(*config_, fresh));
-  if (given.is_backup_keep_set)
-    backup_space_->turn_off();
   configs::change_levels(config_->log, config_->log_levels);
   auto wrong = gateway_->reload_certificates();
   if (wrong.empty())

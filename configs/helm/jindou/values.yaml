@@ -65,8 +65,7 @@ jwt:
 
 files:
   # Name of a Secret with the keys access-key-id and secret-access-key of your
-  # bucket. Name the bucket in options.files.bucket-url. The nodes delete files only
-  # if options.files.delete-url names it too.
+  # bucket. Name the bucket in options.files.bucket-url.
   existingSecret: ""
 
 backup:

@@ -163,10 +163,11 @@ void warn_of_missing_parts(configuration& all) {
       && !all.is_given("files.dir"))
     out.emplace_back(
       "pictures and files are off, because a cluster needs a bucket. Set "
-      "files.bucket-url, files.delete-url, files.access-key-id and "
+      "files.bucket-url, files.access-key-id and "
       "files.secret-access-key on all members");
   const auto how = [&x](std::string_view name) {
-    return ". Make one with `openssl rand -hex 32`, and install it as "
+    return ". A node that joins a running cluster fetches it. For a new "
+           "cluster, make one with `openssl rand -hex 32`, and install it as "
            + in_data_dir(x, name) + " with mode 0600 on all members. Or set ";
   };
   if (x.auth.token_auth_on && !uses_jwt(x) && !all.is_given("jwt.secret-file"))

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <iterator>
 #include <unistd.h>
 
 namespace jindou::configs {
@@ -40,6 +41,30 @@ bool is_known_variable(std::string_view name) {
 bool is_service_link(const std::string& name, const std::string& value) {
   return name.find("_SERVICE_") != name.npos || name.find("_PORT_") != name.npos
          || (name.ends_with("_PORT") && value.find("://") != value.npos);
+}
+
+std::string letters_of_variable(std::string name) {
+  name.erase(0, variable_prefix.size());
+  std::erase(name, '_');
+  return lower_case(name);
+}
+
+/// Returns the variable that `name` nearly matches, or "". Back ends have short
+/// names of their own, such as `JINDOU_URL`, so those must match more closely.
+std::string misspelt_as(const std::string& name) {
+  constexpr std::size_t long_name_letters = 14;
+  const auto letters = letters_of_variable(name);
+  auto least = letters.size() < long_name_letters ? edits_max : edits_max + 1;
+  std::vector<std::string> known{config_file_variable, wukongim_variable};
+  std::ranges::transform(option_table(), std::back_inserter(known),
+                         variable_name);
+  std::string res;
+  for (const auto& x : known)
+    if (const auto n = edits(letters, letters_of_variable(x)); n < least) {
+      least = n;
+      res = x;
+    }
+  return res;
 }
 
 std::string unknown_variable(const std::string& name) {
@@ -89,22 +114,26 @@ std::vector<assignment> assignments_of(const environment& all) {
   return res;
 }
 
-std::vector<std::string> unknown_variable_warnings(const environment& all) {
-  std::vector<std::string> res;
+void check_unknown_variables(const environment& all, configuration& to) {
+  auto& warnings = to.values.warnings;
   std::string links;
   for (const auto& [name, value] : all) {
     if (!name.starts_with(variable_prefix) || is_known_variable(name))
       continue;
     if (is_service_link(name, value))
       links += " " + name;
+    else if (const auto meant = misspelt_as(name); meant.empty())
+      warnings.push_back(unknown_variable(name));
     else
-      res.push_back(unknown_variable(name));
+      to.errors.push_back({.file = name.substr(0, 100),
+                           .text = "this is not an option. Did you mean "
+                                   + meant
+                                   + "? Correct or remove the variable"});
   }
   if (!links.empty())
-    res.push_back("these variables are not options and have no effect "
-                  "(Kubernetes sets such variables for services):"
-                  + links.substr(0, 4'000));
-  return res;
+    warnings.push_back("these variables are not options and have no effect "
+                       "(Kubernetes sets such variables for services):"
+                       + links.substr(0, 4'000));
 }
 
 std::vector<std::string> quoted_variable_warnings(const environment& all,

@@ -29,8 +29,9 @@ std::string variable_name(const option& x);
 /// variable counts only for a string that may be empty.
 std::vector<assignment> assignments_of(const environment& all);
 
-/// Returns warnings that name the `JINDOU_` variables that fit no option.
-std::vector<std::string> unknown_variable_warnings(const environment& all);
+/// Adds an error for each `JINDOU_` variable that nearly matches an option, and
+/// a warning for those that fit none.
+void check_unknown_variables(const environment& all, configuration& to);
 
 /// Returns warnings that name the variables of options whose value is in
 /// quotes. With `wukongim`, the `WK_` variables count too. The warnings leave

@@ -3,6 +3,7 @@
 #include "configs/src/defaults/public_defaults.hpp"
 #include "configs/src/input/strict_load.hpp"
 #include "configs/src/parsers/scalar.hpp"
+#include "configs/src/table/remembered.hpp"
 #include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/mode.hpp"
 
@@ -108,8 +109,8 @@ constexpr std::pair<const char*, const char*> moderation_defaults[]{
   {"rates.user-per-second", "5"},
 };
 
-/// Applies `moderation_defaults`. A copy of the manual or of a dump sets every
-/// option, which would leave the switch without effect and not say so.
+/// Applies `moderation_defaults`. A dump sets every option, which would leave
+/// the switch without effect and not say so.
 void adjust_defaults_for_moderation(configuration& x) {
   if (!x.values.moderation.on)
     return;
@@ -126,6 +127,18 @@ void adjust_defaults_for_moderation(configuration& x) {
     x.values.warnings.push_back(
       "moderation.on does not change these options, because they are set: "
       + kept + ". Remove a setting to get its stricter default");
+}
+
+/// Fills in the values that follow from other options.
+void complete_defaults(configuration& x) {
+  auto& values = x.values;
+  // The other types take messages from strangers.
+  if (values.client_api.closed_on && values.moderation.channel_types.empty())
+    values.moderation.channel_types = "1,2";
+  values.has_default_delete_url
+    = !values.files.bucket_url.empty() && !x.is_given("files.delete-url");
+  if (values.has_default_delete_url)
+    values.files.delete_url = values.files.bucket_url;
 }
 
 } // namespace
@@ -154,16 +167,16 @@ configuration load(const sources& from) {
     res.values.jwt.secret_file = secret_dir_of(res.values) + "/jwt.secret";
   apply_public_defaults(res, surroundings_of(from));
   auto& warnings = res.values.warnings;
-  for (auto& x : unknown_variable_warnings(from.variables))
-    warnings.push_back(std::move(x));
+  check_unknown_variables(from.variables, res);
   for (auto& x : quoted_variable_warnings(from.variables, v2.has_value()))
     warnings.push_back(std::move(x));
   if (v2)
     wk::complete_mode(*v2, res);
   adjust_defaults_for_clients(res);
   adjust_defaults_for_moderation(res);
+  complete_defaults(res);
   res.values.config_file = config_file_of(from).value_or("");
-  res.values.is_backup_keep_set = res.is_given("backup.keep");
+  res.values.omitted = omitted_options(res);
   if (warnings.size() > warnings_max) {
     warnings.resize(warnings_max);
     warnings.emplace_back("further warnings are left out");

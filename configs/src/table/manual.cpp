@@ -14,8 +14,9 @@ namespace {
 
 constexpr const char* manual_head
   = R"(; This file lists every option of a jindou node with its default value.
-; Copy the options that you want to change, with their section names, into a
-; file of your own. Then start the node with that file:
+; The values are comments, because some options change the defaults of others.
+; In a copy, remove the semicolon only before those that you change. Then start
+; the node with that file:
 ;   jindou-node --config-file=your.conf
 ; You can also set an option on the command line, where strings need no quotes:
 ;   jindou-node --gateway.tcp-addr=0.0.0.0:5100
@@ -63,7 +64,8 @@ flags of WuKongIM v2 (only with --wukongim):
 environment:
   JINDOU_SECTION_KEY   Set one option, such as JINDOU_NODE_DATA_DIR for
                        node.data-dir. This overrides the file and the settings
-                       of v2. An unknown variable causes only a warning.
+                       of v2. A name that nearly matches an option is an error.
+                       Any other unknown variable causes a warning.
   JINDOU_CONFIG_FILE   The same as --config-file.
   JINDOU_WUKONGIM      If true, the same as --wukongim.
 
@@ -224,7 +226,7 @@ std::string manual() {
     out += "\n" + heading_of(part);
     for (auto& x : option_table())
       if (x.section == part.name)
-        out += "\n" + description_of(x, "; ", "") + line_of(x, defaults);
+        out += "\n" + description_of(x, "; ", "") + ";" + line_of(x, defaults);
   }
   return out;
 }

@@ -70,27 +70,7 @@ const declarations& declared() {
   return all;
 }
 
-constexpr std::size_t edits_max = 3;
 constexpr std::size_t key_bytes_max = 100; // longer ones are no typing error
-
-/// Levenshtein distance, one row at a time.
-std::size_t edits(std::string_view a, std::string_view b) {
-  // The caller needs the exact number only up to `edits_max`.
-  if (a.size() > b.size() + edits_max || b.size() > a.size() + edits_max)
-    return edits_max + 1;
-  std::vector<std::size_t> row(b.size() + 1);
-  std::iota(row.begin(), row.end(), std::size_t{0});
-  for (auto c : a) {
-    auto diagonal = row[0]++;
-    for (std::size_t j = 0; j < b.size(); ++j) {
-      auto above = row[j + 1];
-      auto change = diagonal + (c == b[j] ? 0 : 1);
-      row[j + 1] = std::min({above + 1, row[j] + 1, change});
-      diagonal = above;
-    }
-  }
-  return row[b.size()];
-}
 
 std::string_view last_part(std::string_view key) {
   return key.substr(key.rfind('.') + 1); // npos + 1 is 0
@@ -116,6 +96,25 @@ const option* find_option(std::string_view name) {
     if (x.name == key && full_name(x) == name)
       return &x;
   return nullptr;
+}
+
+/// Levenshtein distance, one row at a time.
+std::size_t edits(std::string_view a, std::string_view b) {
+  // The caller needs the exact number only up to `edits_max`.
+  if (a.size() > b.size() + edits_max || b.size() > a.size() + edits_max)
+    return edits_max + 1;
+  std::vector<std::size_t> row(b.size() + 1);
+  std::iota(row.begin(), row.end(), std::size_t{0});
+  for (auto c : a) {
+    auto diagonal = row[0]++;
+    for (std::size_t j = 0; j < b.size(); ++j) {
+      auto above = row[j + 1];
+      auto change = diagonal + (c == b[j] ? 0 : 1);
+      row[j + 1] = std::min({above + 1, row[j] + 1, change});
+      diagonal = above;
+    }
+  }
+  return row[b.size()];
 }
 
 std::string nearest_name(std::string_view key) {

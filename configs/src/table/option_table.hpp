@@ -49,6 +49,12 @@ std::string full_name(const option& x);
 /// Returns the option with that full name, or nullptr.
 const option* find_option(std::string_view full_name);
 
+constexpr std::size_t edits_max = 3;
+
+/// Returns how many letters must be added, removed or replaced to make `b` of
+/// `a`. A result above `edits_max` is not exact.
+std::size_t edits(std::string_view a, std::string_view b);
+
 /// Returns the known full name that differs least from `key` (at most three
 /// edits, or the same name in another section), or an empty text.
 std::string nearest_name(std::string_view key);

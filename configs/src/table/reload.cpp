@@ -21,6 +21,7 @@ std::vector<changed_option> changes(const option_values& running,
 option_values taken_over(const option_values& running,
                          const option_values& fresh) {
   auto res = running;
+  res.has_default_delete_url = fresh.has_default_delete_url;
   auto from = fresh;
   for (auto& x : option_table()) {
     if (!x.live)

@@ -64,6 +64,7 @@ converted(std::string_view text, const std::string& path, const sources& more) {
     return found.error();
   auto v2 = translate(*std::move(found));
   configuration all;
+  all.errors = v2.errors;
   all.apply(v2.defaults);
   all.apply(v2.given);
   all.apply(more.flags);

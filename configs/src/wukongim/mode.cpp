@@ -8,11 +8,13 @@
 #include "messages/basics/text_encoding.hpp"
 #include "messages/basics/visible_text.hpp"
 
+#include <algorithm>
 #include <arpa/inet.h>
 #include <array>
 #include <cstring>
 #include <filesystem>
 #include <ifaddrs.h>
+#include <iterator>
 #include <memory>
 #include <net/if.h>
 #include <netdb.h>
@@ -233,8 +235,22 @@ void note_plugins(std::set<std::string> names, translation& to) {
       names.insert(i->path().filename());
   auto at = to.notes.begin();
   for (const auto& x : names)
-    if (!is_search_plugin(x))
+    if (!is_search_plugin(x)) {
       at = to.notes.insert(at, {plugin_warning(visible(x)), true}) + 1;
+      to.plugins += (to.plugins.empty() ? "" : ", ") + visible(x);
+    }
+}
+
+/// The node cannot know whether a plugin is a filter. While it receives a move,
+/// v2 still runs the plugins.
+void check_plugins(const std::string& names, configuration& to) {
+  if (!names.empty() && !to.values.node.receive_move
+      && !to.is_given("webhook.veto-addr"))
+    to.values.start_rejection
+      = "these plugins of v2 may filter messages, and do not run in jindou: "
+        + names.substr(0, 1'000)
+        + ". Replace them with a service at JINDOU_WEBHOOK_VETO_ADDR. If none "
+          "is a filter, set that variable to an empty text";
 }
 
 /// v2 would join the seed's cluster. A start as a single node would instead
@@ -279,6 +295,8 @@ void complete_mode(const translation& v2, configuration& to) {
   drop_wss_without_certificate(to);
   choose_external_ip(to);
   warn_of_open_defaults(to);
+  std::ranges::copy(v2.errors, std::back_inserter(to.errors));
+  check_plugins(v2.plugins, to);
   if (v2.seed)
     check_seed(*v2.seed, to);
   for (const auto& x : v2.notes)

@@ -23,7 +23,8 @@ inline std::string plugin_warning(std::string_view name) {
            "(Send), replace it with a service at webhook.veto-addr, such as "
            "examples/word-filter.mjs. If it reads or answers messages "
            "(PersistAfter, Receive), use the webhook msg.notify and POST "
-           "/message/send";
+           "/message/send. A node does not serve until you set "
+           "webhook.veto-addr, also to an empty text, or remove the plugin";
 }
 
 } // namespace jindou::configs::wk

@@ -33,6 +33,11 @@ std::string member_entry(std::string x) {
   return x.find(':') == x.npos ? x + ":11110" : x;
 }
 
+bool means_no(const std::string& text) {
+  const auto word = lower_case(without_white_space(text));
+  return word.empty() || word == "no" || word == "n" || word == "off";
+}
+
 /// True if a value comes from a wk.yaml, a `WK_` variable or a default of v2.
 bool is_setting_of_v2(const origin& x) {
   return x.is == origin::kind::v2_default || x.name.starts_with("WK_")
@@ -85,7 +90,13 @@ private:
   bool normalise(const counterpart& row, setting& x) {
     if (row.is == type::boolean) {
       auto value = boolean_of(x);
-      if (!value)
+      if (!value && row.key == "tokenAuthOn" && !means_no(x.text))
+        res_.errors.push_back(
+          located({.text = "v2 reads \"" + x.text.substr(0, 20)
+                           + "\" as false, so any client could log in as any "
+                             "user. Write true or false"},
+                  x.from));
+      else if (!value)
         warn(x, "is \"" + x.text.substr(0, 20)
                   + "\", which v2 reads as false, and so does jindou. Write "
                     "true or false");

@@ -20,6 +20,10 @@ struct translation {
   std::vector<assignment> defaults;
   std::vector<assignment> given;
   std::vector<note> notes;
+  /// The settings that v2 would read as the opposite of what they say.
+  std::vector<config_error> errors;
+  /// The plugins that may filter messages, separated by commas.
+  std::string plugins;
   /// These settings have no option, and the caller decides what they mean.
   std::optional<setting> root_dir;
   std::optional<setting> data_dir;

@@ -2,10 +2,12 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/files/file_status.hpp"
 #include "messages/log/commands/command_traits.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
+#include "storage/state/reads/table_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/files/apply_files.hpp"
@@ -211,6 +213,10 @@ result<void> apply_other(state& s, const record::head& head, byte_span rec) {
     mark.feature_level = std::max(before, *level);
     if (before < tenth_feature_level && *level >= tenth_feature_level)
       request_quote_scan(s, head.index);
+    // A store from before level 5 has no file that a sweeper would delete.
+    if (head.group == 0 && before < fifth_feature_level
+        && *level >= tenth_feature_level)
+      put_control(s.rows(), bucket_deletion_name, "1");
     if (before < fourth_feature_level && *level >= fourth_feature_level)
       return pending_changes{s, head}.request_sweep();
     if (before == fifth_feature_level && *level > before)

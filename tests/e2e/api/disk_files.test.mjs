@@ -420,7 +420,7 @@ test('100 MiB pass over TLS with constant memory, and a kill leaves no part', as
 });
 
 test('a bucket wins over the folder, with a warning if that has files', async (t) => {
-  const bucket = ['--files.bucket-url=http://127.0.0.1:1/chat', '--files.access-key-id=a',
+  const bucket = ['--files.bucket-url=http://127.0.0.1:1/chat', '--files.delete-url=', '--files.access-key-id=a',
     '--files.secret-access-key=b'];
   const node = await NodeProcess.startFor(t, ...onDisk, ...bucket);
   assert.doesNotMatch(node.output, /files-dir-ignored/);

@@ -43,7 +43,7 @@ test('addresses equal those of botocore, with each reloaded bucket', async (t) =
   for (const [i, base] of ['https://chat.s3.eu-west-1.example', 'https://S3.example:443/chat/',
     'http://[::1]:8333/chat/A_b~c', 'http://s3.example:443/chat'].entries()) {
     const account = { id: `id+/${i}`, secret: `hush/+=${i}`, region: `region-${i}` };
-    writeFileSync(file, `[files]\nbucket-url = "${base}"\nregion = ${account.region}\n`
+    writeFileSync(file, `[files]\nbucket-url = "${base}"\ndelete-url = ""\nregion = ${account.region}\n`
       + `access-key-id = "${account.id}"\nsecret-access-key = "${account.secret}"\n`);
     node.child.kill('SIGHUP');
     await eventually(() => node.output.split('[node-reloaded]').length > i + 1, 'the reload');

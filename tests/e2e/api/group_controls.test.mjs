@@ -236,7 +236,7 @@ it('cleans a name from the back end, and does not reject it', async () => {
 
 it('takes the name of a user only from the token and the back end', async () => {
   await rejects(forbidden, 'nia', '/channel/profile', { ...user('nia'), name: 'Support' });
-  await must('nia', '/channel/profile', { ...user('nia'), logo: 'https://example.com/a.png' });
+  await must('nia', '/channel/profile', { ...user('nia'), extra: { mood: 'fine' } });
   assert.equal((await get('nia', user('nia'), { name: 'Nia\n\u202eLee' })).name, 'NiaLee');
   await node().must('/channel/profile', { ...user('nia'), name: 'Nia' });
   assert.equal((await get('ann', user('nia'))).name, 'Nia');

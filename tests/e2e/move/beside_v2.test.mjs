@@ -131,7 +131,11 @@ describe('beside the data of v2', { concurrency: 3 }, () => {
     const config = join(node.root, 'wk.yaml');
     writeFileSync(config, `rootDir: ${node.root}
 plugin: {install: ["https://example.org/ai.wkp?key=s3cret"]}`);
-    const { out, err } = await verb('--check-config', '--wukongim', `--config=${config}`);
+    const check = (...more) => verb('--check-config', '--wukongim', `--config=${config}`, ...more);
+    const { code, out, err } = await check();
+    assert.match(`${code} ${err}`, /^78 [^]*may filter messages.*: ai.wkp, words.wkp\./);
+    for (const option of ['--webhook.veto-addr=', '--node.receive-move'])
+      assert.doesNotMatch((await check(option)).err, /may filter messages/);
     assert.deepEqual([...(out + err).matchAll(/the plugin (\S+) .*veto-addr/g)]
       .map((x) => x[1]), ['ai.wkp', 'words.wkp']);
     assert.doesNotMatch(out + err, /s3cret/);

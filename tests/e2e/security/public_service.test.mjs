@@ -158,7 +158,7 @@ it('reads the word list again at SIGHUP, and keeps it if the new one is wrong', 
     await send(ann, text({ content: '网上赌博' }), peer('ben'))];
   assert.deepEqual(await reasons(), [11, 1]);
   for (const [words, event] of [['赌博\r\n', /\[node-reloaded\]/],
-    ['scam\ncasino, poker\n', /\[node-reload-failed\].*line 2 has a comma/]]) {
+    ['<html>scam\ncasino\n', /\[node-reload-failed\].*the file is HTML/]]) {
     writeFileSync(wordsFile, words);
     manager.child.kill('SIGHUP');
     await manager.says(event);
@@ -166,7 +166,7 @@ it('reads the word list again at SIGHUP, and keeps it if the new one is wrong', 
   }
   assert.doesNotMatch(manager.output, /casino|赌博/);
   const fresh = new NodeProcess([`--moderation.words-file=${wordsFile}`]);
-  await assert.rejects(fresh.run().finally(() => fresh.discard()), /line 2 has a comma/);
+  await assert.rejects(fresh.run().finally(() => fresh.discard()), /the file is HTML/);
 });
 
 it('skips the bad elements in a batch of marks or profiles', async () => {

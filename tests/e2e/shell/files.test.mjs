@@ -131,7 +131,7 @@ test('a copy of the data directory without files.delete-url deletes no file', as
   const key = await upload(node, 'ann');
   await send(node, 'ann', key);
   await node.stop();
-  const copy = new NodeProcess([...bucket.deletingOptions, '--files.delete-url=']);
+  const copy = new NodeProcess([...bucket.deletingOptions, '--files.delete-url=', '--files.delete-delay=1s']);
   t.after(() => copy.discard());
   cpSync(node.dataFolder, copy.dataFolder, { recursive: true });
   await copy.run();

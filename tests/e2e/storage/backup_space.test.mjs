@@ -1,4 +1,4 @@
-// Without backup.keep, old backups on the disk of the store make space for what needs it.
+// Old backups on the disk of the store make space for what needs it.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -164,26 +164,19 @@ crowded('the last copy of a missing file stays', async (node) => {
   assert.deepEqual(node.backups(), [all[1], all.at(-1)]);
 });
 
-crowded('all backups stay with backup.keep, and while the newest is suspect', async (node, disk) => {
+crowded('old backups give way with backup.keep too, but not while the newest is suspect', async (node, disk) => {
   const all = await node.fillWithBackups();
-  const assertAllStay = async () => {
-    await node.verified();
-    await node.squeeze();
-    assert.equal(node.backups().length, all.length);
-  };
-  await node.restart([notToday, '--backup.keep=7']);
-  await assertAllStay();
+  const [newest, suspect] = [all.at(-1), `${all.at(-1)}.doubtful`];
+  await node.restart([notToday], () => renameSync(newest, suspect));
+  await node.verified();
+  await node.squeeze();
+  assert.equal(node.backups().length, all.length);
 
-  const file = join(disk.path, 'node.conf');
-  await node.restart([notToday, `--config-file=${file}`], () => {
+  await node.restart([notToday, '--backup.keep=7'], () => {
     disk.empty();
-    writeFileSync(file, '');
+    renameSync(suspect, newest);
   });
-  writeFileSync(file, '[backup]\nkeep = 7\n');
-  node.child.kill('SIGHUP');
-  await node.says(/\[node-reloaded\]/);
-  await assertAllStay();
-
-  await node.restart([notToday], () => renameSync(all.at(-1), `${all.at(-1)}.doubtful`));
-  await assertAllStay();
+  await node.verified();
+  await node.squeeze();
+  await until(() => node.backups().length === 1, 'the last deletion');
 });

@@ -88,7 +88,8 @@ test('a killed check or restore leaves no download behind', async (t) => {
 
 test('a restore counts the files that a later erasure has deleted from the bucket', async (t) => {
   const dir = folderFor(t);
-  const { node, bucket, has } = await stores.bucket(t, `--backup.dir=${dir}`, '--backup.free-bytes-min=0', '--cluster.groups=2');
+  const { node, bucket, has } = await stores.bucket(t, `--backup.dir=${dir}`, '--backup.free-bytes-min=0', '--cluster.groups=2',
+    '--files.delete-delay=1s');
   await eventually(() => basesIn(dir).length > 0, 'the first base', 120_000);
   const keys = {};
   for (const uid of ['ann', 'ben'])

@@ -10,11 +10,11 @@ import { closeServer } from './close_server.mjs';
 export const keyId = 'test-key';
 export const secret = 'test/secret+of-the-bucket';
 
-/** Returns the options of a node for the bucket at `url`. */
+/** Returns the options of a node for the bucket at `url`. With them, the node never connects to it. */
 export const bucketOptions = (url, id = keyId, key = secret) => [`--files.bucket-url=${url}`,
-  `--files.access-key-id=${id}`, `--files.secret-access-key=${key}`];
+  `--files.access-key-id=${id}`, `--files.secret-access-key=${key}`, '--files.delete-url='];
 
-/** For tests that only ask for addresses. Without files.delete-url, the node never connects to it. */
+/** For tests that only ask for addresses. */
 export const unusedBucket = bucketOptions('http://bucket.invalid/chat');
 
 const hmac = (key, text) => createHmac('sha256', key).update(text).digest();

@@ -225,7 +225,7 @@ it('keeps no event of an erased user from a response that comes after the erasur
 it('survives a crash, and reports nothing from before it was turned on', async (t) => {
   const back = await BackEnd.start(t);
   const node = await NodeProcess.startFor(t, '--cluster.groups=2');
-  const off = [...node.options];
+  const off = [...node.options, '--webhook.http-addr='];
   const restart = async (signal, ...more) => {
     await (signal === 'SIGKILL' ? node.kill() : node.stop());
     node.options = [...off, ...more];

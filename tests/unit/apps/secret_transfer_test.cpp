@@ -44,7 +44,8 @@ protected:
   }
 
   member_list list;
-  secret_set secrets{"token", "look", "operate", "", "moderate"};
+  secret_set secrets{"token",    "look", "operate", "",
+                     "moderate", "",     "one\ntwo"};
   secret_transfer member{{1, "one", secrets}};
   secret_transfer joiner{{3, "three", {"a", "b", "c", ""}, true}};
 };
@@ -135,6 +136,54 @@ TEST_F(secret_transfer_test, ignores_secrets_that_it_could_not_read_back) {
   }
 }
 
+TEST_F(secret_transfer_test, members_take_the_webhook_secret_of_the_first) {
+  member = secret_transfer{
+    {1, "one", {"token", "", "", "first"}, false, false, true}};
+  joiner
+    = secret_transfer{{3, "three", {"", "", "", "own"}, false, false, true}};
+  list.all[1].state = member_state::active;
+  link("another");
+  EXPECT_EQ(joiner.next(&list, false, 0), action::none);
+  EXPECT_EQ(exchange(), 0U) << "only the listed directory gets it";
+  member.on_link({.node = 3}, &list);
+  link();
+  EXPECT_EQ(joiner.next(&list, false, 0), action::none);
+  EXPECT_EQ(exchange(), 1U);
+  ASSERT_EQ(joiner.next(&list, false, 0), action::store_webhook_secret);
+  EXPECT_EQ(joiner.received_webhook_secret(), "first");
+  EXPECT_EQ(joiner.next(&list, false, 0), action::none);
+  EXPECT_TRUE(joiner.take().empty());
+  EXPECT_EQ(member.next(&list, false, 0), action::keep_webhook_secret);
+}
+
+TEST_F(secret_transfer_test, holds_back_a_webhook_secret_that_may_change) {
+  member
+    = secret_transfer{{2, "two", {"token", "", "", "own"}, false, false, true}};
+  list.all.push_back({{2, "b", 1}, 2, member_state::active, "two"});
+  link();
+  exchange();
+  ASSERT_EQ(joiner.next(&list, true, 0), action::store);
+  EXPECT_EQ(joiner.received(), secret_set{"token"});
+}
+
+TEST(member_secrets_test, takes_optional_files_only_into_a_new_store) {
+  const test::temp_folder folder;
+  option_values config;
+  config.node.data_dir = folder.path();
+  config.node.public_url = "https://chat.example.com";
+  const auto files = secret_files_of(config);
+  secret_set given;
+  given[jwt_secrets_place] = "one\ntwo";
+  member_secrets old{files, folder.path()};
+  ASSERT_TRUE(old.replace(given));
+  old.keep();
+  EXPECT_FALSE(std::filesystem::exists(folder / "jwt.secret"));
+  EXPECT_TRUE(member_secrets(files, folder.path(), true).wants_secrets());
+  ASSERT_TRUE(member_secrets(files, folder.path()).replace(given));
+  EXPECT_EQ(member_secrets(files, folder.path()).values()[jwt_secrets_place],
+            "one\ntwo");
+}
+
 TEST(member_secrets_test, replaces_only_generated_files_after_a_restart) {
   const test::temp_folder folder;
   option_values config;
@@ -146,8 +195,8 @@ TEST(member_secrets_test, replaces_only_generated_files_after_a_restart) {
   member_secrets aut{files, folder.path()};
   EXPECT_TRUE(aut.due());
   ASSERT_TRUE(write_secret(files[2], "given later"));
-  EXPECT_EQ(aut.generated(),
-            files[0].path + ", " + files[3].path + ", " + files[4].path);
+  EXPECT_EQ(aut.generated(), files[0].path + ", " + files[4].path);
+  EXPECT_TRUE(aut.wants_webhook_secret());
   ASSERT_TRUE(aut.replace({"token", "look", "operate", "hook", "mod"}));
   const member_secrets after{files, folder.path()};
   EXPECT_EQ(after.values(), (secret_set{"token", "given before", "given later",

@@ -120,9 +120,9 @@ TEST(hostile_bytes_test, survives_random_pieces_of_the_grammar) {
   }
 }
 
-TEST(hostile_bytes_test, survives_damage_to_the_manual) {
+TEST(hostile_bytes_test, survives_damage_to_a_file_with_all_options) {
   std::mt19937 random{seed()};
-  const auto good = manual();
+  const auto good = dump(options{});
   for (int round = 0; round < 1'000; ++round) {
     auto text = good;
     for (auto n = 1 + random() % 4; n > 0; --n)

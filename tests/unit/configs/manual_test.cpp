@@ -26,9 +26,13 @@ TEST(manual_test, stands_in_the_configs_folder) {
     << "run: build/bin/jindou-node --manual > configs/node.conf";
 }
 
-TEST(manual_test, sets_every_option_to_its_default) {
+TEST(manual_test, has_every_option_with_its_default_as_a_comment) {
   options x;
-  auto report = strict_load(manual(), "node.conf", x);
+  auto text = manual();
+  EXPECT_TRUE(strict_load(text, "node.conf", x).lines.empty());
+  for (const auto& one : option_table())
+    text.erase(text.find("\n;" + std::string{one.name} + " = ") + 1, 1);
+  auto report = strict_load(text, "node.conf", x);
   for (auto& found : report.errors)
     ADD_FAILURE() << to_string(found);
   EXPECT_EQ(report.lines.size(), option_table().size());

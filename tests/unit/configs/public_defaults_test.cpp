@@ -122,7 +122,7 @@ TEST_F(public_defaults_test, a_dump_names_it_for_each_value_that_it_changes) {
       EXPECT_TRUE(marked.contains(full_name(one)) || x.is_given(full_name(one)))
         << full_name(one);
   EXPECT_NE(dump(x.values, x.origins)
-              .find("; default with node.public-url\nvisitors-on = false\n"),
+              .find("; default with node.public-url\nstrict-payloads = true\n"),
             std::string::npos);
 }
 

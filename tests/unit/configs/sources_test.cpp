@@ -1,6 +1,8 @@
 #include "configs/src/command_line.hpp"
 #include "configs/src/input/strict_load.hpp"
+#include "configs/src/table/manual.hpp"
 #include "configs/src/table/reload.hpp"
+#include "configs/src/table/remembered.hpp"
 #include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/table.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -78,13 +80,61 @@ TEST_F(sources_test, changes_unsafe_defaults_with_the_client_api) {
                        "gateway.tls-cert-file"));
 }
 
-TEST_F(sources_test, knows_whether_backup_keep_is_set_to_its_default) {
-  const auto file = written("keep.conf", "[backup]\nkeep = 7\n");
-  EXPECT_FALSE(started({}, {"--node.public-url=https://chat.example.com"})
-                 .is_backup_keep_set);
-  EXPECT_TRUE(started({}, {"--backup.keep=7"}).is_backup_keep_set);
-  EXPECT_TRUE(started({{"JINDOU_BACKUP_KEEP", "7"}}).is_backup_keep_set);
-  EXPECT_TRUE(started({}, {"--config-file=" + file}).is_backup_keep_set);
+TEST_F(sources_test, a_copy_of_the_manual_changes_no_default) {
+  const std::string url = "--node.public-url=https://chat.example.com";
+  const auto copy = "--config-file=" + written("copy.conf", manual());
+  EXPECT_EQ(dump(started({}, {url, copy})), dump(started({}, {url})));
+}
+
+TEST_F(sources_test, deletes_through_the_bucket_url_unless_told_otherwise) {
+  first_flags = {"--files.bucket-url=http://127.0.0.1:1/b",
+                 "--files.access-key-id=a", "--files.secret-access-key=b"};
+  EXPECT_EQ(started({}).files.delete_url, "http://127.0.0.1:1/b");
+  EXPECT_TRUE(started({}).has_default_delete_url);
+  const auto off = started({}, {"--files.delete-url="});
+  EXPECT_EQ(off.files.delete_url, "");
+  EXPECT_FALSE(off.has_default_delete_url);
+}
+
+TEST_F(sources_test, a_closed_service_has_only_the_channel_types_1_and_2) {
+  first_flags = {"--client-api.closed-on=true"};
+  const std::string flag = "--moderation.channel-types=";
+  EXPECT_EQ(started({}).moderation.channel_types, "1,2");
+  EXPECT_EQ(started({}, {flag}).moderation.channel_types, "1,2");
+  EXPECT_EQ(started({}, {flag + "1,3"}).moderation.channel_types, "1,3");
+}
+
+TEST_F(sources_test, misses_only_remembered_options_that_nobody_has_set) {
+  const std::string http = "--webhook.http-addr=http://127.0.0.1:1/";
+  const auto last
+    = options_in_use(started({}, {http, "--webhook.focus-events=msg.unread"}));
+  const auto error = [&](std::vector<std::string> flags) {
+    return omission_error(started({}, std::move(flags)).omitted, last, false);
+  };
+  EXPECT_TRUE(has_part(error({}), "now: webhook.http-addr. "));
+  EXPECT_TRUE(has_part(error({http}), "now: webhook.focus-events. "));
+  EXPECT_EQ(error({"--webhook.http-addr="}), "");
+  EXPECT_EQ(error({"--webhook.grpc-addr=a:1", "--webhook.focus-events="}), "");
+  EXPECT_EQ(error({"--node.v2-rules=true"}), "");
+}
+
+TEST_F(sources_test, rejects_a_variable_that_nearly_matches_an_option) {
+  for (const auto& [name, meant] :
+       {std::pair{"CLIENT_API_CLOSED", "CLIENT_API_CLOSED_ON"},
+        std::pair{"NODE_DATADIR", "NODE_DATA_DIR"},
+        std::pair{"BACKUP_URI", "BACKUP_URL"},
+        std::pair{"CONFIGFILE", "CONFIG_FILE"},
+        std::pair{"WEBHOOK_HTTP_ADDRESS", "WEBHOOK_HTTP_ADDR"}}) {
+    const auto x = ended({{std::string{"JINDOU_"} + name, "s3cret"}});
+    EXPECT_EQ(x.code, exit_config) << name;
+    EXPECT_TRUE(has_part(x.text, std::string{"JINDOU_"} + meant + '?'))
+      << x.text;
+    EXPECT_FALSE(has_part(x.text, "s3cret"));
+  }
+  // Back ends and the examples have such variables.
+  for (const std::string name : {"URL", "API", "CLIENT_API", "DATA", "TOKEN",
+                                 "SOCKET", "JWT_SECRET", "WEBHOOK_SECRET"})
+    EXPECT_EQ(started({{"JINDOU_" + name, "x"}}).warnings.size(), 1U) << name;
 }
 
 TEST_F(sources_test, a_closed_service_needs_the_allow_lists) {
@@ -172,7 +222,7 @@ TEST_F(sources_test, only_warns_of_unknown_variables_and_those_of_v2) {
   auto x = started({{"JINDOU_PORT", "tcp://10.0.0.1:5100"},
                     {"JINDOU_SERVICE_HOST", "10.0.0.1"},
                     {"JINDOU_GATEWAY_PORT_5100_TCP_ADDR", "10.0.0.1"},
-                    {"JINDOU_NODE_DATADIR", "s3cret"},
+                    {"JINDOU_DATA_DIR", "s3cret"},
                     {"JINDOU_BIN_DIR", "bin"},
                     {"WK_TOKENAUTHON", "false"},
                     {"WK_MANAGERTOKEN", "s3cret"}});
@@ -335,7 +385,11 @@ TEST_F(wukongim_mode_test, reads_booleans_as_v2_does) {
     EXPECT_EQ(mentions(x, key), 1) << text;
   }
   EXPECT_TRUE(with_yaml(key + ":").auth.whitelist_off_of_person);
-  EXPECT_FALSE(started({{"WK_TOKENAUTHON", "on"}}).auth.token_auth_on);
+  EXPECT_FALSE(started({{"WK_TOKENAUTHON", "off"}}).auth.token_auth_on);
+  for (const auto* text : {"yes", "on", "\"true\""})
+    EXPECT_TRUE(has_part(ended({{"WK_TOKENAUTHON", text}}).text,
+                         "any client could log in as any user"))
+      << text;
   auto x = started({{"WK_TOKENAUTHON", "true"}, {"WK_STRESS", "true"}});
   EXPECT_FALSE(x.auth.token_auth_on);
   EXPECT_EQ(mentions(x, "WK_TOKENAUTHON has no effect"), 1);

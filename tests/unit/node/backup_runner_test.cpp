@@ -46,7 +46,7 @@ protected:
     parts.files = std::make_shared<file_backups>(
       parts.config, files, std::make_shared<upload_notes>(folder.path()));
     parts.space = std::make_shared<backup_space>(
-      parts.config, std::make_shared<storage::store_health>(), false);
+      parts.config, std::make_shared<storage::store_health>());
     parts.copies = std::make_shared<storage::copy_queue>();
   }
 

@@ -286,6 +286,53 @@ TEST(released_holds_test, waits_again_after_each_change_of_a_hold) {
   EXPECT_TRUE(waits.update({x}, start + seconds{40}).empty());
 }
 
+TEST_F(hold_sweep_test, finds_due_erased_holds_behind_those_that_wait) {
+  constexpr std::chrono::days delay{16};
+  const auto erased_ms = node.now_ms;
+  const auto revoke = [this](int first, int last) {
+    for (auto n = first; n < last; ++n) {
+      upload(1, key, n);
+      node.apply(1, command::holds_revoke{.ids = {in(1, key, n).id},
+                                          .is_erasure = true});
+    }
+  };
+  revoke(0, 3);
+  node.now_ms += 1'000;
+  revoke(3, 3 * command::holds_per_command_max);
+  actors::erased_holds aut;
+  const auto ended_at = [&](std::uint64_t now_ms) {
+    std::size_t res = 0;
+    for (auto turn = 0; turn < 10; ++turn) {
+      auto call = loop.call();
+      std::vector<actors::sweep_finding> all;
+      for (const auto& x : loop.run(aut.ended(call, delay, now_ms, {})))
+        all.push_back(actors::finding_of(x, command::sweep_result::expired));
+      res += all.size();
+      store(all);
+    }
+    return res;
+  };
+  EXPECT_EQ(ended_at(0), 0U) << "while the clock may be wrong";
+  EXPECT_EQ(ended_at(erased_ms + whole_ms(delay) - 1), 0U);
+  EXPECT_EQ(ended_at(erased_ms + whole_ms(delay)), 3U);
+  auto call = loop.call();
+  EXPECT_TRUE(
+    loop.run(actors::read_due_holds(call, phase::released, INT64_MAX, 1))
+      .empty());
+}
+
+TEST(erasure_delay_test, outlasts_the_backups_only_in_a_bucket) {
+  using std::chrono::days;
+  option_values x;
+  x.files.dir = "files";
+  EXPECT_EQ(erasure_delay_of(x), days{0});
+  x.files.bucket_url = "http://b/chat";
+  EXPECT_EQ(erasure_delay_of(x), days{16});
+  x.backup.keep = 60;
+  EXPECT_EQ(erasure_delay_of(x), days{61});
+  EXPECT_EQ(delete_delay_of(x), days{61});
+}
+
 TEST_F(hold_sweep_test, applies_reloaded_delete_url) {
   shared_options config;
   const auto pause = [&] {

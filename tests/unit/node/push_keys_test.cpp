@@ -35,13 +35,13 @@ TEST_F(push_keys_test, replaces_only_a_web_key_that_the_node_has_generated) {
   member_secrets aut{secret_files_of(config), folder.path()};
   const auto generated = profile();
   secret_set given;
-  given.back() = random_web_key();
+  given[web_key_place] = random_web_key();
   ASSERT_TRUE(aut.replace(given));
   EXPECT_NE(profile(), generated);
   secret_set other;
-  other.back() = random_web_key();
+  other[web_key_place] = random_web_key();
   ASSERT_TRUE(aut.replace(other));
-  EXPECT_EQ(*read_web_key(web_key_file(config)), given.back());
+  EXPECT_EQ(*read_web_key(web_key_file(config)), given[web_key_place]);
 }
 
 TEST_F(push_keys_test, compares_the_web_key_and_not_its_spelling) {

@@ -8,7 +8,8 @@
 namespace jindou::actors::http {
 
 /// Appends a command for the group of the user, which revokes the user's JWTs
-/// from an earlier second. It does nothing if JWT login is off.
+/// from an earlier second. A node without JWT login does that too, because
+/// another member or its next start can have it.
 void add_jwt_revocation(const http_call& call, const std::string& uid,
                         std::vector<command::any>& to);
 

@@ -28,7 +28,9 @@ struct file_tables_test : testing::Test {
   }
 
   table table_of(const std::vector<file_hold>& all) const {
-    hold_table res{key, files};
+    option_values options;
+    options.files = files;
+    hold_table res{key, options};
     for (const auto& x : all)
       res.add(x);
     return std::move(res).end(found);
