@@ -189,29 +189,23 @@ result<void> social_rules::on(const command::group_settings& x) {
   return store_flags(x.channel, x.applied_to(by->flags), x.by);
 }
 
-/// It gives the group no roles, so that lifting it leaves no trace.
-result<void> social_rules::on(const command::group_freeze& x) {
+/// These give the group no roles, so that lifting them leaves no trace.
+template <class Command>
+  requires std::same_as<Command, command::group_freeze>
+           || std::same_as<Command, command::finality_put>
+result<void> social_rules::on(const Command& x) {
   const auto group = member_facts_of(state_, x.channel, {});
   if (!group)
     return group.error();
   if (!group->user_group && !group->takes_roles)
     return refuse(errc::unsupported);
-  return group->is_frozen() == x.frozen
+  return x.applied_to(group->flags) == group->flags
            ? result<void>{}
            : store_flags(x.channel, x.applied_to(group->flags), {});
 }
 
-/// Like a freeze, it gives the group no roles.
-result<void> social_rules::on(const command::finality_put& x) {
-  const auto group = member_facts_of(state_, x.channel, {});
-  if (!group)
-    return group.error();
-  if (!group->user_group && !group->takes_roles)
-    return refuse(errc::unsupported);
-  return group->has_final_messages() == x.on
-           ? result<void>{}
-           : store_flags(x.channel, x.applied_to(group->flags), {});
-}
+template result<void> social_rules::on(const command::group_freeze&);
+template result<void> social_rules::on(const command::finality_put&);
 
 result<void> social_rules::on(const command::flags_put& x) {
   namespace bits = command::channel_flags;

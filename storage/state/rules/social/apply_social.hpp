@@ -3,6 +3,7 @@
 #include "messages/users/social_rules.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
+#include <concepts>
 #include <span>
 #include <string>
 #include <string_view>
@@ -37,8 +38,10 @@ public:
   result<void> on(const command::group_silence& x);
   result<void> on(const command::group_settings& x);
   result<void> on(const command::group_rules_put& x);
-  result<void> on(const command::group_freeze& x);
-  result<void> on(const command::finality_put& x);
+  template <class Command>
+    requires std::same_as<Command, command::group_freeze>
+             || std::same_as<Command, command::finality_put>
+  result<void> on(const Command& x);
   result<void> on(const command::flags_put& x);
   result<void> on(const command::labels_put& x);
   result<void> on(const command::group_disband& x);
