@@ -112,10 +112,9 @@ protected:
         line_run_row{group, n, n}, press_run_row{group, n, n},
         card_clue_row{group, n}, promotion_row{group, "ben", 1},
         card_terms_row{group, n}, card_edit_row{group, n},
-        change_author_row{group, n, "ben"}, quote_row{group, n, n},
-        stale_quotes_row{group, n});
+        change_author_row{group, n, "ben"}, quote_row{group, n, n});
     source.run(source.make(command::members_assign{group, {"eve"}}));
-    put(keyed::due_alert_row{group, "eve"});
+    put(due_alert_row{group, "eve"}, stale_quotes_row{group, n});
   }
 
   void put(const auto&... rows) {
