@@ -368,13 +368,9 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
   auto newcomer = !look().foreign.empty();
   auto verified = !has_unverified();
   const auto newest = first_or_default(known_, &entry::is_good);
-  // Backups from the future then count as the oldest, so their erased text
-  // goes.
   auto is_protected = [&](const entry& x) {
-    return (newcomer && !x.suspect)
-           || (x.whole
-               && ((x.is_ahead && !newest.follows_ahead)
-                   || x.made_by != owner::own || !verified));
+    return (newcomer && !x.suspect) || (x.whole && x.made_by != owner::own)
+           || (x.whole && (!verified || (x.is_ahead && !newest.follows_ahead)));
   };
   // The numbers of newer backups that stay: the good ones, those that are good
   // or suspect, and all including the corrupt ones.

@@ -144,8 +144,11 @@ class Service {
   async noteMoment() {
     const chats = structuredClone(this.load.chats);
     // The read waits until this member has applied all changes.
-    if (isCluster)
+    if (isCluster) {
       assert.deepEqual(await readChats(this.node, Object.keys(chats)), chats);
+      // After a start, the member counts as absent until its first barrier.
+      await eventually(async () => await this.node.metric('jindou_backup_log_lag_seconds') >= 0, 'a barrier');
+    }
     this.moments.push({ ms: await momentNow(), chats });
   }
 
@@ -201,8 +204,8 @@ test('each restored moment equals the model', async (t) => {
     await service.noteMoment();
   }
   // A stop must save a file that has only just arrived.
-  if (!isCluster)
-    await service.load.sendFile();
+  // The history of a member has no moment after its last change.
+  await (isCluster ? service.load.send() : service.load.sendFile());
   await service.end();
 
   await assertRestores(service.sourceOf(0), service.load.chats);

@@ -38,8 +38,11 @@ export async function readChats(node, ids) {
     const { key } = JSON.parse(text);
     return { id: x.message_idstr, from: x.from_uid, text, ...key && { file: await fileOf(id, key) } };
   };
+  // An erased group has no members, so the node rejects its reader.
+  const historyOf = (id) => node.history('reader', id, 2)
+    .catch((e) => (/channel_not_accessible/.test(e.message) ? [] : Promise.reject(e)));
   return Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await Promise.all(
-    (await node.history('reader', id, 2)).filter((x) => x.payload).map((x) => shown(id, x)))])));
+    (await historyOf(id)).filter((x) => x.payload).map((x) => shown(id, x)))])));
 }
 
 export class ModelledChats {

@@ -67,6 +67,7 @@ known_runs(const object_list& all, const std::vector<offsite_span>& spans,
   for (const auto& x : all) {
     const auto* part = x.as<log_part>();
     const auto* head = x.as<base_head>();
+    res.insert(x.run);
     if (part == nullptr && head == nullptr)
       continue;
     const auto chain = part != nullptr ? part->chain : head->chain;
@@ -74,7 +75,8 @@ known_runs(const object_list& all, const std::vector<offsite_span>& spans,
       = chain == own.chain()
         && own.reaches(part != nullptr ? log_place{part->segment_id, part->to}
                                        : head->place);
-    (is_own || ended.contains(chain) ? res : unknown).insert(x.run);
+    if (!is_own && !ended.contains(chain))
+      unknown.insert(x.run);
   }
   std::erase_if(res,
                 [&unknown](const run_id& x) { return unknown.contains(x); });

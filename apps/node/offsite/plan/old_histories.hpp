@@ -31,8 +31,8 @@ struct clock_trust {
 std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
                             const run_id& own);
 
-/// Returns `run`, and the runs that have written only to `own` or to the
-/// histories that had ended when it began.
+/// Returns `run`, and the runs that have no base or log outside of `own` and
+/// the histories that had ended when it began.
 std::set<run_id>
 known_runs(const object_list& all, const std::vector<offsite_span>& spans,
            const offsite_span& own, const run_id& run,
