@@ -65,7 +65,7 @@ test('a user reports and blocks, the sender recalls, and a moderator reads and b
 
   await bob.act('You fool', 'Recall');
   await bob.click('Recall', 'dialog');
-  await alice.shows('.message', 'Message recalled');
+  await becomes(() => alice.page.locator('jindou-chat').evaluate(({ chat }) => chat.chats()[0].last.text), 'Listen');
   await bob.click('New chat');
   await bob.page.keyboard.type('alice\n');
   await bob.shows('.conversation h2', 'Alice');
@@ -178,7 +178,7 @@ test('a user uploads a profile picture and hides read marks', async (t) => {
   await choose(Buffer.from('text'));
   await fay.shows('.problem', 'This file is not a picture.');
   await choose(await fay.page.screenshot());
-  await fay.page.getByRole('radio', { name: 'Picture 9', checked: true }).waitFor();
+  await fay.page.getByRole('radio', { name: 'Picture 1', exact: true, checked: true }).waitFor();
   await flip(fay, 'Show when I have read a message');
   await fay.view('profile');
   await fay.click('Save');
