@@ -161,9 +161,6 @@ result<void, start_error> node::impl::open_store() {
     return actors::inspection::waiting_reports(of->open_reports,
                                                of->report_waited_s);
   });
-  watch_->add_rules([host = replicas_->host()] {
-    return actors::inspection::differing_options(*host->snapshot());
-  });
   if (peers_)
     joining_
       = std::make_unique<member_join>(*config_, *replicas_, peers_->sender());

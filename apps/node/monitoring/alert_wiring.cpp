@@ -8,6 +8,7 @@
 #include "actors/inspection/alerts/hang_alerts.hpp"
 #include "actors/inspection/alerts/offsite_alerts.hpp"
 #include "actors/inspection/alerts/service_alerts.hpp"
+#include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/services/alerts/alert_sender.hpp"
 #include "actors/services/supervision/service_host.hpp"
 #include "storage/store_health.hpp"
@@ -60,6 +61,9 @@ alert_request_of(const option_values& x) {
 void add_upkeep_alerts(actors::inspection::watch& to,
                        const option_values& chosen, const local_replicas& of,
                        std::shared_ptr<const backup_status> upkeep) {
+  to.add_rules([host = of.host()] {
+    return actors::inspection::differing_options(*host->snapshot());
+  });
   to.add_rules([free_min = chosen.storage.free_bytes_min,
                 health = of.shared_health(), upkeep] {
     return actors::inspection::filling_disk(
