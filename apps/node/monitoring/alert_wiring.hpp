@@ -24,7 +24,8 @@ namespace jindou::app {
 result<actors::outbound::http_request, configs::config_error>
 alert_request_of(const option_values& x);
 
-/// Adds the alert rules about the disk, `backup.command` and `backup.url`.
+/// Adds the alert rules about differing options, the disk, `backup.command` and
+/// `backup.url`.
 void add_upkeep_alerts(actors::inspection::watch& to,
                        const option_values& chosen, const local_replicas& of,
                        std::shared_ptr<const backup_status> upkeep);
