@@ -1,6 +1,5 @@
 #include "actors/services/admin_actions/action_saver.hpp"
 #include "apps/node/back_end/push_providers.hpp"
-#include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/monitoring/busy_wiring.hpp"
 #include "apps/node/monitoring/erasure_monitoring.hpp"
@@ -8,14 +7,13 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/restore/empty_start.hpp"
 #include "apps/node/start/memory_meter.hpp"
+#include "apps/node/start/omission_check.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/background_tasks.hpp"
 #include "apps/node/wiring/channel_links.hpp"
-#include "configs/src/table/remembered.hpp"
 #include "messages/rate_limits.hpp"
 #include "messages/scheduling/parallel_parts.hpp"
 #include "storage/start/damage_list.hpp"
-#include "storage/start/last_options.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>
@@ -139,9 +137,7 @@ result<void, start_error> node::impl::open_store() {
   port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this);
   services_
     = std::make_unique<actors::service_host>(*system_, *port_, config_, stats_);
-  keep_note(replicas_->writer(),
-            storage::last_options_row(replicas_->lineage().data_uuid,
-                                      configs::options_in_use(*config_)));
+  remember_options(*config_, *replicas_);
   if (auto ok = open_backups(); !ok)
     return ok;
   watch_ = std::make_shared<actors::inspection::watch>(
