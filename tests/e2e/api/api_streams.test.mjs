@@ -93,7 +93,7 @@ test('versions 1 and 2 get no EVENT, the others the payload as it came', async (
   const payload = { Deep: JSON.parse(`${'['.repeat(40)}true${']'.repeat(40)}`) };
   await api.ok('/message/event',
     { ...to, client_msg_no: 'none', event_id: 'e', event_type: 'Own', payload });
-  await api.ok('/message/send', { ...to, payload: 'e30=' });
+  await api.ok('/message/send', { ...to, from_uid: '____system', payload: 'e30=' });
   await settle(node);
   assert.ok([json, ...all].every((x) => x.recvs.length === 1));
   assert.deepEqual(all.map((x) => x.events.length), [0, 0, 1]);
