@@ -73,6 +73,8 @@ result<void, configs::config_error> check_further(const configs::options& x,
   auto required = actors::address_list::parse(gateway.proxy_header_required);
   if (!required)
     return about("gateway.proxy-header-required", required.error());
+  if (auto all = actors::address_list::parse(x.http.allowed_networks); !all)
+    return about("http.allowed-networks", all.error());
   if (auto hooks = actors::webhooks::destinations::of(x); !hooks) {
     // The error text starts with the name of the option.
     auto& text = hooks.error();

@@ -11,6 +11,7 @@
 #include "actors/http/api/import/move_gate.hpp"
 #include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/tokenless_guard.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/sessions/stored_token.hpp"
 #include "messages/basics/visible_text.hpp"
@@ -140,6 +141,7 @@ class api_service final : public http_service {
 public:
   explicit api_service(http_options options)
       : options_(std::move(options)),
+        guard_(*options_.config),
         demo_(options_, shared_),
         console_(make_console(options_)) {
     // nop
@@ -161,6 +163,9 @@ public:
     auto caller = asks ? caller_of(head, wanted) : "";
     if (asks && caller.empty())
       return {.answer = unauthorized(head)};
+    if (!open && !asks)
+      if (const auto why = guard_.objection_to(head))
+        return {.answer = plain_rejection(403, *why)};
     if (!found)
       return {.answer = no_such_call(head)};
     if (open)
@@ -223,6 +228,7 @@ private:
 
   http_options options_;
   listener_state shared_;
+  tokenless_guard guard_;
   demo_service demo_;
   std::unique_ptr<http_service> console_;
 };

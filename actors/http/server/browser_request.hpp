@@ -5,8 +5,8 @@
 
 namespace jindou::actors::http {
 
-/// The headers and addresses of a request that only the web console and the
-/// script of the chat element need. A missing header is empty.
+/// The headers and addresses of a request that show which web page has made it.
+/// A missing header is empty.
 struct browser_request {
   std::string_view host = {};
   std::string_view origin = {};

@@ -194,8 +194,7 @@ waiting<bool> http_connection::serve_one() {
     co_return co_await transfer.run(asked.path.substr(transfer_path.size()),
                                     asked.query);
   }
-  if (port_ == http_port::monitor
-      || (port_ == http_port::client && asked.method == "GET"))
+  if (port_ != http_port::client || asked.method == "GET")
     asked.browser = browser_part();
   if (port_ == http_port::client)
     asked.client = client_part();
@@ -278,7 +277,7 @@ waiting<http_connection::error_code> http_connection::read_head() {
   // it.
   if (!shared_.proxies.empty() && (!ec || ec == wire_http::error::body_limit))
     forwarded_ = forwarded_for(parser_->get());
-  if (port_ == http_port::client && forwarded_ == "") // as in the gateway
+  if (forwarded_ == "") // as in the gateway
     forwarded_ = parser_->get()["X-Real-IP"];
   co_return ec;
 }

@@ -50,7 +50,7 @@ struct http_request {
   std::shared_ptr<loop_gate> gate;
   /// The value of the `User-Agent` header.
   std::string_view user_agent = {};
-  /// Null on the API port. The client API has it only for the method GET.
+  /// The client API has it only for the method GET.
   std::shared_ptr<const browser_request> browser = {};
   /// On the API port, only a call without the manager token has the address.
   client_headers client = {};

@@ -83,10 +83,6 @@ bool reaches_others(const std::string& address) {
 }
 
 void add_jwt_warnings(const configs::options& x, std::vector<std::string>& to) {
-  if (uses_jwt(x) && x.auth.visitors_on)
-    to.push_back("auth.visitors-on is set although JWT login is on. Anyone can "
-                 "log in without a token, with a uid that ends in "
-                 + x.auth.visitors_suffix);
   if (struct stat file{}; stat(x.jwt.secret_file.c_str(), &file) == 0
                           && (file.st_mode & S_IROTH) != 0)
     to.emplace_back("all users of this machine may read jwt.secret-file, and "
@@ -122,7 +118,7 @@ std::vector<std::string> option_warnings(const configs::options& x) {
   if (x.wukongim.root_dir.empty() && !x.http.manager_token_on
       && reaches_others(x.http.addr))
     out.push_back("http.manager-token-on is off and http.addr is " + x.http.addr
-                  + ". Anyone who can connect to this address can read and "
+                  + ". Any program in your private network can read and "
                     "send messages as any user");
   const auto token = needs_manager_token(x) ? given_manager_token(x) : "";
   if (!token.empty() && token.size() < safe_token_bytes_min)

@@ -199,7 +199,7 @@ void warn_of_open_defaults(configuration& to) {
                      "can log in as any user");
   if (!x.http.manager_token_on)
     out.push_back("no managerToken is required (http.manager-token-on is off), "
-                  "so anyone who can connect to "
+                  "so any program in your private network that reaches "
                   + x.http.addr + " can read and send messages as any user");
   if (by_default("monitor.addr"))
     out.push_back("anyone who can connect to " + x.monitor.addr

@@ -1,6 +1,7 @@
 #include "tests/whole_cluster/deletion/manager_api.hpp"
 
 #include "actors/http/api/manager_service.hpp"
+#include "actors/http/server/browser_request.hpp"
 #include "actors/services/supervision/service_actor.hpp"
 #include "actors/services/supervision/supervisor.hpp"
 
@@ -30,6 +31,8 @@ private:
     request.path = x.path;
     request.body = x.body;
     request.gate = context_.gate();
+    request.browser = std::make_shared<actors::http::browser_request>(
+      actors::http::browser_request{.client = "127.0.0.1"});
     request.writes_until = x.writes_until;
     auto admitted = api_->admit(request);
     if (admitted.handler)

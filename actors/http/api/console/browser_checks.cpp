@@ -35,6 +35,7 @@ struct host_name {
   /// In lower case and without a port. An address has its shortest form.
   std::string text;
   bool is_loopback = false;
+  bool is_address = false;
 };
 
 host_name name_in_host(std::string_view host) {
@@ -47,7 +48,7 @@ host_name name_in_host(std::string_view host) {
   const auto ip = plain_address(boost::asio::ip::make_address(name, ec));
   if (ec)
     return {name, name == "localhost"};
-  return {ip.to_string(), ip.is_loopback()};
+  return {ip.to_string(), ip.is_loopback(), true};
 }
 
 } // namespace
@@ -63,6 +64,11 @@ bool allowed_hosts::allows(const browser_request& x) const {
          && (name.is_loopback || name.text == name_in_host(x.local).text
              || std::find(names_.begin(), names_.end(), name.text)
                   != names_.end());
+}
+
+bool has_domain_name(const browser_request& x) {
+  const auto name = name_in_host(x.host);
+  return !name.is_address && name.text.find('.') != std::string::npos;
 }
 
 bool is_cross_site(const browser_request& x) {

@@ -24,6 +24,10 @@ private:
   std::vector<std::string> names_;
 };
 
+/// False if `Host` is an IP address or a name without a dot. No stranger can
+/// point those at the node.
+bool has_domain_name(const browser_request& x);
+
 /// True if a page of another origin made the request. Another port of the same
 /// host is another origin. A request from a script is not cross-site.
 bool is_cross_site(const browser_request& x);

@@ -326,7 +326,7 @@ private:
 } // namespace
 
 bool is_console_request(const http_request& head) {
-  return head.browser
+  return head.port == http_port::monitor
          && (head.path.starts_with(console_root) || head.path == "/console"
              || head.path == "/" || head.path == "/web"
              || head.path == "/web/");
