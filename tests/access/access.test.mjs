@@ -81,7 +81,7 @@ test('every route that takes a user is covered', () => {
   assert.deepEqual(covered.filter((x) => !description.paths[x] && !demo.includes(x)), []);
 });
 
-test('http.read-rule-on covers every route with a login_uid', () => {
+test('the read rule covers every route with a login_uid', () => {
   const checkedElsewhere = ['/channel/join', '/report/create', '/file/forward', '/file/delete',
     '/channel/create', '/channel/get', '/channel/messageupdates', '/message/thread',
     '/file/link', '/file/upload', '/message/extra/sync', '/message/pins', '/reaction/set', '/reaction/sync'];
@@ -210,9 +210,9 @@ describe('the model', { concurrency: true }, () => {
     await compare(t, [node], { sinceJoin: true });
   });
 
-  test('equals one node with the read rule for login_uid', async (t) => {
-    const node = await NodeProcess.startFor(t, ...options, '--http.read-rule-on=true');
-    await compare(t, [node], { readRule: true });
+  test('equals one node with the rules of v2', async (t) => {
+    const node = await NodeProcess.startFor(t, ...options, '--node.v2-rules=true');
+    await compare(t, [node], { v2Rules: true });
   });
 
   test('equals the rights in user groups', async (t) => {

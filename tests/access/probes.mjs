@@ -163,7 +163,7 @@ const policyProbe = async (w, path, uid, channel) => [
     max_count: mayChange(channel, uid) ? 0 : 1 })).status,
   mayChange(channel, uid) ? 200 : 400];
 
-/** With `http.read-rule-on`, these calls reject the users who may not read. */
+/** These calls reject the users who may not read. */
 export const readRuleProbes = Object.fromEntries(Object.entries({
   '/channel/messagesync': () => ({ limit: 9 }),
   '/messages': () => ({ message_seqs: [1] }),
@@ -215,7 +215,7 @@ export const channelProbes = {
     x.isFoundFor(uid)],
   '/conversation/syncByChannels': async (w, path, uid, x) => [
     recentsOf(await w.must(path, { uid, channels: [x.key], msg_count: 1_000 })),
-    sorted(found(x, uid, x.undeleted(uid)))],
+    w.isStranger(x, uid) ? [] : sorted(found(x, uid, x.undeleted(uid)))],
   '/channel/messageupdates': async (w, path, uid, x) => [
     (await w.post(path, named(x, uid))).status, mayFollow(x, uid) ? 200 : 403],
   '/message/extra/sync': async (w, path, uid, x) => [
@@ -251,7 +251,7 @@ export const channelProbes = {
   // The stored id of a one-to-one chat names no profile.
   '/channel/get': async (w, path, uid, x) => [
     (await w.must(path, { login_uid: uid, channels: [x.key] })).channels.map((one) => one.draft),
-    x.type !== 1 && (w.readRule ? x.mayRead(uid) : mayChange(x, uid)) ? [`of ${uid}`] : []],
+    x.type !== 1 && !w.isStranger(x, uid) && mayChange(x, uid) ? [`of ${uid}`] : []],
   '/file/upload': (w, path, uid, x) =>
     compareUpload(x, uid, w.post(path, { ...named(x, uid), size: 1 })),
   '/file/forward': (w, path, uid, x) =>

@@ -25,9 +25,9 @@ export class World {
   /** Returns the headers with which a user calls the client API. */
   headersOf;
 
-  constructor(nodes, seed, { sinceJoin, readRule }) {
+  constructor(nodes, seed, { sinceJoin, v2Rules }) {
     this.sinceJoin = sinceJoin;
-    this.readRule = readRule;
+    this.v2Rules = v2Rules;
     this.nodes = nodes;
     this.seed = seed;
     this.dice = new Dice(seed);
@@ -77,12 +77,20 @@ export class World {
     return { ...channel.key, from_uid, ...channel.type === 1 && { channel_id: peer } };
   }
 
+  /** A disbanded channel rejects a send. With the rules of v2, it drops the message instead. */
+  async #post(channel, body) {
+    const res = await this.post('/message/send', body);
+    const isRejected = channel.disbanded && !this.v2Rules && !body.header?.sync_once;
+    assert.equal(res.status, isRejected ? 403 : 200, res.body.msg);
+    return res.body;
+  }
+
   /** `more` has further fields of the call, and `fields` those of the payload. `parent` is a sequence number. */
   async send(channel, more, { parent, ...fields }) {
     const text = this.newText();
     const answer = parent && { choice: 'yes', reply: { message_seq: parent, message_id: channel.ids[parent - 1] } };
     const body = { ...this.address(channel), ...this.payload(text, { ...fields, ...answer }), ...more };
-    const { data } = await this.must('/message/send', body);
+    const { data } = await this.#post(channel, body);
     if (channel.disbanded)
       return;
     channel.messages.push(text);
@@ -94,7 +102,7 @@ export class World {
 
   async sendCommand(channel) {
     const text = this.newText();
-    await this.must('/message/send', { ...this.address(channel), ...this.payload(text),
+    await this.#post(channel, { ...this.address(channel), ...this.payload(text),
       header: { sync_once: 1 },
       ...channel.type === 8 && { channel_id: `${channel.id}____cmd` } });
     channel.addCommand(text);
@@ -138,10 +146,13 @@ export class World {
     await this.sendCommand(this.channel());
   }
 
+  /** True if the read rule keeps a manager call for `uid` from the channel. Each call checks type 1 itself. */
+  isStranger(x, uid) { return (this.v2Rules ? x.type === 2 : x.type !== 1) && !x.mayRead(uid); }
+
   /** Runs one probe as every user. */
   askUsers([path, probe], ...channel) {
     return Promise.all(users.map(async (uid) => {
-      const isStranger = this.readRule && channel.some((x) => x.type !== 1 && !x.mayRead(uid));
+      const isStranger = channel.some((x) => this.isStranger(x, uid));
       const ask = isStranger && probe === channelProbes[path] ? readRuleProbes[path] ?? probe : probe;
       const [got, expected] = await ask(this, path, uid, ...channel);
       if (JSON.stringify(got) !== JSON.stringify(expected))

@@ -63,7 +63,8 @@ export class Observer {
 
   async messagesFrom(seq, uid, channel) {
     const page = await this.read('/channel/messagesync', { ...channel,
-      login_uid: uid ?? stranger, start_message_seq: seq, pull_mode: 1,
+      // Unlike v2, jindou shows a group only to its members and to the back end.
+      login_uid: channel.channel_type === 2 ? '____system' : uid ?? stranger, start_message_seq: seq, pull_mode: 1,
       limit: 10_000, event_summary_mode: 'full' });
     return page?.messages ?? [];
   }

@@ -5,9 +5,11 @@
 #include "actors/http/server/query.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
+#include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -24,7 +26,8 @@ struct claimed_reader {
 
 claimed_reader parse_claimed_reader(json_fields& x) {
   claimed_reader res{x.user("login_uid")};
-  if (!x.text("channel_id", limits::http_body_bytes_max).empty())
+  if (!res.uid.empty()
+      && !x.text("channel_id", limits::http_body_bytes_max).empty())
     res.channel = read_removable_channel(x);
   return res;
 }
@@ -32,11 +35,13 @@ claimed_reader parse_claimed_reader(json_fields& x) {
 result<claimed_reader, api_error> claimed_reader_of(const http_request& x) {
   if (x.method != "GET")
     return parse_body(parse_claimed_reader, x.body);
+  auto uid = query_value(x.query, "login_uid").value_or("");
+  if (uid.empty())
+    return claimed_reader{};
   auto channel = parse_channel_query(x.query);
   if (!channel)
     return channel.error();
-  return claimed_reader{query_value(x.query, "login_uid").value_or(""),
-                        *std::move(channel)};
+  return claimed_reader{std::move(uid), *std::move(channel)};
 }
 
 /// Every handler checks a one-to-one chat, and an id that names only the peer
@@ -46,37 +51,37 @@ bool is_checked_by_handler(const channel_key& x) {
          || (has_two_ends(x) && !split_channel_id(x.id));
 }
 
-bool has_read_rule(const route& row, const http_call& call) {
-  return row.names_reader && !call.options.config->node.v2_rules;
+bool has_read_rule(const http_call& call, const channel_key& x) {
+  return call.options.config->node.v2_rules ? x.type == channel_type::group
+                                            : !is_checked_by_handler(x);
 }
 
-/// False if the request cannot have the id of notes, not even with escapes.
-/// Most requests are therefore parsed only once.
-bool may_name_notes(const http_request& x) {
-  const auto text = x.method == "GET" ? x.query : std::string_view{x.body};
-  return text.find("notes") != std::string_view::npos
-         || text.find_first_of("\\%") != std::string_view::npos;
+/// v2 responds to a read of an unused group with an empty result. An unused id
+/// of notes does not count, so that no response shows whether notes exist.
+waiting<result<bool>> is_unused_in_v2(http_call& call, channel_key x) {
+  if (!call.options.config->node.v2_rules || !ticket_of_notes(x).empty())
+    co_return false;
+  const auto facts = co_await read_member_facts(call, x, {});
+  if (!facts || facts->member_count != 0)
+    co_return facts ? result<bool>{false} : facts.error();
+  const auto view = co_await fetch_view(call, std::move(x));
+  co_return view ? result<bool>{view->last_seq == 0} : view.error();
 }
 
 /// Returns the error that rejects the call, if the user may not read.
-waiting<std::optional<api_error>> objection_to_reader(const route& row,
-                                                      http_call& call) {
+waiting<std::optional<api_error>> objection_to_reader(http_call& call) {
   const auto x = claimed_reader_of(call.request);
-  const auto has_rule = has_read_rule(row, call);
   if (!x)
-    co_return has_rule ? std::optional{x.error()} : std::nullopt;
-  const auto is_checked = has_rule && checks_login_uid(call, x->uid)
-                          && !x->channel.id.empty()
-                          && !is_checked_by_handler(x->channel);
-  result<void> access;
-  if (is_checked)
-    access = co_await need_read_access(call, x->uid, x->channel);
-  else
-    access = co_await need_access_to_notes(call, x->uid, x->channel);
-  if (access)
+    co_return x.error();
+  if (x->channel.id.empty())
     co_return std::nullopt;
-  if (access.error() != errc::not_subscribed)
-    co_return error_of(access.error(), call.options.node);
+  std::vector one{x->channel};
+  const auto allowed
+    = co_await allowed_for_reader(call, x->uid, std::move(one));
+  if (!allowed)
+    co_return error_of(allowed.error(), call.options.node);
+  if (allowed->front())
+    co_return std::nullopt;
   call.errors = error_form::coded;
   co_return not_accessible();
 }
@@ -85,52 +90,54 @@ waiting<std::optional<api_error>> objection_to_reader(const route& row,
 /// after a removal.
 waiting<api_result> run_checked_for_reader(const route& row, http_call& call) {
   if (row.writes)
-    if (auto why = co_await objection_to_reader(row, call))
+    if (auto why = co_await objection_to_reader(call))
       co_return *std::move(why);
   auto res = co_await row.handler.with_caller(call);
   if (res && !row.writes)
-    if (auto why = co_await objection_to_reader(row, call))
+    if (auto why = co_await objection_to_reader(call))
       co_return *std::move(why);
   co_return res;
 }
 
 } // namespace
 
-bool checks_login_uid(const http_call& call, std::string_view login_uid) {
-  return !call.options.config->node.v2_rules && !login_uid.empty()
-         && login_uid != well_known::system_uid;
-}
-
-/// An unused id fails too, so that the error does not show whether notes exist.
-waiting<result<void>> need_access_to_notes(http_call& call, std::string uid,
-                                           channel_key channel) {
-  namespace flags = command::channel_flags;
-  channel.id = std::string{without_command_suffix(channel.id)};
-  if (uid.empty() || uid == well_known::system_uid
-      || ticket_of_notes(channel).empty())
-    co_return result<void>{};
-  const auto facts = co_await read_member_facts(call, std::move(channel), uid);
-  if (!facts)
-    co_return facts.error();
-  // A group of an earlier release can have such an id.
-  const auto is_ordinary
-    = (facts->flags & flags::notes) == 0
-      && ((facts->flags & flags::exists) != 0 || facts->member_count != 0);
-  if (facts->subscribed || is_ordinary)
-    co_return result<void>{};
+waiting<result<std::vector<bool>>>
+allowed_for_reader(http_call& call, std::string uid,
+                   std::vector<channel_key> all) {
+  std::vector res(all.size(), true);
+  if (uid.empty() || uid == well_known::system_uid)
+    co_return res;
+  std::vector<std::size_t> asked;
+  std::vector<channel_key> channels;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (has_read_rule(call, all[i])) {
+      asked.push_back(i);
+      channels.push_back(all[i]);
+    }
+  const auto readable = co_await readable_among(
+    call, uid, command::conversation_kind::chat, std::move(channels));
+  if (!readable)
+    co_return readable.error();
+  if (std::ranges::count(*readable, false) == 0)
+    co_return res;
   const auto account
     = co_await read_member_facts(call, system_accounts::kept_in(), uid);
   if (!account)
     co_return account.error();
-  co_return account->allowed ? result<void>{} : errc::not_subscribed;
+  for (std::size_t n = 0; n < asked.size() && !account->allowed; ++n) {
+    if ((*readable)[n])
+      continue;
+    const auto unused = co_await is_unused_in_v2(call, all[asked[n]]);
+    if (!unused)
+      co_return unused.error();
+    res[asked[n]] = *unused;
+  }
+  co_return res;
 }
 
 waiting<api_result> run_with_read_rule(const route& row, http_call& call) {
-  const auto may_return_notes
-    = (row.names_reader || !row.writes) && may_name_notes(call.request);
-  return has_read_rule(row, call) || may_return_notes
-           ? run_checked_for_reader(row, call)
-           : row.handler.with_caller(call);
+  return row.names_reader ? run_checked_for_reader(row, call)
+                          : row.handler.with_caller(call);
 }
 
 } // namespace jindou::actors::http

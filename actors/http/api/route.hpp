@@ -74,7 +74,7 @@ struct route {
   error_form errors = error_form::v2;
   /// True if the manager gets the header `X-WK-Content-Epoch`. Users always do.
   bool has_epoch = false;
-  /// True if `http.read-rule-on` must check the user `login_uid`.
+  /// True if the read rule must check the user `login_uid`.
   bool names_reader = false;
   /// True if it writes, but nothing that a move from WuKongIM v2 copies.
   bool runs_during_move = false;

@@ -153,8 +153,7 @@ check_access(http_call& call, const catch_up& x,
   co_return readable;
 }
 
-/// Adds those of `some` that have changed. The read rule is checked after the
-/// read of a channel's end, so the page has no message from after a removal.
+/// Adds those of `some` that have changed.
 waiting<result<void>> add_changed(http_call& call, const catch_up& x,
                                   std::vector<conversation_view> some,
                                   changed_chats& to) {
@@ -323,6 +322,21 @@ waiting<result<std::string>> read_ranked_page(http_call& call,
   co_return res.end();
 }
 
+/// Reads a page again if its user has lost a chat during the read. The page
+/// cannot just lack that row, because its cursor would pass the removal.
+template <class Read>
+json_response read_with_access(Read read) {
+  constexpr int attempts_max = 3;
+  auto page = co_await read();
+  for (int i = 1;
+       i < attempts_max && !page && page.error() == errc::not_subscribed; ++i)
+    page = co_await read();
+  if (!page)
+    co_return unavailable_for(
+      page.error() == errc::not_subscribed ? errc::busy : page.error());
+  co_return *std::move(page);
+}
+
 /// Returns why the request is rejected, if it is.
 std::optional<api_error>
 objection_to_catch_up(const http_call& call, const conversation_sync_request& x,
@@ -346,20 +360,16 @@ json_response answer_catch_up(http_call& call,
   auto given = given_cursor::parse(request.cursor.value_or(""));
   if (auto why = objection_to_catch_up(call, request, given))
     co_return *std::move(why);
-  catch_up x{std::move(request)};
-  auto page = co_await read_page(call, std::move(x), std::move(given));
-  if (!page)
-    co_return unavailable_for(page.error());
-  co_return *std::move(page);
+  const catch_up x{std::move(request)};
+  co_return co_await read_with_access(
+    [&] { return read_page(call, x, given); });
 }
 
 json_response answer_chat_page(http_call& call, chat_page_request request) {
   if (!call.options.node.has_level(third_feature_level))
     co_return needs_finalize("/conversation/page");
-  auto page = co_await read_ranked_page(call, request);
-  if (!page)
-    co_return unavailable_for(page.error());
-  co_return *std::move(page);
+  co_return co_await read_with_access(
+    [&] { return read_ranked_page(call, request); });
 }
 
 } // namespace jindou::actors::http

@@ -8,7 +8,6 @@
 #include "actors/http/api/conversations/misnamed_chats.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/conversations/unread_total.hpp"
-#include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/access/read_access.hpp"
@@ -122,9 +121,8 @@ waiting<errc> keep_unread(http_call& call, const conversation_sync_request& by,
   co_return errc::none;
 }
 
-/// Accepts the candidates that the user may read and has asked for. The check
-/// follows the read of a channel's end, so the response has no message from
-/// after a removal.
+/// Accepts the candidates that the user may read and has asked for. The rows
+/// are checked again when they are complete.
 waiting<errc> check_candidates(http_call& call,
                                const conversation_sync_request& by,
                                newest_conversations& list) {
@@ -199,10 +197,6 @@ change_one(http_call& call, const conversation_request& request,
 
 waiting<result<std::string>> sync_by_channels(http_call& call,
                                               conversations_asked request) {
-  if (auto done = co_await drop_foreign_notes(
-        call, request.uid, request.channels, std::identity{});
-      !done)
-    co_return done.error();
   std::vector<conversation_view> asked;
   asked.reserve(request.channels.size());
   for (auto& channel : request.channels)

@@ -3,9 +3,11 @@
 #include "actors/http/api/conversations/large_conversation.hpp"
 #include "actors/http/api/conversations/short_recents.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/messages/message_details.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/render_aside.hpp"
+#include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/attention/unread.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/reads.hpp"
@@ -160,6 +162,8 @@ std::span<stored_message> recents_in(history& found,
 /// would be copied several times on the HTTP thread.
 struct row_list {
   std::vector<std::string> rows = {};
+  /// The channel of each row.
+  std::vector<channel_key> channels = {};
   std::size_t bytes = 0;
   /// The number of conversations that it covers. A dropped one has no row.
   std::size_t count = 0;
@@ -254,12 +258,37 @@ waiting<errc> add_wave(http_call& call, rows_of_user of,
     add_settings(*of.settings, wave[i].of, one, *row);
     add_labels_to_row(one.labels, *row);
     const auto bytes = to.rows.emplace_back(*std::move(row)).size();
+    to.channels.push_back(wave[i].of.channel);
     to.bytes += bytes + 1;
     // After a long row of a user, other calls run first.
     if (call.caller.is_user() && bytes > short_row_bytes_max)
       co_await call.pause(std::chrono::milliseconds{0});
   }
   co_return errc::none;
+}
+
+/// A row has the edits, reactions and streams of the moment in which it was
+/// read. So the read rule comes after the last read, and the response has
+/// nothing from after a removal.
+waiting<errc> drop_unreadable_rows(http_call& call, rows_of_user of,
+                                   row_list& all) {
+  call.renew_deadline();
+  std::string uid{of.uid};
+  auto checking
+    = of.empty == empty_rows::kept
+        ? allowed_for_reader(call, std::move(uid), std::move(all.channels))
+        : readable_among(call, std::move(uid), command::conversation_kind::chat,
+                         std::move(all.channels));
+  const auto readable = co_await std::move(checking);
+  if (!readable)
+    co_return readable.error();
+  for (std::size_t i = 0; i < all.rows.size(); ++i)
+    if (!(*readable)[i])
+      all.rows[i].clear();
+  const auto lost = std::erase(all.rows, "");
+  co_return lost != 0 && of.empty == empty_rows::kept_or_error
+    ? errc::not_subscribed
+    : errc::none;
 }
 
 waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
@@ -272,6 +301,7 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
   if (!settings)
     co_return settings.error();
   const auto is_page = empty == empty_rows::kept_or_error;
+  const rows_of_user of{uid, &*settings, empty};
   row_list res;
   while (res.count < all.size() && !is_full_page(res, empty)) {
     // The waves of a page grow, so that it reads little more than it can show.
@@ -279,12 +309,15 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
                               : histories_at_once;
     const auto wave = std::span{all}.subspan(
       res.count, std::min(most, all.size() - res.count));
-    const auto e = co_await add_wave(call, {uid, &*settings, empty}, wave, res);
+    const auto e = co_await add_wave(call, of, wave, res);
     if (e != errc::none)
       co_return e;
     if (is_page && call.work.bytes_read >= page_read_bytes_enough)
       break;
   }
+  if (const auto e = co_await drop_unreadable_rows(call, of, res);
+      e != errc::none)
+    co_return e;
   const auto count = res.count;
   auto json = co_await join_rows(call, std::move(res));
   if (!json)

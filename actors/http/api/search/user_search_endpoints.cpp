@@ -100,28 +100,26 @@ public:
 
   waiting<result<void>> add(std::span<const text_hits::hit> hits) {
     std::vector<history_range> ranges;
-    std::vector<channel_key> channels;
-    for (const auto& x : hits) {
-      channels.push_back(search_->request.query.channels[x.channel].channel);
-      ranges.push_back({channels.back(), x.seq, x.seq, 1});
-    }
+    for (const auto& x : hits)
+      ranges.push_back(
+        {search_->request.query.channels[x.channel].channel, x.seq, x.seq, 1});
     call_.renew_deadline();
     auto found = co_await read_applied_all(call_, ranges);
-    auto readable = co_await readable_among(call_, search_->request.uid,
-                                            command::conversation_kind::chat,
-                                            std::move(channels));
-    if (!readable)
-      co_return readable.error();
     for (std::size_t i = 0; i < ranges.size(); ++i) {
       if (!found[i])
         co_return found[i].error();
-      if (!(*readable)[i])
-        continue;
       for (const auto& x : found[i]->messages)
         if (auto done = co_await add_one(ranges[i].channel, x); !done)
           co_return done;
     }
     co_return result<void>{};
+  }
+
+  /// Call it after the last `add`, so that no hit has text from after a
+  /// removal.
+  waiting<result<void>> drop_unreadable() {
+    return keep_readable(call_, search_->request.uid, shown_,
+                         &shown_hit::channel);
   }
 
   std::size_t count() const {
@@ -132,7 +130,7 @@ public:
   waiting<result<std::string>> finish(json_object out) {
     std::function work{
       [out = std::move(out), all = std::move(shown_)]() mutable {
-        return out.array("messages", all, std::identity{}).end();
+        return out.array("messages", all, std::mem_fn(&shown_hit::json)).end();
       }};
     if (bytes_ <= small_page_bytes_max)
       co_return work();
@@ -140,6 +138,11 @@ public:
   }
 
 private:
+  struct shown_hit {
+    channel_key channel;
+    std::string json;
+  };
+
   waiting<result<void>> add_one(const channel_key& channel,
                                 const stored_message& x) {
     std::string streamed;
@@ -156,7 +159,7 @@ private:
       co_return one.error();
     if (auto& json = *one) {
       bytes_ += json->size();
-      shown_.push_back(*std::move(json));
+      shown_.push_back({channel, *std::move(json)});
     }
     auto most = scaled_to_memory(hits_bytes_max, call_.options.memory->limit());
     co_return count() > 1 && bytes_ > most ? errc::too_large : result<void>{};
@@ -177,7 +180,7 @@ private:
 
   http_call& call_;
   std::shared_ptr<const keyed_search> search_;
-  std::vector<std::string> shown_;
+  std::vector<shown_hit> shown_;
   std::size_t bytes_ = 0;
 };
 
@@ -205,6 +208,8 @@ waiting<result<std::string>> run_search(http_call& call, user_search asked,
     if (auto done = co_await page.add(wave); !done)
       co_return done.error();
   }
+  if (auto done = co_await page.drop_unreadable(); !done)
+    co_return done.error();
   auto cost = whole_ms(std::chrono::steady_clock::now() - began);
   json_object out;
   out.number("cost", static_cast<std::uint64_t>(cost))

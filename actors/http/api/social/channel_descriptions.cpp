@@ -260,6 +260,27 @@ std::string description_json(const http_call& call, const logo_links& links,
   return res.end();
 }
 
+/// The check follows the reads, so it leaves nothing from after a removal.
+waiting<errc> drop_unreadable(http_call& call, const std::string& uid,
+                              channel_descriptions& all) {
+  std::vector<channel_key> foreign;
+  for (const auto& x : all)
+    if (!may_read(
+          x.of.stored, uid,
+          {.subscribed = x.facts.subscribed, .observer = x.facts.observer}))
+      foreign.push_back(x.of.stored);
+  result<std::vector<bool>> allowed = std::vector(foreign.size(), false);
+  if (call.caller.is_manager())
+    allowed = co_await allowed_for_reader(call, uid, foreign);
+  if (!allowed)
+    co_return allowed.error();
+  for (std::size_t i = 0; i < foreign.size(); ++i)
+    if (!(*allowed)[i])
+      std::erase_if(all,
+                    [&](const auto& x) { return x.of.stored == foreign[i]; });
+  co_return errc::none;
+}
+
 } // namespace
 
 json_response describe_channels(http_call& call, channels_request request) {
@@ -267,18 +288,9 @@ json_response describe_channels(http_call& call, channels_request request) {
   auto all = co_await read_descriptions(call, request);
   if (!all)
     co_return social_failure(call, all.error());
-  // The check follows the reads, so it returns nothing from after a removal.
-  if (!call.caller.is_manager() || checks_login_uid(call, request.uid))
-    std::erase_if(*all, [&request](const channel_description& x) {
-      return !may_read(
-        x.of.stored, request.uid,
-        {.subscribed = x.facts.subscribed, .observer = x.facts.observer});
-    });
-  else if (auto done = co_await drop_foreign_notes(
-             call, request.uid, *all,
-             [](const channel_description& x) { return x.of.stored; });
-           !done)
-    co_return social_failure(call, done.error());
+  if (auto e = co_await drop_unreadable(call, request.uid, *all);
+      e != errc::none)
+    co_return social_failure(call, e);
   if (!request.uid.empty())
     if (auto e = co_await add_rights_to(call, request.uid, *all);
         e != errc::none)

@@ -108,7 +108,8 @@ std::span<const route> event_routes() {
   static constexpr route rows[]{
     route::write("/message/event", steps<parse_event, put_event, ok_with>),
     route::read("/message/eventsync",
-                steps<parse_event_sync, sync_events, ok_with>),
+                steps<parse_event_sync, sync_events, ok_with>)
+      .with_reader(),
   };
   return rows;
 }

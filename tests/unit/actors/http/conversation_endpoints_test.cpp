@@ -201,7 +201,26 @@ TEST_F(conversation_endpoints_test, checks_only_the_chats_that_it_can_return) {
   for (int i = 1'999; i >= 1'000; --i)
     has("g" + std::to_string(i), {"a"});
   EXPECT_EQ(sync(R"(,"page":1,"page_size":20)").size(), 20U);
-  EXPECT_EQ(node.access_checks, 20U);
+  EXPECT_EQ(node.access_checks, 2 * 20U) << "before and after their rows";
+}
+
+TEST_F(conversation_endpoints_test, drops_a_chat_that_is_lost_during_the_read) {
+  has("kept", {"a"});
+  has("lost", {"a"});
+  node.stored_in[{2, "lost"}].last_reaction = 1;
+  // The reactions are read last, and can be from after the removal.
+  node.intercept = [this](const look_up& x) {
+    if (std::holds_alternative<fetch_reactions>(x.what))
+      node.left.insert({2, "lost"});
+    return false;
+  };
+  EXPECT_EQ(ids(sync()), names{"kept"});
+  node.left.clear();
+  const auto named = post("/conversation/syncByChannels",
+                          R"({"uid":"u","channels":[)"
+                          R"({"channel_id":"lost","channel_type":2},)"
+                          R"({"channel_id":"kept","channel_type":2}]})");
+  EXPECT_EQ(ids(nlohmann::json::parse(named.body)), names{"kept"});
 }
 
 TEST_F(conversation_endpoints_test, hid_what_followed_a_restore) {
