@@ -8,6 +8,37 @@
 
 namespace jindou::actors::jwt {
 
+namespace {
+
+/// True if a word of `name` has the form `local@domain.tld`.
+bool has_mail_address(std::string_view name) {
+  for (auto at = name.find('@', 1); at != std::string_view::npos;
+       at = name.find('@', at + 1)) {
+    const auto domain = name.substr(at + 1, name.find(' ', at) - at - 1);
+    const auto dot = domain.find('.', 1);
+    if (name[at - 1] != ' ' && dot != std::string_view::npos
+        && dot + 1 < domain.size())
+      return true;
+  }
+  return false;
+}
+
+/// Every user can read a profile, and some providers put the e-mail address
+/// into the name. An empty name removes an address that an earlier token has
+/// published.
+std::optional<std::string> name_to_publish(const claims& x,
+                                           const user_view& view,
+                                           const moderation::word_list* words) {
+  if (x.name && !has_mail_address(*x.name)
+      && line_for_name(x, view, words) == 0)
+    return x.name;
+  if (view.shows_claimed_name && has_mail_address(view.claimed_name))
+    return "";
+  return std::nullopt;
+}
+
+} // namespace
+
 std::uint32_t line_for_name(const claims& x, const user_view& view,
                             const moderation::word_list* words) {
   if (words == nullptr || !x.name || *x.name == view.claimed_name)
@@ -20,7 +51,7 @@ std::uint32_t line_for_name(const claims& x, const user_view& view,
 std::optional<command::profile_put>
 profile_update(const claims& x, const user_view& view,
                const moderation::word_list* words, std::int64_t now_ms) {
-  const auto name = line_for_name(x, view, words) == 0 ? x.name : std::nullopt;
+  const auto name = name_to_publish(x, view, words);
   if (!name && !x.picture)
     return std::nullopt;
   auto res = profile_from_claims(x.uid, name, x.picture,

@@ -229,6 +229,7 @@ result<void> add_last_claims(state& in, const channel_key& user,
   if (!found)
     return found.error();
   if (auto& row = *found) {
+    to.shows_claimed_name = row->name == row->claimed_name;
     to.claimed_name = std::move(row->claimed_name);
     to.claimed_logo = std::move(row->claimed_logo);
     to.claimed_at_s = row->claimed_at_s;

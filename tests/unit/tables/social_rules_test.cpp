@@ -283,4 +283,35 @@ TEST_F(social_rules_test, erases_the_owner_and_keeps_the_group) {
   EXPECT_EQ(add("ben", {"dan"}), errc::none);
 }
 
+TEST_F(social_rules_test, keeps_the_extra_of_the_back_end) {
+  for (const auto& of : {channel_key{channel_type::person, "ann"}, group}) {
+    const auto set = [&](const char* by, const char* extra) {
+      return run(command::profile_put{of, by, {.extra = extra}}).error;
+    };
+    EXPECT_EQ(set("ann", R"({"a":1})"), errc::none);
+    EXPECT_EQ(set("ann", R"({"a":2})"), errc::none);
+    EXPECT_EQ(set("", R"({"a":2})"), errc::none) << "the same value counts";
+    EXPECT_EQ(set("ann", R"({"a":3})"), errc::vetoed);
+    EXPECT_EQ(set("ann", ""), errc::vetoed);
+    EXPECT_EQ(rename("ann", of), errc::none);
+    EXPECT_EQ(set("", ""), errc::none);
+    EXPECT_EQ(set("ann", R"({"a":3})"), errc::none);
+  }
+}
+
+TEST(back_end_extra_test, begins_at_level_10) {
+  erasure_world w;
+  const auto set = [&w](const char* by, const char* extra) {
+    return w
+      .run(command::profile_put{
+        {channel_type::person, "ann"}, by, {.extra = extra}})
+      .error;
+  };
+  w.begin_at_level(ninth_feature_level);
+  EXPECT_EQ(set("", R"({"a":1})"), errc::none);
+  EXPECT_EQ(set("ann", R"({"a":2})"), errc::none);
+  w.raise_level();
+  EXPECT_EQ(set("ann", R"({"a":3})"), errc::none);
+}
+
 } // namespace jindou::test

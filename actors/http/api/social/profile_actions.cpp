@@ -1,6 +1,7 @@
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/files/logo_links.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/profile_rules.hpp"
 #include "actors/http/api/social/social_actions.hpp"
@@ -9,6 +10,8 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/tables/back_end_extra_row.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <utility>
 
@@ -35,6 +38,30 @@ std::string member_json(const list_member& x, const profile_row& profile,
 
 bool has_strict_profiles(const http_call& call) {
   return !call.caller.is_manager() && call.options.config->moderation.on;
+}
+
+/// The replicas reject each `extra` of a user if the back end has set one. An
+/// app can send back the whole profile, so an equal value leaves the command.
+waiting<result<void, api_error>> keep_back_end_extra(http_call& call,
+                                                     command::profile_put& x) {
+  if (x.by.empty() || !x.change.extra)
+    co_return result<void, api_error>{};
+  auto query
+    = keyed::query_rows(keyed::row_with<keyed::back_end_extra_row>(x.channel));
+  const auto marks = co_await call.read(std::move(query));
+  if (!marks)
+    co_return social_failure(call, marks.error());
+  if (marks->empty())
+    co_return result<void, api_error>{};
+  std::vector<channel_key> one{x.channel};
+  const auto old = co_await read_profiles(call, std::move(one));
+  if (!old)
+    co_return social_failure(call, old.error());
+  if (!is_same_json(*x.change.extra, old->front().extra))
+    co_return not_allowed("the back end has set extra, so only the back end "
+                          "may change it");
+  x.change.extra.reset();
+  co_return result<void, api_error>{};
 }
 
 } // namespace
@@ -85,6 +112,8 @@ json_response put_profile(http_call& call, command::profile_put x) {
   if (auto why = objection_to_words(call, x.change.name.value_or("")))
     co_return *std::move(why);
   if (auto ok = co_await need_allowed_change(call, x.channel, x.change); !ok)
+    co_return ok.error();
+  if (auto ok = co_await keep_back_end_extra(call, x); !ok)
     co_return ok.error();
   const auto logo = x.change.logo.value_or("");
   const auto held = co_await hold_logo(call, x.channel, logo);

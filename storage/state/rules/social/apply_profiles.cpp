@@ -1,3 +1,4 @@
+#include "messages/tables/back_end_extra_row.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
@@ -10,6 +11,21 @@
 // `table_rules` writes their rows, and so erases a text that they replace.
 
 namespace jindou::storage {
+
+namespace {
+
+/// It also counts if the back end sets the value that the profile has.
+void note_author_of_extra(state& in, const command::profile_put& x) {
+  if (!x.by.empty() || !x.change.extra
+      || in.mark().feature_level < tenth_feature_level)
+    return;
+  if (x.change.extra->empty())
+    in.rows().drop<keyed::back_end_extra_row>(x.channel);
+  else
+    in.rows().put(keyed::back_end_extra_row{x.channel});
+}
+
+} // namespace
 
 result<void> social_rules::on(const command::profile_put& x) {
   auto rights = check_profile_rights(x);
@@ -64,12 +80,21 @@ result<void> social_rules::on(const command::labels_put& x) {
 result<errc> social_rules::check_profile_rights(const command::profile_put& x) {
   if (x.by.empty())
     return errc::none;
-  if (x.channel.type == channel_type::person)
-    return x.channel.id == x.by ? errc::none : errc::not_allowed;
-  auto facts = rights_of(x.channel, x.by);
-  if (!facts)
-    return facts.error();
-  return may_change_profile(*facts);
+  if (x.channel.type != channel_type::person) {
+    auto facts = rights_of(x.channel, x.by);
+    if (!facts)
+      return facts.error();
+    if (const auto why = may_change_profile(*facts); why != errc::none)
+      return why;
+  } else if (x.channel.id != x.by) {
+    return errc::not_allowed;
+  }
+  if (!x.change.extra || state_.mark().feature_level < tenth_feature_level)
+    return errc::none;
+  const auto is_kept = state_.rows().has<keyed::back_end_extra_row>(x.channel);
+  if (!is_kept)
+    return is_kept.error();
+  return *is_kept ? errc::vetoed : errc::none;
 }
 
 /// Returns true if a field that clients see has changed.
@@ -79,20 +104,20 @@ result<bool> social_rules::store_profile(const command::profile_put& x) {
     return found.error();
   const auto old = found->value_or(keyed::profile_row{x.channel});
   const auto row = changed_profile(old, x);
-  if (row == old)
+  if (row != old)
+    if (auto done = table_rules{state_, head_, res_}.on(keyed::put_row(row));
+        !done)
+      return done.error();
+  if (res_.error != errc::none)
     return false;
-  if (auto done = table_rules{state_, head_, res_}.on(keyed::put_row(row));
-      !done)
-    return done.error();
-  if (res_.error == errc::none && row.logo != old.logo)
+  note_author_of_extra(state_, x);
+  if (row.logo != old.logo)
     if (auto done = file_holds{state_, head_}.replace_uses(
           {keyed::file_holder::of_profile(x.channel)}, {row.logo});
         !done)
       return done.error();
-  return res_.error == errc::none
-         && (row.name != old.name || row.logo != old.logo
-             || row.extra != old.extra
-             || row.hide_presence != old.hide_presence);
+  return row.name != old.name || row.logo != old.logo || row.extra != old.extra
+         || row.hide_presence != old.hide_presence;
 }
 
 result<void> social_rules::on(const command::settings_put& x) {

@@ -72,7 +72,7 @@ result<void> social_rules::on(const command::group_create& x) {
     state_.rows().put(keyed::group_creator_row{x.channel, x.owner});
   if (x.groups_max != 0)
     state_.rows().put(keyed::created_group_row{x.owner, x.channel});
-  if (auto stored = store_profile({x.channel, {}, x.profile}); !stored)
+  if (auto stored = store_profile({x.channel, x.by, x.profile}); !stored)
     return stored.error();
   return add_event(
     {.channel = x.channel, .kind = "created", .operator_uid = x.by}, x.uids);

@@ -152,6 +152,24 @@ TEST(jwt_rules_test, takes_a_new_name_after_a_token_from_the_future) {
   EXPECT_EQ(update->claimed_at_s, 30'000U) << "the replicas must accept it";
 }
 
+TEST(jwt_rules_test, publishes_no_mail_address_as_a_name) {
+  claims x;
+  user_view view;
+  for (const auto* name : {"ann@example.com", "Ann Lee <ann@a.example>"}) {
+    x.name = name;
+    EXPECT_FALSE(profile_update(x, view, nullptr, 0)) << name;
+  }
+  view.claimed_name = "ann@example.com";
+  EXPECT_FALSE(profile_update(x, view, nullptr, 0)) << "the user's own name";
+  view.shows_claimed_name = true;
+  EXPECT_EQ(profile_update(x, view, nullptr, 0).value().change.name, "");
+  for (const auto* name :
+       {"@ann.lee", "Ann @acme.io", "ann@home Jr.", "a@b."}) {
+    x.name = name;
+    EXPECT_EQ(profile_update(x, view, nullptr, 0).value().change.name, name);
+  }
+}
+
 TEST(jwt_rules_test, moves_a_future_revocation_to_the_present) {
   EXPECT_FALSE(is_future_revocation(1'060, 1'000'999));
   EXPECT_TRUE(is_future_revocation(1'061, 1'000'999));
