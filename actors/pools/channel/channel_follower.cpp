@@ -161,7 +161,8 @@ void channel_follower::push_entries(const channel_news& x,
     auto& bytes = x.entries[i].record;
     auto body = command::decode_append(bytes.span());
     if (!body) {
-      if (auto event = event_push(bytes.span(), x.results[i]))
+      if (auto event = event_push(bytes.span(), x.results[i],
+                                  services_->config->node.v2_rules))
         pushes.push_alone(std::move(event), lists);
       continue;
     }

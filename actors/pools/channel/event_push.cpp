@@ -5,12 +5,13 @@
 
 namespace jindou::actors {
 
-std::shared_ptr<push_content> event_push(byte_span record,
-                                         const command::applied& done) {
+std::shared_ptr<push_content>
+event_push(byte_span record, const command::applied& done, bool with_private) {
   auto any = command::decode(record);
   auto* x = any ? std::get_if<command::event_put>(&*any) : nullptr;
   if (x == nullptr || done.error != errc::none
-      || x->effect == event_effect::restore)
+      || x->effect == event_effect::restore
+      || (is_private(x->event.visibility) && !with_private))
     return nullptr;
   byte_vector json;
   wire::json_writer writer{json};
