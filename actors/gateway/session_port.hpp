@@ -59,6 +59,10 @@ public:
     return wants_updates_;
   }
 
+  bool is_cut_off() const override {
+    return closes_at_once_;
+  }
+
   session_load load() const override;
 
   /// Notifies the user actor that the connection is closed.

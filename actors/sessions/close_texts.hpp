@@ -10,6 +10,7 @@ constexpr std::string_view other_device = "login in other device";
 constexpr std::string_view token_replaced = "账号在其他设备上登录";
 
 /// These go with `reason::unknown`, for which the client gets no DISCONNECT.
+constexpr std::string_view jwt_revoked = "jwt_revoked";
 constexpr std::string_view node_isolated = "node_isolated";
 constexpr std::string_view push_lost = "push_lost";
 

@@ -115,7 +115,8 @@ std::string_view cause_of_close(wire::reason why, std::string_view text,
     return "token_replaced";
   if (why != wire::reason::unknown)
     return "kicked";
-  for (const auto x : {close_texts::node_isolated, close_texts::push_lost})
+  for (const auto x : {close_texts::node_isolated, close_texts::push_lost,
+                       close_texts::jwt_revoked})
     if (text == x)
       return x;
   // Only `kick_for_login` has a delay without a DISCONNECT.

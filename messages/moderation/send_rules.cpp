@@ -90,13 +90,14 @@ std::string_view rejection_text(errc why) {
            "valid.";
   case errc::forbidden_channel:
     return "Clients may not send to a command channel, or to a type that "
-           "moderation.channel-types lacks.";
+           "moderation.channel-types lacks. A visitor without a token may send "
+           "only to its own channels.";
   case errc::payload_too_large:
     return "The payload is larger than moderation.payload-bytes-max, or names "
            "more than 100 files.";
   case errc::reserved_type:
-    return "Only the back end may send this payload type "
-           "(moderation.reserved-types).";
+    return "Only the back end may send this payload type: a card, a status "
+           "line, or one of moderation.reserved-types.";
   case errc::bad_shape:
     return "The field entities, mention or reply of the payload has a shape "
            "that the SDKs do not expect.";

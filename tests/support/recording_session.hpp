@@ -82,8 +82,13 @@ public:
   }
 
   void close(wire::reason why, std::string_view text,
-             std::chrono::milliseconds) override {
+             std::chrono::milliseconds linger) override {
     closes.emplace_back(static_cast<int>(why), std::string{text});
+    cut_off_ = cut_off_ || linger.count() == 0;
+  }
+
+  bool is_cut_off() const override {
+    return cut_off_;
   }
 
   void remember(unacked_recv x) override {
@@ -154,6 +159,7 @@ public:
 
 private:
   connection_id id_;
+  bool cut_off_ = false;
   session_transport transport_;
   counting_io* io_;
   std::shared_ptr<const session_identity> who_;

@@ -4,7 +4,9 @@
 #include "actors/node_api/groups/social_reads.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/moderation/back_end_types.hpp"
 #include "messages/moderation/send_rules.hpp"
+#include "messages/wire/strict_payload.hpp"
 
 #include <utility>
 
@@ -26,6 +28,20 @@ api_error broken_content_rule(const http_call& call, errc why,
   return res;
 }
 
+/// An edited message is stored, so no command is allowed.
+std::optional<api_error> objection_to_type(const http_call& call,
+                                           std::string_view payload) {
+  const auto why
+    = moderation::check_back_end_types(*call.options.config, payload, "");
+  if (why == errc::none)
+    return std::nullopt;
+  if (why == errc::reserved_type)
+    return broken_content_rule(call, why);
+  call.options.counters->add(counter::payloads_rejected);
+  return invalid_request(
+    std::string{wire::to_string(wire::payload_check::forbidden_command)});
+}
+
 } // namespace
 
 std::optional<api_error> objection_to_words(const http_call& call,
@@ -39,11 +55,14 @@ std::optional<api_error> objection_to_words(const http_call& call,
 
 std::optional<api_error> objection_to_replacing(const http_call& call,
                                                 std::string_view stored) {
-  if (!moderation::has_reserved_type(call.options.config->moderation, stored))
+  const auto& config = *call.options.config;
+  if (!moderation::has_reserved_type(config.moderation, stored)
+      && moderation::check_back_end_types(config, stored, "")
+           != errc::reserved_type)
     return std::nullopt;
   auto res = broken_content_rule(call, errc::reserved_type);
-  res.text = "Only the back end may edit a message of this payload type "
-             "(moderation.reserved-types).";
+  res.text = "Only the back end may edit a message of this payload type: a "
+             "card, a status line, or one of moderation.reserved-types.";
   return res;
 }
 
@@ -53,6 +72,8 @@ waiting<std::optional<api_error>> objection_to_content(http_call& call,
   const auto& rules = call.options.config->moderation;
   if (!moderation::allows_channel_type(rules, channel.type))
     co_return broken_content_rule(call, errc::forbidden_channel);
+  if (auto why = objection_to_type(call, payload))
+    co_return why;
   const auto words = moderation::current(call.options.words);
   const auto found
     = moderation::judge_payload(rules, words.get(), channel.type, payload);

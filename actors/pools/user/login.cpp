@@ -28,10 +28,8 @@ login login_of(user_state* self, const user_delivery_ptr& from) {
 
 static errc authenticate_manager(const user_services& services,
                                  std::string_view token) {
-  // With JWT login or a public URL, no uid is open to everybody.
-  if (services.manager_token.empty()
-        ? !services.jwt && services.config->node.public_url.empty()
-        : device_policy::same_secret(token, services.manager_token))
+  if (!services.manager_token.empty()
+      && device_policy::same_secret(token, services.manager_token))
     return errc::none;
   if (services.tokens && !services.tokens->current())
     return errc::unavailable;
@@ -52,6 +50,7 @@ errc authenticate(const user_services& services,
     // The flag is what he says: a token of any device binds him.
     if (!view.tokens.empty() && !holds_one(view.tokens, frame.token))
       return errc::auth_failed;
+    who.without_token = view.tokens.empty();
   } else if (services.config->auth.token_auth_on) {
     const auto level = check_stored_token(view, frame.token);
     if (!level)

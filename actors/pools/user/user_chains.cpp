@@ -10,10 +10,12 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/moderation/back_end_types.hpp"
 #include "messages/moderation/payload_reading.hpp"
 #include "messages/moderation/send_rules.hpp"
 #include "messages/policy/policy.hpp"
 #include "messages/users/exempt_users.hpp"
+#include "messages/users/read_rule.hpp"
 #include "messages/wire/json_text.hpp"
 
 namespace jindou::actors {
@@ -119,6 +121,12 @@ errc verdict_on_names(const wire::send_frame& f, bool is_strict) {
                                                        : errc::none;
 }
 
+/// Anybody can take the uid of a visitor who has no token. So such a client
+/// reaches only the staff of its own channels.
+bool may_send_without_token(const wire::send_frame& f, std::string_view uid) {
+  return visitor_in(f.channel_type, f.channel_id) == uid;
+}
+
 /// Parses the payloads that are not rejected yet, if a rule needs that, and
 /// applies `auth.strict-payloads`. The later steps use the same reading.
 void read_payloads(const user_services& services,
@@ -140,6 +148,20 @@ void read_payloads(const user_services& services,
       continue;
     item.verdict = errc::forbidden_payload;
     services.stats->add(counter::payloads_rejected);
+  }
+}
+
+void reject_back_end_types(const user_services& services,
+                           std::vector<submit_item>& items) {
+  for (auto& item : items) {
+    if (item.verdict != errc::none)
+      continue;
+    item.verdict = moderation::check_back_end_types(
+      *services.config, item.payload, services.config->auth.client_commands);
+    if (item.verdict != errc::none)
+      services.stats->add(item.verdict == errc::reserved_type
+                            ? counter::moderation_rejected
+                            : counter::payloads_rejected);
   }
 }
 
@@ -175,8 +197,11 @@ step user_state::check_send_ban(sending& x) {
     return step::retry();
   }
   // After a ban, the end of the session is on its way.
-  const auto found = stale || x.late ? ruling{errc::unavailable}
-                                     : policy::of_bans(self.channel_flags_);
+  auto found = stale || x.late ? ruling{errc::unavailable}
+                               : policy::of_bans(self.channel_flags_);
+  // A SEND can wait here or for the veto until after a logout.
+  if (found.error == errc::none && x.from->content.from->is_cut_off())
+    found = {errc::auth_failed};
   if (!x.verdicts) { // After the veto, the items exist and are checked again.
     x.items.clear(); // may run once more after a fault
     x.items.reserve(x.frames.size());
@@ -260,8 +285,12 @@ step user_state::check_limits(sending& x) {
       verdict = verdict_on_size(*x.frames[i], x.items[i], self.uid_);
     if (verdict == errc::none)
       verdict = verdict_on_names(*x.frames[i], is_strict);
+    if (verdict == errc::none && x.who && x.who->without_token
+        && !may_send_without_token(*x.frames[i], self.uid_))
+      verdict = errc::forbidden_channel;
   }
   read_payloads(*self.services_, x.items);
+  reject_back_end_types(*self.services_, x.items);
   return step::next();
 }
 

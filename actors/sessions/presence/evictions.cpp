@@ -23,13 +23,12 @@ constexpr std::int64_t eviction_interval_ms = 3'000;
 std::optional<kick_request> kick_for_command(const command::any& x) {
   auto* device = std::get_if<command::device_put>(&x);
   if (device != nullptr && device->level == device_level::master)
-    return device->token.empty() ? kick_request{.uid = device->uid,
-                                                .flag = device->flag,
-                                                .linger = kick_linger}
-                                 : kick_for_token(device->uid, device->flag);
+    return device->token.empty()
+             ? kick_request{.uid = device->uid, .flag = device->flag}
+             : kick_for_token(device->uid, device->flag);
   const auto* user = std::get_if<command::user_put>(&x);
   if (user != nullptr && logs_out_all_flags(*user))
-    return kick_request{.uid = user->uid, .linger = kick_linger};
+    return kick_request{.uid = user->uid};
   if (const auto* erased = std::get_if<command::user_drop>(&x))
     return kick_request{.uid = erased->uid};
   if (const auto* flag = std::get_if<command::flag_put>(&x))

@@ -9,7 +9,7 @@
 #include <string>
 
 /// The rules for kicking sessions, used on every node of a cluster. The texts
-/// and the delays are the same as in v2.
+/// are the same as in v2. A session whose access has ended is closed at once.
 namespace jindou::actors {
 
 /// How long a kicked client is still served before its connection is closed.
@@ -32,10 +32,8 @@ inline kick_request kick_for_login(const std::string& uid, connection_id old,
 /// Returns the request that closes the sessions of a master device whose token
 /// was replaced. A new token means that the user logs in on another device.
 inline kick_request kick_for_token(const std::string& uid, std::uint8_t flag) {
-  return {.uid = uid,
-          .flag = flag,
-          .text = std::string{close_texts::token_replaced},
-          .linger = std::chrono::seconds{10}};
+  return {
+    .uid = uid, .flag = flag, .text = std::string{close_texts::token_replaced}};
 }
 
 } // namespace jindou::actors

@@ -1,5 +1,6 @@
 #include "actors/sessions/presence/online_users.hpp"
 
+#include "actors/sessions/close_texts.hpp"
 #include "actors/sessions/session_table.hpp"
 
 #include <algorithm>
@@ -15,6 +16,10 @@ online_device online_device_of(const session& x) {
 void kick_request::apply_to(session& x) const {
   if (names(online_device_of(x)))
     x.close(why, text, linger);
+  // The logout of one device revokes all JWTs of its user. The other devices
+  // get no DISCONNECT, so that they return with a new token.
+  else if (is_logout_of_device() && x.identity()->expires_ms != 0)
+    x.close(wire::reason::unknown, close_texts::jwt_revoked, {});
 }
 
 online_users::online_users() : own_(std::make_shared<session_table>()) {

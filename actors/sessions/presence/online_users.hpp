@@ -75,7 +75,12 @@ struct kick_request {
            && (!flag || *flag == x.flag);
   }
 
-  /// Closes the session `x` if it matches this request. `x` must be a logged-in
+  /// Only a new token also names a flag, and it has a text.
+  bool is_logout_of_device() const {
+    return flag && text.empty();
+  }
+
+  /// Closes the session `x` if this request ends it. `x` must be a logged-in
   /// session of `uid`.
   void apply_to(session& x) const;
 

@@ -69,7 +69,9 @@ TEST_F(sources_test, changes_unsafe_defaults_with_the_client_api) {
   const std::string on = "--client-api.addr=127.0.0.1:5002";
   EXPECT_FALSE(started({}).auth.strict_payloads);
   EXPECT_TRUE(started({}, {on}).auth.strict_payloads);
-  EXPECT_FALSE(started({}, {on}).auth.visitors_on);
+  EXPECT_FALSE(started({}).auth.visitors_on);
+  EXPECT_TRUE(started({}, {"--node.v2-rules"}).auth.visitors_on);
+  EXPECT_FALSE(started({}, {on, "--node.v2-rules"}).auth.visitors_on);
   const auto given = started({{"JINDOU_AUTH_VISITORS_ON", "true"}},
                              {on, "--auth.strict-payloads=false"});
   EXPECT_FALSE(given.auth.strict_payloads);

@@ -1,5 +1,6 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/moderation/back_end_types.hpp"
 #include "messages/moderation/number_list.hpp"
 #include "messages/moderation/send_rules.hpp"
 #include "messages/threads/card.hpp"
@@ -47,10 +48,15 @@ void add_ninth_level(json_object& to, const node_functions& node) {
 /// A client can trust a card or a line only if no user can send its type.
 void add_cards_and_threads(json_object& to, const http_call& call) {
   const auto on = call.options.node.has_level(seventh_feature_level) ? 1U : 0U;
-  const auto& reserved = call.options.config->moderation.reserved_types;
-  to.number("cards", moderation::lists_number(reserved, card_type) ? on : 0)
-    .number("lines",
-            moderation::lists_number(reserved, group_line_type) ? on : 0)
+  const auto if_reserved = [on, &config = *call.options.config](auto type) {
+    return moderation::is_trusted_type(config, type)
+               || moderation::lists_number(config.moderation.reserved_types,
+                                           type)
+             ? on
+             : 0;
+  };
+  to.number("cards", if_reserved(card_type))
+    .number("lines", if_reserved(group_line_type))
     .number("stream_stop", on)
     .number("threads", on)
     .number("card_versions",

@@ -125,7 +125,8 @@ TEST_F(user_client_rules_test, applies_reloaded_streams_to_old_clients) {
 TEST_F(user_client_rules_test, applies_reloaded_payload_rule) {
   const auto* erase = R"({"type":99,"cmd":"messageEerase"})";
   const auto* typing = R"({"type":99,"cmd":"typing"})";
-  EXPECT_EQ(reason_for(erase), 1);
+  EXPECT_EQ(reason_for(erase, true), 11);
+  EXPECT_EQ(reason_for(typing), 1);
   edit(services->config)->auth.strict_payloads = true;
   EXPECT_EQ(reason_for(erase, true), 11);
   EXPECT_EQ(reason_for(typing), 11) << "a stored command";
@@ -134,7 +135,16 @@ TEST_F(user_client_rules_test, applies_reloaded_payload_rule) {
   EXPECT_EQ(reason_for(typing, true), 11);
   EXPECT_EQ(reason_for(erase, true), 1);
   EXPECT_EQ(submitted_to.size(), 3U);
-  EXPECT_EQ(stats->value(counter::payloads_rejected), 3U);
+  EXPECT_EQ(stats->value(counter::payloads_rejected), 4U);
+}
+
+TEST_F(user_client_rules_test, rejects_cards_and_lines_with_the_client_api) {
+  for (const auto* address : {"", "127.0.0.1:5002"}) {
+    edit(services->config)->client_api.addr = address;
+    for (const auto* x : {R"({"type":1100})", R"({"type":1200})"})
+      EXPECT_EQ(reason_for(x), *address == 0 ? 1 : 11) << x;
+    EXPECT_EQ(reason_for(R"({"type":1101})"), 1);
+  }
 }
 
 TEST_F(user_client_rules_test, passes_on_the_good_payloads_of_a_batch) {

@@ -54,16 +54,17 @@ TEST_F(user_test, refuses_a_banned_user_and_a_bad_key) {
 }
 
 TEST_F(user_test, asks_visitors_and_the_manager_for_no_device_record) {
+  EXPECT_EQ(reason(*log_in("x___vstr", "")), 2);
+  test::edit(services->config)->auth.visitors_on = true;
   EXPECT_EQ(reason(*log_in("x___vstr", "")), 1);
   EXPECT_EQ(reason(*log_in("____manager", "root")), 1);
   EXPECT_EQ(reason(*log_in("____manager", "guess")), 2);
 }
 
-TEST_F(user_test, opens_the_manager_uid_to_nobody_on_a_public_node) {
+TEST_F(user_test, opens_the_manager_uid_to_nobody_without_a_manager_token) {
   services->manager_token.clear();
-  EXPECT_EQ(reason(*log_in("____manager", "guess")), 1);
-  test::edit(services->config)->node.public_url = "https://example.com";
-  EXPECT_EQ(reason(*log_in("____manager", "guess", "d2")), 2);
+  for (const auto* token : {"", "guess"})
+    EXPECT_EQ(reason(*log_in("____manager", token)), 2) << token;
 }
 
 TEST_F(user_test, writes_what_a_version_4_and_a_version_2_client_can_read) {

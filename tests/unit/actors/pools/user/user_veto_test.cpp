@@ -103,9 +103,20 @@ TEST_F(user_veto_test, made_api_calls_wait_for_the_back_end) {
   EXPECT_EQ(line->closes.size(), 1U);
   EXPECT_EQ(asked, "1");
   judge(veto_verdicts{{errc::vetoed}});
-  EXPECT_EQ(asked, "123");
-  judge(veto_verdicts{{errc::none}, {errc::none}});
-  EXPECT_EQ(reasons(), (decltype(reasons()){{1, 11}, {2, 1}, {3, 1}}));
+  EXPECT_EQ(asked, "1");
+  EXPECT_EQ(reasons(), (decltype(reasons()){{1, 11}, {2, 2}, {3, 2}}));
+}
+
+TEST_F(user_veto_test, rejects_an_allowed_send_after_a_logout) {
+  deliver("u", line, {plain_send("a", "1", 1)});
+  settle();
+  end_sessions logout;
+  logout.answer = make_reply<void>([](const result<void>&) {});
+  deliver("u", nullptr, {logout});
+  settle();
+  judge(veto_verdicts{{errc::none}});
+  EXPECT_EQ(reasons(), (decltype(reasons()){{1, 2}}));
+  EXPECT_TRUE(submitted_to.empty());
 }
 
 TEST_F(user_veto_test, rejected_a_kick_while_sends_filled_the_queue) {
