@@ -14,6 +14,7 @@ let node;
 
 before(async () => {
   node = await chatNode('--search.on=true', '--auth.strict-payloads=false',
+    '--auth.client-commands=typing,watchPresence,unreadClear,wave',
     '--jwt.connection-time-min=1s', '--jwt.close-jitter=0s');
 });
 

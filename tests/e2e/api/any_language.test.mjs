@@ -23,7 +23,7 @@ after(() => node.discard());
 
 const sent = async (body, at = api) => (await at.ok('/message/send', body)).data.message_idstr;
 const history = async (to, at = api) =>
-  (await at.ok('/channel/messagesync', { ...to, login_uid: 'ann', limit: 99 })).messages;
+  (await at.ok('/channel/messagesync', { ...to, login_uid: to.channel_type === 1 ? 'ann' : '____system', limit: 99 })).messages;
 
 it('takes JSON payloads with exact numbers, and booleans as flags', async () => {
   const payload = { type: 7, orderId: 9_007_199_254_740_993n };

@@ -24,7 +24,7 @@ let node, api, closeBackEnd;
 
 before(async () => {
   const back = await BackEnd.start({ after: (close) => { closeBackEnd = close; } });
-  node = await NodeProcess.start('--auth.token-auth-on=false',
+  node = await NodeProcess.start('--auth.token-auth-on=false', '--node.v2-rules',
     '--log.level=debug', '--search.on=true', '--moderation.on=true', '--auth.strict-payloads=false',
     '--moderation.shapes-on=false', ...unusedBucket, ...back.options, '--webhook.focus-events=msg.push');
   api = await Api.of(node);

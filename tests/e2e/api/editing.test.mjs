@@ -23,7 +23,7 @@ before(async () => {
 after(() => node.discard());
 
 const page = (channel, more, at = api) =>
-  at.ok('/channel/messagesync', { login_uid: 'ann', limit: 100, ...channel, ...more });
+  at.ok('/channel/messagesync', { login_uid: '____system', limit: 100, ...channel, ...more });
 const history = async (...args) => (await page(...args)).messages;
 
 /** Sends each text with itself as its number, and returns the whole history. */
@@ -313,7 +313,7 @@ test('each restore raises the epoch, and new members have the same', async (t) =
   await run(node, `--monitor.addr=${node.monitor}`, '--backup-to', backup);
   async function epochOf(at) {
     const all = await Promise.all([feed(g), ['/messages', g], ['/conversation/sync', { uid: 'a' }],
-      ['/channel/messagesync', { ...g, login_uid: 'a' }]].map((x) => at.call(...x)));
+      ['/channel/messagesync', { ...g, login_uid: 'ann' }]].map((x) => at.call(...x)));
     assert.equal(new Set(all.map((x) => x.epoch)).size, 1);
     return all[0].epoch;
   }

@@ -29,7 +29,7 @@ const create = (owner, ...subscribers) =>
 
 /** Returns the lines as the manager sees them, each as "operator action uids". */
 async function linesIn(g, at = node) {
-  const { messages } = await at.must('/channel/messagesync', { ...g, login_uid: 'ann', limit: 100 });
+  const { messages } = await at.must('/channel/messagesync', { ...g, login_uid: '____system', limit: 100 });
   return messages.map(({ from_uid, payload }) => {
     const x = JSON.parse(atob(payload));
     assert.deepEqual([from_uid, x.type], ['', 1100]);

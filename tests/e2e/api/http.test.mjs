@@ -21,7 +21,7 @@ const send = (changes) => node.post('/message/send', {
 });
 
 before(async () => {
-  node = await NodeProcess.start();
+  node = await NodeProcess.start('--auth.visitors-on');
 });
 
 after(async () => {
@@ -177,7 +177,7 @@ test('messagesync answers every range as v2 does', async () => {
   assert.deepEqual(await seqs(7, 0, 1, 2), [[7, 8], 1]);
   assert.deepEqual(await seqs(7, 9, 1, 10), [[7, 8], 0]);
   const empty = (channel_id) => node.must('/channel/messagesync', {
-    login_uid: 'h7', channel_id, channel_type: 2, limit: 10,
+    login_uid: '____system', channel_id, channel_type: 2, limit: 10,
     start_message_seq: 4, end_message_seq: 8,
   });
   assert.deepEqual(await empty('g7'), { start_message_seq: 4,

@@ -22,7 +22,7 @@ test('TangSengDaoDao, with its webhooks over HTTP', async (t) => {
   back.answer = (x) => x.url === '/v1/datasource' ? ['u_10000'] : { status: 200 };
   const node = await nodeFor(t, [...back.options,
     '--http.manager-token-on=false', '--auth.whitelist-off-of-person=false',
-    '--http.read-rule-on=true',
+    '--node.v2-rules=true',
     `--datasource.addr=http://${back.address}/v1/datasource`]);
   const api = await Api.of(node);
   const ann = await logIn(t, node, 'ann', 1);

@@ -19,7 +19,7 @@ async function login(uid, token) {
 }
 
 before(async () => {
-  node = await NodeProcess.start();
+  node = await NodeProcess.start('--auth.visitors-on');
   await node.addUsers(...people.filter((x) => x !== visitor));
   for (const uid of people) {
     const [c, reason] = await login(uid, uid === visitor ? '' : `${uid}-token`);
@@ -51,17 +51,17 @@ test('a visitor logs in without a token, nobody else does', async () => {
   assert.equal((await login(`${visitor}x`, ''))[1], 2);
 });
 
-// Reasons of SENDs: 1 success, 3 no subscriber, 4 denied.
+// Reasons of SENDs: 1 success, 3 no subscriber, 4 denied, 11 not a channel of the visitor.
 for (const { what, type, id, subscribers, reasons, receive } of [
   { what: 'customer service', type: 3, id: `${visitor}|desk`,
     subscribers: ['staff'], receive: ['staff', visitor],
     reasons: { staff: 1, [visitor]: 1, stranger: 1 } },
   { what: 'community', type: 4, id: 'town',
     subscribers: ['member', 'staff'], receive: ['member', 'staff'],
-    reasons: { member: 1, stranger: 3, [visitor]: 3 } },
+    reasons: { member: 1, stranger: 3, [visitor]: 11 } },
   { what: 'info', type: 6, id: 'news',
     subscribers: ['member'], receive: ['member'],
-    reasons: { member: 1, stranger: 1, [visitor]: 1 } },
+    reasons: { member: 1, stranger: 1, [visitor]: 11 } },
   { what: 'live', type: 9, id: 'show',
     subscribers: ['member', 'staff'], receive: ['member', 'staff'],
     reasons: { member: 1, stranger: 3 } },

@@ -49,7 +49,7 @@ async function optedIn(t, node, uid) {
 
 /** Sends a message from ann, and returns what identifies it. */
 async function sent(node, text, id = 'ben', type = 1) {
-  const channel = { login_uid: 'ann', channel_id: id, channel_type: type };
+  const channel = { login_uid: type === 1 ? 'ann' : '____system', channel_id: id, channel_type: type };
   await say(node, text, id, type);
   return eventually(async () => {
     const { body } = await node.post('/channel/messagesync', { ...channel, limit: 5 });

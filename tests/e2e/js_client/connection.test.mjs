@@ -165,7 +165,8 @@ describe('@jindou/client', { concurrency: true }, () => {
       await eventually(() => nowInSeconds() > signedAt, 'the next second');
       await node.must('/user/device_quit', { uid, device_flag: 0 });
       await chat.call('/route', {});
-      assert.deepEqual([asked, chat.status], [[false, true], 'online']);
+      await becomes(() => chat.status, 'online');
+      assert.deepEqual(asked, [false, true]);
     });
   }
 

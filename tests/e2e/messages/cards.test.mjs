@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 
+import { httpCall } from '../support/http_call.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { bothKinds, buttonOf, cardWith, chatOptions, newGroup, nodeWithoutExpiry, pressOf, replyTo, restartedAndRestored,
+import { bothKinds, buttonOf, cardWith, chatOptions, newGroup, nodeWithoutReservedTypes, nodeWithoutExpiry, pressOf, replyTo, restartedAndRestored,
   startExpiry, text } from '../support/raw_chat.mjs';
 import { exportOf } from '../support/reminders.mjs';
 
@@ -56,12 +57,15 @@ it('lets no user send a card, make one by an edit, or check a choice', async () 
 });
 
 it('takes no card of a user where the type is not reserved', async (t) => {
-  const open = await NodeProcess.startFor(t, ...chatOptions, '--moderation.reserved-types=1500');
+  const open = await nodeWithoutReservedTypes(t);
   const { back, ann } = await newGroup(open);
-  const { cards, lines, threads, stream_stop } = await ann.api.ok('/features');
+  const { cards, lines, threads, stream_stop } = await open.must('/features', {});
   assert.deepEqual([cards, lines, threads, stream_stop], [0, 0, 1, 1]);
   const inHerName = await back.send(text(), { from_uid: ann.uid });
-  await ann.edit(inHerName, cardWith('yes'));
+  const edited = await httpCall(open.http, `/demo/edit?uid=${ann.uid}`, { headers: { token: `${ann.uid}-token` },
+    body: JSON.stringify({ ...ann.chat, message_id: inHerName.id, payload: cardWith('yes'),
+      expected_version: '0', expected_content_epoch: '0', request_id: 'r' }) });
+  assert.equal(edited.status, 200, edited.text);
   for (const card of [await ann.send(cardWith('yes')), inHerName]) {
     await ann.send(pressOf(card, 'yes'));
     assert.deepEqual(await back.choice(card, 'yes', ann), {});

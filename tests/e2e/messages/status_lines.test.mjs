@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 
+import { clientApiOn } from '../support/client_api.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
-import { bothKinds, chatOptions, newGroup, newPair, restartedAndRestored, statusLine, text }
+import { bothKinds, chatOptions, newGroup, newPair, nodeWithoutReservedTypes, restartedAndRestored, statusLine, text }
   from '../support/raw_chat.mjs';
 
 let node;
@@ -96,9 +97,12 @@ it("counts the back end's other messages of that type", async () => {
 });
 
 it('takes no line from a user where the type is not reserved', async (t) => {
-  const { back, ann, ben } = await newPair(
-    await NodeProcess.startFor(t, ...chatOptions, '--moderation.reserved-types=1500'));
+  const open = await nodeWithoutReservedTypes(t);
+  const { back, ann, ben } = await newPair(open);
   const [forged, real] = [await ann.send(statusLine()), await sendLine(back)];
+  await open.stop();
+  open.options.push(clientApiOn);
+  await open.run();
   await expectUnread(ben, 1);
   assert.deepEqual([await ann.recall(forged), await ann.recall(real), await ann.edit(real, text())],
     ['200', '403 not_allowed', '403 not_allowed']);

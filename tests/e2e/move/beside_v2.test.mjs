@@ -306,7 +306,7 @@ plugin: {install: ["https://example.org/ai.wkp?key=s3cret"]}`);
     await restart(three);
     await becomes(three, '200');
     await eventually(async () => (await three.post('/channel/messagesync',
-      { login_uid: 'ann', ...group('old'), limit: 9 })).body.messages?.length,
+      { login_uid: '____system', ...group('old'), limit: 9 })).body.messages?.length,
     'the imported message', 60_000);
   });
 });

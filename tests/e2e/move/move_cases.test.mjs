@@ -47,7 +47,7 @@ const hasToken = async (uid, token) => !(await ask('/import/state', { users:
 const chatsOf = async (uid) => (await ask('/conversation/sync', { uid, msg_count: 9 }))
   .map((x) => `${x.channel_id}: ${x.unread} of ${x.recents.length}`).sort();
 const historyOf = async (id) => (await ask('/channel/messagesync',
-  { ...group(id), login_uid: 'x', limit: 9 })).messages;
+  { ...group(id), login_uid: '____system', limit: 9 })).messages;
 
 test('groups that no list of v2 names keep their flags and members', async () => {
   for (const hasLogs of [true, false]) {
@@ -295,7 +295,7 @@ test('streamed answers of v2.2.1 to v2.2.3 keep their text', async () => {
   assert.equal((await historyOf('answers')).length, 2);
   await v2.move(0, '--final');
   const { messages } = await ask('/channel/messagesync',
-    { ...group('answers'), login_uid: 'x', limit: 9, stream_v2: 1 });
+    { ...group('answers'), login_uid: '____system', limit: 9, stream_v2: 1 });
   assert.deepEqual(messages.map((x) => [x.stream_data, x.end, x.end_reason, x.error].join()),
     [`${data('已发货')},1,,`, `${data('half')},1,2,quota`, `${data('open')},,,`]);
 });

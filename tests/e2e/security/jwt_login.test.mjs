@@ -221,7 +221,6 @@ test('risky options cause warnings', async (t) => {
   chmodSync(readable, 0o644);
   const at = await NodeProcess.startFor(t, `--jwt.secret-file=${readable}`, '--auth.visitors-on');
   await eventually(() => /may read jwt.secret-file/.test(at.output), 'the warning');
-  await at.says(/auth.visitors-on is set/);
   assert.equal(await outcomeOf(at, 'guest___vstr', ''), 1);
 });
 

@@ -57,6 +57,23 @@ test('a logout with flag -1 ends the connections and tokens of all flags', async
   assert.deepEqual((await logIn()).map((x) => x.outcome), [2, 2, 2]);
 });
 
+test('a logout holds from its response on, also for the JWTs of other flags', async (t) => {
+  const cluster = await Cluster.start(...options);
+  t.after(() => cluster.discard());
+  for (const nodes of [cluster.nodes, [await NodeProcess.startFor(t, ...options)]]) {
+    const [first, last] = [nodes[0], nodes.at(-1)];
+    const jwt = signJwt(secret, { sub: 'ann', iat: nowInSeconds() - 5 });
+    await first.must('/user/token', { uid: 'ann', token: 'stored', device_flag: 2 });
+    const [named, other, stored] = await Promise.all([jwt, jwt, 'stored']
+      .map((token, deviceFlag) => tryLogin(last, 'ann', token, { deviceFlag })));
+    await first.must('/user/device_quit', { uid: 'ann', device_flag: 0 });
+    for (const x of [named, other])
+      x.socket.write(x.sendFrame('{"type":1}', 'ben', 1));
+    await eventually(() => named.closed && other.closed, 'the closes');
+    assert.equal((await stored.send('{"type":1}', 'ben', 1)).seq, 1, 'only the stored token has sent');
+  }
+});
+
 test('a restore revokes all earlier JWTs of a single node', async (t) => {
   const backup = await backUp(await NodeProcess.startFor(t, ...options), 'single');
   const node = new NodeProcess(options);

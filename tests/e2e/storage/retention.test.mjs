@@ -54,7 +54,7 @@ describe('retention', { concurrency: true }, () => {
     await node.must('/channel/purge', group('secret'));
     assert.deepEqual(await seqs(node, 'secret'), []);
     await until(async () => await node.metric('jindou_messages_removed_total') === 74);
-    const found = await node.must('/messages', { ...group('a'), login_uid: 'ann',
+    const found = await node.must('/messages', { ...group('a'),
       message_seqs: [68, 69], client_msg_nos: [numbers[0], numbers[69]] });
     assert.deepEqual(found.messages.map((x) => x.message_seq), [69, 70]);
     const chats = await node.must('/conversation/sync',

@@ -18,7 +18,7 @@ export class BackEnd {
    * the body of a 200 response, or 'hang', 'reset' or 'garbage'. It can also
    * write to the socket of the request itself, and then return 'hang'.
    */
-  answer = () => 200;
+  answer = ({ event, body }) => event === 'msg.veto' ? body.map(() => true) : 200;
 
   /**
    * Starts a back end that stops when the test `t` ends. For HTTPS, `tls` holds

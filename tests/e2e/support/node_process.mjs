@@ -275,10 +275,11 @@ export class NodeProcess {
     return client;
   }
 
-  /** The stored messages of a channel as `uid` sees them. */
+  /** The stored messages of a channel. `uid` is the other end of a one-to-one or agent chat. */
   async history(uid, channelId, channelType, limit = 10_000) {
     const res = await this.must('/channel/messagesync', {
-      login_uid: uid, channel_id: channelId, channel_type: channelType,
+      login_uid: [1, 11].includes(channelType) ? uid : '____system',
+      channel_id: channelId, channel_type: channelType,
       start_message_seq: 0, end_message_seq: 0, limit, pull_mode: 0,
     });
     return res.messages;

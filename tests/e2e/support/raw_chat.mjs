@@ -185,6 +185,10 @@ export async function startExpiry(node) {
   await node.run();
 }
 
+/** Without the client API and these reserved types, a user can send a card or a status line. */
+export const nodeWithoutReservedTypes = (t) => NodeProcess.startFor(t,
+  ...chatOptions.filter((x) => x !== clientApiOn), '--moderation.reserved-types=1500', '--demo.on');
+
 /** Kills and starts `node`. Returns it, and a node that is restored from its backup until the end of the test `t`. */
 export async function restartedAndRestored(t, node) {
   await node.kill();
