@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cerrno>
 
 namespace jindou::app::offsite {
 
@@ -66,11 +67,15 @@ result<std::string> copy_reader::run(archive& in, const offsite_span& span,
       continue;
     // The listings notice an object that is missing.
     const auto got = in.get(left_.back());
-    if (!got && !is_loss(got.error()))
+    // A bad sector of a folder's disk is damage too.
+    const auto is_damaged
+      = !got
+        && (got.error().what == fault::corrupt || got.error().os_errno == EIO);
+    if (!got && !is_damaged && got.error().what != fault::not_found)
       return got.error();
     auto name = std::move(left_.back());
     left_.pop_back();
-    if (!got && got.error().what == fault::corrupt)
+    if (is_damaged)
       return name;
   }
 }
