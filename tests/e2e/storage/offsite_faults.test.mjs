@@ -238,5 +238,7 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     await node.says(/\[offsite-restarted\]/);
     await safeOffsite(node);
     assert.deepEqual(await textsOf(await restoredNode(t, [key], folder)), await textsOf(node));
+    // The folder is deleted before the node, which must not write into it then.
+    await node.stop();
   });
 });

@@ -120,6 +120,8 @@ describe('the off-site copy', { concurrency: 3 }, () => {
     assert.deepEqual(readdirSync(folder), []);
     rmSync(join(node.dataFolder, 'offsite-folder'));
     await safeOffsite(node);
+    // The folder is deleted before the node, which must not write into it then.
+    await node.stop();
   });
 
   test('is a failure while its folder hangs', async (t) => {
@@ -135,6 +137,7 @@ describe('the off-site copy', { concurrency: 3 }, () => {
     await problem(node, /does not respond/);
     rmSync(trigger);
     await safeOffsite(node);
+    await node.stop();
   });
 
   test('is restored by root only into a directory of root', async (t) => {
