@@ -195,6 +195,8 @@ std::string node::impl::not_ready() const {
     return "stopping";
   if (!built_)
     return "starting";
+  if (joining_ && joining_->is_incomplete())
+    return "the node waits for the secrets of the cluster";
   auto why = replicas_->condition().not_ready();
   if (why.empty() && member_ && member_->needs_large_pages())
     return "the node is about to restart, to change its page size";

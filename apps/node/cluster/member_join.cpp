@@ -29,7 +29,7 @@ member_join::member_join(const option_values& config,
                replicas.boot() == 1),
       transfer_({replicas.node(), replicas.lineage().data_uuid,
                  secrets_.values(), secrets_.wants_secrets(), secrets_.due(),
-                 secrets_.wants_webhook_secret()}) {
+                 secrets_.wants_webhook_secret(), secrets_.awaited()}) {
   // nop
 }
 
@@ -76,6 +76,11 @@ bool member_join::prepare_restart(
       break;
     case warn:
       report_missing("no member has sent them");
+      if (is_incomplete())
+        spdlog::warn(
+          "[secrets-awaited] node is not ready until a member of release "
+          "0.11.0 or later sends jwt.secret and web-push.key. Or copy those "
+          "files into its data directory, and restart this node.");
       break;
     case keep_webhook_secret:
       secrets_.keep_webhook_secret();
@@ -101,10 +106,18 @@ void member_join::reload_secrets() {
   transfer_.offer(secrets_.values());
 }
 
+bool member_join::is_incomplete() {
+  const std::lock_guard guard{mx_};
+  return transfer_.is_incomplete();
+}
+
 void member_join::store_secrets() {
-  if (auto done = secrets_.replace(transfer_.received()); !done)
+  if (auto done = secrets_.replace(transfer_.received()); !done) {
     report_missing(done.error().text);
-  else if (!secrets_.generated().empty())
+    // The node must not serve without them, so its next start tries again.
+    if (!secrets_.awaited().empty())
+      return;
+  } else if (!secrets_.generated().empty())
     report_missing("the other member does not use all of them");
   else
     spdlog::info("[secrets-fetched] node has replaced the secrets that it had "

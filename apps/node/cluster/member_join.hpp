@@ -32,6 +32,10 @@ public:
   /// was replaced. The main thread calls it after a reload.
   void reload_secrets();
 
+  /// True if this node must not serve clients, because it has joined without
+  /// the JWT secrets or the key of Web Push. Any thread can call it.
+  bool is_incomplete();
+
 private:
   secret_transfer::action next_action(bool must_restart);
   void store_secrets();

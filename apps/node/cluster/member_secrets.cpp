@@ -186,6 +186,14 @@ bool member_secrets::wants_secrets() const {
   return false;
 }
 
+std::vector<std::size_t> member_secrets::awaited() const {
+  std::vector<std::size_t> res;
+  for (std::size_t i = 0; i < files_.size(); ++i)
+    if (hashes_[i] == awaited_secret && is_wanted(i))
+      res.push_back(i);
+  return res;
+}
+
 std::string member_secrets::generated_among(
   std::initializer_list<std::size_t> which) const {
   std::string res;

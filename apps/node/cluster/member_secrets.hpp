@@ -66,6 +66,9 @@ public:
     return is_generated(webhook_secret_place);
   }
 
+  /// Returns the places of the missing optional files that a join may bring.
+  std::vector<std::size_t> awaited() const;
+
   /// Returns the paths of the generated files that only a join replaces,
   /// separated by commas.
   std::string generated() const;

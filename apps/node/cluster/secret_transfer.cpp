@@ -3,6 +3,7 @@
 #include "apps/node/start/secret_file.hpp"
 
 #include <algorithm>
+#include <set>
 #include <span>
 #include <string_view>
 #include <utility>
@@ -19,6 +20,9 @@ constexpr std::uint8_t secrets_given = 2;
 constexpr std::uint8_t webhook_secret_wanted = 3;
 /// Its body is a set with only that secret.
 constexpr std::uint8_t webhook_secret_given = 4;
+/// For a member that became active without them. The response is
+/// `secrets_given` with only the key of Web Push and the JWT secrets.
+constexpr std::uint8_t client_keys_wanted = 5;
 
 shared_bytes encode_secrets(const secret_set& x) {
   std::string text;
@@ -94,32 +98,51 @@ void secret_transfer::on_batch(const peer::batch& x, const member_list* list) {
   auto from = links_.find(x.node);
   if (from == links_.end() || from->second.epoch != x.epoch)
     return;
-  auto wanted = false;
-  auto is_webhook_wanted = false;
+  std::set<std::uint8_t> wanted;
   for (const auto& one : x.records)
-    if (one.kind == secrets_wanted)
-      wanted = true;
-    else if (one.kind == webhook_secret_wanted)
-      is_webhook_wanted = true;
-    else if (one.kind == secrets_given && options_.generated && !received_)
-      received_ = decode_secrets(as_text(one.body.span()));
+    if (one.kind == secrets_given)
+      receive(as_text(one.body.span()));
     else if (one.kind == webhook_secret_given)
       webhook_secret_ = decode_secrets(as_text(one.body.span()))
                           .value_or(secret_set{})[webhook_secret_place];
+    else
+      wanted.insert(one.kind);
   // A node that has joined without the cluster's secrets must not pass its own
   // ones on.
-  if (options_.due || !is_listed_as(member_state::active, list))
+  if (!options_.due && is_listed_as(member_state::active, list))
+    for (const auto kind : wanted)
+      respond(x.node, from->second, kind, list);
+}
+
+void secret_transfer::receive(std::string_view text) {
+  // Releases up to 0.10.0 do not say whether the cluster has JWT secrets.
+  const auto lines = static_cast<std::size_t>(std::ranges::count(text, '\n'));
+  const auto lacks_jwt
+    = lines <= jwt_secrets_place
+      && std::ranges::count(options_.awaited, jwt_secrets_place) != 0;
+  if (options_.generated && !received_ && !lacks_jwt)
+    received_ = decode_secrets(text);
+}
+
+void secret_transfer::respond(node_id node, const link& over,
+                              std::uint8_t wanted, const member_list* list) {
+  if (!has_state(list, node, over.data_uuid,
+                 wanted == secrets_wanted ? member_state::joining
+                                          : member_state::active))
     return;
-  const auto& over = from->second;
-  if (wanted && has_state(list, x.node, over.data_uuid, member_state::joining))
-    send(x.node, over, secrets_given, encode_secrets(offered(list)));
-  if (!is_webhook_wanted
-      || !has_state(list, x.node, over.data_uuid, member_state::active))
-    return;
+  const auto all = offered(list);
   secret_set only;
-  only[webhook_secret_place] = offered(list)[webhook_secret_place];
-  if (only != secret_set{})
-    send(x.node, over, webhook_secret_given, encode_secrets(only));
+  if (wanted == secrets_wanted) {
+    send(node, over, secrets_given, encode_secrets(all));
+  } else if (wanted == client_keys_wanted) {
+    for (const auto i : {web_key_place, jwt_secrets_place})
+      only[i] = all[i];
+    send(node, over, secrets_given, encode_secrets(only));
+  } else if (wanted == webhook_secret_wanted
+             && !all[webhook_secret_place].empty()) {
+    only[webhook_secret_place] = all[webhook_secret_place];
+    send(node, over, webhook_secret_given, encode_secrets(only));
+  }
 }
 
 /// Leaves out a webhook secret that this node may still replace.
@@ -147,10 +170,12 @@ secret_transfer::action secret_transfer::next(const member_list* list,
     give_up_ms_ = now_ms + patience_ms;
   if (now_ms >= *give_up_ms_ && !std::exchange(warned_, true))
     return action::warn;
-  if (warned_ && must_restart)
+  if (warned_ && must_restart && !is_incomplete())
     return action::restart;
-  if (joins)
-    for (const auto& [node, over] : links_)
+  for (const auto& [node, over] : links_)
+    if (is_incomplete() && is_listed_as(member_state::active, list))
+      send(node, over, client_keys_wanted);
+    else if (joins)
       send(node, over, secrets_wanted);
   return action::none;
 }

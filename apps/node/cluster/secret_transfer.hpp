@@ -9,6 +9,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace jindou::app {
@@ -31,7 +32,8 @@ constexpr std::size_t jwt_secrets_bytes_max = 32'768;
 /// member runs both sides. Pure.
 class secret_transfer {
 public:
-  /// How long a joining node waits before it continues without the secrets.
+  /// How long a joining node waits before it continues with the secrets that it
+  /// has generated. It never continues without an awaited one.
   static constexpr std::int64_t patience_ms = 10'000;
 
   struct options {
@@ -45,6 +47,8 @@ public:
     /// True if the webhook secret is generated, and not yet that of the
     /// cluster.
     bool wants_webhook_secret = false;
+    /// The places of the secrets that this node lacks and cannot generate.
+    std::vector<std::size_t> awaited = {};
   };
 
   /// What the caller of `next` must do.
@@ -76,6 +80,11 @@ public:
   /// higher boot number.
   action next(const member_list* list, bool must_restart, std::int64_t now_ms);
 
+  /// True if this node has joined, and lacks a secret that clients depend on.
+  bool is_incomplete() const {
+    return options_.due && !options_.awaited.empty();
+  }
+
   /// Sets the secrets that joining nodes get from now on.
   void offer(const secret_set& own) {
     options_.own = own;
@@ -103,6 +112,9 @@ private:
   bool is_listed_as(member_state state, const member_list* list) const;
   action decide(bool joins, const member_list* list);
   action next_for_webhook_secret(const member_list* list);
+  void receive(std::string_view text);
+  void respond(node_id node, const link& over, std::uint8_t wanted,
+               const member_list* list);
   secret_set offered(const member_list* list) const;
   void send(node_id node, const link& over, std::uint8_t kind,
             shared_bytes body = {});

@@ -113,6 +113,32 @@ TEST_F(secret_transfer_test, warns_and_restarts_if_no_member_responds) {
   EXPECT_EQ(joiner.next(&list, true, 10'000), action::restart);
 }
 
+TEST_F(secret_transfer_test, never_continues_without_an_awaited_secret) {
+  joiner = secret_transfer{
+    {3, "three", {"a"}, true, false, false, {jwt_secrets_place}}};
+  EXPECT_FALSE(joiner.is_incomplete()) << "it can still be a founder";
+  EXPECT_EQ(joiner.next(&list, true, 0), action::remember);
+  EXPECT_EQ(joiner.next(&list, true, 0), action::none);
+  EXPECT_EQ(joiner.next(&list, true, 10'000), action::warn);
+  EXPECT_EQ(joiner.next(&list, true, 99'000), action::none);
+  EXPECT_TRUE(joiner.is_incomplete());
+  list.all[1].state = member_state::active;
+  link("another");
+  const auto text = as_bytes(std::string_view{"of\nrelease\n0.10.0\n\n\n\n"});
+  const shared_bytes body{byte_vector{text.begin(), text.end()}};
+  joiner.on_batch({1, 7, peer::service::secrets, {{2, {}, body}}}, &list);
+  EXPECT_EQ(joiner.next(&list, true, 99'000), action::none);
+  EXPECT_EQ(exchange(), 0U) << "only the listed directory gets them";
+  member.on_link({.node = 3}, &list);
+  link();
+  EXPECT_EQ(joiner.next(&list, false, 99'000), action::none);
+  EXPECT_EQ(exchange(), 1U);
+  ASSERT_EQ(joiner.next(&list, false, 99'000), action::store);
+  EXPECT_EQ(joiner.received(),
+            (secret_set{"", "", "", "", "", "", "one\ntwo"}));
+  EXPECT_EQ(joiner.next(&list, false, 99'000), action::restart);
+}
+
 TEST_F(secret_transfer_test, keeps_its_secrets_only_after_a_bootstrap) {
   list.all[1] = {{3, "c", 1}, 1, member_state::active, "predecessor"};
   EXPECT_EQ(joiner.next(&list, false, 0), action::none);
@@ -180,6 +206,8 @@ TEST(member_secrets_test, takes_optional_files_only_into_a_new_store) {
   EXPECT_FALSE(std::filesystem::exists(folder / "jwt.secret"));
   EXPECT_TRUE(member_secrets(files, folder.path(), true).wants_secrets());
   ASSERT_TRUE(member_secrets(files, folder.path()).replace(given));
+  EXPECT_EQ(member_secrets(files, folder.path()).awaited(),
+            std::vector{web_key_place});
   EXPECT_EQ(member_secrets(files, folder.path()).values()[jwt_secrets_place],
             "one\ntwo");
 }
