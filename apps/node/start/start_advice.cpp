@@ -13,7 +13,6 @@
 #include <boost/asio/ip/address.hpp>
 
 #include <cerrno>
-#include <sys/stat.h>
 #include <system_error>
 #include <utility>
 
@@ -83,10 +82,6 @@ bool reaches_others(const std::string& address) {
 }
 
 void add_jwt_warnings(const configs::options& x, std::vector<std::string>& to) {
-  if (struct stat file{}; stat(x.jwt.secret_file.c_str(), &file) == 0
-                          && (file.st_mode & S_IROTH) != 0)
-    to.emplace_back("all users of this machine may read jwt.secret-file, and "
-                    "can then log in as any user. Run `chmod o-r` on it");
   for (auto& text : jwt_secret_warnings(x.jwt.secret_file))
     to.push_back(std::move(text));
   const auto url = actors::outbound::parse_url(x.jwt.jwks_url);

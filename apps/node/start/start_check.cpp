@@ -206,8 +206,12 @@ private:
     if (configs::creates_jwt_secret(x_)
         && !std::filesystem::exists(files.secret_file, unreadable))
       files.secret_file.clear(); // The start creates it.
-    const auto error = read_jwt_files(files).error;
-    return error ? *error : start_verdict{};
+    if (auto error = read_jwt_files(files).error)
+      return *std::move(error);
+    if (is_readable_by_all(files.secret_file))
+      return wrong_option("jwt.secret-file",
+                          files.secret_file + ": " + readable_by_all);
+    return {};
   }
 
   start_verdict check_push() const {

@@ -214,17 +214,19 @@ test('failed logins block their address, and no manager login is open', async (t
   assert.equal(await outcomeOf(at, 'ann', known), 1);
 });
 
-test('risky options cause warnings', async (t) => {
+test('a secret of the group and visitors are accepted', async (t) => {
   assert.doesNotMatch(node.output, /option-doubtful/);
-  const readable = join(folder, 'readable.secret');
-  writeFileSync(readable, shared.secret);
-  chmodSync(readable, 0o644);
-  const at = await NodeProcess.startFor(t, `--jwt.secret-file=${readable}`, '--auth.visitors-on');
-  await eventually(() => /may read jwt.secret-file/.test(at.output), 'the warning');
+  const ofGroup = join(folder, 'group.secret');
+  writeFileSync(ofGroup, shared.secret);
+  chmodSync(ofGroup, 0o440);
+  const at = await NodeProcess.startFor(t, `--jwt.secret-file=${ofGroup}`, '--auth.visitors-on');
   assert.equal(await outcomeOf(at, 'guest___vstr', ''), 1);
 });
 
 test('unsafe options stop the start', () => {
+  const readable = join(folder, 'readable.secret');
+  writeFileSync(readable, shared.secret);
+  chmodSync(readable, 0o644);
   const run = (...options) => spawnSync(join(binFolder, 'jindou-node'),
     [`--node.data-dir=${folder}/data`, ...options], { encoding: 'utf8' });
   for (const [words, ...options] of [
@@ -234,6 +236,7 @@ test('unsafe options stop the start', () => {
     [/jwt.iat-backdate applies only/, shared.option, '--jwt.iat-backdate=5m'],
     [/jwt.jwks-url: /, '--jwt.jwks-url=file:///keys', ...partyOptions],
     [/jwt.secret-file: .* key pair/, `--jwt.secret-file=${keySetFile}`],
+    [/jwt.secret-file: .* readable by others/, `--jwt.secret-file=${readable}`],
     [/jwt.secret-file: /, `--jwt.secret-file=${folder}/missing`],
   ]) {
     const res = run('--check-config', ...options);
