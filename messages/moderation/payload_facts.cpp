@@ -27,6 +27,7 @@ enum class payload_part : std::uint8_t {
   reply,
   quoted,
   quoted_type,
+  quoted_author,
   count,
   text,
   id,
@@ -56,9 +57,11 @@ constexpr payload_member payload_members[]{
   {"message_id", payload_part::reply, payload_part::id},
   {"message_seq", payload_part::reply, payload_part::count},
   {"from_uid", payload_part::reply, payload_part::text},
-  {"from_name", payload_part::reply, payload_part::text},
+  {"from_name", payload_part::reply, payload_part::quoted_author},
   {"payload", payload_part::reply, payload_part::quoted},
   {"type", payload_part::quoted, payload_part::quoted_type},
+  {"content", payload_part::quoted, payload_part::content},
+  {"name", payload_part::quoted, payload_part::file_name},
   {"entities", payload_part::quoted, payload_part::entities},
   {"mention", payload_part::quoted, payload_part::mention},
   {"reply", payload_part::quoted, payload_part::reply},
@@ -99,6 +102,7 @@ unsigned allowed_values(payload_part x) {
   case payload_part::count:
     return null | flag | count;
   case payload_part::text:
+  case payload_part::quoted_author:
     return null | text;
   case payload_part::id:
     return null | text | flag | count | number;
@@ -154,10 +158,9 @@ public:
 
   bool text(std::string_view x) override {
     note_scalar(x);
-    if (next_ == payload_part::content)
-      found_.content.append(x).push_back('\n');
-    else if (next_ == payload_part::file_name)
-      found_.name.append(x).push_back('\n');
+    if (next_ == payload_part::content || next_ == payload_part::file_name
+        || next_ == payload_part::quoted_author)
+      note_shown(x);
     return take(value_bit::text);
   }
 
@@ -212,6 +215,15 @@ private:
     open_.push_back({next_, next_ == payload_part::content ? next_ : elements});
     next_ = open_.back().elements;
     return true;
+  }
+
+  void note_shown(std::string_view x) {
+    if (open_.size() > 1 && open_[1].is == payload_part::reply)
+      found_.quoted.emplace_back(x);
+    else
+      (next_ == payload_part::content ? found_.content : found_.name)
+        .append(x)
+        .push_back('\n');
   }
 
   void note_scalar(std::string_view x) {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace jindou::moderation {
 
@@ -25,6 +26,9 @@ struct payload_facts {
   std::string content;
   /// The member `name`, which is the name of a file.
   std::string name;
+  /// The texts, file names and authors' names in `reply`, at any depth. The
+  /// sender can write anything there, and apps show it.
+  std::vector<std::string> quoted;
 };
 
 /// Parses a client's payload. Pure.

@@ -21,13 +21,19 @@ bool is_reserved(const send_options& rules, const payload_facts& facts) {
 
 /// Markdown is checked in every message, because each app decides for itself
 /// which messages it renders. Other apps show the source.
+std::uint32_t line_for_text(const word_list& words, std::string_view text) {
+  if (const auto res = words.line_for(text); res != 0)
+    return res;
+  const auto shown = shown_markdown(text);
+  return shown == text ? 0 : words.line_for(shown);
+}
+
 std::uint32_t line_for_payload(const word_list& words,
                                const payload_facts& facts) {
-  auto res = words.line_for(facts.content);
-  if (res != 0)
-    return res;
-  if (const auto shown = shown_markdown(facts.content); shown != facts.content)
-    res = words.line_for(shown);
+  for (const auto& text : facts.quoted)
+    if (const auto res = line_for_text(words, text); res != 0)
+      return res;
+  const auto res = line_for_text(words, facts.content);
   return res != 0 ? res : words.line_for(facts.name);
 }
 

@@ -6,9 +6,11 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/moderation/back_end_types.hpp"
 #include "messages/moderation/send_rules.hpp"
+#include "messages/wire/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <utility>
+#include <vector>
 
 namespace jindou::actors::http {
 
@@ -42,6 +44,44 @@ std::optional<api_error> objection_to_type(const http_call& call,
     std::string{wire::to_string(wire::payload_check::forbidden_command)});
 }
 
+/// Unlike a parsed tree, it also keeps the strings of a duplicate name.
+struct json_strings final : wire::json_listener {
+  std::vector<std::string> found;
+
+  bool text(std::string_view x) override {
+    found.emplace_back(x);
+    return true;
+  }
+
+  bool name(std::string_view) override {
+    return true;
+  }
+
+  bool null() override {
+    return true;
+  }
+
+  bool truth(bool) override {
+    return true;
+  }
+
+  bool number(std::string_view) override {
+    return true;
+  }
+
+  bool begin_object() override {
+    return true;
+  }
+
+  bool begin_array() override {
+    return true;
+  }
+
+  bool end() override {
+    return true;
+  }
+};
+
 } // namespace
 
 std::optional<api_error> objection_to_words(const http_call& call,
@@ -51,6 +91,18 @@ std::optional<api_error> objection_to_words(const http_call& call,
   if (line == 0)
     return std::nullopt;
   return broken_content_rule(call, errc::forbidden_word, line);
+}
+
+std::optional<api_error> objection_to_profile(const http_call& call,
+                                              std::string_view name,
+                                              std::string_view extra) {
+  json_strings all;
+  all.text(name);
+  static_cast<void>(wire::read_json(extra, all));
+  for (const auto& text : all.found)
+    if (auto why = objection_to_words(call, text))
+      return why;
+  return std::nullopt;
 }
 
 std::optional<api_error> objection_to_replacing(const http_call& call,

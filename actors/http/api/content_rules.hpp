@@ -13,6 +13,11 @@ namespace jindou::actors::http {
 std::optional<api_error> objection_to_words(const http_call& call,
                                             std::string_view text);
 
+/// The same for the name of a profile, and for each string in its `extra`.
+std::optional<api_error> objection_to_profile(const http_call& call,
+                                              std::string_view name,
+                                              std::string_view extra);
+
 /// Returns an error if only the back end can have written the `stored` payload
 /// of a message. A user cannot edit it, even if it has that user's name.
 std::optional<api_error> objection_to_replacing(const http_call& call,

@@ -49,6 +49,18 @@ it('rejects whole words in texts, Markdown and file names, and shows the line', 
   assert.doesNotMatch(node.output, /to hell|free.money|casino/i);
 });
 
+it('rejects words in a quote and in the extra of a profile', async () => {
+  const reply = (payload, more) => ({ content: 'hi', reply: { payload: { type: 1, ...payload }, ...more } });
+  for (const x of [reply({ content: 'h**e**ll' }), reply({ name: 'hell.pdf' }), reply({}, { from_name: 'Hell' }),
+    reply(reply({ content: 'hell' }))])
+    assert.equal(await send(x), 11, JSON.stringify(x));
+  assert.equal(await send({ ...reply({ content: 'free' }, { from_uid: 'hell' }), content: 'money' }), 1);
+  const put = (extra) => new ClientApi(node, 'ann').outcome('/channel/profile', { ...peer('ann'), extra });
+  assert.equal(await put({ about: [{ text: 'go\nto\nhell' }] }), '403 not_allowed');
+  assert.equal(await put({ hell: 'free', b: 'money' }), '200');
+  await node.must('/channel/profile', { ...peer('ben'), extra: { about: 'hell' } });
+});
+
 it('keeps the previous name if a JWT has a listed one', async () => {
   const token = (name, more) => signJwt(secret, { sub: 'cem', name, ...more });
   const profile = async (by) => (await new ClientApi(node, 'cem', { authorization: `Bearer ${by}` })

@@ -109,7 +109,8 @@ waiting<result<void>> change_group(http_call& call, channel_key group,
 }
 
 json_response create_group(http_call& call, command::group_create x) {
-  if (auto why = objection_to_words(call, x.profile.name.value_or("")))
+  if (auto why = objection_to_profile(call, x.profile.name.value_or(""),
+                                      x.profile.extra.value_or("")))
     co_return *std::move(why);
   x.by = acting_user(call);
   if (call.caller.is_user() && !is_exempt(*call.options.config, x.by))

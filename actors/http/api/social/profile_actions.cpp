@@ -109,7 +109,8 @@ prepared<command::profile_put> admit_profile(http_call& call,
 }
 
 json_response put_profile(http_call& call, command::profile_put x) {
-  if (auto why = objection_to_words(call, x.change.name.value_or("")))
+  if (auto why = objection_to_profile(call, x.change.name.value_or(""),
+                                      x.change.extra.value_or("")))
     co_return *std::move(why);
   if (auto ok = co_await need_allowed_change(call, x.channel, x.change); !ok)
     co_return ok.error();
