@@ -7,6 +7,8 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 
 #include <algorithm>
+#include <charconv>
+#include <span>
 #include <utility>
 
 // The commands `reports`, `report`, `resolve` and `dismiss`. Besides `unban`
@@ -102,6 +104,33 @@ table unfinished_resolution(errc why) {
                                   + "). Run the command again.");
 }
 
+/// Reads `ID` or `ID:FILING`. A malformed word stays an id, which no report
+/// has.
+void add_resolved_id(report_resolution& to, std::string word) {
+  if (const auto colon = word.find(':'); colon != std::string::npos) {
+    std::uint32_t filing = 0;
+    const auto* end = word.data() + word.size();
+    const auto read = std::from_chars(word.data() + colon + 1, end, filing);
+    if (read.ec == std::errc{} && read.ptr == end) {
+      word.resize(colon);
+      to.read_filings[word] = filing;
+    }
+  }
+  to.ids.push_back(std::move(word));
+}
+
+table rejected_resolution(errc why) {
+  if (why == errc::not_found)
+    return no_such_report();
+  if (why == errc::too_large)
+    return ended(outcome::failed, std::string{no_room_for_note});
+  if (why == errc::version_conflict)
+    return ended(outcome::failed,
+                 "nothing has changed, because a report has got more evidence. "
+                 "Show its evidence again.");
+  return unfinished_resolution(why);
+}
+
 waiting<table> run_resolve(shell_call& call) {
   const auto& words = call.asked.arguments;
   const auto actions = report_actions_in(words[0]);
@@ -112,22 +141,18 @@ waiting<table> run_resolve(shell_call& call) {
   if (call.of.receives_move())
     co_return ended(outcome::failed,
                     "this node only receives a move from WuKongIM v2");
-  report_resolution wanted{{words.begin() + 1, words.end()},
+  report_resolution wanted{{},
                            *actions,
                            text_option(call.asked, "note"),
                            call.asked.as == role::operate};
+  for (const auto& word : std::span{words}.subspan(1))
+    add_resolved_id(wanted, word);
   const auto has_level = [groups = call.of.raft()](feature_level x) {
     return groups->has_level(x);
   };
   const auto done = co_await resolve_reports(call, call.of.stats,
                                              std::move(wanted), has_level);
-  if (done)
-    co_return resolved_table(*done);
-  if (done.error() == errc::not_found)
-    co_return no_such_report();
-  if (done.error() == errc::too_large)
-    co_return ended(outcome::failed, std::string{no_room_for_note});
-  co_return unfinished_resolution(done.error());
+  co_return done ? resolved_table(*done) : rejected_resolution(done.error());
 }
 
 waiting<table> run_dismiss(shell_call& call) {
@@ -159,9 +184,10 @@ shell_command moderator_command(std::string_view name, role needs) {
 
 void add_resolve_command(registry& to, const node_parts& of) {
   auto x = moderator_command("resolve", role::operate);
-  x.usage = "ACTIONS ID...";
+  x.usage = "ACTIONS ID[:FILING]...";
   x.sentence = "Close reports. ACTIONS is dismiss, or any of "
-               "recall,purge,mute,ban,disband";
+               "recall,purge,mute,ban,disband. With the `filing` that `report` "
+               "has shown, it fails if the report has newer evidence";
   x.example = "resolve recall,ban 5f0c2a9e7b1d4c38a6e0f3b2d9c8a714";
   x.arguments_min = 2;
   x.arguments_max = 1 + resolved_ids_max;

@@ -117,9 +117,11 @@ struct evidence_rows {
 
 void add_evidence(const report_evidence& x, evidence_rows rows) {
   auto& facts = rows.to.facts;
-  facts.insert(facts.end(), {{"name", x.profile.name},
-                             {"logo", x.profile.logo},
-                             {"extra", x.profile.extra}});
+  facts.insert(facts.end(),
+               {{"name", x.profile.name},
+                {"logo", x.profile.logo},
+                {"extra", x.profile.extra},
+                {"filing", std::to_string(x.newest_filing()), kind::number}});
   rows.add_files(x.profile.file_keys, 0);
   rows.add_messages(x);
   for (const auto& more : x.additions) {

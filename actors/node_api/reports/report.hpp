@@ -57,6 +57,11 @@ struct evidence_copy {
 /// The oldest copy, and those that later filings have added.
 struct report_evidence : evidence_copy {
   std::vector<evidence_copy> additions = {};
+
+  /// It grows whenever the reporter adds evidence.
+  std::uint32_t newest_filing() const {
+    return additions.empty() ? filing : additions.back().filing;
+  }
 };
 
 struct report {

@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -60,6 +61,9 @@ struct report_resolution {
   std::string note = {};
   /// If true, no moderator can lift the mute or the ban.
   bool by_operator = false;
+  /// By report id, the `newest_filing` of the evidence that the caller has
+  /// read.
+  std::map<std::string, std::uint32_t> read_filings = {};
 };
 
 struct resolved_report {
@@ -81,6 +85,8 @@ struct resolved_report {
 /// Errors: `errc::not_found` if any id is unknown, and `errc::invalid_argument`
 /// for no ids, too many, or a long note. Nothing has then changed.
 ///         `errc::too_large` if a report has no room for another note.
+///         `errc::version_conflict`, without any change, if a report has newer
+///         evidence than `read_filings` says.
 waiting<result<std::vector<resolved_report>>>
 resolve_reports(node_call& call, metrics_ptr stats, report_resolution x,
                 std::function<bool(feature_level)> has_level);

@@ -144,6 +144,15 @@ private:
   std::map<channel_key, bool> purged_;
 };
 
+bool has_unread_evidence(const std::vector<report>& all,
+                         const report_resolution& by) {
+  return std::ranges::any_of(all, [&by](const report& x) {
+    const auto read = by.read_filings.find(x.id);
+    return read != by.read_filings.end() && x.evidence
+           && x.evidence->newest_filing() > read->second;
+  });
+}
+
 /// Sets `was_closed` in `all`.
 waiting<result<void>> close_reports(node_call& call, metrics& stats,
                                     std::vector<resolved_report>& all,
@@ -173,11 +182,14 @@ resolve_reports(node_call& call, metrics_ptr stats, report_resolution x,
   if (x.ids.empty() || x.ids.size() > reports_at_once_max
       || x.note.size() > report_note_bytes_max)
     co_return errc::invalid_argument;
-  const auto found = co_await find_reports(call, x.ids, false);
+  const auto found
+    = co_await find_reports(call, x.ids, !x.read_filings.empty());
   if (!found || call.stale())
     co_return found ? errc::unavailable : found.error();
   if (found->size() != x.ids.size())
     co_return errc::not_found;
+  if (has_unread_evidence(*found, x))
+    co_return errc::version_conflict;
   std::vector<resolved_report> res;
   action_runner runner{call, *stats,
                        !x.by_operator && has_level(fifth_feature_level),

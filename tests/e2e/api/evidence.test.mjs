@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { isStored, putFile } from '../support/file_store.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { ask } from '../support/shell.mjs';
 
 const user = (channel_id) => ({ channel_id, channel_type: 1 });
 const textOf = (x) => Buffer.from(x.payload, 'base64').toString();
@@ -77,6 +78,20 @@ test('a later filing adds its evidence, whether the report is open or closed', a
   }
   assert.deepEqual(last.evidence.filings.map((x) => textOf(x.earlier.at(-1))),
     [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `threat ${n}`));
+});
+
+test('a moderator cannot close a report that has got evidence since the read', async () => {
+  await say('max', user('ann'), 'rude');
+  const { report_id: id } = await report('ann', user('max'));
+  const { filing } = await ask(node, `report ${id}`);
+  await say('max', user('ann'), 'threat');
+  await report('ann', user('max'));
+  for (const action of ['dismiss', 'mute'])
+    await assert.rejects(ask(node, `resolve ${action} ${id}:${filing}`), /more evidence/);
+  const again = await ask(node, `report ${id}`);
+  assert.deepEqual([again.state, again.muted_by || ''], ['open', '']);
+  await ask(node, `resolve dismiss ${id}:${again.filing}`);
+  assert.equal((await get(id)).state, 'closed');
 });
 
 test('padding and other keys hide neither the text nor the picture', async () => {

@@ -165,6 +165,30 @@ test('three accounts cannot bury a report, and a moderator dismisses theirs', as
   assert.deepEqual(await list({ order: 'serious' }), [threat, spam]);
 });
 
+test('a report with evidence that the moderator has not read is not dismissed', async (t) => {
+  await say('quin', person('ann'), 'rude');
+  const report_id = await report('ann', person('quin'));
+  const page = await openPage(t, 'moderate');
+  const card = page.locator('[data-target="1/quin"]');
+  async function dismiss() {
+    await card.locator('[data-dismiss]').click();
+    await page.click('dialog [type=submit]');
+  }
+  await card.locator('[data-show]').click();
+  await card.getByText('rude').waitFor();
+  await say('quin', person('ann'), 'threat');
+  await report('ann', person('quin'));
+  await dismiss();
+  await page.getByText('has got more evidence').waitFor();
+  assert.equal((await node.must('/report/get', { report_id })).state, 'open');
+  await page.keyboard.press('Escape');
+  await card.locator('[data-show]').click();
+  await card.locator('[data-show]').click();
+  await card.getByText('threat').waitFor();
+  await dismiss();
+  await card.waitFor({ state: 'detached' });
+});
+
 test('a report that arrives later is not selected, and a second moderator adds a note', async (t) => {
   const first = await report('ann', person('pat'));
   const page = await openPage(t, 'moderate');

@@ -48,11 +48,21 @@ export const ModeratorAction = (change: Change) => (
   </button>
 );
 
-export function Report({ row, children }: { row: Row; children: ComponentChildren }) {
+interface ReportProps {
+  row: Row;
+  /** Gets the number of the newest filing in the evidence that is shown. */
+  onRead: (filing?: string) => void;
+  children: ComponentChildren;
+}
+
+export function Report({ row, onRead, children }: ReportProps) {
   const [details, setDetails] = useState<Table>();
   const reporter = `${row.reporter}/1`;
   const show = () =>
-    run(`report ${row.id}`).then(setDetails, (e) =>
+    run(`report ${row.id}`).then((table) => {
+      setDetails(table);
+      onRead(table.facts.filing);
+    }, (e) =>
       toast('bad', <FailureText failure={asFailure(e)} />),
     );
   return (

@@ -61,9 +61,10 @@ function announce({ rows, facts }: Table, actions: string[]) {
   );
 }
 
+/** With `filing`, the node refuses to close a report that has newer evidence. */
 function resolution(rows: Row[], actions: string[]): Change {
   const danger = actions.length > 0;
-  const ids = rows.map((x) => x.id).join(' ');
+  const ids = rows.map((x) => (x.filing ? `${x.id}:${x.filing}` : x.id)).join(' ');
   return {
     label: danger ? 'resolve' : 'dismiss',
     effect: danger ? 'resolveEffect' : 'dismissEffect',
@@ -119,6 +120,10 @@ function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
   // A report that arrives later is not selected, because the moderator may not have read it.
   const [first] = useState(() => rows.map(filingOf));
   const [selected, setSelected] = useState(first);
+  const [read, setRead] = useState<Row>({});
+  const decided = rows
+    .filter((x) => selected.includes(filingOf(x)))
+    .map((x) => ({ ...x, filing: read[filingOf(x)] }));
   const [name, type] = nameAndType(rows[0]?.target);
   const title = (
     <>
@@ -133,7 +138,7 @@ function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
         hint={t('reportCount', rows.length)}
         tools={<Restrictions row={rows[0] ?? {}} />}>
         {rows.map((x) => (
-          <Report key={filingOf(x)} row={x}>
+          <Report key={filingOf(x)} row={x} onRead={(filing) => setRead((all) => ({ ...all, [filingOf(x)]: filing }))}>
             {decides && (
               <input
                 type="checkbox"
@@ -145,7 +150,7 @@ function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
             {decides && !first.includes(filingOf(x)) && <Badge tone="info">{t('newReport')}</Badge>}
           </Report>
         ))}
-        {decides && <Decision rows={rows.filter((x) => selected.includes(filingOf(x)))} />}
+        {decides && <Decision rows={decided} />}
       </Card>
     </div>
   );
