@@ -90,6 +90,24 @@ TEST_F(group_controls_test, gives_a_denied_owner_no_power_but_to_leave) {
   EXPECT_EQ(take_out("ann", {"ann"}), errc::none);
 }
 
+TEST_F(group_controls_test, keeps_a_removal_by_the_back_end_from_level_10) {
+  const auto remove = [this](const channel_key& from, const char* uid) {
+    run(command::members_remove{from, command::list::subscriber, {uid, "eve"}});
+  };
+  node.run(node.make.level(ninth_feature_level));
+  remove(group, "ben");
+  node.run(node.make.level(tenth_feature_level));
+  remove(group, "cat");
+  const channel_key plain{channel_type::group, "plain"};
+  run(command::members_add{plain, command::list::subscriber, false, {"cat"}});
+  remove(plain, "cat");
+  EXPECT_EQ(count<keyed::removed_member_row>(), 1U);
+  run(command::group_settings{group, "dan", {}, true});
+  EXPECT_EQ(join("ben"), errc::none);
+  EXPECT_EQ(join("cat"), errc::denied);
+  EXPECT_EQ(join("eve"), errc::none) << "she never was a member";
+}
+
 TEST_F(group_controls_test, lets_the_chosen_member_succeed_once) {
   raise_level();
   run(keyed::put_row(keyed::successor_row{group, "cat"}));

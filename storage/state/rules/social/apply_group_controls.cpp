@@ -61,18 +61,25 @@ result<void> social_rules::on(const command::group_join& x) {
     {x.uid});
 }
 
-/// The back end removes members for many reasons, such as an erasure. So only
-/// its removals from an open group are noted.
+/// From level 10 on, the removal also holds in a group that is opened later.
 result<void> social_rules::on(const command::members_remove& x) {
-  if (auto done = lists_.on(x); !done || !has_group_controls()
-                                || x.list != command::list::subscriber
-                                || x.channel.type != channel_type::group)
-    return done;
+  if (!has_group_controls() || x.list != command::list::subscriber
+      || x.channel.type != channel_type::group)
+    return lists_.on(x);
   const auto facts = member_facts_of(state_, x.channel, {});
   if (!facts)
     return facts.error();
-  return facts->is_open() ? note_removed(x.channel, {}, x.uids)
-                          : result<void>{};
+  result<uid_list> gone = uid_list{};
+  if (facts->is_open())
+    gone = x.uids;
+  else if (state_.mark().feature_level >= tenth_feature_level
+           && facts->has_roles())
+    gone = select_members(x.channel, x.uids, true);
+  if (!gone)
+    return gone.error();
+  if (auto done = lists_.on(x); !done)
+    return done;
+  return note_removed(x.channel, {}, *gone);
 }
 
 /// A user who leaves was a member again, so an earlier removal ends.
