@@ -70,8 +70,8 @@ waiting<result<bool>> store_as_operator(shell_call& call,
                                         channel_key record,
                                         std::uint32_t flags) {
   result<bool> lifted = false;
-  if (what.command == "unban" && record.type == channel_type::person)
-    lifted = co_await lift_kept_ban(call, record.id);
+  if (!what.on && record.type == channel_type::person)
+    lifted = co_await lift_kept_bans(call, record.id, what.flag);
   if (call.stale())
     co_return errc::unavailable;
   // `ban` takes over a moderator's ban, so that no moderator can lift it.
@@ -93,13 +93,13 @@ waiting<result<bool>> lift_as_moderator(shell_call& call,
                                         const restriction& what,
                                         channel_key record,
                                         std::uint32_t flags) {
-  result<bool> kept = false;
-  if (what.command == "unban" && record.type == channel_type::person)
-    kept = co_await has_kept_ban(call, record.id);
+  result<std::uint32_t> kept = 0U;
+  if (record.type == channel_type::person)
+    kept = co_await read_kept_bans(call, record.id, what.flag);
   if (!kept || call.stale())
     co_return kept ? errc::unavailable : kept.error();
   const auto marked = what.flag | command::channel_flags::marks_of(what.flag);
-  if (*kept || (flags & marked) == what.flag)
+  if (*kept != 0 || (flags & marked) == what.flag)
     co_return errc::not_allowed;
   if ((flags & marked) == 0)
     co_return false;

@@ -112,13 +112,13 @@ waiting<table> show_stored_user(shell_call& call) {
                     "expected `devices`, `push`, `conversations`, "
                     "`blocks` or `uploads` after the uid");
   // The other facts are useful even if this read fails.
-  const auto kept_ban = co_await has_kept_ban(call, uid);
+  const auto kept = co_await read_kept_bans(call, uid);
   const auto view = [&](browsed found) {
     const auto sessions = call.of.online.devices(uid);
     if (part == "devices")
       return devices_table(uid, found, sessions);
-    if (kept_ban && *kept_ban && !found.channels.empty())
-      found.channels.front().flags |= command::channel_flags::ban;
+    if (kept && !found.channels.empty())
+      found.channels.front().flags |= *kept;
     return account_table(uid, found, call.of.is_system_account(uid),
                          sessions.size());
   };

@@ -8,24 +8,36 @@
 
 namespace jindou::actors {
 
-waiting<result<bool>> has_kept_ban(node_call& call, std::string uid) {
-  fetch_named_values query{
-    kept_ban_name(uid), call.group_of(data_owner::user(uid)), {}};
-  const auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  co_return !found->empty();
+waiting<result<std::uint32_t>> read_kept_bans(node_call& call, std::string uid,
+                                              std::uint32_t flags) {
+  std::uint32_t res = 0;
+  for (const auto flag : kept_ban_flags) {
+    if ((flags & flag) == 0)
+      continue;
+    fetch_named_values query{
+      kept_ban_name(uid, flag), call.group_of(data_owner::user(uid)), {}};
+    const auto found = co_await call.read(std::move(query));
+    if (!found)
+      co_return found.error();
+    res |= found->empty() ? 0 : flag;
+  }
+  co_return res;
 }
 
-waiting<result<bool>> lift_kept_ban(node_call& call, std::string uid) {
+waiting<result<bool>> lift_kept_bans(node_call& call, std::string uid,
+                                     std::uint32_t flags) {
   // An earlier attempt may have failed before its change was visible.
   call.note_change(data_owner::user(uid));
-  const auto kept = co_await has_kept_ban(call, uid);
-  if (!kept || !*kept)
-    co_return kept;
-  std::vector<command::any> drop;
-  drop.emplace_back(command::control_drop{kept_ban_name(uid)});
-  if (auto done = co_await propose_for(call, uid, std::move(drop)); !done)
+  const auto kept = co_await read_kept_bans(call, uid, flags);
+  if (!kept)
+    co_return kept.error();
+  if (*kept == 0)
+    co_return false;
+  std::vector<command::any> drops;
+  for (const auto flag : kept_ban_flags)
+    if ((*kept & flag) != 0)
+      drops.emplace_back(command::control_drop{kept_ban_name(uid, flag)});
+  if (auto done = co_await propose_for(call, uid, std::move(drops)); !done)
     co_return done.error();
   co_return true;
 }

@@ -1,6 +1,5 @@
 #include "actors/node_api/erasure/erasure.hpp"
 
-#include "actors/node_api/access/policy_reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/users/kept_ban.hpp"
 #include "messages/users/revocation.hpp"
@@ -12,17 +11,27 @@ namespace jindou::actors {
 
 namespace {
 
-/// Stores the user's ban under a hash, before the job clears the flag. Returns
-/// false for a user who is not banned.
-waiting<result<bool>> keep_ban(node_call& call, std::string uid,
-                               feature_level level) {
-  const auto ban = (co_await rule_on_bans(call, uid)).error;
-  if (ban == errc::none || ban == errc::send_banned)
-    co_return false;
-  if (ban != errc::banned || level < fourth_feature_level)
-    co_return ban == errc::banned ? errc::needs_upgrade : ban;
+/// Stores the user's bans under a hash, before the job clears the flags.
+/// Returns false for a user who has none.
+waiting<result<bool>> keep_bans(node_call& call, std::string uid,
+                                feature_level level) {
+  namespace bits = command::channel_flags;
+  fetch_user query;
+  query.uid = uid;
+  const auto view = co_await call.read(std::move(query));
+  if (!view)
+    co_return view.error();
+  auto flags = view->channel_flags;
+  if ((flags & bits::ban) != 0 && level < fourth_feature_level)
+    co_return errc::needs_upgrade;
+  if (level < tenth_feature_level)
+    flags &= bits::ban;
   std::vector<command::any> put;
-  put.emplace_back(command::control_put{kept_ban_name(uid), "1"});
+  for (const auto flag : kept_ban_flags)
+    if ((flags & flag) != 0)
+      put.emplace_back(command::control_put{kept_ban_name(uid, flag), "1"});
+  if (put.empty())
+    co_return false;
   if (auto done = co_await propose_for(call, uid, std::move(put)); !done)
     co_return done.error();
   co_return true;
@@ -82,7 +91,7 @@ waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
   // The limit comes first, so that a rejected call has changed nothing.
   result<bool> kept_ban = false;
   if (request.keeps_ban)
-    kept_ban = co_await keep_ban(call, uid, node.level);
+    kept_ban = co_await keep_bans(call, uid, node.level);
   if (!kept_ban)
     co_return kept_ban;
   commands->insert(commands->end(), node.revocation.begin(),

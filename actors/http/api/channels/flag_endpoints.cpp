@@ -30,7 +30,8 @@ constexpr named_channel_flag changeable_flags[]{
 struct flag_changes {
   channel_order order;
   /// The flag `ban`, if the channel is a user.
-  std::optional<bool> bans_user = {};
+  bool bans_user = false;
+  std::uint32_t cleared_of_user = 0;
 };
 
 flag_changes parse_flag_changes(json_fields& x) {
@@ -53,31 +54,36 @@ flag_changes parse_flag_changes(json_fields& x) {
               "public_read needs channel_type 7 (data)");
   if (switches.mask != 0)
     res.order.commands.emplace_back(std::move(switches));
-  if (key.type == channel_type::person)
-    res.bans_user = x.optional_flag("ban");
+  if (key.type != channel_type::person)
+    return res;
+  res.bans_user = x.flag("ban");
+  for (const auto& [name, bit] : changeable_flags)
+    res.cleared_of_user |= x.optional_flag(name) == false ? bit : 0;
   return res;
 }
 
 /// Returns the flags after the change.
 waiting<result<std::uint32_t>> change_flags(http_call& call, flag_changes x) {
   const auto channel = x.order.channel;
-  if (x.bans_user == false)
-    if (const auto lifted = co_await lift_kept_ban(call, channel.id); !lifted)
+  if (x.cleared_of_user != 0)
+    if (const auto lifted
+        = co_await lift_kept_bans(call, channel.id, x.cleared_of_user);
+        !lifted)
       co_return lifted.error();
   auto done = co_await carry_out(call, std::move(x.order));
-  if (done && x.bans_user == true)
+  if (done && x.bans_user)
     done = co_await end_banned_sessions(call, channel.id);
   if (!done)
     co_return done.error();
   const auto view = co_await fetch_view(call, channel);
   if (!view)
     co_return view.error();
-  result<bool> kept = false;
+  result<std::uint32_t> kept = 0U;
   if (channel.type == channel_type::person)
-    kept = co_await has_kept_ban(call, channel.id);
+    kept = co_await read_kept_bans(call, channel.id);
   if (!kept)
     co_return kept.error();
-  co_return view->flags | (*kept ? command::channel_flags::ban : 0);
+  co_return view->flags | *kept;
 }
 
 std::string channel_flags_json(std::uint32_t flags) {

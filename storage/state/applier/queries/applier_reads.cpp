@@ -210,6 +210,17 @@ void applier_reads::on_start_checkpoint(const start_checkpoint& what) {
   respond(what, applied);
 }
 
+static result<std::uint32_t> kept_bans_in(state& in, std::string_view uid) {
+  std::uint32_t res = 0;
+  for (const auto flag : kept_ban_flags) {
+    const auto kept = in.rows().has<control_row>(kept_ban_name(uid, flag));
+    if (!kept)
+      return kept.error();
+    res |= *kept ? flag : 0;
+  }
+  return res;
+}
+
 /// The record of (uid, person) may lie in another group than the user. An
 /// erasure stores the kept ban before it clears the flag, so the flag is read
 /// first.
@@ -239,11 +250,11 @@ jindou::result<user_view> applier_reads::user_view_of(const fetch_user& what) {
   if (!has_record || !*has_record)
     return has_record ? std::move(view) : has_record.error();
   const auto kept = replicas_.read(data_owner::user(what.uid), [&](state& in) {
-    return in.rows().has<control_row>(kept_ban_name(what.uid));
+    return kept_bans_in(in, what.uid);
   });
   if (!kept)
     return kept.error();
-  view->channel_flags |= *kept ? command::channel_flags::ban : 0;
+  view->channel_flags |= *kept;
   return view;
 }
 
