@@ -63,6 +63,7 @@ export const chatChanges = {
 export const lastChanges = {
   '/channel/create': (_, uid) => [{ request_id: `with ${uid}`, subscribers: [uid] }],
   '/conversations/delete': ({ of }) => [of],
+  '/user/revoke_jwts': () => [{}],
 };
 
 /** Makes each request for each chat and user once. Returns { path, request, status, body } for each. */

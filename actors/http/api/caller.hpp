@@ -23,6 +23,9 @@ struct user_caller {
   /// `X-Device-Flag`, or 0.
   std::uint8_t device_flag = 0;
   device_level level = device_level::slave;
+  /// When the JWT was issued, or 0 for a stored token. Units: seconds since
+  /// 1970.
+  std::int64_t jwt_issued_s = 0;
 };
 
 /// Who makes a call. There is no default, so a call cannot get the rights of

@@ -93,6 +93,7 @@ const chatWritesOf = (x) => ({
   '/report/create': () => ({ ...person(members[0]), reason: 'spam', note: 'x'.repeat(1_024) }),
   '/user/block': (n) => ({ target_uid: members[499], blocked: 1 - n % 2 }),
   '/user/block_group': (n) => ({ ...large, blocked: 1 - n % 2 }),
+  '/user/revoke_jwts': () => ({}),
   '/user/privacy': (n) => ({ hide_read_marks: n % 2 }),
   '/push/register': (n) => pushDevice(n),
   '/push/unregister': (n) => pushDevice(n),

@@ -10,7 +10,7 @@ import { say, textPayload } from '../../e2e/support/pushes.mjs';
 /** These calls take no existing chat. Neither do CONNECT, PING, RECVACK and the only EVENT of a client, its opt-in. */
 export const callsWithoutChat = ['/route', '/features', '/file/limits', '/push/info', '/push/register',
   '/push/unregister', '/message/sync', '/message/syncack', '/user/block', '/user/blocks', '/user/blocked_groups',
-  '/user/privacy', '/conversation/drafts', '/channel/create'];
+  '/user/privacy', '/conversation/drafts', '/channel/create', '/user/revoke_jwts'];
 
 const none = () => ({});
 const message = ({ message_id }) => ({ message_id });

@@ -115,3 +115,41 @@ test('an erasure keeps only a ban, and only until unban', async () => {
   assert.deepEqual(await access('kept'), [1, '200', 200]);
   assert.equal((await ask(node, 'unban kept')).changed, 'no');
 });
+
+test('an erasure keeps a mute like a ban', async () => {
+  const erasures = { muted: {}, forgiven: {}, both: { ban: 1 }, unmuted: { keep_ban: 0 } };
+  await Promise.all(Object.entries(erasures).map(async ([uid, { ban, keep_ban }]) => {
+    await node.must('/channel/flags', { ...user(uid), send_ban: 1, ban });
+    assert.ok((await node.post('/user/erase', { uid, keep_ban })).status < 300);
+    await eventually(async () =>
+      (await node.must('/user/erase_status', { uid })).state !== 'hiding', 'the erasure');
+  }));
+  const uploads = () => Promise.all(Object.keys(erasures)
+    .map((uid) => as(uid).outcome('/file/upload', { ...user(uid), ...picture })));
+  const flags = (await node.must('/channel/flags', { ...user('both'), ban: 0 })).data;
+  assert.deepEqual([flags.ban, flags.send_ban, (await ask(node, 'user muted')).send_ban], [0, 1, 'yes']);
+  assert.deepEqual(await uploads(), ['403 not_allowed', '403 not_allowed', '403 not_allowed', '200']);
+  await node.addUsers('muted');
+  const client = await node.login('muted');
+  assert.notEqual((await client.send('hi', 'ann')).reason, 1);
+  assert.equal((await ask(node, 'unmute muted')).changed, 'yes');
+  assert.equal((await client.send('hi', 'ann')).reason, 1);
+  await node.must('/channel/flags', { ...user('forgiven'), send_ban: 0 });
+  assert.deepEqual(await uploads(), ['200', '200', '403 not_allowed', '200']);
+});
+
+test('a user revokes the JWT of the call and older ones, and nothing else', async () => {
+  const aged = (sub, age) => signJwt(secret, { sub, iat: nowInSeconds() - age });
+  const tokens = [['una', aged('una', 30)], ['una', aged('una', 20)], ['una', aged('una', 10)], ['vic', aged('vic', 30)]];
+  const logins = () => Promise.all(tokens.map(([uid, token]) =>
+    new ClientApi(node, uid, { authorization: `Bearer ${token}` }).call('/features').then((x) => x.status)));
+  const una = new ClientApi(node, 'una', { authorization: `Bearer ${tokens[1][1]}` });
+  assert.equal((await una.call('/user/revoke_jwts', { uid: 'vic' })).status, 400);
+  await una.ok('/user/revoke_jwts');
+  assert.deepEqual(await logins(), [401, 401, 200, 200]);
+  assert.equal(await outcomeOf(node, ...tokens[1]), 2);
+  await node.must('/user/revoke_jwts', { uid: 'vic' });
+  assert.deepEqual(await logins(), [401, 401, 200, 401]);
+  await node.addUsers('wes');
+  assert.equal((await new ClientApi(node, 'wes').call('/user/revoke_jwts')).status, 400);
+});

@@ -71,6 +71,9 @@ test('a link logs in until the logout, and its token is in no address and no log
   for (const x of [second, await besides(tab, page)])
     await x.page.waitForSelector('[name=password]');
   assert.equal(await second.page.evaluate('JSON.stringify([sessionStorage, localStorage])'), '[{},{}]');
+  await tab.page.waitForSelector('[name=password]');
+  await second.page.goto(link);
+  await second.shows('[role=alert]', 'This link has expired or is not valid');
   const actions = JSON.stringify(await ask(node, 'recent actions', 'look'));
   assert.match(actions, /login-link/);
   assert.ok(!(actions + node.output).includes(token.split('.')[2]));

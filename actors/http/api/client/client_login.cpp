@@ -60,7 +60,8 @@ authenticate_by_jwt(node_call& call, http_context x,
     co_return error_of_jwt(x, claims.error(), found, given.token);
   found.failure = {};
   co_return user_caller{(*claims)->uid, given.device_flag.value_or(0),
-                        (*claims)->level.value_or(device_level::slave)};
+                        (*claims)->level.value_or(device_level::slave),
+                        (*claims)->issued_s};
 }
 
 /// The limit would not slow down guessing if it let a right guess pass.

@@ -8,6 +8,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/users/logout.hpp"
+#include "messages/users/revocation.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <functional>
@@ -60,10 +61,11 @@ waiting<result<unsigned>> store_token(http_call& call,
     co_return static_cast<unsigned>(wire::reason::disband);
   // Only a user with a record can have been banned.
   if ((view->flags & command::channel_flags::exists) != 0) {
-    const auto kept = co_await has_kept_ban(call, request.uid);
+    const auto kept
+      = co_await read_kept_bans(call, request.uid, command::channel_flags::ban);
     if (!kept)
       co_return kept.error();
-    if (*kept)
+    if (*kept != 0)
       co_return static_cast<unsigned>(wire::reason::ban);
   }
   set_token event;
@@ -112,6 +114,26 @@ waiting<result<void>> quit_devices(http_call& call,
   co_return co_await call.ask_user(uid, std::move(event));
 }
 
+std::string parse_jwt_owner(json_fields& x) {
+  return needed_user(x, "uid");
+}
+
+/// A user keeps the newer JWTs, such as that of a further login link.
+json_response revoke_jwts(http_call& call, std::string uid) {
+  std::vector<command::any> commands;
+  if (call.caller.is_manager())
+    add_jwt_revocation(call, uid, commands);
+  else if (const auto issued_s = call.caller.user().jwt_issued_s; issued_s != 0)
+    commands.emplace_back(revoke_tokens(uid, (issued_s + 1) * 1'000,
+                                        call.options.config->jwt.life_max));
+  else
+    co_return invalid_request("this call needs a JWT");
+  call.note_change(data_owner::user(uid));
+  if (auto done = co_await propose_for(call, uid, std::move(commands)); !done)
+    co_return error_of(done.error(), call.options.node);
+  co_return ok_json();
+}
+
 /// One element per connection.
 json_response online_status(http_call& call, std::vector<std::string> uids) {
   if (uids.empty())
@@ -140,6 +162,9 @@ std::span<const route> user_routes() {
                  steps<parse_user_token, store_token, status_json>),
     route::write("/user/device_quit",
                  steps<parse_device_quit, quit_devices, ok_json>),
+    route::write("/user/revoke_jwts", steps<parse_jwt_owner, revoke_jwts>)
+      .coded()
+      .for_users(policy::action::own_data),
     route::read("/user/onlinestatus", steps<parse_names, online_status>),
   };
   return rows;

@@ -9,13 +9,19 @@ import { DemoSocket } from './socket';
 const apiUrlsOf = (setup: Setup) => setup.client_api_urls.map((x) => urlOf(x).replace(/\/$/, ''));
 
 /** Throws unless the token is a JWT of this user. Without a device flag, no stored token passes. */
-export async function checkJwt(setup: Setup, uid: string, token: string): Promise<void> {
+export async function callWithJwt(
+  setup: Setup,
+  path: '/features' | '/user/revoke_jwts',
+  uid: string,
+  token: string,
+): Promise<void> {
   const urls = /^eyJ[\w-]+\.[\w-]+\.[\w-]+$/.test(token) ? apiUrlsOf(setup) : [];
   let failure = new ChatError(401, 'unauthorized', 'this needs a JWT and the client API');
   for (const url of urls) {
-    const response = await fetch(`${url}/features`, {
+    const response = await fetch(url + path, {
       method: 'POST',
       body: '{}',
+      keepalive: true,
       headers: { 'Authorization': `Bearer ${token}`, 'X-Uid': encodeURIComponent(uid) },
       signal: AbortSignal.timeout(10_000),
     }).catch(() => undefined);

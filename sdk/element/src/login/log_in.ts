@@ -4,7 +4,7 @@ import { type Chat, type ChatId, connectChat, person } from '@jindou/client';
 import { confirmAfterMs, connect, type Connection } from '../frame/connection';
 import { pictureFor } from '../parts/pictures';
 import { DemoCalls } from './demo_calls';
-import { checkJwt, connectWithJwt } from './jwt_login';
+import { callWithJwt, connectWithJwt } from './jwt_login';
 import type { Credentials } from './plan';
 import { keptLogins, tabLogin } from './saved_logins';
 import { type Setup, urlOf } from './setup';
@@ -17,6 +17,8 @@ type Connector = (onExpiry: () => void) => Connection;
 export interface CheckedLogin {
   credentials: Credentials;
   connector: Connector;
+  /** Ends a login link for everybody who has it. `newer` is a JWT from another tab. */
+  revoke?: (newer?: string) => Promise<void>;
 }
 
 /** Gives a name and a picture to a user who has neither. */
@@ -78,10 +80,11 @@ async function withStoredToken(setup: Setup, { uid, password }: Credentials): Pr
 export async function checkLogin(setup: Setup, credentials: Credentials): Promise<CheckedLogin> {
   const { uid, kind, password } = credentials;
   try {
-    await checkJwt(setup, uid, password);
+    await callWithJwt(setup, '/features', uid, password);
     return {
       credentials: { uid, kind: 'jwt', password },
       connector: (onExpiry) => connectWithJwt(setup, uid, password, onExpiry),
+      revoke: (newer = password) => callWithJwt(setup, '/user/revoke_jwts', uid, newer),
     };
   } catch (error) {
     if (kind === 'jwt') throw error;

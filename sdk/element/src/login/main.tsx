@@ -45,9 +45,19 @@ declare module 'preact' {
 interface LoggedIn {
   uid: string;
   connector: () => Connection;
+  revoke: CheckedLogin['revoke'];
 }
 
-function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: () => void }) {
+/** `clear` still needs the token, to end the pushes. A logout also works without a network. */
+async function endLogin(login: Omit<LoggedIn, 'connector'>, clear: () => Promise<unknown>) {
+  const newest = keptLogins.tokenOf(login.uid);
+  forgetLogin(login.uid);
+  await clear().catch(() => undefined);
+  await login.revoke?.(newest).catch(console.error);
+}
+
+function Inbox({ login, onEnd }: { login: LoggedIn; onEnd: () => void }) {
+  const { uid, connector } = login;
   const t = useTexts();
   const element = useRef<ChatElement>(null);
   const [unread, setUnread] = useState(0);
@@ -58,19 +68,16 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: (
     if (element.current?.isConnected) writeFragment({ user: uid, chat: openChat.current });
   }
 
-  function leave() {
+  async function leave() {
     saveTabLogin();
     writeFragment({ user: '' });
-    void element.current?.logOut().finally(onEnd);
+    await element.current?.logOut();
   }
 
-  function logOut() {
-    forgetLogin(uid);
-    leave();
-  }
+  const logOut = () => void endLogin(login, leave).finally(onEnd);
 
   // eslint-disable-next-line react-hooks/exhaustive-deps -- `leave` does the same in each render.
-  useLayoutEffect(() => onLogoutElsewhere(uid, leave), [uid]);
+  useLayoutEffect(() => onLogoutElsewhere(uid, () => void leave().finally(onEnd)), [uid]);
   useLayoutEffect(() => {
     function follow() {
       const { user = uid, chat } = readFragment();
@@ -142,7 +149,7 @@ function Page() {
   const [link, setLink] = useState(firstLink);
   const [login, setLogin] = useState<LoggedIn>();
   /** The client that this tab has shown last, unless its user has logged out. */
-  const shown = useRef<{ uid: string; chat: Chat }>();
+  const shown = useRef<Omit<LoggedIn, 'connector'> & { chat: Chat }>();
   useLayoutEffect(() => {
     if (t) Object.assign(document.documentElement, { lang: t.locale, dir: t.dir });
     document.documentElement.dataset.theme = colours;
@@ -169,13 +176,11 @@ function Page() {
   // before that of the element, so nothing overwrites a token.
   useLayoutEffect(() => addEventListener('popstate', () => onNewAddress.current?.()), []);
 
-  async function enter({ credentials, connector }: CheckedLogin, way: Way) {
+  async function enter({ credentials, connector, revoke }: CheckedLogin, way: Way) {
     const { uid } = credentials;
     const former = shown.current;
-    if (former && former.uid !== uid && way !== 'direct') {
-      forgetLogin(former.uid);
-      await former.chat.logout().catch(() => undefined);
-    }
+    if (former && former.uid !== uid && way !== 'direct')
+      await endLogin(former, () => former.chat.logout());
     saveLogin(credentials);
     // Only the form takes the notifications from another user, and only if that login has ended.
     const leavesPushTo = (other: string) => way !== 'form' || !!keptLogins.tokenOf(other);
@@ -184,10 +189,10 @@ function Page() {
         shown.current = undefined;
         start(takeLink());
       });
-      shown.current = { uid, chat: connection.chat };
+      shown.current = { uid, revoke, chat: connection.chat };
       return { ...connection, leavesPushTo };
     }
-    setLogin({ uid, connector: connect });
+    setLogin({ uid, revoke, connector: connect });
   }
 
   function stay(user: string) {
