@@ -4,6 +4,7 @@
 #include "messages/moderation/payload_facts.hpp"
 #include "messages/moderation/shown_markdown.hpp"
 #include "messages/moderation/word_list.hpp"
+#include "messages/threads/quotes.hpp"
 #include "messages/users/social_rules.hpp"
 
 namespace jindou::moderation {
@@ -28,13 +29,20 @@ std::uint32_t line_for_text(const word_list& words, std::string_view text) {
   return shown == text ? 0 : words.line_for(shown);
 }
 
-std::uint32_t line_for_payload(const word_list& words,
-                               const payload_facts& facts) {
+std::uint32_t line_for_quotes(const word_list& words,
+                              const payload_facts& facts) {
   for (const auto& text : facts.quoted)
     if (const auto res = line_for_text(words, text); res != 0)
       return res;
-  const auto res = line_for_text(words, facts.content);
-  return res != 0 ? res : words.line_for(facts.name);
+  return 0;
+}
+
+std::uint32_t line_for_payload(const word_list& words,
+                               const payload_facts& facts) {
+  auto res = line_for_text(words, facts.content);
+  if (res == 0)
+    res = words.line_for(facts.name);
+  return res != 0 ? res : line_for_quotes(words, facts);
 }
 
 } // namespace
@@ -77,6 +85,19 @@ payload_verdict judge_payload(const send_options& rules, const word_list* words,
     return {.error = errc::forbidden_word, .word_line = line};
   return {.needs_role = facts.mentions_all && to == channel_type::group
                         && rules.mention_all_members_max != 0};
+}
+
+std::optional<std::string> without_listed_quotes(const send_options& rules,
+                                                 const word_list* words,
+                                                 std::string_view payload,
+                                                 const payload_facts* known) {
+  if (words == nullptr || !needs_facts(rules, payload.size()))
+    return std::nullopt;
+  const auto line = known ? line_for_quotes(*words, *known)
+                          : line_for_quotes(*words, facts_of_payload(payload));
+  if (line == 0)
+    return std::nullopt;
+  return without_quotes(payload, all_quotes);
 }
 
 errc may_mention_all(const send_options& rules, const member_facts& sender) {

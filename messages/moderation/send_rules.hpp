@@ -5,6 +5,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <string_view>
 
 namespace jindou {
@@ -46,6 +48,14 @@ struct payload_verdict {
 payload_verdict judge_payload(const send_options& rules, const word_list* words,
                               std::uint8_t to, std::string_view payload,
                               const payload_facts* known = nullptr);
+
+/// Returns the payload with empty quotes if one of them has a listed word. An
+/// honest reply must not fail for the back end's text or a cut word that it
+/// quotes. Call it before `judge_payload`, which rejects what is left.
+std::optional<std::string>
+without_listed_quotes(const send_options& rules, const word_list* words,
+                      std::string_view payload,
+                      const payload_facts* known = nullptr);
 
 /// Checks whether the user may mention all members of the channel. It does not
 /// leave a stranger to the channel, because the stranger could join in between.

@@ -67,6 +67,14 @@ struct sending {
   std::size_t at = 0;
 };
 
+/// Gives `item` another payload. Call `own_payloads` while that still exists,
+/// and then `check_limits`.
+void replace_payload(const user_services& services, submit_item& item,
+                     std::string_view payload);
+
+/// Copies all payloads into a new `x.plain`, which the batches keep alive.
+void own_payloads(sending& x);
+
 /// Checks the signature of an encrypted SEND, and appends its plain payload.
 errc decrypt_payload(const wire::send_frame& f, const session_identity& from,
                      byte_vector& to);

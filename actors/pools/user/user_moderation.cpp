@@ -12,6 +12,7 @@
 #include <caf/send.hpp>
 
 #include <algorithm>
+#include <list>
 #include <utility>
 
 namespace jindou::actors {
@@ -31,6 +32,21 @@ void reject_by_rule(const user_services& services, submit_item& item,
 
 const moderation::payload_facts* known_facts(const submit_item& x) {
   return x.reading && x.reading->facts ? &*x.reading->facts : nullptr;
+}
+
+/// Returns true if it has changed a payload.
+bool drop_listed_quotes(const user_services& services, sending& x) {
+  const auto words = moderation::current(services.words);
+  std::list<std::string> cleaned;
+  for (auto& item : x.items)
+    if (item.verdict == errc::none)
+      if (auto text = moderation::without_listed_quotes(
+            services.config->moderation, words.get(), item.payload,
+            known_facts(item)))
+        replace_payload(services, item, cleaned.emplace_back(*std::move(text)));
+  if (!cleaned.empty())
+    own_payloads(x);
+  return !cleaned.empty();
 }
 
 /// Applies the rules that need no stored data, and fills `x.needs_role`.
@@ -116,6 +132,8 @@ step moderation_handler::limit_logins(login& x) {
 step moderation_handler::check_sends(sending& x) {
   const auto& services = *x.self->services_;
   if (const auto answer = std::exchange(x.role_verdict, nullptr); !answer) {
+    if (drop_listed_quotes(services, x))
+      user_state::check_limits(x);
     judge_sends(services, x);
   } else {
     const auto why = answer->load();

@@ -24,33 +24,6 @@ std::vector<veto_question> questions_of(const sending& x,
   return res;
 }
 
-/// Below feature level 3, the log cannot hold the checksum. A retry is then a
-/// duplicate only if the back end gives it the same payload again.
-void replace_payload(const user_services& services, submit_item& item,
-                     std::string_view payload) {
-  if (!item.flags.no_persist && services.has_level(third_feature_level)) {
-    item.replaced = true;
-    item.sent_checksum = command::payload_checksum(item.payload);
-  }
-  item.payload = payload;
-  item.reading = nullptr;
-}
-
-/// Copies all payloads into a new `x.plain`, which the batches keep alive.
-void own_payloads(sending& x) {
-  std::size_t bytes = 0;
-  for (const auto& item : x.items)
-    bytes += item.payload.size();
-  auto block = std::make_shared<byte_vector>();
-  block->reserve(bytes); // The views into the block must stay valid.
-  for (auto& item : x.items) {
-    const auto begin = block->size();
-    jindou::append_text(*block, item.payload);
-    item.payload = as_text(byte_span{*block}.subspan(begin));
-  }
-  x.plain = std::move(block);
-}
-
 /// Assigns the results from the back end, in order, to the messages that were
 /// not rejected earlier. A message without a result is rejected with
 /// `errc::unavailable`. Returns true if a payload was replaced.
@@ -79,6 +52,33 @@ bool pass_verdicts(const user_services& services, sending& x,
 }
 
 } // namespace
+
+/// Below feature level 3, the log cannot hold the checksum. A retry is then a
+/// duplicate only if the back end gives it the same payload again.
+void replace_payload(const user_services& services, submit_item& item,
+                     std::string_view payload) {
+  if (!item.flags.no_persist && !item.replaced
+      && services.has_level(third_feature_level)) {
+    item.replaced = true;
+    item.sent_checksum = command::payload_checksum(item.payload);
+  }
+  item.payload = payload;
+  item.reading = nullptr;
+}
+
+void own_payloads(sending& x) {
+  std::size_t bytes = 0;
+  for (const auto& item : x.items)
+    bytes += item.payload.size();
+  auto block = std::make_shared<byte_vector>();
+  block->reserve(bytes); // The views into the block must stay valid.
+  for (auto& item : x.items) {
+    const auto begin = block->size();
+    jindou::append_text(*block, item.payload);
+    item.payload = as_text(byte_span{*block}.subspan(begin));
+  }
+  x.plain = std::move(block);
+}
 
 /// Asks the back end whether the messages in `x` may be sent. The later events
 /// of the user's clients wait in the queue until the back end responds, as they

@@ -49,7 +49,7 @@ it('rejects whole words in texts, Markdown and file names, and shows the line', 
   assert.doesNotMatch(node.output, /to hell|free.money|casino/i);
 });
 
-it('rejects words in a quote and in the extra of a profile', async () => {
+it('rejects words in a quote without a parent, and in the extra of a profile', async () => {
   const reply = (payload, more) => ({ content: 'hi', reply: { payload: { type: 1, ...payload }, ...more } });
   for (const x of [reply({ content: 'h**e**ll' }), reply({ name: 'hell.pdf' }), reply({}, { from_name: 'Hell' }),
     reply(reply({ content: 'hell' }))])
@@ -59,6 +59,22 @@ it('rejects words in a quote and in the extra of a profile', async () => {
   assert.equal(await put({ about: [{ text: 'go\nto\nhell' }] }), '403 not_allowed');
   assert.equal(await put({ hell: 'free', b: 'money' }), '200');
   await node.must('/channel/profile', { ...peer('ben'), extra: { about: 'hell' } });
+});
+
+it('empties the quote of a real reply, also in an edit, and stores a retry once', async () => {
+  const { data } = await node.must('/message/send', { ...peer('ann'), from_uid: 'ben', payload: btoa('Beware of scams') });
+  const { message_seq } = (await node.history('ann', 'ben', 1)).at(-1);
+  const payloadOf = (content) => JSON.stringify({ type: 1, content,
+    reply: { message_id: data.message_idstr, message_seq, payload: { type: 1, content: 'Beware of scams' } } });
+  const stored = async () => (await node.history('ann', 'ben', 1)).filter((x) => x.message_seq > message_seq);
+  const texts = async () => (await stored()).map((x) => JSON.parse(atob(x.payload)))
+    .map(({ content, reply }) => [content, reply.message_seq, reply.payload.content]);
+  for (const content of ['thanks', 'thanks', 'hell'])
+    assert.equal((await ann.send(payloadOf(content), 'ben', 1, { clientMsgNo: 'reply' })).reason, content === 'hell' ? 11 : 1);
+  assert.deepEqual(await texts(), [['thanks', message_seq, '']]);
+  await new ClientApi(node, 'ann').ok('/message/update', { ...peer('ben'), message_id: (await stored())[0].message_idstr,
+    expected_version: '0', expected_content_epoch: '0', request_id: 'r', payload: btoa(payloadOf('thank you')) });
+  assert.deepEqual(await texts(), [['thank you', message_seq, '']]);
 });
 
 it('keeps the previous name if a JWT has a listed one', async () => {

@@ -8,6 +8,7 @@
 #include "actors/node_api/history/presses.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/moderation/send_rules.hpp"
 #include "messages/threads/card_terms.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/users/group_line_type.hpp"
@@ -184,6 +185,10 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
     co_return unpinned;
   if (auto why = objection_to_payload(call, request.payload))
     co_return *std::move(why);
+  if (auto text = moderation::without_listed_quotes(
+        call.options.config->moderation,
+        moderation::current(call.options.words).get(), request.payload))
+    request.payload = *std::move(text);
   if (auto why
       = co_await objection_to_content(call, request.channel, request.payload))
     co_return *std::move(why);
