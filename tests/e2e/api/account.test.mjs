@@ -131,9 +131,11 @@ test('an erasure keeps a mute like a ban', async () => {
   assert.deepEqual(await uploads(), ['403 not_allowed', '403 not_allowed', '403 not_allowed', '200']);
   await node.addUsers('muted');
   const client = await node.login('muted');
-  assert.notEqual((await client.send('hi', 'ann')).reason, 1);
+  await node.must('/channel/whitelist_add', { ...user('ann'), uids: ['muted'] });
+  const send = async () => (await client.send('{"type":1,"content":"hi"}', 'ann')).reason;
+  assert.equal(await send(), 25);
   assert.equal((await ask(node, 'unmute muted')).changed, 'yes');
-  assert.equal((await client.send('hi', 'ann')).reason, 1);
+  assert.equal(await send(), 1);
   await node.must('/channel/flags', { ...user('forgiven'), send_ban: 0 });
   assert.deepEqual(await uploads(), ['200', '200', '403 not_allowed', '200']);
 });

@@ -59,11 +59,12 @@ export function Report({ row, onRead, children }: ReportProps) {
   const [details, setDetails] = useState<Table>();
   const reporter = `${row.reporter}/1`;
   const show = () =>
-    run(`report ${row.id}`).then((table) => {
-      setDetails(table);
-      onRead(table.facts.filing);
-    }, (e) =>
-      toast('bad', <FailureText failure={asFailure(e)} />),
+    run(`report ${row.id}`).then(
+      (table) => {
+        setDetails(table);
+        onRead(table.facts.filing);
+      },
+      (e) => toast('bad', <FailureText failure={asFailure(e)} />),
     );
   return (
     <article data-report={row.id}>

@@ -138,7 +138,10 @@ function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
         hint={t('reportCount', rows.length)}
         tools={<Restrictions row={rows[0] ?? {}} />}>
         {rows.map((x) => (
-          <Report key={filingOf(x)} row={x} onRead={(filing) => setRead((all) => ({ ...all, [filingOf(x)]: filing }))}>
+          <Report
+            key={filingOf(x)}
+            row={x}
+            onRead={(filing) => setRead((all) => ({ ...all, [filingOf(x)]: filing }))}>
             {decides && (
               <input
                 type="checkbox"
