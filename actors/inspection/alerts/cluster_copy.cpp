@@ -10,6 +10,9 @@ namespace jindou::actors::inspection {
 
 namespace {
 
+/// A later time is from a wrong clock, and would call all new changes safe.
+constexpr std::uint64_t member_clock_lead_ms_max = 60'000;
+
 /// A member's own profile wins over what others say of it. Nobody passes on the
 /// copy of a removed member, so a restart forgets it.
 bool is_current_claim(const raft_snapshot& x, const raft_snapshot::member& by) {
@@ -38,8 +41,12 @@ cluster_copy cluster_copy_of(const raft_snapshot& x) {
     has_uploader
       = has_uploader
         || (member.alive && said.offsite_node == member.listed.address.node);
-    if (res.node == 0 || said.offsite_until_ms > res.until_ms)
-      res = {said.offsite_node, said.offsite_until_ms};
+    const auto is_ahead
+      = x.time_ms != 0
+        && said.offsite_until_ms > x.time_ms + member_clock_lead_ms_max;
+    const auto until_ms = is_ahead ? 0 : said.offsite_until_ms;
+    if (res.node == 0 || until_ms > res.until_ms)
+      res = {said.offsite_node, until_ms};
   }
   res.is_gone = res.node != 0 && !has_uploader;
   return res;

@@ -18,7 +18,7 @@ struct offsite_report {
   std::uint64_t started_ms = 0;
   /// The copy has all messages up to this time.
   std::uint64_t until_ms = 0;
-  /// The users' files that it lacks, and when the first of them began to wait.
+  /// The users' files that it lacks, and a time before their arrival.
   std::size_t files_waiting = 0;
   std::uint64_t files_since_ms = 0;
   /// The oldest history at `backup.url`, also of another node.

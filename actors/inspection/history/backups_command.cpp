@@ -46,7 +46,7 @@ table backup_status(const node_parts& of) {
      std::to_string(x.good), std::to_string(x.corrupt), std::string{x.last},
      x.last == "running" ? with_one_decimal(x.progress) : "", x.problem,
      digits(given.interval), time(x.log_until_ms), std::string{x.offsite.state},
-     time(x.offsite.until_ms), std::to_string(x.offsite.files_waiting),
+     time(x.offsite.safe_until_ms()), std::to_string(x.offsite.files_waiting),
      time(x.offsite.oldest_ms), x.offsite_note,
      time(of.raft ? cluster_copy_of(*of.raft()).until_ms : 0)});
   return res;

@@ -60,12 +60,14 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     await safeOffsite(node);
     const film = randomBytes(17 << 20);
     const key = await upload(node, 'ann', film);
+    const arrived = Date.now();
     await send(node, 'ann', key);
     await eventually(() => bucket.requests.some((x) => /^files/.test(x.key)), 'the upload of the file');
+    const parts = bucket.names(/-log-/);
     await post(node, 'after the file');
-    const sent = Date.now();
-    await eventually(async () => Date.parse((await statusOf(node)).offsite_until) >= sent, 'the message');
+    await eventually(() => bucket.names(/-log-/).some((x) => !parts.includes(x)), 'the next part of the log');
     assert.equal(await node.metric('jindou_offsite_files_waiting'), 1);
+    assert.ok(Date.parse((await statusOf(node)).offsite_until) <= arrived);
     await node.kill();
     bucket.before = () => {};
     await node.run();

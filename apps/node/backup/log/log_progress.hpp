@@ -27,6 +27,9 @@ struct log_progress {
   bool pauses_deletions = false;
   /// When the write that is under way has begun.
   std::optional<std::chrono::steady_clock::time_point> writing_since = {};
+  /// The durable part names all files that have arrived up to this time. A file
+  /// can enter the log after its message.
+  std::uint64_t files_until_ms = 0;
 
   /// Returns `fault`, or else says that the disk hangs.
   std::string problem(std::chrono::steady_clock::time_point now) const {

@@ -8,7 +8,6 @@
 
 #include <spdlog/spdlog.h>
 
-#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -73,6 +72,8 @@ actors::waiting<void> log_service::run() {
       const auto until_ms = complete_ms(); // It must precede the check.
       if (parts_.inlet->entries()->is_all_settled())
         progress_.complete_until_ms = until_ms;
+      if (staged_.empty())
+        progress_.files_until_ms = staged_until_ms_;
       publish();
     }
     co_await context_.sleep_for(log_poll_interval);
@@ -82,9 +83,7 @@ actors::waiting<void> log_service::run() {
 /// Returns up to when all committed entries have reached the inlet. That none
 /// has arrived proves nothing on a member, because it can be cut off.
 std::uint64_t log_service::complete_ms() const {
-  const auto now_ms = backup_clock_ms();
-  return parts_.cluster_origin ? std::min(now_ms, absences_.confirmed_ms())
-                               : now_ms;
+  return parts_.cluster_origin ? absences_.confirmed_ms() : backup_clock_ms();
 }
 
 actors::waiting<void> log_service::confirm_entries() {
@@ -137,6 +136,7 @@ actors::waiting<void> log_service::write(bool is_last) {
   next.is_last = is_last;
   written_ = context_.now();
   const auto files = std::ssize(staged_);
+  const auto files_until_ms = staged_until_ms_;
   is_writing_ = true;
   progress_.writing_since = std::chrono::steady_clock::now();
   publish();
@@ -155,6 +155,7 @@ actors::waiting<void> log_service::write(bool is_last) {
   progress_.bytes = history != nullptr ? history->bytes() : 0;
   if (done) {
     progress_.complete_until_ms = until_ms;
+    progress_.files_until_ms = files_until_ms;
     absences_.forget(next.absences);
     written_absences_ = std::move(next.absences);
     staged_.erase(staged_.begin(), staged_.begin() + files);
@@ -165,7 +166,11 @@ actors::waiting<void> log_service::write(bool is_last) {
 
 actors::waiting<void> log_service::stage_files() {
   while (!is_finishing_) {
-    if (!co_await stage_some_files())
+    const auto begun_ms = backup_clock_ms();
+    const auto has_worked = co_await stage_some_files();
+    if (!parts_.inlet->has_files())
+      staged_until_ms_ = begun_ms;
+    if (!has_worked)
       co_await context_.sleep_for(log_poll_interval);
     else if (!file_fault_.empty())
       co_await context_.sleep_for(log_retry_interval);
@@ -228,6 +233,8 @@ void log_service::note_fault(std::string& kept, std::string fault) {
 }
 
 void log_service::publish() {
+  progress_.complete_until_ms
+    = safe_time_.checked(progress_.complete_until_ms, backup_clock_ms());
   parts_.status->publish(progress_);
 }
 

@@ -4,6 +4,7 @@
 #include "apps/node/backup/backup_status.hpp"
 #include "apps/node/backup/log/log_inlet.hpp"
 #include "apps/node/backup/log/log_space.hpp"
+#include "apps/node/backup/safe_time.hpp"
 #include "messages/files/file_status.hpp"
 #include "storage/backup_log/log_keeper.hpp"
 
@@ -57,6 +58,9 @@ private:
   log_progress progress_;
   /// The files for the next write.
   std::vector<storage::backup_log::staged_file> staged_;
+  /// No file that has arrived by this time waits in the inlet.
+  std::uint64_t staged_until_ms_ = 0;
+  safe_time_check safe_time_;
   storage::backup_log::absence_watch absences_;
   /// Those of the last write.
   std::vector<storage::backup_log::absence> written_absences_;

@@ -98,8 +98,10 @@ actors::waiting<result<void>> offsite_service::step_log() {
       log_due_ = context_.now() + log_upload_interval;
     co_return co_await upload_log(durable);
   }
-  if (!has_news)
+  if (!has_news) {
+    chain_->uploaded = durable;
     chain_->tip.until_ms = durable.complete_until_ms;
+  }
   co_return result<void>{};
 }
 
@@ -191,9 +193,9 @@ offsite_service::upload_log(std::optional<log_progress> durable) {
   if (!files)
     co_return is_loss(files.error()) ? result<void>{} : files.error();
   of->tip = of->log.tip();
+  of->add_files(*std::move(files));
   if (durable && !of->has_more)
     of->uploaded = *durable;
-  of->add_files(*std::move(files));
   co_return result<void>{};
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/services/supervision/service.hpp"
 #include "apps/node/backup/backup_status.hpp"
+#include "apps/node/backup/safe_time.hpp"
 #include "apps/node/offsite/format/settings.hpp"
 #include "apps/node/offsite/upload/chain_start.hpp"
 #include "apps/node/offsite/upload/running_chain.hpp"
@@ -106,6 +107,7 @@ private:
   /// The name of the last settings in the copy, or "" if it lacks them.
   std::string settings_name_;
   clock::time_point bases_due_;
+  safe_time_check safe_time_;
   actors::inspection::offsite_report report_;
 };
 

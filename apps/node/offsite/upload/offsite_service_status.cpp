@@ -123,6 +123,7 @@ void offsite_service::publish() {
   report_.files_waiting = 0;
   if (chain_)
     chain_->describe(report_);
+  report_.until_ms = safe_time_.checked(report_.until_ms, backup_clock_ms());
   if (report_.is_failing)
     report_.state = "failed";
   else

@@ -14,9 +14,12 @@ constexpr std::size_t files_waiting_max = 100'000;
 } // namespace
 
 void running_chain::add_files(std::vector<arrived_file> some) {
+  // The files of an earlier run are mostly in the copy already.
+  const auto since_ms = uploaded.files_until_ms != 0 ? uploaded.files_until_ms
+                                                     : backup_clock_ms();
   for (auto& x : some)
     if (waiting.size() < files_waiting_max)
-      waiting.push_back({std::move(x), backup_clock_ms()});
+      waiting.push_back({std::move(x), since_ms});
     else
       ++files_dropped;
 }

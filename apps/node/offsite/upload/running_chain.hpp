@@ -18,7 +18,7 @@ namespace jindou::app::offsite {
 struct running_chain {
   struct waiting_file {
     arrived_file file;
-    /// Units: ms since 1970.
+    /// It has arrived after this time. Units: ms since 1970.
     std::uint64_t since_ms = 0;
   };
 
@@ -37,6 +37,7 @@ struct running_chain {
   std::deque<waiting_file> waiting = {};
   std::size_t files_dropped = 0;
 
+  /// Adds the files that the log names after `uploaded`.
   void add_files(std::vector<arrived_file> some);
 
   /// Removes the files that the last job has finished.

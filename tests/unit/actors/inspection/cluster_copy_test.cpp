@@ -54,5 +54,14 @@ TEST_F(cluster_copy_test, believes_others_only_about_an_unknown_member) {
   EXPECT_FALSE(cluster_copy_of(x).is_gone);
 }
 
+TEST_F(cluster_copy_test, takes_no_safe_time_from_a_clock_that_is_ahead) {
+  x.time_ms = 1'000'000;
+  says(3, 3, x.time_ms + 3'600'000);
+  EXPECT_EQ(cluster_copy_of(x).node, 3U);
+  EXPECT_EQ(cluster_copy_of(x).until_ms, 0U);
+  says(2, 2, x.time_ms - 1);
+  EXPECT_EQ(cluster_copy_of(x).until_ms, x.time_ms - 1);
+}
+
 } // namespace
 } // namespace jindou::actors::inspection
