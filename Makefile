@@ -90,7 +90,7 @@ model-campaign: ## Compare three failing nodes with a model. SEEDS=10 ROUNDS=12
 customer-test: ## Export and erase a customer with the recipes of the manual. SIZE=10000
 	@scripts/checks/customer-test.sh
 
-restore-campaign: ## Restore random moments of a load, and compare them with a model. ARGS=SETUP. Needs weed
+restore-campaign: ## Restore a load at random moments and after faults, and compare it with a model. ARGS=SETUP. Needs weed
 	@scripts/checks/restore-campaign.sh $(ARGS)
 
 pauses-test: ## Run the end-to-end tests while the threads of the nodes pause. RUNS=3 ARGS=FILE
