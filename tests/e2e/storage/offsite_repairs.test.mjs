@@ -71,6 +71,19 @@ describe('the off-site copy', { concurrency: 3 }, () => {
     await assertRestores();
   });
 
+  test('is never restored with exit code 0 if an object cannot be read', async (t) => {
+    const { bucket, node } = await filledCopy(t);
+    await node.kill();
+    for (const [kind, isRestored] of [[/-settings/, true], [/^files/, true], [/-piece-/, false], [/-log-/, false]]) {
+      const bytes = bucket.objects.get(bucket.names(kind).at(-1));
+      bytes[200] ^= 1;
+      const empty = planNode(t, bucket.accessOptions);
+      const got = await verb(`--node.data-dir=${empty.dataFolder}`, ...empty.options, '--restore-from', bucket.url);
+      assert.deepEqual([got.code, existsSync(join(empty.dataFolder, 'store.db'))], [isRestored ? 65 : 74, isRestored], got.err);
+      bytes[200] ^= 1;
+    }
+  });
+
   test('works with a provider that fails one request in ten, and has a region of its own', async (t) => {
     const { bucket, node, assertRestores } = await filledCopy(t, { failsOneIn: 10, region: 'garage', deniesMissing: true });
     await assertRestores();
