@@ -11,6 +11,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -95,8 +96,9 @@ struct member_options {
   member_list_ptr list = {};
   /// The target level in the store.
   feature_level target_level = first_feature_level;
-  /// False if this node must not begin a new cluster. It can still join one.
-  bool may_bootstrap = true;
+  /// Returns false while this node must not begin a new cluster. It can still
+  /// join one. It must not block, and can be null.
+  std::function<bool()> may_bootstrap = {};
 };
 
 /// The wall clock and the monotonic clock of a node, read at the same moment.

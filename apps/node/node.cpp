@@ -124,7 +124,7 @@ void node::impl::look_at_resources() {
 }
 
 result<void, start_error> node::impl::open_store() {
-  const auto may_begin = check_empty_start(*config_, config_file_);
+  const auto may_begin = check_empty_start(config_, config_file_);
   if (!may_begin)
     return may_begin.error();
   system_ = std::make_unique<caf::actor_system>(caf_config_);

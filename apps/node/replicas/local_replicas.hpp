@@ -50,7 +50,7 @@ struct replica_neighbours {
   /// See `raft_host_options::committed`.
   std::function<void(const apply_order&)> committed = nullptr;
   /// See `member_options::may_bootstrap`.
-  bool may_bootstrap = true;
+  std::function<bool()> may_bootstrap = nullptr;
 };
 
 /// The replicas of this node: store, log writer, readers, appliers
@@ -210,7 +210,7 @@ private:
   std::shared_ptr<applied_listener> listener_;
   memory_gate_ptr memory_;
   std::function<void(const apply_order&)> committed_;
-  bool may_bootstrap_ = true;
+  std::function<bool()> may_bootstrap_;
   std::vector<raft::log_index> started_with_;
   std::shared_ptr<cluster::host_port> host_port_;
   std::shared_ptr<age_clock> ages_;

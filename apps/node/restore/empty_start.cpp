@@ -12,9 +12,12 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <filesystem>
+#include <memory>
 #include <optional>
+#include <stop_token>
 #include <thread>
 #include <utility>
 
@@ -22,7 +25,8 @@ namespace jindou::app {
 
 namespace {
 
-constexpr std::chrono::seconds backup_listing_pause{5};
+constexpr std::chrono::milliseconds backup_listing_pause{5'000};
+constexpr std::chrono::milliseconds stop_poll_interval{50};
 
 /// Returns the UUID of a store to which nobody has written, or "" if there is
 /// no store. Returns nothing for any other directory. The start itself reports
@@ -59,10 +63,13 @@ storage::result<bool> has_foreign_backups(const option_values& x,
 }
 
 storage::result<bool> has_foreign_copy(const option_values& x,
-                                       const std::string& own) {
+                                       const std::string& own,
+                                       const std::stop_token& stop) {
+  const auto is_cancelled = [&stop] { return stop.stop_requested(); };
   const auto access = offsite::access_to(x.backup.url, x);
-  const auto all = access ? offsite::archive{access->for_node("")}.history()
-                          : access.error();
+  const auto all
+    = access ? offsite::archive{access->for_node(""), is_cancelled}.history()
+             : access.error();
   if (!all)
     return all.error().what == storage::fault::foreign
              ? storage::result<bool>{true}
@@ -79,18 +86,22 @@ storage::result<bool> has_foreign_copy(const option_values& x,
   return is_foreign;
 }
 
-/// Asks `look` until it has an answer. A signal ends the process meanwhile.
-bool await_listing(const char* option, const auto& look) {
-  for (std::string last;; std::this_thread::sleep_for(backup_listing_pause)) {
+/// Asks `look` until it has an answer. A stop counts as "yes".
+bool await_listing(const char* option, const std::stop_token& stop,
+                   const auto& look) {
+  for (std::string last;;) {
     const auto found = look();
-    if (found)
-      return *found;
+    if (found || stop.stop_requested())
+      return !found || *found;
     const auto text = visible(offsite::text_of(found.error()));
     if (std::exchange(last, text) != text)
-      spdlog::error(
-        "[backups-not-listed] the store is empty, so the node waits "
-        "until it can see whether {} has data to restore: {}",
-        option, text);
+      spdlog::error("[backups-not-listed] the store is empty, so the node "
+                    "begins no new service until it can see whether {} has "
+                    "data to restore: {}",
+                    option, text);
+    for (auto left = backup_listing_pause;
+         left.count() > 0 && !stop.stop_requested(); left -= stop_poll_interval)
+      std::this_thread::sleep_for(stop_poll_interval);
   }
 }
 
@@ -109,33 +120,64 @@ std::string advice_for_empty_store(const option_values& x, bool is_offsite,
     is_offsite ? x.backup.url : x.backup.dir);
 }
 
+/// Returns the advice, or "" if no backup has another store.
+std::string objection_to_empty_store(const option_values& x,
+                                     const std::string& own,
+                                     const std::string& config_file,
+                                     const std::stop_token& stop) {
+  // The local backups come first, because they can have a few more seconds.
+  const auto is_local = await_listing(
+    "backup.dir", stop, [&] { return has_foreign_backups(x, own); });
+  const auto in_copy = [&] { return has_foreign_copy(x, own, stop); };
+  if (!is_local
+      && (x.backup.url.empty() || !await_listing("backup.url", stop, in_copy)))
+    return {};
+  return visible(
+    advice_for_empty_store(x, !is_local, config_file,
+                           !own.empty() || peer::configured_ids(x).size() > 1));
+}
+
+/// Looks at the backups beside the running member.
+std::function<bool()> bootstrap_permit(const shared_options& config,
+                                       const std::string& own,
+                                       const std::string& config_file) {
+  struct permit {
+    std::atomic<bool> is_given = false;
+    std::jthread search;
+  };
+  const auto res = std::make_shared<permit>();
+  res->search = std::jthread{[&is_given = res->is_given, config, own,
+                              config_file](const std::stop_token& stop) {
+    const auto advice
+      = objection_to_empty_store(*config, own, config_file, stop);
+    is_given = advice.empty();
+    if (!is_given && !stop.stop_requested())
+      spdlog::warn("[bootstrap-withheld] this node can join its cluster, but "
+                   "begins no new one. If all members are empty: {}",
+                   advice);
+  }};
+  return [res] { return res->is_given.load(); };
+}
+
 } // namespace
 
-result<bool, start_error> check_empty_start(const option_values& x,
-                                            const std::string& config_file) {
+result<std::function<bool()>, start_error>
+check_empty_start(const shared_options& config,
+                  const std::string& config_file) {
+  const option_values& x = *config;
   const auto members = peer::configured_ids(x);
-  if (x.backup.dir.empty()
-      || (!members.empty() && members.front() != x.node.id))
-    return true;
-  const auto own = uuid_of_empty_store(x.node.data_dir);
-  if (!own)
-    return true;
-  // The local backups come first, because they can have a few more seconds.
-  const auto is_local
-    = await_listing("backup.dir", [&] { return has_foreign_backups(x, *own); });
-  if (!is_local && (x.backup.url.empty() || !await_listing("backup.url", [&] {
-                      return has_foreign_copy(x, *own);
-                    })))
-    return true;
-  const auto advice = visible(advice_for_empty_store(
-    x, !is_local, config_file, !own->empty() || members.size() > 1));
-  if (members.size() <= 1)
-    return start_error{configs::exit_config, advice};
-  spdlog::warn(
-    "[bootstrap-withheld] this node can join its cluster, but begins "
-    "no new one. If all members are empty: {}",
-    advice);
-  return false;
+  const auto may_begin = members.empty() || members.front() == x.node.id;
+  const auto own = may_begin && !x.backup.dir.empty()
+                     ? uuid_of_empty_store(x.node.data_dir)
+                     : std::nullopt;
+  if (own && members.size() > 1)
+    return bootstrap_permit(config, *own, config_file);
+  // A signal ends the process during this wait.
+  if (auto advice
+      = own ? objection_to_empty_store(x, *own, config_file, {}) : "";
+      !advice.empty())
+    return start_error{configs::exit_config, std::move(advice)};
+  return std::function<bool()>{};
 }
 
 } // namespace jindou::app

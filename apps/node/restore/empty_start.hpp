@@ -4,16 +4,18 @@
 #include "messages/basics/result.hpp"
 #include "messages/options.hpp"
 
+#include <functional>
 #include <string>
 
 namespace jindou::app {
 
 /// Keeps a node with an empty store from taking the place of the service whose
-/// data is in its backups. It blocks while it cannot list them.
+/// data is in its backups. A single node blocks here while it cannot list them.
+/// A member goes on, because it may only have to join its cluster.
 ///
-/// Returns false if the node may join a cluster, but must not begin one.
+/// Returns the value for `member_options::may_bootstrap`.
 /// Errors: a single node must not start. The text has the commands.
-result<bool, start_error> check_empty_start(const option_values& x,
-                                            const std::string& config_file);
+result<std::function<bool()>, start_error>
+check_empty_start(const shared_options& config, const std::string& config_file);
 
 } // namespace jindou::app

@@ -68,10 +68,12 @@ bool bootstrap_group(roster& all, hosted_replica& x) {
 } // namespace
 
 feature_level bootstrap_groups(roster& all) {
+  const auto& may_bootstrap = all.options.may_bootstrap;
   // A crash can interrupt the bootstrap after group 0 has stored the list.
-  auto is_first = all.list ? all.list->origin == all.options.data_uuid
-                               && all.list->version == 1
-                           : all.place == 0 && all.options.may_bootstrap;
+  auto is_first
+    = all.list
+        ? all.list->origin == all.options.data_uuid && all.list->version == 1
+        : all.place == 0 && (!may_bootstrap || may_bootstrap());
   if (!is_first || all.peers.empty())
     return 0;
   feature_level res = 0;

@@ -8,11 +8,12 @@ import { describe, test } from 'node:test';
 
 import { Machine } from '../../cluster/machine.mjs';
 import { BackupBucket, safeOffsite } from '../support/backup_bucket.mjs';
+import { basesIn } from '../support/backup_log.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { send, upload } from '../support/file_nodes.mjs';
 import { momentNow } from '../support/modelled_chats.mjs';
 import { eventually } from '../support/node_process.mjs';
-import { planNode, post, restoredNode, startTeam, textsOf } from '../support/offsite_nodes.mjs';
+import { clockOf, planNode, post, restoredNode, startTeam, textsOf } from '../support/offsite_nodes.mjs';
 import { ask } from '../support/shell.mjs';
 import { exported, say, verb } from '../support/verbs.mjs';
 
@@ -152,6 +153,34 @@ describe('histories', { concurrency: 2 }, () => {
     await Promise.all(empty.nodes.map((x) => x.run()));
     await empty.node(1).says(/\[bootstrap-withheld\].*--restore-from/);
     await assert.rejects(empty.node(1).ready(false, 3_000));
+  });
+
+  test('an empty first member runs while it cannot list its backups, but begins no cluster until then', async (t) => {
+    const bucket = await BackupBucket.start(t);
+    bucket.outage = 'error';
+    const cluster = await planCluster(t, bucket, [1]);
+    const [one] = cluster.nodes;
+    await Promise.all(cluster.nodes.map((x) => x.run()));
+    await one.says(/\[backups-not-listed\]/);
+    assert.notEqual((await one.readiness()).status, 200);
+    await one.stop();
+    await one.run();
+    bucket.outage = undefined;
+    await cluster.ready();
+  });
+
+  test('a clock that jumps ahead deletes no local backup', async (t) => {
+    const node = planNode(t, ['--backup.keep=1', '--backup.command=echo >>../runs']);
+    const setClock = clockOf(t, node);
+    // The command runs after the node has deleted the old backups.
+    const runs = join(node.backupDir, 'runs');
+    const backups = (count) => eventually(() => existsSync(runs) && readFileSync(runs).length >= count, `backup ${count}`);
+    await startTeam(node);
+    await backups(1);
+    const [first] = basesIn(node.backupDir);
+    setClock(365 * 86_400);
+    await backups(2);
+    assert.deepEqual([basesIn(node.backupDir).length, existsSync(first)], [2, true]);
   });
 
   test('the others know the safe time of the only uploading member, and that it is gone', async (t) => {
