@@ -76,6 +76,12 @@ void check(const channel_order& x) {
   }
 }
 
+void check(const channel_request& x) {
+  check(x.order);
+  if (!x.order.channel.id.empty())
+    check(keeping_omitted_bans(x));
+}
+
 void check(const user_token_request& x) {
   check_name(x.uid);
   require(!is_blank(x.uid));

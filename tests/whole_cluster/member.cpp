@@ -307,7 +307,7 @@ void member::poll_requests(const std::function<void(bool restart)>& exit) {
   life.after(100ms, [this, exit] {
     if (parts_->replicas_->requests().removed)
       exit(false);
-    else if (parts_->joining->prepare_restart())
+    else if (parts_->joining->prepare_restart([] {}))
       exit(true);
     else
       poll_requests(exit);

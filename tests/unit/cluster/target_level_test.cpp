@@ -59,7 +59,8 @@ protected:
   }
 
   /// What `levels` returns after an upgrade.
-  const std::string newest = std::to_string(newest_feature_level * 111);
+  const std::string one_newest = std::to_string(newest_feature_level);
+  const std::string newest = one_newest + one_newest + one_newest;
   test::member_world world{3, without_replay(), test::first_data::none};
 };
 

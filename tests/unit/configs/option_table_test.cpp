@@ -51,7 +51,7 @@ TEST(option_table_test, puts_every_option_into_a_known_section) {
 
 TEST(option_table_test, writes_names_in_kebab_case) {
   for (auto& x : option_table())
-    EXPECT_EQ(x.name.find_first_not_of("abcdefghijklmnopqrstuvwxyz-"),
+    EXPECT_EQ(x.name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-"),
               x.name.npos)
       << full_name(x);
 }

@@ -40,11 +40,17 @@ protected:
   /// and has muted the chat.
   void begin(feature_level level = newest_feature_level) {
     node.reset(level);
-    EXPECT_TRUE(of_team("/channel", R"("subscribers":["ann","ben"])")());
+    create_with(R"(["ann","ben"])");
     EXPECT_TRUE(of_team("/channel/blacklist_add", R"("uids":["ben"])")());
     EXPECT_TRUE(mute("ben", 1)());
     send_to(team);
     EXPECT_EQ(finish(), 0U) << "a complete call needs no repair";
+  }
+
+  /// It names both bans, because only level 4 can keep an omitted one.
+  void create_with(const std::string& members) {
+    EXPECT_TRUE(of_team("/channel",
+                        R"("ban":0,"send_ban":0,"subscribers":)" + members)());
   }
 
   void send_to(const channel_key& to, std::uint32_t imported_seq = 0) {
@@ -409,7 +415,7 @@ TEST_F(two_step_test, the_sweep_brought_back_a_removed_conversation) {
   const command::conversation_drop removal{"cat", team};
   for (const feature_level removed_at : {2, 3, 4}) {
     node.reset(std::min(removed_at, third_feature_level));
-    EXPECT_TRUE(of_team("/channel", R"("subscribers":["ann","cat"])")());
+    create_with(R"(["ann","cat"])");
     send_to(team);
     for (feature_level level = removed_at; level <= 4; ++level) {
       node.raise_level(level);

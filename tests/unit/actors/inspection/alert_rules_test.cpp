@@ -1,6 +1,7 @@
 #include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/alerts/alert_rules.hpp"
 #include "actors/inspection/alerts/busy_shares.hpp"
+#include "actors/inspection/alerts/cluster_copy.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/erasure_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
@@ -187,6 +188,16 @@ TEST(alert_rules_test, ignores_slow_events_that_end_within_a_minute) {
   EXPECT_EQ(aut.active().at(0).since_ms, 65'000);
 }
 
+raft_snapshot with_silent_uploader() {
+  raft_snapshot res;
+  auto& member = res.members.emplace_back();
+  member.listed.address.node = 2;
+  member.alive = false;
+  member.profile = std::make_shared<member_profile>(
+    member_profile{.offsite_node = 2, .offsite_until_ms = 1});
+  return res;
+}
+
 TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   quiet_minute x;
   x.stats.event(event_type::on_send).add(300'000'000, 600, 0);
@@ -245,6 +256,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
                                          .damage_ms = ~0U},
                                         ~0U))
     ours.emplace(one.rule);
+  ours.emplace(gone_offsite_member(with_silent_uploader()).at(0).rule);
   ours.merge(rules_about_files());
   ours.merge(rules_about_services());
   std::erase_if(ours,
@@ -254,7 +266,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 43U);
+  EXPECT_EQ(ours.size(), 46U);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

@@ -47,7 +47,10 @@ protected:
 };
 
 TEST_F(revision_events_test, names_a_chat_after_the_peer_of_each_receiver) {
-  apply({channel_type::person, "a@b"}, command::message_edit{},
+  command::message_edit edit;
+  ASSERT_EQ(command::encode(command::append_message{}, edit.message),
+            errc::none);
+  apply({channel_type::person, "a@b"}, edit,
         {.chan_no = 1, .message_id = 7001, .seq = 3, .changed = 1});
   settle();
   ASSERT_EQ(pushes.size(), 2U);
