@@ -42,7 +42,7 @@ const get = async (path) => (await fetch(`http://${node.http}${path}`,
   { headers: { token: node.token } })).json();
 const list = (id, type, name) =>
   get(`/cluster/channels/${encodeURIComponent(id)}/${type}/${name}`);
-const history = (id, type = 2) => node.history(type === 1 ? '' : 'x', id, type);
+const history = (id, type = 2) => node.history(type === 11 ? id.split('@')[0] : '', id, type);
 
 async function login(uid, deviceFlag, token, meanwhile = () => {}) {
   const c = new Client(uid, token, { deviceFlag });
