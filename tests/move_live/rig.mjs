@@ -20,9 +20,11 @@ export function say(text) {
 
 /**
  * Kills the nodes that run, and starts all with these variables and flags. So
- * the comparison sees only what the move has made durable.
+ * the comparison sees only what the move has made durable. They keep the rules
+ * of v2, as a node with a converted wk.yaml does.
  */
-export async function restartJindou(nodes, env = {}, flags = []) {
+export async function restartJindou(nodes, env = {}, more = []) {
+  const flags = ['--node.v2-rules=true', ...more];
   await Promise.all(nodes.filter((x) => x.child).map((x) => x.kill()));
   await Promise.all(nodes.map(async (x) => {
     Object.assign(x,
