@@ -39,6 +39,8 @@ const commands = {
   /** Makes each call once, so that a wrong request cannot make the load lighter. */
   async prepare({ clientApi, tcp, ids }) {
     [address, calls] = [clientApi, process.env.GROUP_ONLINE ? {} : callsOf({ ...ids, answers })];
+    // A user cannot repeat this call, because each one needs a new JWT from the back end.
+    delete calls['/user/revoke_jwts'];
     for (const path of Object.keys(calls)) {
       const { status, text } = await call(path, () => true);
       assert.equal(status, 200, `${path}: ${text.slice(0, 500)}`);
