@@ -21,12 +21,16 @@ logout_commands(const std::string& uid, std::optional<std::uint8_t> flag,
   if (with_jwt)
     flags.insert({flag.value_or(0), 1, 2});
   std::vector<command::any> res;
+  // The mark precedes the records, because the logout of one flag closes the
+  // JWT sessions of the others without a DISCONNECT. It must not be the
+  // command that creates the user, or it would be stored.
+  if (!flag && !flags.empty()) {
+    res.emplace_back(command::user_put{uid, {}});
+    res.emplace_back(command::user_put{uid, std::string{logout_mark}});
+  }
   for (const auto x : flags)
     if (x == flag.value_or(x))
       res.emplace_back(command::device_put{uid, x, device_level::master, {}});
-  // Without a record before it, the mark would create the user.
-  if (!flag && !res.empty())
-    res.emplace_back(command::user_put{uid, std::string{logout_mark}});
   return res;
 }
 

@@ -253,9 +253,11 @@ test('a logout and an erasure on one node revoke tokens on all three, which comp
     const token = await sign(hs, uid);
     assert.deepEqual(await outcomes(uid, token), [1, 1, 1]);
     const client = await tryLogin(cluster.node(3), uid, token);
+    assert.equal(client.outcome, 1);
     await cluster.node(1).post(path, { uid, device_flag: 0 });
     assert.deepEqual(await outcomes(uid, token), [2, 2, 2]);
-    await eventually(() => client.disconnect, 'DISCONNECT');
+    await eventually(() => client.closed, 'the close');
+    assert.equal(client.disconnect?.reason, 12);
   }
   assert.deepEqual(await outcomes('ann', signJwt(shared.secret, { sub: 'ann' })), [1, 1, 1]);
 

@@ -54,6 +54,7 @@ test('a logout with flag -1 ends the connections and tokens of all flags', async
   assert.deepEqual(clients.map((x) => x.outcome), [1, 1, 1]);
   await cluster.node(1).must('/user/device_quit', { uid: 'ann', device_flag: -1 });
   await eventually(() => clients.every((x) => x.closed), 'the closes', 60_000);
+  assert.deepEqual(clients.map((x) => x.disconnect?.reason), [12, 12, 12]);
   assert.deepEqual((await logIn()).map((x) => x.outcome), [2, 2, 2]);
 });
 

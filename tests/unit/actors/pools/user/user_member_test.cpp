@@ -267,6 +267,21 @@ TEST_F(user_member_test, keeps_no_flag_after_a_logout_of_all_or_an_erasure) {
   EXPECT_EQ(s->closes, (closes{{12, ""}, {12, ""}}));
 }
 
+TEST_F(user_member_test, disconnects_each_jwt_session_at_a_logout_of_all) {
+  for (const auto flag : std::vector<std::uint8_t>{0, 1, 2, 7}) {
+    const auto s = connection();
+    session_identity who;
+    who.uid = "u" + std::to_string(flag);
+    who.device_flag = flag;
+    who.expires_ms = 1;
+    s->establish(who);
+    services->sessions->add(s);
+    for (const auto& x : logout_commands(who.uid, std::nullopt, {}, true))
+      parts.evicted->on_applied(x);
+    EXPECT_EQ(s->closes.at(0).first, 12) << "the first close decides";
+  }
+}
+
 TEST_F(user_member_test, closes_all_sessions_once_after_a_snapshot) {
   auto s = log_in("u", "t");
   parts.evicted->on_tick(0);
