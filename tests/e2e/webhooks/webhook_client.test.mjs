@@ -116,7 +116,7 @@ describe('the client of the back end', { concurrency: 4 }, () => {
       `--webhook.proxy=http://me:hunter2@${proxy.address}`,
       '--webhook.http-addr=https://you:p%40ss@back-end.test/hook?key=hunter2',
       '--webhook.agent-http-addr=http://agents.test/hook',
-      '--webhook.veto-addr=https://closed.test', '--webhook.veto-timeout=4s',
+      '--webhook.veto-addr=https://closed.test', '--webhook.veto-timeout=4s', '--webhook.veto-fail-open=true',
       '--datasource.addr=https://other.test/?key=hunter2'], { no_proxy: '*' });
     await (await logIn(t, node, 'ann')).send('tunnel', 'ben');
     await say(node, 'plain', 'bot', 11);
