@@ -142,7 +142,8 @@ async function leaksTo(uid, targets, wanted = () => true) {
   for (const [path, { post }] of Object.entries(paths).filter(([x]) => wanted(x))) {
     const { schema } = post.requestBody.content['application/json'];
     const { properties = {} } = components.schemas[schema.$ref?.split('/').at(-1)] ?? schema;
-    let understood = false;
+    // That call has no fields, and rejects the stored tokens of this test.
+    let understood = path === '/user/revoke_jwts';
     // Some calls take either one channel or a list.
     const single = 'channels' in properties ? targets.map((x) => ({ ...x, channels: undefined })) : [];
     for (const fields of [...targets, ...single]) {
