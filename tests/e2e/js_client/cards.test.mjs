@@ -295,8 +295,8 @@ it('offers a Stop only for a stream of the back end, live and after a reload', a
 });
 
 /** Sends lines in both names, and compares the counts of both users with those of the node. */
-async function countLines(t, at) {
-  const chats = [await online(t, at.url, 'fay'), await online(t, at.url, 'gil')];
+async function countLines(t, at, options) {
+  const chats = [await online(t, at.url, 'fay', options), await online(t, at.url, 'gil', options)];
   await say(chats[1], person('fay'), 'hello');
   for (const [where, redDot, expected] of [[to('fay', 'gil'), false, [1, 0]], [to('gil', 'fay'), false, [1, 0]],
     [to('fay', 'gil'), true, [2, 0]], [to('gil', 'fay'), true, [2, 1]]]) {
@@ -320,11 +320,22 @@ it('counts the lines of a one-to-one chat as the node does, also in the archive'
   assert.deepEqual(chats.map((x) => x.chats()[0].archived), Array(4).fill(true));
 });
 
+/** A node of an earlier release can let users send both types, and says so in `/features`. */
+async function fetchUnreserved(url, request) {
+  const res = await fetch(url, request);
+  return url.endsWith('/features') ? Response.json({ ...await res.json(), cards: 0, lines: 0 }) : res;
+}
+
 it('shows no card or line that a user can have sent, and still counts as the node does', async (t) => {
   const open = await chatNode('--cluster.groups=2');
   t.after(() => open.discard());
-  const [fay, gil] = await countLines(t, open);
-  await say(gil, person('fay'), card, line);
+  const [fay, gil] = await countLines(t, open, { fetch: fetchUnreserved });
+  for (const payload of [card, line]) {
+    gil.send(person('fay'), payload);
+    await becomes(() => gil.timeline(person('fay')).messages.at(-1).state, 'failed');
+  }
+  for (const payload of [card, line])
+    await post(to('fay', 'gil'), payload, { header: { red_dot: true } }, open);
   await settleChats(open, [fay]);
   assert.deepEqual([cardOf(fay, fay.heard.at(-2)), fay.isLine(fay.heard.at(-1)), fay.unread()],
     [undefined, false, 4]);
