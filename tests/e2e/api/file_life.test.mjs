@@ -99,7 +99,9 @@ function describeStore(kind) {
       (await as('ben').ok('/channel/get', { channels: [chat] })).channels[0].logo_url;
     const message = await send('ann', group, file.key);
     await node.must('/channel/profile', { ...group, logo: file.key });
-    await as('ben').ok('/channel/profile', { ...user('ben'), logo: file.key });
+    const foreignLogo = { ...user('ben'), logo: file.key };
+    assert.equal(await as('ben').outcome('/channel/profile', foreignLogo), '404 file_not_found');
+    await node.must('/channel/profile', foreignLogo);
     assert.equal(await logoOf(user('ben')), undefined);
     await recall(message);
     await sweep();
