@@ -113,9 +113,10 @@ const faults = {
   async lostLocalBackups(s, check) {
     await s.change();
     const node = s.dice.pick(s.uploaders);
+    const before = node.output.length;
     loseBackups(node);
     await s.change();
-    await eventually(async () => (await s.statuses([node]))[0].state === 'problem', 'the notice of the loss');
+    await eventually(() => /\[backup-gone\]/.test(node.output.slice(before)), 'the notice of the loss');
     await check({ healthy: s.uploaders.filter((x) => x !== node) });
     // A disk that has lost a backup gets the next one after an hour.
     s.pass(hour);

@@ -54,7 +54,7 @@ function backEndOf(service) {
       ...path === '/message/update' && { expected_content_epoch: await epoch() } };
     const got = await eventually(async () => {
       const res = await service.entry.post(path, { ...body, ...more });
-      return res.status < 500 && !res.body.outcome && res;
+      return res.status < 500 && !['not_done', 'unknown'].includes(res.body.outcome) && res;
     }, path);
     assert.equal(got.status, 200, `${path}: ${JSON.stringify(got.body)}`);
     return got.body;
