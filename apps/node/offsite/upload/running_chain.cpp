@@ -2,6 +2,7 @@
 
 #include "apps/node/backup/backup_state.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::app::offsite {
@@ -36,8 +37,9 @@ void running_chain::describe(actors::inspection::offsite_report& to) const {
   if (maintenance.has_base && !maintenance.needs_base)
     to.state
       = maintenance.is_checked && !maintenance.reads_all ? "ok" : "checking";
+  // A file that has not reached the local log is not among the waiting ones.
   if (maintenance.has_files)
-    to.until_ms = tip.until_ms;
+    to.until_ms = std::min(tip.until_ms, uploaded.files_until_ms);
   if (maintenance.oldest) {
     to.oldest_ms = maintenance.oldest->since_ms;
     to.oldest_name = maintenance.oldest->name;

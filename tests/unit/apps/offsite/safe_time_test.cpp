@@ -27,15 +27,18 @@ TEST(safe_time_test, ends_before_the_arrival_of_a_file_that_waits) {
                   {site.open(), "aa", folder},
                   {site.open(), {}, true}};
   x.maintenance.has_files = true;
-  x.uploaded.complete_until_ms = 2'000;
   x.uploaded.files_until_ms = 1'000;
   x.tip.until_ms = 9'000;
   actors::inspection::offsite_report report;
   x.describe(report);
-  EXPECT_EQ(report.safe_until_ms(), 9'000U);
+  EXPECT_EQ(report.safe_until_ms(), 1'000U);
   x.add_files({{"key", 1}});
+  x.uploaded.files_until_ms = 9'500;
   x.describe(report);
   EXPECT_EQ(report.safe_until_ms(), 1'000U);
+  x.waiting.clear();
+  x.describe(report);
+  EXPECT_EQ(report.safe_until_ms(), 9'000U);
 }
 
 } // namespace
