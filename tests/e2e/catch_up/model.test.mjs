@@ -57,13 +57,17 @@ class Chats {
       ...this.dice.chance(0.3) ? { channel_id: peer, channel_type: 1 } : this.group() };
   }
 
+  /** In a group, the back end acts for nobody, because the user may not be a member. */
+  chatOfBackEnd() {
+    const named = this.chat();
+    return named.channel_type === 2 ? { ...named, login_uid: '____system', from_uid: undefined } : named;
+  }
+
   payload() { return btoa(JSON.stringify({ type: 1, content: `text ${++this.texts}` })); }
 
   async send(open) {
-    const named = this.chat();
+    const named = this.chatOfBackEnd();
     const number = `n${this.sent.length}`;
-    if (named.channel_type === 2)
-      delete named.from_uid;
     const { data } = await this.must('/message/send',
       { ...named, payload: this.payload(), client_msg_no: number, is_stream: open });
     this.sent.push({ named, number, id: data.message_idstr, version: 0, open });
@@ -118,7 +122,7 @@ const changes = [
   (w) => w.dice.chance(0.3) && w.must('/channel/subscriber_remove_all', w.group()),
   denials('/channel/blacklist_add'),
   denials('/channel/blacklist_remove'),
-  (w) => w.dice.chance(0.3) && w.must('/channel/purge', w.chat()),
+  (w) => w.dice.chance(0.3) && w.must('/channel/purge', w.chatOfBackEnd()),
   (w) => w.must('/channel/profile', { ...w.group(), name: w.payload() }),
   (w) => w.must('/channel/profile', { channel_id: w.user(), channel_type: 1, name: w.payload() }),
   ...Array(2).fill((w) => w.mayFail([400, 404], '/channel/role',
