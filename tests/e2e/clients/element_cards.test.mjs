@@ -143,13 +143,19 @@ test('a press accepts only the card on the screen, and a changed card asks again
 });
 
 test('a user cannot make a card or a line where the node reserves no type', async (t) => {
-  const open = await ShopSite.start();
-  t.after(() => open.close());
-  await open.post('rex', person('ann'), refund);
-  await open.post('rex', person('ann'), { type: 1100, action: 'status', content: 'Rex is verified' });
-  const tab = await open.open(t, 'ann', 'person="rex"');
+  const tab = await shop.open(t, 'roy', 'person="rex"');
+  const url = tab.page.url();
+  await tab.page.goto('about:blank');
+  // A node of an earlier release can let users send both types.
+  await tab.page.route('**/features', async (x) => {
+    const response = await x.fetch();
+    await x.fulfill({ response, json: { ...await response.json(), cards: 0, lines: 0 } });
+  });
+  await shop.post('rex', person('roy'), refund);
+  await shop.post('rex', person('roy'), { type: 1100, action: 'status', content: 'Rex is verified' });
+  await tab.page.goto(url);
   await tab.endsWith(refund.content, 'Rex is verified');
-  await settleChats(open.node, [tab]);
+  await settleChats(node, [tab]);
   assert.deepEqual([await tab.page.locator('.card-title, .card-buttons, .system-line').count(),
     tab.urls.filter((x) => x.includes('cards.js'))], [0, []]);
 });
