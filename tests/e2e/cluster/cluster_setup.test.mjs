@@ -28,7 +28,7 @@ test('a member without [webhook] is named, and the others send its webhooks', as
   back.answer = () => 503;
   await Promise.all(texts.map((x) => say(cluster.node(1), x, x)));
 
-  cluster.node(3).more = ['--cluster.groups=3'];
+  cluster.node(3).more = ['--cluster.groups=3', '--webhook.http-addr='];
   await cluster.restart(3);
   await cluster.node(3).says(/JindouOptionsDiffer.*webhook\.http-addr.*node 1.*node 2/);
   assert.doesNotMatch(cluster.node(3).output, /s3cret/);
