@@ -57,13 +57,13 @@ test('the move keeps the secrets, the backups, the options and the addresses of 
 });
 
 test('old tokens and new login links show the pictures', async (t) => {
-  await shell('sed -i /_CLOSED_ON=/d .env; docker compose up -d --wait');
+  await shell('sed -i /_CLOSED_ON=/s/true/false/ .env; docker compose up -d --wait');
   await publicSite();
   await site.showsOldAndNewPhotos(t, [tokens[0], (await loginLinks())[1]], photos);
 });
 
 test('the earlier folder still starts with the same data', async (t) => {
-  await shell('docker compose down; cd ../production; sed -i /_CLOSED_ON=/d .env; docker compose up -d --wait');
+  await shell('docker compose down; cd ../production; sed -i /_CLOSED_ON=/s/true/false/ .env; docker compose up -d --wait');
   await publicSite();
   const [, bob] = await site.openTabs(t, tokens);
   await site.showsPhoto(bob, photos[1], 1);
