@@ -54,12 +54,12 @@ constexpr std::uint32_t has_notes = 524'288;
 /// No user can edit or remove a message of the group. Only `finality_put`
 /// changes this flag.
 constexpr std::uint32_t final_messages = 1'048'576;
-
-/// All higher bits are *switches*. Only `flags_put` changes them, so a new one
-/// needs no command of its own.
-constexpr std::uint32_t switches = ~(2 * final_messages - 1);
 /// Every user may listen to the channel.
 constexpr std::uint32_t public_read = 2'097'152;
+
+/// Only `flags_put` changes these flags, so a new one needs no command of its
+/// own.
+constexpr std::uint32_t switches = public_read;
 
 /// Returns the marks that belong to the bits of `flags`.
 constexpr std::uint32_t marks_of(std::uint32_t flags) {

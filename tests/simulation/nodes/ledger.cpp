@@ -10,6 +10,7 @@
 #include "tests/support/newest_command.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <string>
 #include <utility>
 #include <variant>
@@ -19,10 +20,16 @@ namespace jindou::sim::nodes {
 namespace {
 
 /// The test hides the serial number of each channel change in the channel's
-/// flags, to tell later which change a replica has. This many low bits stay
-/// reserved for the real flags.
-constexpr unsigned flag_bits = 21;
-static_assert(command::channel_flags::after_put(~0U, 0) >> flag_bits == 0,
+/// flags, to tell later which change a replica has. It takes the unused bits
+/// above the real flags, and then `large`, which has no effect here.
+constexpr int flag_bits = 22;
+constexpr std::uint32_t serial_max = (1U << (33 - flag_bits)) - 1;
+
+constexpr std::uint32_t serial_in(std::uint32_t flags) {
+  return std::rotr(flags, flag_bits) & serial_max;
+}
+
+static_assert(serial_in(command::channel_flags::after_put(~0U, 0)) == 0,
               "a flag that a put keeps would change the serial number");
 
 } // namespace
@@ -62,9 +69,10 @@ std::size_t ledger::send(node_id at, std::size_t message, byte_vector& block) {
 }
 
 std::size_t ledger::change(node_id at, bool effective, byte_vector& block) {
-  require(changes_.size() >> (32 - flag_bits) == 0,
+  require(changes_.size() <= serial_max,
           "the serial number of a change fits into the flags");
-  auto flags = static_cast<std::uint32_t>(changes_.size() << flag_bits);
+  auto flags
+    = std::rotl(static_cast<std::uint32_t>(changes_.size()), flag_bits);
   changes_.push_back(attempts_.size());
   command::encode(command::channel_put{channel_, flags, !effective}, block);
   attempts_.push_back({at});
@@ -141,7 +149,7 @@ void ledger::applied(byte_span record, const command::applied& result) {
   } else if (auto put = std::get_if<command::channel_put>(&*what)) {
     if (result.changed != 0)
       view_ = head.index;
-    carried_out(changes_.at(put->flags >> flag_bits), result).view = view_;
+    carried_out(changes_.at(serial_in(put->flags)), result).view = view_;
   } else {
     revised(head.index, *what, result);
   }
@@ -206,7 +214,7 @@ storage::result<log_index> ledger::view_of(storage::state& x) const {
   auto found = x.channels().find(channel_.type, channel_.id);
   if (!found)
     return found.error();
-  auto change = *found == nullptr ? 0 : (*found)->row.flags >> flag_bits;
+  auto change = *found == nullptr ? 0 : serial_in((*found)->row.flags);
   return attempts_.at(changes_.at(change)).view;
 }
 

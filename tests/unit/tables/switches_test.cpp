@@ -12,7 +12,6 @@ namespace {
 
 struct switches_test : testing::Test, revision_world {
   static constexpr auto one = command::channel_flags::public_read;
-  static constexpr auto other = 2 * one;
 
   switches_test() {
     begin_at_level(ninth_feature_level);
@@ -45,14 +44,15 @@ TEST_F(switches_test, change_only_by_their_command_and_within_its_mask) {
   namespace bits = command::channel_flags;
   EXPECT_EQ(run(command::flags_put{a, one, one}).error, errc::corrupt);
   raise_level();
-  EXPECT_EQ(run(command::flags_put{a, one | other, UINT32_MAX}).changed, 1U);
-  EXPECT_EQ(flags(), bits::exists | one | other);
+  EXPECT_EQ(run(command::flags_put{a, one, UINT32_MAX}).changed, 1U);
+  EXPECT_EQ(flags(), bits::exists | one);
   run(command::channel_put{a, bits::ban});
+  EXPECT_EQ(flags(), bits::exists | bits::ban | one);
   run(command::flags_put{a, one, 0});
   EXPECT_EQ(run(command::flags_put{a, one, 0}).changed, 0U);
   EXPECT_EQ(run(command::flags_put{a, bits::ban, 0}).error,
             errc::invalid_argument);
-  EXPECT_EQ(flags(), bits::exists | bits::ban | other);
+  EXPECT_EQ(flags(), bits::exists | bits::ban);
 }
 
 TEST_F(switches_test, only_a_marked_message_expires_also_after_an_edit) {
