@@ -114,7 +114,7 @@ TEST_F(raw_client_test, takes_every_client_frame_of_the_vectors) {
       auto* ack = std::get_if<wire::suback_frame>(&f);
       ASSERT_NE(ack, nullptr);
       EXPECT_EQ(ack->sub_no, "s-1");
-      EXPECT_EQ(ack->reason, 1);
+      EXPECT_EQ(ack->reason, 3) << "the user is no subscriber";
     }
     c.write("\x70");
     std::string pongs(kind == 7 ? 2 : 1, '\x80'); // one for each PING

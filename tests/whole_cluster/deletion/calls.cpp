@@ -43,7 +43,8 @@ void call(timeline& time, member& at, const std::string& path, const json& body,
 json naming(const room& x, json rest) {
   rest["channel_id"] = x.id;
   rest["channel_type"] = x.peer != nullptr ? 1 : 2;
-  rest.emplace("login_uid", "ann");
+  if (x.peer != nullptr)
+    rest.emplace("login_uid", "ann");
   return rest;
 }
 
