@@ -43,8 +43,7 @@ void call(timeline& time, member& at, const std::string& path, const json& body,
 json naming(const room& x, json rest) {
   rest["channel_id"] = x.id;
   rest["channel_type"] = x.peer != nullptr ? 1 : 2;
-  if (x.peer != nullptr)
-    rest.emplace("login_uid", "ann");
+  rest.emplace("login_uid", x.peer != nullptr ? "ann" : "____system");
   return rest;
 }
 
