@@ -163,9 +163,9 @@ public:
     auto caller = asks ? caller_of(head, wanted) : "";
     if (asks && caller.empty())
       return {.answer = unauthorized(head)};
-    if (!open && !asks)
-      if (const auto why = guard_.objection_to(head))
-        return {.answer = plain_rejection(403, *why)};
+    const auto why = open || asks ? std::nullopt : guard_.objection_to(head);
+    if (why)
+      return {.answer = plain_rejection(403, *why)};
     if (!found)
       return {.answer = no_such_call(head)};
     if (open)

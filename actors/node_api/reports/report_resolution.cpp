@@ -153,6 +153,11 @@ bool has_unread_evidence(const std::vector<report>& all,
   });
 }
 
+bool is_within_limits(const report_resolution& x) {
+  return !x.ids.empty() && x.ids.size() <= reports_at_once_max
+         && x.note.size() <= report_note_bytes_max;
+}
+
 /// Sets `was_closed` in `all`.
 waiting<result<void>> close_reports(node_call& call, metrics& stats,
                                     std::vector<resolved_report>& all,
@@ -179,8 +184,7 @@ waiting<result<void>> close_reports(node_call& call, metrics& stats,
 waiting<result<std::vector<resolved_report>>>
 resolve_reports(node_call& call, metrics_ptr stats, report_resolution x,
                 std::function<bool(feature_level)> has_level) {
-  if (x.ids.empty() || x.ids.size() > reports_at_once_max
-      || x.note.size() > report_note_bytes_max)
+  if (!is_within_limits(x))
     co_return errc::invalid_argument;
   const auto found
     = co_await find_reports(call, x.ids, !x.read_filings.empty());

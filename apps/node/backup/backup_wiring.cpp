@@ -48,6 +48,7 @@ std::function<std::string()> cluster_origin_of(const local_replicas& replicas) {
   };
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees it
 schedule_parts schedule_parts_of(const local_replicas& replicas,
                                  const std::atomic<bool>& is_built) {
   return {replicas.lineage(),
@@ -57,6 +58,7 @@ schedule_parts schedule_parts_of(const local_replicas& replicas,
           cluster_origin_of(replicas),
           [clock = replicas.ages()] { return clock->confirmed() != 0; }};
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 void add_cluster_copy_gauge(metrics& to, const local_replicas& replicas) {
   to.gauge("jindou_offsite_member_gone",

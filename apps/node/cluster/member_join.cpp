@@ -75,12 +75,7 @@ bool member_join::prepare_restart(
       store_secrets();
       break;
     case warn:
-      report_missing("no member has sent them");
-      if (is_incomplete())
-        spdlog::warn(
-          "[secrets-awaited] node is not ready until a member of release "
-          "0.11.0 or later sends jwt.secret and web-push.key. Or copy those "
-          "files into its data directory, and restart this node.");
+      report_silence();
       break;
     case keep_webhook_secret:
       secrets_.keep_webhook_secret();
@@ -98,6 +93,15 @@ bool member_join::prepare_restart(
       return true;
     }
   }
+}
+
+void member_join::report_silence() {
+  report_missing("no member has sent them");
+  if (is_incomplete())
+    spdlog::warn(
+      "[secrets-awaited] node is not ready until a member of release "
+      "0.11.0 or later sends jwt.secret and web-push.key. Or copy those "
+      "files into its data directory, and restart this node.");
 }
 
 void member_join::reload_secrets() {

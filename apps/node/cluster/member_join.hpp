@@ -41,6 +41,7 @@ private:
   void store_secrets();
   void share_webhook_secret();
   void report_missing(const std::string& why) const;
+  void report_silence();
   void report_unshared() const;
 
   const local_replicas& replicas_;

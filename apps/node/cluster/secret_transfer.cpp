@@ -172,12 +172,16 @@ secret_transfer::action secret_transfer::next(const member_list* list,
     return action::warn;
   if (warned_ && must_restart && !is_incomplete())
     return action::restart;
+  ask_members(joins, list);
+  return action::none;
+}
+
+void secret_transfer::ask_members(bool joins, const member_list* list) {
   for (const auto& [node, over] : links_)
     if (is_incomplete() && is_listed_as(member_state::active, list))
       send(node, over, client_keys_wanted);
     else if (joins)
       send(node, over, secrets_wanted);
-  return action::none;
 }
 
 /// Decides whether this node needs the cluster's secrets or keeps its own.

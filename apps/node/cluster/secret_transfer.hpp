@@ -111,6 +111,7 @@ private:
 
   bool is_listed_as(member_state state, const member_list* list) const;
   action decide(bool joins, const member_list* list);
+  void ask_members(bool joins, const member_list* list);
   action next_for_webhook_secret(const member_list* list);
   void receive(std::string_view text);
   void respond(node_id node, const link& over, std::uint8_t wanted,
