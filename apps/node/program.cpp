@@ -153,18 +153,21 @@ int reject(const std::string& why) {
     {configs::exit_config, "jindou-node: " + visible(why) + "\n"});
 }
 
+int restore_unless_rejected(const configs::options& chosen) {
+  auto why = restore_rejection(chosen);
+  if (why.empty())
+    why = rejection_of_root(chosen.node.data_dir);
+  return why.empty() ? restore_from(chosen) : reject(why);
+}
+
 /// Runs the maintenance command that the options select, such as a backup or an
 /// export, and returns its exit code. Returns nothing if the node should start
 /// normally.
 std::optional<int> maintain(const configs::options& chosen) {
   if (!chosen.maintenance.backup_to.empty())
     return backup_to(chosen);
-  if (!chosen.maintenance.restore_from.empty()) {
-    auto why = restore_rejection(chosen);
-    if (why.empty())
-      why = rejection_of_root(chosen.node.data_dir);
-    return why.empty() ? restore_from(chosen) : reject(why);
-  }
+  if (!chosen.maintenance.restore_from.empty())
+    return restore_unless_rejected(chosen);
   if (!chosen.maintenance.make_backup_key.empty())
     return offsite::make_backup_key(chosen);
   if (!chosen.maintenance.remove_history.empty())

@@ -165,7 +165,7 @@ result<void> log_keeper::resume(std::uint64_t now_ms) {
   return writer_->next_segment(std::min(now_ms, writer_->last_ms()));
 }
 
-result<void> log_keeper::begin_history(group_indexes last,
+result<void> log_keeper::begin_history(const group_indexes& last,
                                        const request& asked) {
   const auto known = writer_ ? writer_->tally() : std::nullopt;
   writer_.reset();

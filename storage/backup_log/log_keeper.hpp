@@ -75,7 +75,7 @@ private:
   result<std::vector<replica_checkpoint>> read_replicas();
   result<void> write(work& x);
   result<void> resume(std::uint64_t now_ms);
-  result<void> begin_history(group_indexes last, const request& asked);
+  result<void> begin_history(const group_indexes& last, const request& asked);
   history_descent descent_at(const group_indexes& last) const;
   history_tally next_tally(const request& asked);
   result<void> mark_segment(const request& asked);

@@ -369,8 +369,10 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
   auto verified = !has_unverified();
   const auto newest = first_or_default(known_, &entry::is_good);
   auto is_protected = [&](const entry& x) {
-    return (newcomer && !x.suspect) || (x.whole && x.made_by != owner::own)
-           || (x.whole && (!verified || (x.is_ahead && !newest.follows_ahead)));
+    const auto is_unconfirmed = x.is_ahead && !newest.follows_ahead;
+    return (newcomer && !x.suspect)
+           || (x.whole
+               && (x.made_by != owner::own || !verified || is_unconfirmed));
   };
   // The numbers of newer backups that stay: the good ones, those that are good
   // or suspect, and all including the corrupt ones.
@@ -379,21 +381,19 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
   auto stays = [&](const entry& x) {
     if (is_protected(x))
       return true;
-    auto rank = x.rank();
     auto is_last_complete
       = x.is_complete() && !std::exchange(has_complete, true);
-    const auto count = newer[rank] / keep_factor(x, newest, usual_since);
+    const auto count = newer[x.rank()] / keep_factor(x, newest, usual_since);
     if (!x.whole || (count >= keep && !is_last_complete))
       return false;
-    std::for_each(newer.begin() + rank, newer.end(), [](auto& n) { ++n; });
+    std::for_each(newer.begin() + x.rank(), newer.end(), [](auto& n) { ++n; });
     return true;
   };
-  for (auto& x : std::exchange(known_, {})) {
+  for (auto& x : std::exchange(known_, {}))
     if (stays(x))
       known_.push_back(std::move(x));
     else if (auto done = remove_backup(x.path); !done)
       res = done;
-  }
   return res;
 }
 

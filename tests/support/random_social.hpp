@@ -90,6 +90,16 @@ inline command::any whole_group_command(const channel_key& group,
   return *command::with_steps({.channel = group, .alerts_again = on}, steps);
 }
 
+/// Returns a command that changes a flag. `uid` chooses which one.
+inline command::any group_flag_command(const channel_key& group,
+                                       const std::string& uid, bool on) {
+  if (uid == "u1")
+    return command::flags_put{group, command::channel_flags::public_read,
+                              on ? UINT32_MAX : 0};
+  return uid == "u0" ? command::any{command::finality_put{group, on}}
+                     : command::group_freeze{group, !on};
+}
+
 /// Returns a random command that decides who may enter a group or write in it.
 inline command::any random_control_command(random_commands& from,
                                            const channel_key& group,
@@ -112,11 +122,7 @@ inline command::any random_control_command(random_commands& from,
   case 11:
     return command::observers_remove{group, {uid}};
   case 12:
-    if (uid == "u1")
-      return command::flags_put{group, command::channel_flags::public_read,
-                                on ? UINT32_MAX : 0};
-    return uid == "u0" ? command::any{command::finality_put{group, on}}
-                       : command::group_freeze{group, !on};
+    return group_flag_command(group, uid, on);
   case 13:
     return command::labels_put{group, on ? uid : ""};
   case 9:

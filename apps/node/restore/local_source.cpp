@@ -75,6 +75,17 @@ std::uint64_t id_of_local_segment(std::uint64_t number) {
   return hash64{}.add(std::to_string(number)).value();
 }
 
+/// Returns the `numbers` from `first` on, and the first one of each hole.
+std::set<std::uint64_t>
+segments_to_read(const std::vector<std::uint64_t>& numbers,
+                 std::uint64_t first) {
+  std::set<std::uint64_t> res;
+  for (const auto n : numbers)
+    if (n >= first)
+      res.insert({first, n, std::min(n + 1, numbers.back())});
+  return res;
+}
+
 } // namespace
 
 struct local_source::segment {
@@ -165,6 +176,7 @@ storage::result<std::vector<restorable_span>> local_source::spans() {
   bases_.clear();
   return restorable_spans(offsite::spans_in(objects), [&](auto& x, auto& to) {
     std::vector<base> bases;
+    bases.reserve(x.bases.size());
     for (const auto& one : x.bases)
       bases.push_back(*by_dir[one.object->name]);
     add_facts(std::move(bases), logs[to.id], to);
@@ -194,29 +206,25 @@ local_source::read_log(const base& first) {
                                                    first.manifest.log.history};
   const auto numbers = folder.segments();
   segment_map res;
-  std::set<std::uint64_t> wanted; // It also has the first one of each hole.
-  for (const auto n : numbers)
-    if (n >= first.manifest.log.segment)
-      wanted.insert(
-        {first.manifest.log.segment, n, std::min(n + 1, numbers.back())});
-  for (const auto n : wanted) {
+  for (const auto n : segments_to_read(numbers, first.manifest.log.segment)) {
     auto read = read_segment(folder, n);
-    const auto is_unfinished
-      = !read && n == numbers.back() && read.error().what == fault::not_found;
+    if (!read && n == numbers.back() && read.error().what == fault::not_found)
+      break; // The node has not finished it.
     if (!read && !is_damaged_backup(read.error()))
       return read.error();
-    if (!read && !is_unfinished)
+    const auto before = res.find(n - 1);
+    const auto is_gap = before != res.end() && !before->second.ends_at_gap
+                        && (!read || read->header.after != before->second.last);
+    if (is_gap)
+      before->second.ends_at_gap = true;
+    if (!read) {
       note_damage(read.error().context);
-    if (const auto before = res.find(n - 1);
-        before != res.end() && !before->second.ends_at_gap && !is_unfinished) {
-      before->second.ends_at_gap
-        = !read || read->header.after != before->second.last;
-      if (read && before->second.ends_at_gap)
-        note_damage(folder.segment_path(n)
-                    + " does not continue the segment before it");
+      continue;
     }
-    if (read)
-      res.emplace(n, *std::move(read));
+    if (is_gap)
+      note_damage(folder.segment_path(n)
+                  + " does not continue the segment before it");
+    res.emplace(n, *std::move(read));
   }
   return res;
 }

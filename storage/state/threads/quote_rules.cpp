@@ -112,18 +112,20 @@ result<void> quote_rules::on(const command::quote_drop& x) {
     = state_.rows().find<quote_row>(x.channel, x.parent_seq, x.seq);
   if (!noted)
     return noted.error();
-  const auto& row = *noted;
-  if (!row)
-    return {};
+  return *noted ? drop_noted(of, **noted, x) : result<void>{};
+}
+
+result<void> quote_rules::drop_noted(channel& of, const quote_row& row,
+                                     const command::quote_drop& x) {
   if (const auto left = has_left(state_, of, x.parent_seq); !left || !*left)
     return left ? result<void>{} : left.error();
-  const auto gone = is_gone_parent(state_, of, {x.parent_seq, row->parent_id});
+  const auto gone = is_gone_parent(state_, of, {x.parent_seq, row.parent_id});
   if (!gone)
     return gone.error();
   if (*gone && !x.message.empty())
     if (auto done = replace(of, x); !done || res_.error != errc::none)
       return done;
-  return forget(of, *row);
+  return forget(of, row);
 }
 
 /// Another version is from an edit, which has lost the quote itself.

@@ -29,6 +29,8 @@ private:
                            const command::append_message& x);
   result<void> store(channel& of, revision_row next,
                      const command::append_message& x, std::uint64_t time);
+  result<void> drop_noted(channel& of, const keyed::quote_row& row,
+                          const command::quote_drop& x);
   result<void> replace(channel& of, const command::quote_drop& x);
   result<void> forget(const channel& of, const keyed::quote_row& x);
   result<void> release_entry(const channel& of, message_seq parent);

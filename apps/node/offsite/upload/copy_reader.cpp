@@ -63,21 +63,26 @@ result<std::string> copy_reader::run(archive& in, const offsite_span& span,
     }
     if (auto done = left_.empty() ? plan(in, span, settings) : step(); !done)
       return done.error();
-    if (left_.empty())
-      continue;
-    // The listings notice an object that is missing.
-    const auto got = in.get(left_.back());
-    // A bad sector of a folder's disk is damage too.
-    const auto is_damaged
-      = !got
-        && (got.error().what == fault::corrupt || got.error().os_errno == EIO);
-    if (!got && !is_damaged && got.error().what != fault::not_found)
-      return got.error();
-    auto name = std::move(left_.back());
-    left_.pop_back();
-    if (is_damaged)
-      return name;
+    if (auto damaged = read_next(in); !damaged || !damaged->empty())
+      return damaged;
   }
+}
+
+/// Returns the name of the next object if it is damaged, or an empty text.
+result<std::string> copy_reader::read_next(archive& in) {
+  if (left_.empty())
+    return std::string{};
+  // The listings notice an object that is missing.
+  const auto got = in.get(left_.back());
+  // A bad sector of a folder's disk is damage too.
+  const auto is_damaged
+    = !got
+      && (got.error().what == fault::corrupt || got.error().os_errno == EIO);
+  if (!got && !is_damaged && got.error().what != fault::not_found)
+    return got.error();
+  auto name = std::move(left_.back());
+  left_.pop_back();
+  return is_damaged ? std::move(name) : std::string{};
 }
 
 /// It lists the files twice, so that it holds only the names of one share.

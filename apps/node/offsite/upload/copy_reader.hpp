@@ -52,6 +52,7 @@ public:
                           const std::string& settings, const step_fun& step);
 
 private:
+  result<std::string> read_next(archive& in);
   result<void> plan(archive& in, const offsite_span& span,
                     const std::string& settings);
 

@@ -89,7 +89,8 @@ result<void> file_audit::compare(const user_files& files, const scope& x,
       return {};
     const auto found = files.upload(y.key, &y.sum, x.folders(segment));
     // A file that was deleted before its upload is no loss.
-    losses_ += !found || *found || stored_before_.contains(file.id) ? 1 : 0;
+    losses_ += static_cast<unsigned>(!found || *found
+                                     || stored_before_.contains(file.id));
     if (!found)
       return found.error();
     damaged_.erase(file.id);

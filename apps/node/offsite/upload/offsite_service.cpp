@@ -17,6 +17,18 @@ constexpr std::chrono::seconds log_upload_interval{10};
 /// A stop waits this long for the upload of the last part of the log.
 constexpr std::chrono::seconds last_upload_time_max{1};
 
+void log_changes(const maintenance_state& before, const maintenance_state& now,
+                 const std::string& history) {
+  if (now.has_files && !before.has_files)
+    spdlog::info("[offsite-ready] the off-site copy has a base of the history "
+                 "{} with its files. The log follows every 10 seconds",
+                 history);
+  if (now.has_second_writer && !before.has_second_writer)
+    spdlog::warn("[offsite-second-writer] another node writes the off-site "
+                 "copy with the identity of this data directory, so this node "
+                 "deletes nothing there. Stop the copy of this node");
+}
+
 } // namespace
 
 /// What the jobs of the log's lane use.
@@ -279,14 +291,7 @@ void offsite_service::end_round(const result<void>& done,
   const auto before
     = std::exchange(chain_->maintenance, chain_->keeper.state());
   const auto found = chain_->maintenance;
-  if (found.has_files && !before.has_files)
-    spdlog::info("[offsite-ready] the off-site copy has a base of the history "
-                 "{} with its files. The log follows every 10 seconds",
-                 chain_->history);
-  if (found.has_second_writer && !before.has_second_writer)
-    spdlog::warn("[offsite-second-writer] another node writes the off-site "
-                 "copy with the identity of this data directory, so this node "
-                 "deletes nothing there. Stop the copy of this node");
+  log_changes(before, found, chain_->history);
   damaged_ = found.damaged;
   const auto is_new_loss = !found.loss.empty() || !found.damage.empty();
   if (is_new_loss)
