@@ -64,8 +64,9 @@ it('a photo loses its location, and its thumbnail follows it', async (t) => {
   });
 
   await t.test('a recall removes it from the message', async () => {
+    await cem.open(person('ben'));
     await ben.recall(ben.summary(person('cem')).last);
-    await becomes(() => cem.previewUrl(cem.summary(person('ben')).last), '');
+    await becomes(() => cem.previewUrl(cem.timeline(person('ben')).messages[0]), '');
   });
 
   await t.test('the picture replaces a thumbnail of another chat', async () => {
