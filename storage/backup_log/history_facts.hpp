@@ -64,7 +64,7 @@ struct absence {
 /// The state of a history after one of its frames.
 struct history_tally {
   std::uint64_t position = 0;
-  /// About so many messages were ever sent, including the deleted ones.
+  /// About so many messages were sent. Deleted ones can count too.
   std::uint64_t messages = 0;
   /// A hash of `member_list::origin`, or 0 for a single node.
   std::uint64_t cluster = 0;

@@ -18,6 +18,9 @@ namespace {
 /// A short read transaction does not block WAL checkpoints.
 constexpr std::size_t log_rows_per_search_step = 1'024;
 
+/// A count of all messages takes minutes in a large store.
+constexpr std::size_t sampled_log_rows_max = 16'384;
+
 /// The missing entries are among the newest rows, or else they are erased.
 constexpr std::size_t searched_log_rows_max = 2 * holes_max;
 
@@ -71,13 +74,22 @@ result<std::vector<replica_checkpoint>> read_checkpoints(connection& db) {
 }
 
 result<std::uint64_t> estimate_messages(connection& db) {
-  std::uint64_t res = 0;
-  statement rows{db, "SELECT dd_next FROM cut"};
-  const auto done
-    = rows.each([&] { res += static_cast<std::uint64_t>(rows.integer(0)); });
+  std::uint64_t rows = 0, messages = 0, newest = 0, oldest = 0;
+  statement sample{db, "SELECT pos, rec FROM log ORDER BY pos DESC LIMIT ?"};
+  const auto done = sample.bind(sampled_log_rows_max).each([&] {
+    oldest = static_cast<std::uint64_t>(sample.integer(0));
+    newest = std::max(newest, oldest);
+    const auto head = record::read(sample.blob(1));
+    ++rows;
+    if (head && head->kind == record::kind::command
+        && command::op{head->op} == command::op::append_message)
+      ++messages;
+  });
   if (!done)
     return done.error();
-  return res;
+  return rows < sampled_log_rows_max
+           ? messages
+           : messages * newest / (newest - oldest + 1);
 }
 
 result<bool> has_user_data(connection& db) {

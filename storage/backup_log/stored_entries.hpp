@@ -16,8 +16,8 @@ struct replica_checkpoint {
 /// Returns the last state checkpoints of the replicas that are in service.
 result<std::vector<replica_checkpoint>> read_checkpoints(connection& db);
 
-/// Estimates how many messages were ever sent. It counts the records for the
-/// detection of duplicates, because a count of the messages takes minutes.
+/// Counts the messages of a short log. For a long one, it estimates them from
+/// their share of the newest rows.
 result<std::uint64_t> estimate_messages(connection& db);
 
 /// True if the store has a user, a channel or a message, also in entries that

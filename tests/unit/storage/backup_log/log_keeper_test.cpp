@@ -1,6 +1,8 @@
+#include "messages/log/commands/command.hpp"
 #include "storage/backup_log/log_keeper.hpp"
 #include "storage/backup_log/log_pruning.hpp"
 #include "storage/backup_log/segment_reader.hpp"
+#include "storage/backup_log/stored_entries.hpp"
 #include "storage/copies/file_folder.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/storage/backup_log/committed_runs.hpp"
@@ -23,10 +25,10 @@ protected:
     db.emplace(*connection::open({.path = data / "store.db", .create = true}));
     sql("PRAGMA synchronous=OFF;"
         "CREATE TABLE replica(rep, grp, state);"
-        "CREATE TABLE cut(rep, applied, digest, dd_next);"
+        "CREATE TABLE cut(rep, applied, digest);"
         "CREATE TABLE log(pos INTEGER PRIMARY KEY, rec);"
         "INSERT INTO replica VALUES (1, 0, 1), (2, 1, 1);"
-        "INSERT INTO cut VALUES (1, 1, 0, 0), (2, 1, 0, 40)");
+        "INSERT INTO cut VALUES (1, 1, 0), (2, 1, 0)");
     start();
     write(1'000);
   }
@@ -51,6 +53,16 @@ protected:
                   .bind(x.records[0].span())
                   .run());
     parts.queue->add(x);
+  }
+
+  /// Adds a row to the log that belongs to no replica.
+  void add_row(const command::any& x) {
+    byte_vector rec;
+    ASSERT_EQ(command::encode(x, rec), errc::none);
+    record::stamp(rec, record::peek(rec));
+    ASSERT_TRUE(statement(*db, "INSERT INTO log(rec) VALUES (?)")
+                  .bind(byte_span{rec})
+                  .run());
   }
 
   void checkpoint() {
@@ -199,8 +211,18 @@ TEST_F(log_keeper_test, never_appends_to_the_history_of_another_store) {
   }
 }
 
+TEST_F(log_keeper_test, counts_the_messages_in_a_short_and_in_a_long_log) {
+  add_row(command::append_message{});
+  add_row(command::user_put{"ann", {}});
+  for (std::uint64_t messages = 1; messages <= 32'768; messages *= 2) {
+    EXPECT_EQ(*estimate_messages(*db), messages);
+    sql("INSERT INTO log(rec) SELECT rec FROM log ORDER BY pos");
+  }
+}
+
 TEST_F(log_keeper_test, names_its_predecessor_and_where_that_has_ended) {
   const auto first = history();
+  add_row(command::append_message{});
   commit(0, 900'000);
   write(900'000);
   checkpoint();
@@ -208,7 +230,7 @@ TEST_F(log_keeper_test, names_its_predecessor_and_where_that_has_ended) {
   const earlier_history ended{first.id(), {1, first.bytes()}};
   EXPECT_EQ(keeper->history()->segment().descent,
             (history_descent{first.id(), 3, {ended}}));
-  EXPECT_GE(keeper->history()->tally()->messages, 40U);
+  EXPECT_EQ(keeper->history()->tally()->messages, 1U);
   const restore_note note{{"00000000000000aa", 0, {}, {"uuid"}}, 5};
   ASSERT_TRUE(note.write(data.path(), parts.data_uuid = "restored"));
   start();
