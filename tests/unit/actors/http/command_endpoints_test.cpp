@@ -164,16 +164,16 @@ TEST_F(command_endpoints_test, devices_quit_where_there_is_a_record) {
   node.devices = {{"u", 0}, {"u", 200}, {"v", 1}};
   EXPECT_EQ(post("/user/device_quit", R"({"uid":"u","device_flag":-1})").body,
             done_text);
-  ASSERT_EQ(node.proposals.size(), 4u)
-    << "the revocation, two records, the mark";
-  EXPECT_EQ(node.longest_proposal, 4u);
-  EXPECT_EQ(std::get<command::device_put>(node.proposals[2].second),
+  ASSERT_EQ(node.proposals.size(), 5u)
+    << "the revocation, the user, the mark, two records";
+  EXPECT_EQ(node.longest_proposal, 5u);
+  EXPECT_EQ(std::get<command::device_put>(node.proposals[4].second),
             (command::device_put{"u", 200, device_level::master, ""}));
   ASSERT_EQ(node.users.size(), 1u);
   auto& last = std::get<end_sessions>(node.users[0]->content.events[0]);
   EXPECT_EQ(last.device_flag, std::nullopt);
   EXPECT_EQ(post("/user/device_quit", R"({"uid":"v"})").body, done_text);
-  EXPECT_EQ(node.proposals.size(), 5u) << "only the revocation";
+  EXPECT_EQ(node.proposals.size(), 6u) << "only the revocation";
   ASSERT_EQ(node.users.size(), 2u) << "without a record, too";
   EXPECT_EQ(post("/user/device_quit", R"({"device_flag":1})").status, 400u);
 }
