@@ -379,8 +379,6 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
   std::array<std::size_t, 3> newer{};
   auto has_complete = false;
   auto stays = [&](const entry& x) {
-    if (is_protected(x))
-      return true;
     auto is_last_complete
       = x.is_complete() && !std::exchange(has_complete, true);
     const auto count = newer[x.rank()] / keep_factor(x, newest, usual_since);
@@ -390,7 +388,7 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t usual_since) {
     return true;
   };
   for (auto& x : std::exchange(known_, {}))
-    if (stays(x))
+    if (is_protected(x) || stays(x))
       known_.push_back(std::move(x));
     else if (auto done = remove_backup(x.path); !done)
       res = done;
