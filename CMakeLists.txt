@@ -48,15 +48,15 @@ include(units) # which sources are compiled together
 
 # Who may use what: rooms include only messages, apps see all.
 jindou_room(messages MAY_USE CAF::core OpenSSL::SSL
-                             nlohmann_json::nlohmann_json ${JINDOU_UTF8PROC})
+                             nlohmann_json::nlohmann_json ${JINDOU_UTF8PROC} ${JINDOU_CCTZ})
 jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog ${JINDOU_ZSTD})
 jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)
 jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_asio
                            OpenSSL::SSL nlohmann_json::nlohmann_json
-                           prometheus-cpp::core CURL::libcurl ${JINDOU_PUGIXML} ${JINDOU_CCTZ})
+                           prometheus-cpp::core CURL::libcurl ${JINDOU_PUGIXML})
 jindou_embed(jindou_actors actors/http/api/openapi.json HEADER actors/http/api/openapi.hpp
              FUNCTION jindou::actors::http::openapi_text)
-jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp ${JINDOU_CCTZ})
+jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp)
 
 jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_actors
                                         jindou_configs ${JINDOU_SYSTEMD})

@@ -4,9 +4,10 @@
 # of a library are one unit. So a new source changes only its own unit. Each unit instantiates the
 # same large templates again, so give a unit about 50 to 80 sources, and split it beyond that.
 set(jindou_units
-    "messages/log messages/moderation messages/search messages/tables messages/users"
+    "messages/log messages/search messages/tables messages/users"
     "storage/state"
     "storage/state/rules storage/state/reads storage/retention storage/users"
+    "actors/basics/moderation actors/basics/text"
     "actors/pools"
     "actors/services"
     "actors/http/webhooks actors/services/log_feeds actors/services/push_notifications

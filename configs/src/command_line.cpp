@@ -4,13 +4,13 @@
 #include "configs/src/input/strict_load.hpp"
 #include "configs/src/input/verbs.hpp"
 #include "configs/src/logging/log_format.hpp"
-#include "configs/src/parsers/moment.hpp"
 #include "configs/src/parsers/scalar.hpp"
 #include "configs/src/table/manual.hpp"
 #include "configs/src/table/option_table.hpp"
 #include "configs/src/wukongim/conversion.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/system/time.hpp"
 
 #include <cstdio>
 #include <optional>

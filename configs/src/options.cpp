@@ -7,8 +7,8 @@
 #include "messages/basics/origins.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_status.hpp"
-#include "messages/moderation/number_list.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "messages/policy/number_ranges.hpp"
 
 #include <algorithm>
 #include <array>

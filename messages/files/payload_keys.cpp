@@ -1,7 +1,7 @@
 #include "messages/files/payload_keys.hpp"
 
+#include "messages/basics/has_bytes.hpp"
 #include "messages/files/file_keys.hpp"
-#include "messages/text/has_bytes.hpp"
 
 #include <algorithm>
 #include <charconv>

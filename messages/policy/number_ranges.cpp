@@ -1,4 +1,4 @@
-#include "messages/moderation/number_list.hpp"
+#include "messages/policy/number_ranges.hpp"
 
 #include <algorithm>
 #include <charconv>

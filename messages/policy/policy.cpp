@@ -2,9 +2,9 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/moderation/send_rules.hpp"
 #include "messages/options.hpp"
 #include "messages/policy/attention.hpp"
+#include "messages/policy/send_rights.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/users/tenants.hpp"
 

@@ -1,7 +1,7 @@
 #include "messages/policy/rights.hpp"
 
-#include "messages/moderation/send_rules.hpp"
 #include "messages/options.hpp"
+#include "messages/policy/send_rights.hpp"
 
 namespace jindou::policy {
 

@@ -1,7 +1,7 @@
 #include "messages/reactions/mentions.hpp"
 
+#include "messages/basics/has_bytes.hpp"
 #include "messages/limits.hpp"
-#include "messages/text/has_bytes.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "configs/src/parsers/moment.hpp"
+#include "messages/system/time.hpp"
 
 #include <algorithm>
 #include <array>
@@ -10,7 +10,7 @@
 #include <set>
 #include <sstream>
 
-namespace jindou::configs {
+namespace jindou {
 
 namespace {
 
@@ -166,10 +166,38 @@ parse_moment(std::string_view text, std::chrono::system_clock::time_point now) {
   return static_cast<std::uint64_t>(res->time_since_epoch().count());
 }
 
+std::optional<std::uint64_t> parse_moment_with_zone(std::string_view text) {
+  const auto [time, zone] = words_of_moment(text);
+  const auto res = moment_in(time + zone, true);
+  if (!res || *res < moment{})
+    return std::nullopt;
+  return res->time_since_epoch().count();
+}
+
+std::string utc_text(std::int64_t seconds, const std::string& format) {
+  return cctz::format(format,
+                      std::chrono::sys_seconds{std::chrono::seconds{seconds}},
+                      cctz::utc_time_zone());
+}
+
+std::optional<std::int64_t> utc_seconds_in(std::string_view text,
+                                           const std::string& format) {
+  std::chrono::sys_seconds res;
+  if (!cctz::parse(format, std::string{text}, cctz::utc_time_zone(), &res))
+    return std::nullopt;
+  return res.time_since_epoch().count();
+}
+
+std::string timestamp_text(std::int64_t ms) {
+  return cctz::format("%Y-%m-%dT%H:%M:%E3SZ",
+                      moment{std::chrono::milliseconds{ms}},
+                      cctz::utc_time_zone());
+}
+
 std::string moment_text(std::uint64_t ms) {
   return cctz::format(ms % 1'000 == 0 ? "%Y-%m-%d %H:%M:%S %Ez"
                                       : "%Y-%m-%d %H:%M:%E3S %Ez",
                       moment{std::chrono::milliseconds{ms}}, zone_of_machine());
 }
 
-} // namespace jindou::configs
+} // namespace jindou

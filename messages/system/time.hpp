@@ -4,12 +4,12 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
-/// A date with a time, as an operator writes and reads it.
-/// Units: ms since 1970.
-namespace jindou::configs {
+/// Dates with times, as text. Units: ms since 1970, unless a name says seconds.
+namespace jindou {
 
 /// Parses `2027-03-01 14:02`, and the times that the product, systemd and
 /// `date` print. Without `Z`, `UTC` or an offset, the time is in the local
@@ -20,8 +20,22 @@ result<std::uint64_t, std::string>
 parse_moment(std::string_view text, std::chrono::system_clock::time_point now
                                     = std::chrono::system_clock::now());
 
+/// Like `parse_moment`, but the text must have `Z`, `UTC` or an offset. This is
+/// for a time from another machine, whose local zone is unknown.
+std::optional<std::uint64_t> parse_moment_with_zone(std::string_view text);
+
+/// Formats a time in UTC. `format` has the fields of `strftime`.
+std::string utc_text(std::int64_t seconds, const std::string& format);
+
+/// Reverses `utc_text`. Returns nothing unless all of `text` fits `format`.
+std::optional<std::int64_t> utc_seconds_in(std::string_view text,
+                                           const std::string& format);
+
+/// Returns a time as the log has it: `2026-01-31T12:00:00.123Z`.
+std::string timestamp_text(std::int64_t ms);
+
 /// Returns the local time with its offset, and with milliseconds unless they
 /// are 0: `2027-03-01 14:02:00 +01:00`. `parse_moment` accepts it.
 std::string moment_text(std::uint64_t ms);
 
-} // namespace jindou::configs
+} // namespace jindou

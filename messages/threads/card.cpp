@@ -1,6 +1,6 @@
 #include "messages/threads/card.hpp"
 
-#include "messages/text/has_bytes.hpp"
+#include "messages/basics/has_bytes.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <algorithm>

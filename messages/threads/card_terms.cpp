@@ -1,6 +1,6 @@
 #include "messages/threads/card_terms.hpp"
 
-#include "messages/text/has_bytes.hpp"
+#include "messages/basics/has_bytes.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/wire/json_reader.hpp"
 

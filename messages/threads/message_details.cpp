@@ -1,7 +1,7 @@
 #include "messages/threads/message_details.hpp"
 
+#include "messages/basics/has_bytes.hpp"
 #include "messages/search/search_payload.hpp"
-#include "messages/text/has_bytes.hpp"
 #include "messages/users/group_line_type.hpp"
 #include "messages/wire/strict_payload.hpp"
 

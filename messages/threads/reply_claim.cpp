@@ -1,8 +1,8 @@
 #include "messages/threads/reply_claim.hpp"
 
+#include "messages/basics/has_bytes.hpp"
 #include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"
-#include "messages/text/has_bytes.hpp"
 #include "messages/threads/card.hpp"
 #include "messages/threads/card_digests.hpp"
 #include "messages/wire/sha256.hpp"

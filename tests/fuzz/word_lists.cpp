@@ -1,6 +1,6 @@
-#include "messages/moderation/shown_markdown.hpp"
-#include "messages/moderation/word_lines.hpp"
-#include "messages/moderation/word_list.hpp"
+#include "actors/basics/moderation/shown_markdown.hpp"
+#include "actors/basics/moderation/word_lines.hpp"
+#include "actors/basics/moderation/word_list.hpp"
 #include "tests/fuzz/target.hpp"
 
 #include <algorithm>

@@ -68,7 +68,7 @@ std::string readers() {
             || x.path == "messages/files/file_status.cpp"
             || x.path == "messages/log/state/duplicate_window.cpp"
             || x.path == "messages/log/state/retention.cpp"
-            || x.path == "messages/moderation/send_rules.cpp"
+            || x.path == "messages/policy/send_rights.cpp"
             || x.path == "messages/users/exempt_users.hpp"
             || x.path == "messages/users/tenants.cpp"
             || starts_with(x.path, "cluster/")))

@@ -30,6 +30,8 @@ const std::map<std::string, names> may_include{
 const std::vector<std::string> actor_layers{
   "actors/basics/",
   "actors/basics/json/",
+  "actors/basics/text/",
+  "actors/basics/moderation/",
   "actors/basics/rate_limits/",
   "actors/basics/net/",
   "actors/basics/http_client/",
@@ -68,10 +70,10 @@ const std::vector<std::string> actor_layers{
 const std::map<std::string, names> may_use{
   {"messages", {"caf"}},
   {"messages/tls", {"openssl"}},
-  {"messages/moderation", {"utf8proc.h"}},
+  {"messages/basics", {"caf", "utf8proc.h"}},
   {"messages/reactions", {"utf8proc.h"}},
   {"messages/search", {"utf8proc.h"}},
-  {"messages/text", {"utf8proc.h"}},
+  {"messages/system", {"openssl"}},
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},
   {"storage", {"caf", "spdlog", "sqlite3.h"}},
@@ -79,6 +81,8 @@ const std::map<std::string, names> may_use{
   {"cluster/link", {}},
   {"cluster/link/basp", {"caf", "openssl"}},
   {"cluster/raft", {}},
+  {"actors/basics/moderation", {"utf8proc.h"}},
+  {"actors/basics/text", {"utf8proc.h"}},
   {"actors/basics/http_client", {"spdlog", "boost", "openssl", "curl"}},
   {"actors/http", {"spdlog", "boost", "openssl", "prometheus"}},
   {"actors/http/api/client/openapi", {"nlohmann"}}, // edits a whole document

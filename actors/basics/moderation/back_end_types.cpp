@@ -1,6 +1,6 @@
-#include "messages/moderation/back_end_types.hpp"
+#include "actors/basics/moderation/back_end_types.hpp"
 
-#include "messages/moderation/lenient_types.hpp"
+#include "actors/basics/moderation/lenient_types.hpp"
 #include "messages/threads/card.hpp"
 #include "messages/users/group_line_type.hpp"
 #include "messages/wire/strict_payload.hpp"

@@ -1,4 +1,4 @@
-#include "messages/moderation/json_words.hpp"
+#include "actors/basics/moderation/json_words.hpp"
 
 #include "messages/wire/json_reader.hpp"
 

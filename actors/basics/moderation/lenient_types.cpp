@@ -1,4 +1,4 @@
-#include "messages/moderation/lenient_types.hpp"
+#include "actors/basics/moderation/lenient_types.hpp"
 
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"

@@ -1,4 +1,4 @@
-#include "messages/moderation/payload_facts.hpp"
+#include "actors/basics/moderation/payload_facts.hpp"
 
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"

@@ -1,4 +1,4 @@
-#include "messages/moderation/payload_reading.hpp"
+#include "actors/basics/moderation/payload_reading.hpp"
 
 #include "messages/wire/json_reader.hpp"
 

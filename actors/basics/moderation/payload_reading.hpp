@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/moderation/payload_facts.hpp"
+#include "actors/basics/moderation/payload_facts.hpp"
 #include "messages/reactions/mentions.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/wire/strict_payload.hpp"

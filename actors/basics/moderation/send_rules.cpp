@@ -1,11 +1,10 @@
-#include "messages/moderation/send_rules.hpp"
+#include "actors/basics/moderation/send_rules.hpp"
 
-#include "messages/moderation/number_list.hpp"
-#include "messages/moderation/payload_facts.hpp"
-#include "messages/moderation/shown_markdown.hpp"
-#include "messages/moderation/word_list.hpp"
+#include "actors/basics/moderation/payload_facts.hpp"
+#include "actors/basics/moderation/shown_markdown.hpp"
+#include "actors/basics/moderation/word_list.hpp"
+#include "messages/policy/number_ranges.hpp"
 #include "messages/threads/quotes.hpp"
-#include "messages/users/social_rules.hpp"
 
 namespace jindou::moderation {
 
@@ -52,10 +51,6 @@ bool restricts_sends(const send_options& rules) {
          || rules.payload_bytes_max != 0 || !rules.words_file.empty();
 }
 
-bool allows_channel_type(const send_options& rules, std::uint8_t type) {
-  return rules.channel_types.empty() || lists_number(rules.channel_types, type);
-}
-
 bool needs_facts(const send_options& rules, std::size_t payload_bytes) {
   return (rules.payload_bytes_max == 0
           || payload_bytes <= rules.payload_bytes_max)
@@ -98,16 +93,6 @@ std::optional<std::string> without_listed_quotes(const send_options& rules,
   if (line == 0)
     return std::nullopt;
   return without_quotes(payload, all_quotes);
-}
-
-errc may_mention_all(const send_options& rules, const member_facts& sender) {
-  if (!sender.has_roles() || rules.mention_all_members_max == 0
-      || sender.member_count <= rules.mention_all_members_max)
-    return errc::none;
-  if (!sender.subscribed)
-    return sender.observer ? errc::not_allowed : errc::not_subscribed;
-  return sender.role == keyed::member_role::member ? errc::forbidden_mention
-                                                   : errc::none;
 }
 
 std::string_view rejection_text(errc why) {

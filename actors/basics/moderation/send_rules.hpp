@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/errc.hpp"
-#include "messages/options.hpp"
+#include "messages/policy/send_rights.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -9,23 +9,14 @@
 #include <string>
 #include <string_view>
 
-namespace jindou {
-struct member_facts;
-} // namespace jindou
-
 /// The rules of `[moderation]` for the messages and edits of clients. Pure.
 namespace jindou::moderation {
 
 class word_list;
 struct payload_facts;
 
-using send_options = option_sections::moderation;
-
 /// False if the functions below accept every message.
 bool restricts_sends(const send_options& rules);
-
-/// True if clients may send to channels of this type.
-bool allows_channel_type(const send_options& rules, std::uint8_t type);
 
 /// True if `judge_payload` needs the facts of a payload of this size.
 bool needs_facts(const send_options& rules, std::size_t payload_bytes);
@@ -56,12 +47,6 @@ std::optional<std::string>
 without_listed_quotes(const send_options& rules, const word_list* words,
                       std::string_view payload,
                       const payload_facts* known = nullptr);
-
-/// Checks whether the user may mention all members of the channel. It does not
-/// leave a stranger to the channel, because the stranger could join in between.
-/// Errors: `forbidden_mention`, `not_subscribed` for a stranger, and
-///         `not_allowed` for an observer.
-errc may_mention_all(const send_options& rules, const member_facts& sender);
 
 /// Explains a rejection by these rules. Returns "" for other errors.
 std::string_view rejection_text(errc why);

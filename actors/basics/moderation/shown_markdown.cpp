@@ -1,4 +1,4 @@
-#include "messages/moderation/shown_markdown.hpp"
+#include "actors/basics/moderation/shown_markdown.hpp"
 
 #include "messages/wire/json_reader.hpp"
 

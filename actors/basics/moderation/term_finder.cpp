@@ -1,4 +1,4 @@
-#include "messages/moderation/term_finder.hpp"
+#include "actors/basics/moderation/term_finder.hpp"
 
 #include <queue>
 

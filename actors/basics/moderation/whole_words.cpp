@@ -1,6 +1,6 @@
-#include "messages/moderation/whole_words.hpp"
+#include "actors/basics/moderation/whole_words.hpp"
 
-#include "messages/moderation/word_forms.hpp"
+#include "actors/basics/moderation/word_forms.hpp"
 
 #include <algorithm>
 

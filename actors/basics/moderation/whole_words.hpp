@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/moderation/term_finder.hpp"
-#include "messages/moderation/word_entry.hpp"
+#include "actors/basics/moderation/term_finder.hpp"
+#include "actors/basics/moderation/word_entry.hpp"
 
 #include <cstddef>
 #include <cstdint>

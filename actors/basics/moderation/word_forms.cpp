@@ -1,4 +1,4 @@
-#include "messages/moderation/word_forms.hpp"
+#include "actors/basics/moderation/word_forms.hpp"
 
 #include "messages/search/text_folder.hpp"
 

@@ -1,8 +1,8 @@
-#include "messages/moderation/word_lines.hpp"
+#include "actors/basics/moderation/word_lines.hpp"
 
+#include "actors/basics/moderation/json_words.hpp"
+#include "actors/basics/moderation/word_forms.hpp"
 #include "messages/basics/text_encoding.hpp"
-#include "messages/moderation/json_words.hpp"
-#include "messages/moderation/word_forms.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <algorithm>

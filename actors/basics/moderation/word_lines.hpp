@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/basics/moderation/word_entry.hpp"
 #include "messages/basics/result.hpp"
-#include "messages/moderation/word_entry.hpp"
 
 #include <string>
 #include <string_view>

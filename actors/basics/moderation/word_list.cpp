@@ -1,7 +1,7 @@
-#include "messages/moderation/word_list.hpp"
+#include "actors/basics/moderation/word_list.hpp"
 
+#include "actors/basics/moderation/word_lines.hpp"
 #include "messages/basics/text_encoding.hpp"
-#include "messages/moderation/word_lines.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/basics/moderation/whole_words.hpp"
 #include "messages/basics/result.hpp"
-#include "messages/moderation/whole_words.hpp"
 
 #include <atomic>
 #include <cstddef>

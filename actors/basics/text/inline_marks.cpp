@@ -1,4 +1,4 @@
-#include "messages/text/inline_marks.hpp"
+#include "actors/basics/text/inline_marks.hpp"
 
 #include <algorithm>
 #include <cstddef>

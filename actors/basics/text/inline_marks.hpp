@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/text/marked_text.hpp"
-#include "messages/text/plain_text.hpp"
+#include "actors/basics/text/marked_text.hpp"
+#include "actors/basics/text/plain_text.hpp"
 
 #include <string_view>
 

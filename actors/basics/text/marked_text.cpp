@@ -1,6 +1,6 @@
-#include "messages/text/marked_text.hpp"
+#include "actors/basics/text/marked_text.hpp"
 
-#include "messages/text/code_points.hpp"
+#include "messages/basics/code_points.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <utf8proc.h>

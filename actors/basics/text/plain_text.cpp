@@ -1,7 +1,7 @@
-#include "messages/text/plain_text.hpp"
+#include "actors/basics/text/plain_text.hpp"
 
-#include "messages/text/inline_marks.hpp"
-#include "messages/text/marked_text.hpp"
+#include "actors/basics/text/inline_marks.hpp"
+#include "actors/basics/text/marked_text.hpp"
 
 #include <algorithm>
 #include <cstddef>

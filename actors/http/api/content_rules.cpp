@@ -1,11 +1,11 @@
 #include "actors/http/api/content_rules.hpp"
 
+#include "actors/basics/moderation/back_end_types.hpp"
+#include "actors/basics/moderation/send_rules.hpp"
 #include "actors/http/api/policy_check.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/moderation/back_end_types.hpp"
-#include "messages/moderation/send_rules.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"
 

@@ -2,6 +2,7 @@
 
 #include "actors/basics/control_state/move_state.hpp"
 #include "actors/basics/control_state/named_tokens.hpp"
+#include "actors/basics/moderation/word_list.hpp"
 #include "actors/basics/recording/admin_action.hpp"
 #include "actors/basics/recording/traces.hpp"
 #include "actors/http/api/console/console_role.hpp"
@@ -11,7 +12,6 @@
 #include "messages/basics/reply.hpp"
 #include "messages/files/file_page.hpp"
 #include "messages/files/file_status.hpp"
-#include "messages/moderation/word_list.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/raft/feature_level.hpp"
 

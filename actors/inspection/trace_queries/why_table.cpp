@@ -1,8 +1,8 @@
 #include "actors/inspection/trace_queries/why_table.hpp"
 
+#include "actors/basics/moderation/send_rules.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/sessions/session_events.hpp"
-#include "messages/moderation/send_rules.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,5 +1,6 @@
 #include "actors/pools/channel/distribution.hpp"
 
+#include "actors/basics/moderation/payload_reading.hpp"
 #include "actors/pools/channel/channel_options.hpp"
 #include "actors/pools/channel/push_items.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -7,7 +8,6 @@
 #include "messages/log/commands/command.hpp"
 #include "messages/log/state/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/moderation/payload_reading.hpp"
 #include "messages/threads/message_details.hpp"
 #include "messages/wire/codec.hpp"
 

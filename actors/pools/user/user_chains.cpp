@@ -1,5 +1,8 @@
 // Builds the chains of a user, and has the handlers of the OnSend chain.
 
+#include "actors/basics/moderation/back_end_types.hpp"
+#include "actors/basics/moderation/payload_reading.hpp"
+#include "actors/basics/moderation/send_rules.hpp"
 #include "actors/basics/recording/traces.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/pools/user/user_jwt.hpp"
@@ -10,9 +13,6 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/moderation/back_end_types.hpp"
-#include "messages/moderation/payload_reading.hpp"
-#include "messages/moderation/send_rules.hpp"
 #include "messages/policy/policy.hpp"
 #include "messages/users/exempt_users.hpp"
 #include "messages/users/read_rule.hpp"

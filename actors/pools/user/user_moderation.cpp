@@ -1,12 +1,12 @@
 #include "actors/pools/user/user_moderation.hpp"
 
+#include "actors/basics/moderation/payload_reading.hpp"
+#include "actors/basics/moderation/send_rules.hpp"
 #include "actors/basics/rate_limits/declared_rate.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/sessions/rules/device_policy.hpp"
 #include "messages/log/queries/look_up.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/moderation/payload_reading.hpp"
-#include "messages/moderation/send_rules.hpp"
 #include "messages/users/exempt_users.hpp"
 
 #include <caf/send.hpp>

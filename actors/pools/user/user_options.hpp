@@ -2,6 +2,7 @@
 
 #include "actors/basics/control_state/move_state.hpp"
 #include "actors/basics/control_state/named_tokens.hpp"
+#include "actors/basics/moderation/word_list.hpp"
 #include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/basics/recording/traces.hpp"
 #include "actors/basics/recording/user_history.hpp"
@@ -13,7 +14,6 @@
 #include "messages/basics/id_generator.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/metrics.hpp"
-#include "messages/moderation/word_list.hpp"
 #include "messages/options.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/raft/cluster.hpp"

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/basics/moderation/word_list.hpp"
 #include "actors/sessions/jwt/claims.hpp"
 #include "messages/log/commands/social_commands.hpp"
-#include "messages/moderation/word_list.hpp"
 #include "messages/tables/table_commands.hpp"
 
 #include <optional>

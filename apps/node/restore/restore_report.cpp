@@ -1,7 +1,7 @@
 #include "apps/node/restore/restore_report.hpp"
 
-#include "configs/src/parsers/moment.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/system/time.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -18,9 +18,9 @@ std::string undone_line(const storage::backup_log::later_change& x) {
   const auto subject = x.subject.type == channel_type::person
                          ? "user "
                          : fmt::format("channel {}/", unsigned{x.subject.type});
-  return fmt::format(
-    "  {}  {} {}{}\n", configs::moment_text(x.time_ms / 1'000 * 1'000),
-    words[static_cast<std::size_t>(x.kind)], subject, visible(x.subject.id));
+  return fmt::format("  {}  {} {}{}\n", moment_text(x.time_ms / 1'000 * 1'000),
+                     words[static_cast<std::size_t>(x.kind)], subject,
+                     visible(x.subject.id));
 }
 
 } // namespace
@@ -28,8 +28,8 @@ std::string undone_line(const storage::backup_log::later_change& x) {
 std::string reached_text(const chosen_moment& x,
                          const storage::restored_store& done) {
   const auto res
-    = fmt::format("reached {} in history {}\n",
-                  configs::moment_text(x.until_ms), visible(x.span.history));
+    = fmt::format("reached {} in history {}\n", moment_text(x.until_ms),
+                  visible(x.span.history));
   if (!done.replayed)
     return res + "no log continues this backup\n";
   const auto& counts = done.replayed->counts;
@@ -58,8 +58,7 @@ std::string undone_text(const chosen_moment& x,
                         const storage::backup_log::replay_report& done) {
   if (x.until_ms >= x.span.end_ms)
     return "";
-  const auto end
-    = configs::moment_text(std::max(done.read_until_ms, x.until_ms));
+  const auto end = moment_text(std::max(done.read_until_ms, x.until_ms));
   const auto all = done.later.listed();
   auto res = all.empty()
                ? "the log has no later erasure or ban up to " + end + '\n'

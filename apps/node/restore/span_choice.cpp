@@ -1,8 +1,8 @@
 #include "apps/node/restore/span_choice.hpp"
 
 #include "apps/node/restore/descent.hpp"
-#include "configs/src/parsers/moment.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/system/time.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -15,8 +15,6 @@
 namespace jindou::app {
 
 namespace {
-
-using configs::moment_text;
 
 std::uint64_t begin_of_span(const restorable_span& x) {
   return x.bases_ms.front();

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/basics/moderation/word_list.hpp"
 #include "configs/src/config_error.hpp"
-#include "messages/moderation/word_list.hpp"
 #include "messages/options.hpp"
 
 #include <memory>

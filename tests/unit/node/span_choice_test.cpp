@@ -1,7 +1,7 @@
 #include "apps/node/restore/descent.hpp"
 #include "apps/node/restore/restore_report.hpp"
 #include "apps/node/restore/span_choice.hpp"
-#include "configs/src/parsers/moment.hpp"
+#include "messages/system/time.hpp"
 #include "tests/support/entry_maker.hpp"
 
 #include <gtest/gtest.h>
@@ -61,7 +61,7 @@ TEST_F(span_choice_test, takes_the_moment_or_the_end_of_an_idle_history) {
 }
 
 TEST_F(span_choice_test, names_why_a_moment_does_not_exist) {
-  EXPECT_TRUE(choose(99).ends_with("which is " + configs::moment_text(100)));
+  EXPECT_TRUE(choose(99).ends_with("which is " + moment_text(100)));
   EXPECT_NE(choose(1'001).find("is in the future"), std::string::npos);
   EXPECT_EQ(choose(newest, "b\n"), "there is no history b\\n");
   all.clear();
@@ -73,8 +73,7 @@ TEST_F(span_choice_test, never_crosses_a_gap_in_silence) {
   EXPECT_EQ(choose(newest), "a 200!");
   all.push_back({"b", "store", 1, {300}, 400});
   EXPECT_EQ(choose(200), "a 200");
-  EXPECT_TRUE(
-    choose(201).ends_with("before it is " + configs::moment_text(200)));
+  EXPECT_TRUE(choose(201).ends_with("before it is " + moment_text(200)));
   EXPECT_TRUE(choose(350, "a").starts_with("no backup has the state"));
   EXPECT_EQ(choose(300), "b 300");
   EXPECT_EQ(choose(newest), "b 400");
@@ -137,8 +136,8 @@ TEST_F(span_choice_test, takes_a_member_that_has_the_moment) {
   EXPECT_EQ(choose(450), "a 450");
   EXPECT_TRUE(choose(250, "a").ends_with("--history b"));
   EXPECT_TRUE(choose(450, "b").ends_with("--history a"));
-  EXPECT_TRUE(choose(290).ends_with(configs::moment_text(200)));
-  EXPECT_TRUE(choose(600).ends_with(configs::moment_text(500)));
+  EXPECT_TRUE(choose(290).ends_with(moment_text(200)));
+  EXPECT_TRUE(choose(600).ends_with(moment_text(500)));
   // The restore has seen only the backups of the first member.
   const auto after_a = descent_after(all[0], {all[0]});
   add("c", 600, 700, 95, 8).descent = after_a;

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/basics/moderation/word_list.hpp"
 #include "actors/node_api/node_call.hpp"
 #include "actors/sessions/jwt/login_check.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
-#include "messages/moderation/word_list.hpp"
 
 namespace jindou::actors::jwt {
 

@@ -1,5 +1,6 @@
 #include "actors/http/api/edits/client_rules.hpp"
 
+#include "actors/basics/moderation/send_rules.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/pins/back_end_pins.hpp"
@@ -8,7 +9,6 @@
 #include "actors/node_api/history/presses.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/moderation/send_rules.hpp"
 #include "messages/threads/card_terms.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/users/group_line_type.hpp"

@@ -1,8 +1,8 @@
+#include "actors/basics/moderation/back_end_types.hpp"
+#include "actors/basics/moderation/send_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
-#include "messages/moderation/back_end_types.hpp"
-#include "messages/moderation/number_list.hpp"
-#include "messages/moderation/send_rules.hpp"
+#include "messages/policy/number_ranges.hpp"
 #include "messages/threads/card.hpp"
 #include "messages/users/group_line_type.hpp"
 

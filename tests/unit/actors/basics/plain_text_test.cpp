@@ -1,4 +1,4 @@
-#include "messages/text/plain_text.hpp"
+#include "actors/basics/text/plain_text.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>

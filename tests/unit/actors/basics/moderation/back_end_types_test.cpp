@@ -1,4 +1,4 @@
-#include "messages/moderation/back_end_types.hpp"
+#include "actors/basics/moderation/back_end_types.hpp"
 
 #include <gtest/gtest.h>
 

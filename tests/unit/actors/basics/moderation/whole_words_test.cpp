@@ -1,5 +1,5 @@
-#include "messages/moderation/shown_markdown.hpp"
-#include "messages/moderation/word_list.hpp"
+#include "actors/basics/moderation/shown_markdown.hpp"
+#include "actors/basics/moderation/word_list.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 #include "configs/src/command_line.hpp"
-#include "configs/src/parsers/moment.hpp"
+#include "messages/system/time.hpp"
 
 #include <gtest/gtest.h>
 

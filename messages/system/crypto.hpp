@@ -1,0 +1,21 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+namespace jindou {
+
+/// Returns bytes that nobody can predict. It ends the process if the machine
+/// has none, so that no caller can go on with a weak secret.
+std::string random_bytes(std::size_t count);
+
+/// Returns `count` random bytes as twice as many small hexadecimal digits.
+std::string random_hex(std::size_t count);
+
+/// HKDF with SHA-256 (RFC 5869). Returns a key of `size` bytes, or "" if
+/// `secret` is empty or OpenSSL fails.
+std::string derived_key(std::string_view secret, std::string_view salt,
+                        std::string_view label, std::size_t size);
+
+} // namespace jindou

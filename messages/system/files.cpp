@@ -1,0 +1,81 @@
+#include "messages/system/files.hpp"
+
+#include <cerrno>
+#include <cstdint>
+#include <cstdio>
+#include <fcntl.h>
+#include <iconv.h>
+#include <unistd.h>
+
+namespace jindou {
+
+namespace {
+
+std::error_code last_file_error() {
+  return {errno, std::generic_category()};
+}
+
+file_result write_then_sync(const std::string& path, int flags,
+                            std::string_view rest) {
+  const auto fd = ::open(path.c_str(), flags | O_CLOEXEC, 0600);
+  if (fd < 0)
+    return last_file_error();
+  while (!rest.empty()) {
+    const auto n = ::write(fd, rest.data(), rest.size());
+    if (n >= 0)
+      rest.remove_prefix(static_cast<std::size_t>(n));
+    else if (errno != EINTR)
+      break;
+  }
+  const auto res
+    = rest.empty() && ::fsync(fd) == 0 ? file_result{} : last_file_error();
+  ::close(fd);
+  return res;
+}
+
+} // namespace
+
+file_result replace_file(const std::string& path, std::string_view content) {
+  const auto draft = draft_of_file(path);
+  // An old draft can be a link, or have a wider mode.
+  ::unlink(draft.c_str());
+  auto done = write_then_sync(draft, O_WRONLY | O_CREAT | O_EXCL, content);
+  if (done && std::rename(draft.c_str(), path.c_str()) != 0)
+    done = last_file_error();
+  if (!done) {
+    ::unlink(draft.c_str());
+    return done;
+  }
+  done = sync_folder(path.substr(0, path.rfind('/') + 1) + '.');
+  // Whoever may write to a folder need not be allowed to open it.
+  return done || done.error() == std::errc::permission_denied ? file_result{}
+                                                              : done;
+}
+
+std::string draft_of_file(const std::string& path) {
+  return path + ".new";
+}
+
+file_result sync_folder(const std::string& path) {
+  const auto done = write_then_sync(path, O_RDONLY | O_DIRECTORY, {});
+  return done || done.error() == std::errc::invalid_argument ? file_result{}
+                                                             : done;
+}
+
+std::string decoded_text(std::string_view bytes) {
+  if (!bytes.starts_with("\xff\xfe") && !bytes.starts_with("\xfe\xff"))
+    return std::string{bytes.substr(bytes.starts_with("\xef\xbb\xbf") ? 3 : 0)};
+  std::string res(2 * bytes.size(), '\0');
+  auto* from = const_cast<char*>(bytes.data());
+  auto* to = res.data();
+  auto unread = bytes.size();
+  auto room = res.size();
+  auto* converter = ::iconv_open("UTF-8", "UTF-16");
+  if (reinterpret_cast<std::intptr_t>(converter) != -1) {
+    ::iconv(converter, &from, &unread, &to, &room);
+    ::iconv_close(converter);
+  }
+  return unread == 0 ? res.substr(0, res.size() - room) : std::string{bytes};
+}
+
+} // namespace jindou
