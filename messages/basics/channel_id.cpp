@@ -57,12 +57,7 @@ std::optional<channel_key> channel_named(std::string_view id,
   if (std::from_chars(digits.data(), end, type).ptr != end || type == 0
       || id.empty())
     return std::nullopt;
-  const auto ends = split_channel_id(without_command_suffix(id));
-  if (!ends || type != channel_type::person)
-    return channel_key{type, std::string{id}};
-  const auto chat = person_channel_id(ends->first, ends->second);
-  return channel_key{type,
-                     is_command_channel(id) ? command_channel_id(chat) : chat};
+  return in_stored_order({type, std::string{id}});
 }
 
 } // namespace
@@ -101,6 +96,14 @@ split_channel_id(std::string_view id) {
   if (at == std::string_view::npos || id.find('@', at + 1) != id.npos)
     return std::nullopt;
   return std::pair{id.substr(0, at), id.substr(at + 1)};
+}
+
+channel_key in_stored_order(channel_key x) {
+  const auto ends = split_channel_id(without_command_suffix(x.id));
+  if (!ends || x.type != channel_type::person)
+    return x;
+  const auto chat = person_channel_id(ends->first, ends->second);
+  return {x.type, is_command_channel(x.id) ? command_channel_id(chat) : chat};
 }
 
 std::optional<channel_key> parse_channel_name(std::string_view text,

@@ -34,6 +34,11 @@ std::string stored_channel_id(std::string_view from_uid, std::string_view id,
 std::optional<std::pair<std::string_view, std::string_view>>
 split_channel_id(std::string_view id);
 
+/// Returns `x` with the two uids of a one-to-one chat, or of its command
+/// channel, in the order of `person_channel_id`. Other channels stay as they
+/// are.
+channel_key in_stored_order(channel_key x);
+
 /// The two ways in which an operator writes a channel: `g1/2` and `2/g1`.
 enum class channel_notation : std::uint8_t { id_first, type_first };
 

@@ -34,8 +34,9 @@ attention attention_of(const conversation_view& chat,
   // A user who has answered has read what came before.
   const auto seen = std::max(chat.read_to, chat.deleted_at);
   res.is_marked = std::max(seen, facts.answered_to) < chat.unread_until;
-  res.read_to = std::max(
-    {seen, facts.hidden_to, std::min(facts.answered_to, facts.newest)});
+  const auto passed = std::max(facts.answered_to, facts.imported_to);
+  res.read_to
+    = std::max({seen, facts.hidden_to, std::min(passed, facts.newest)});
   if (facts.newest > res.read_to) {
     const auto later = facts.newest - res.read_to;
     res.unread = later - std::min(facts.expired, later - 1);

@@ -29,6 +29,8 @@ struct attention_facts {
   message_seq expired = 0;
   /// So many others count as read: system lines, quiet presses and own ones.
   message_seq quiet = 0;
+  /// The imported messages up to this one count as read.
+  message_seq imported_to = 0;
 };
 
 /// Why a chat is not alerting. The first cause that applies counts.

@@ -78,6 +78,8 @@ struct history {
   std::string labels = {};
   /// While it is false, no threads need to be read.
   bool has_replies = false;
+  /// The imported messages up to here count as read for `own_of`.
+  message_seq imported_to = 0;
 
   /// Returns the last message of `own_of` above `own_above`, of any kind, or 0.
   message_seq last_own_seq() const {

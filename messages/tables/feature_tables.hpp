@@ -14,6 +14,7 @@
 #include "messages/tables/group_labels_row.hpp"
 #include "messages/tables/group_tables.hpp"
 #include "messages/tables/group_version_row.hpp"
+#include "messages/tables/imported_reading_row.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/kept_unread_row.hpp"
@@ -80,7 +81,8 @@ using feature_tables = table_list<
   reply_root_row, first_press_row, card_row, card_clue_row, press_row,
   outdated_press_row, promotion_row, alert_row, announcement_row, press_run_row,
   staff_row, group_version_row, due_alert_row, card_terms_row, card_edit_row,
-  change_author_row, back_end_extra_row, quote_row, stale_quotes_row>;
+  change_author_row, back_end_extra_row, quote_row, stale_quotes_row,
+  imported_reading_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -128,6 +128,7 @@ std::vector<command::any> some_commands() {
     c::inbox_marks_put{"u1", group, 1, true, true},
     c::group_erase{made},
     c::group_erase_end{made, 1},
+    c::import_extend{group, 1, 2, {{1, 77}}},
     c::quote_put{group, 1, 2, 77},
     c::quote_drop{group, 1, 2, 3, 4, 0, {}},
     c::log_trim{3},

@@ -39,7 +39,8 @@ policy::attention_facts facts_of(const history& found, bool muted) {
           .muted = muted,
           .answered_to = found.own_seq,
           .expired = expired - std::min(expired, end - newest),
-          .quiet = found.quiet_lines};
+          .quiet = found.quiet_lines,
+          .imported_to = found.imported_to};
 }
 
 policy::attention_facts facts_of(const channel_end& end, bool muted) {

@@ -9,6 +9,7 @@
 #include "messages/log/commands/group_commands.hpp"
 #include "messages/log/commands/group_erasure_commands.hpp"
 #include "messages/log/commands/group_put_command.hpp"
+#include "messages/log/commands/import_commands.hpp"
 #include "messages/log/commands/inbox_commands.hpp"
 #include "messages/log/commands/notes_command.hpp"
 #include "messages/log/commands/observer_commands.hpp"
@@ -124,6 +125,7 @@ enum class op : std::uint8_t {
   flags_put = 80,
   quote_put = 81,
   quote_drop = 82,
+  import_extend = 83,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -308,7 +310,7 @@ struct any
         draft_put, observers_add, observers_remove, group_freeze, labels_put,
         group_erase, group_erase_end, staff_put, alerts_put, members_assign,
         group_put, announcements_put, finality_put, flags_put, quote_put,
-        quote_drop> {
+        quote_drop, import_extend> {
   using variant::variant;
 
   any() = default;

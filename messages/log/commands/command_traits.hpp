@@ -129,6 +129,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::quote_put, 10, notifies::nobody, erased::never},
   // Its rule trims the log if the entry holds a message.
   {op::quote_drop, 10, notifies::revision, erased::never},
+  {op::import_extend, 10, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -8,7 +8,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 /// The query that finds changes whose second step is missing.
@@ -32,6 +34,20 @@ struct repair {
   command::sequence commands;
 };
 
+/// A step of the search for *reversed chats*. Below feature level 10, an import
+/// could store a one-to-one chat with its two uids in the wrong order, where no
+/// user can read it.
+struct reversed_chats {
+  /// The control value of a Raft group that says where the search continues.
+  static constexpr std::string_view position_name = "reversed-chats";
+  /// Each one delays the other repairs by several commits.
+  static constexpr std::size_t chats_max = 4;
+
+  std::vector<channel_key> chats;
+  /// The position after this step. It is empty at the end.
+  std::string next;
+};
+
 struct repair_page {
   std::vector<repair> repairs;
   /// The number of rows in this page, including those that need no repair.
@@ -46,6 +62,7 @@ struct repair_page {
   bool needs_sweep = false;
   /// The announcements that the calls of these changes have not made.
   std::vector<keyed::due_alert_row> due_alerts = {};
+  std::optional<reversed_chats> reversed = {};
 };
 
 /// Checks the next rows of a Raft group against the other groups. The applier

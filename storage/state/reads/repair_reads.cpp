@@ -7,6 +7,7 @@
 #include "messages/tables/group_tables.hpp"
 #include "messages/tables/staff_row.hpp"
 #include "messages/users/read_rule.hpp"
+#include "storage/state/reads/imported_reads.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/rules/change_marks.hpp"
 #include "storage/state/rules/pending_changes.hpp"
@@ -32,6 +33,10 @@ result<change_list> next_pending(const fetch_repairs& what, state& in,
   if (!sweep)
     return sweep.error();
   to.needs_sweep = *sweep;
+  auto reversed = next_reversed_chats(in);
+  if (!reversed)
+    return reversed.error();
+  to.reversed = *std::move(reversed);
   auto res = in.rows().list(
     rows_with<pending_change_row>().after(what.after.number, what.after.uid),
     fetch_repairs::rows_max);

@@ -3,6 +3,7 @@
 #include "messages/policy/attention.hpp"
 #include "messages/users/revocation.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/imported_reads.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
@@ -65,7 +66,13 @@ result<void> add_reading(state& of, channel& in, readable_seqs& readable,
   to.own_seq = own->answered_to > range.own_above ? own->answered_to : 0;
   auto& page = to.request->so_far;
   page.own_kept_seq = own->kept.empty() ? 0 : own->kept.back().last;
-  auto read_to = std::max({range.own_above, to.own_seq, page.hidden_to});
+  const auto imported
+    = imported_read_to(of, in.row, range.own_of, range.own_above);
+  if (!imported)
+    return imported.error();
+  page.imported_to = *imported;
+  auto read_to
+    = std::max({range.own_above, to.own_seq, page.hidden_to, *imported});
   auto begun = !page.messages.empty() || !page.missing.empty();
   if (begun || to.seqs.empty() || to.seqs.back() <= read_to)
     return {};

@@ -3,6 +3,7 @@
 #include "messages/threads/card_digests.hpp"
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/own_messages.hpp"
+#include "storage/state/reads/imported_reads.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
@@ -47,6 +48,10 @@ result<void> add_read_messages(state& in, channel& of, const std::string& uid,
   if (!own)
     return own.error();
   to.facts.answered_to = own->answered_to;
+  const auto imported = imported_read_to(in, of.row, uid, to.view.read_to);
+  if (!imported)
+    return imported.error();
+  to.facts.imported_to = *imported;
   const auto most = to.now();
   const auto newest = to.facts.newest;
   if (most.unread == 0)

@@ -7,6 +7,7 @@
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
+#include "storage/state/reads/imported_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
@@ -211,8 +212,10 @@ result<void> apply_other(state& s, const record::head& head, byte_span rec) {
       return error{fault::newer_schema, 0, 0, unknown_level_text(*level)};
     const auto before = mark.feature_level;
     mark.feature_level = std::max(before, *level);
-    if (before < tenth_feature_level && *level >= tenth_feature_level)
+    if (before < tenth_feature_level && *level >= tenth_feature_level) {
       request_quote_scan(s, head.index);
+      request_search_for_reversed_chats(s);
+    }
     // A store from before level 5 has no file that a sweeper would delete.
     if (head.group == 0 && before < fifth_feature_level
         && *level >= tenth_feature_level)

@@ -160,6 +160,9 @@ std::vector<golden> goldens() {
     {quote_drop{g1, 1, 2, 3, 4, 5, {std::byte{7}}},
      "010202006731010000000000000002000000000000000300000000000000"
      "0400000000000000050000000100000007"},
+    {import_extend{g1, 1, 2, {{2, 3}}},
+     "01020200673101000000000000000200000000000000"
+     "010002000000000000000300000000000000"},
     {labels_put{g1, "a b"}, "0102020067310300612062"},
     {group_erase{g1}, "010202006731"},
     {group_erase_end{g1, 3}, "0102020067310300000000000000"},
@@ -262,7 +265,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 82U);
+  EXPECT_EQ(command::op_count, 83U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

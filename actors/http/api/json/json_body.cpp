@@ -288,7 +288,10 @@ std::vector<json_fields::member> json_fields::members() const {
       size = x.text.size();
     else if (x.is == json_kind::number)
       std::from_chars(x.text.data(), x.text.data() + x.text.size(), size);
-    res.push_back({x.name, size});
+    const auto is_zero
+      = x.is != json_kind::text && (x.text == "0" || x.text == "false");
+    res.push_back(
+      {x.name, size, x.items.empty() && (x.text.empty() || is_zero)});
   }
   return res;
 }

@@ -111,6 +111,8 @@ public:
     /// The value of a whole number, the bytes of a string or the elements of an
     /// array. It is 0 for other values and for a negative number.
     std::uint64_t size = 0;
+    /// True for null, false, 0, "", [] and {}.
+    bool is_empty = false;
   };
 
   /// Lists the fields of this object, with each repetition. The names are valid

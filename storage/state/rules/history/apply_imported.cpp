@@ -1,5 +1,6 @@
 #include "messages/basics/channel_flags.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/own_messages.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/files/file_holds.hpp"
@@ -7,6 +8,7 @@
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
 #include "storage/state/rules/social/apply_notes.hpp"
+#include "storage/state/threads/thread_rules.hpp"
 
 #include <algorithm>
 
@@ -66,10 +68,17 @@ result<void> applying::move_in(const command::append_message& x) {
   if (to.head.last_seq != to.row.moved_to
       || x.imported_seq != to.row.moved_to + 1)
     return refuse(errc::not_allowed);
+  const auto keeps_all = state_.mark().feature_level >= tenth_feature_level;
+  if (keeps_all)
+    if (auto noted = note_kept_unread(state_, to, x); !noted)
+      return noted;
   store(to, x, hashes_of(x, &to));
   to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);
   state_.rows().put(moved_row{to.row.chan_no, x.message_id, x.imported_seq});
+  if (keeps_all && x.reply.parent_seq != 0)
+    if (auto joined = add_to_thread(state_, to, x); !joined)
+      return joined;
   if (x.file_keys.empty() || state_.mark().feature_level < sixth_feature_level)
     return {};
   return file_holds{state_, head_}.replace_uses(to.row, x.imported_seq, x);
@@ -99,6 +108,23 @@ result<void> applying::move_in_again(channel& to,
   else if (*gone || x.imported_seq <= to.row.hidden_to)
     request_trim(state_.mark(), head_.index);
   repeats(to, x.imported_seq, x.message_id);
+  return {};
+}
+
+result<void> applying::on(const command::import_extend& x) {
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  auto* to = *found;
+  if (to == nullptr || x.first > message_seq{to->row.moved_to} + 1
+      || x.last > to->head.last_seq)
+    return refuse(errc::not_allowed);
+  auto& row = to->row;
+  for (const auto& one : x.messages)
+    if (one.seq > std::max(row.moved_to, row.removed_to) && one.seq <= x.last)
+      state_.rows().put(moved_row{row.chan_no, one.id, one.seq});
+  row.moved_to = std::max(row.moved_to, static_cast<std::uint32_t>(x.last));
+  state_.channels().touch(*to);
   return {};
 }
 

@@ -115,6 +115,7 @@ protected:
         change_author_row{group, n, "ben"}, quote_row{group, n, n});
     source.run(source.make(command::members_assign{group, {"eve"}}));
     put(due_alert_row{group, "eve"}, stale_quotes_row{group, n});
+    put(imported_reading_row{group, "eve"});
   }
 
   void put(const auto&... rows) {
