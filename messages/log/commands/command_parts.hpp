@@ -104,6 +104,9 @@ constexpr std::uint16_t quotes_exactly = 512;
 /// The message is gone after its `expire`, whatever the options are. It needs
 /// feature level 10. An edit keeps it.
 constexpr std::uint16_t expires = 1'024;
+/// The imported message was deleted `expire` seconds after it was sent, and is
+/// stored as a tombstone. It needs feature level 10.
+constexpr std::uint16_t was_deleted = 2'048;
 } // namespace detail_flags
 
 /// What the proposer has found in a payload or in its options. The replicas

@@ -76,6 +76,8 @@ result<void> applying::move_in(const command::append_message& x) {
   to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);
   state_.rows().put(moved_row{to.row.chan_no, x.message_id, x.imported_seq});
+  if (keeps_all && (x.details.flags & command::detail_flags::was_deleted) != 0)
+    return revision_rules{state_, head_, res_}.import_deletion(to, x);
   if (keeps_all && x.reply.parent_seq != 0)
     if (auto joined = add_to_thread(state_, to, x); !joined)
       return joined;

@@ -268,6 +268,21 @@ result<void> revision_rules::delete_message(channel& in,
                 x.time);
 }
 
+/// It gets no change number, because no feed or webhook reports an import.
+result<void> revision_rules::import_deletion(channel& in,
+                                             const command::append_message& x) {
+  const auto seq = in.head.last_seq;
+  if (auto done = expired_seqs{state_.rows(), in.row}.mark(seq, true); !done)
+    return done;
+  const command::deleted_message gone{
+    seq, x.message_id, head_.index, head_.time, std::string{x.from_uid}, {}};
+  return revise(in,
+                {seq, head_.index, 0, true, x.message_id, 1,
+                 head_.time + (std::uint64_t{x.expire} * 1'000),
+                 tombstone_record(in.row, gone)},
+                head_.time);
+}
+
 /// The tombstone keeps its change number, so no feed reports it again.
 result<void> revision_rules::forget_sender(const channel& in,
                                            const command::deleted_message& x,

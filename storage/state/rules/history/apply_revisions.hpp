@@ -32,6 +32,10 @@ public:
   /// members may need it. Units: `time` is that of the message.
   result<void> revise(channel& of, revision_row x, std::uint64_t time);
 
+  /// Makes a tombstone of the imported message `x`, which this entry has
+  /// stored.
+  result<void> import_deletion(channel& in, const command::append_message& x);
+
 private:
   result<void> edit(channel& in, const command::message_edit& x,
                     const command::append_message& body);
