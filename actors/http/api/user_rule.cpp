@@ -28,7 +28,7 @@ bool names_caller(json_fields& x, std::string_view name, std::string_view uid) {
 
 void check_user_fields(json_fields& x, const user_rule& rule,
                        std::string_view uid) {
-  for (const auto& [name, size, is_empty] : x.members()) {
+  for (const auto& [name, size] : x.members()) {
     const auto field = std::ranges::find(rule.fields, name, &user_field::name);
     if (!x.good())
       return;

@@ -288,10 +288,18 @@ std::vector<json_fields::member> json_fields::members() const {
       size = x.text.size();
     else if (x.is == json_kind::number)
       std::from_chars(x.text.data(), x.text.data() + x.text.size(), size);
+    res.push_back({x.name, size});
+  }
+  return res;
+}
+
+std::vector<std::string_view> json_fields::filled_names() const {
+  std::vector<std::string_view> res;
+  for (const auto& x : object_->items) {
     const auto is_zero
       = x.is != json_kind::text && (x.text == "0" || x.text == "false");
-    res.push_back(
-      {x.name, size, x.items.empty() && (x.text.empty() || is_zero)});
+    if (!x.items.empty() || (!x.text.empty() && !is_zero))
+      res.emplace_back(x.name);
   }
   return res;
 }

@@ -111,13 +111,14 @@ public:
     /// The value of a whole number, the bytes of a string or the elements of an
     /// array. It is 0 for other values and for a negative number.
     std::uint64_t size = 0;
-    /// True for null, false, 0, "", [] and {}.
-    bool is_empty = false;
   };
 
   /// Lists the fields of this object, with each repetition. The names are valid
   /// as long as this object.
   std::vector<member> members() const;
+
+  /// Lists the names of the fields that are not null, false, 0, "", [] or {}.
+  std::vector<std::string_view> filled_names() const;
 
   /// Makes `why` the fault if `wrong`, unless there is one.
   void refuse_if(bool wrong, std::string_view why);
