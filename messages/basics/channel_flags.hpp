@@ -1,6 +1,8 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <string_view>
 
 /// The flag bits of a channel record, in ascending order. They are written to
 /// disk, so never renumber them.
@@ -54,12 +56,52 @@ constexpr std::uint32_t has_notes = 524'288;
 /// No user can edit or remove a message of the group. Only `finality_put`
 /// changes this flag.
 constexpr std::uint32_t final_messages = 1'048'576;
-/// Every user may listen to the channel.
+/// Every user may listen to the channel. Only `flags_put` changes this flag and
+/// all higher ones.
 constexpr std::uint32_t public_read = 2'097'152;
+/// With `public_read`, every user may also write in the group.
+constexpr std::uint32_t public_write = 4'194'304;
+/// The readers of a group with `read_only` may react and vote.
+constexpr std::uint32_t readers_react = 8'388'608;
+/// The group has a `slow_mode_row`. Without this flag, no code looks for it.
+constexpr std::uint32_t slowed = 16'777'216;
 
-/// Only `flags_put` changes these flags, so a new one needs no command of its
-/// own.
-constexpr std::uint32_t switches = public_read;
+enum class setter : std::uint8_t { back_end, administrators };
+
+/// Says when /channel/get has a flag.
+enum class shown : std::uint8_t { always, if_set, by_own_rule };
+
+/// A setting of groups. Requests, responses and the shell follow from its row.
+struct group_flag {
+  std::string_view name;
+  std::uint32_t bit = 0;
+  /// Replicas apply it, so it cannot change after a release.
+  setter set_by = setter::back_end;
+  shown in_profile = shown::if_set;
+};
+
+constexpr auto group_flags = std::to_array<group_flag>({
+  {"frozen", frozen},
+  {"final_messages", final_messages},
+  {"alert_observers", alerts_observers, setter::back_end, shown::by_own_rule},
+  {"read_only", read_only, setter::administrators, shown::always},
+  {"open", open, setter::administrators, shown::always},
+  {"public_read", public_read},
+  {"public_write", public_write},
+  {"readers_react", readers_react, setter::administrators},
+});
+
+/// Returns the `group_flags` that `who` may set.
+constexpr std::uint32_t settable_by(setter who) {
+  std::uint32_t res = 0;
+  for (const auto& x : group_flags)
+    res |= who == setter::back_end || who == x.set_by ? x.bit : 0;
+  return res;
+}
+
+/// The flags of `flags_put`. The lower ones keep their released commands.
+constexpr std::uint32_t switches
+  = settable_by(setter::back_end) & ~(public_read - 1);
 
 /// Returns the marks that belong to the bits of `flags`.
 constexpr std::uint32_t marks_of(std::uint32_t flags) {
@@ -90,9 +132,8 @@ constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
     return before | put;
   return put | exists
          | (before
-            & (lost_conversations | was_erased | read_only | open | frozen
-               | observed | alerts_observers | labelled | has_notes
-               | final_messages | has_lifetimes | switches));
+            & (lost_conversations | was_erased | observed | labelled | has_notes
+               | has_lifetimes | slowed | settable_by(setter::back_end)));
 }
 
 } // namespace jindou::command::channel_flags

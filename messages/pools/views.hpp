@@ -65,6 +65,8 @@ struct channel_view {
   keyed::channel_rows rows = {};
   /// None of them is among `subscribers`.
   std::vector<std::string> observers = {};
+  /// As in `member_facts`. It is read together with the lists.
+  std::uint32_t slow_seconds = 0;
 };
 
 /// What a user has of one channel: how far it has read.

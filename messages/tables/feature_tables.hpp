@@ -16,6 +16,7 @@
 #include "messages/tables/group_version_row.hpp"
 #include "messages/tables/imported_reading_row.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
+#include "messages/tables/invite_tables.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/kept_unread_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
@@ -82,7 +83,8 @@ using feature_tables = table_list<
   outdated_press_row, promotion_row, alert_row, announcement_row, press_run_row,
   staff_row, group_version_row, due_alert_row, card_terms_row, card_edit_row,
   change_author_row, back_end_extra_row, quote_row, stale_quotes_row,
-  imported_reading_row>;
+  imported_reading_row, invite_row, join_request_row, own_move_row,
+  slow_mode_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

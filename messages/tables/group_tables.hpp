@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-/// The tables of groups that feature levels 4 to 6 have added.
+/// The tables that decide who may enter a group and who may write in it.
 namespace jindou::keyed {
 
 /// A user whom somebody else has removed from a user group. The user cannot
@@ -155,6 +155,29 @@ struct silence_by_user_row {
     f({"type"}, x.channel.type);
     f({"id", content::channel_id}, x.channel.id);
     f({"uid", content::other_uid}, x.uid);
+  }
+};
+
+/// The time that a sender must wait between two messages. The group has the
+/// flag `slowed`.
+struct slow_mode_row {
+  static constexpr std::uint32_t seconds_max = 3'600;
+
+  channel_key channel;
+  std::uint32_t seconds = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(91),
+    .name = "slow_mode",
+    .key_columns = 2,
+    .owned_by = owner::channel,
+    .level = tenth_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({.name = "seconds", .most = seconds_max}, x.seconds);
   }
 };
 

@@ -158,6 +158,23 @@ errc may_join(const member_facts& x) {
   return x.denied || x.observer ? errc::denied : errc::none;
 }
 
+errc may_invite(std::string_view by, const member_facts& x) {
+  return by.empty() ? may_back_end_manage(x) : may_change_members(x);
+}
+
+errc may_enter(const member_facts& x, bool is_barred) {
+  if (x.is_disbanded() || (x.flags & command::channel_flags::ban) != 0
+      || (x.user_group && x.member_count == 0))
+    return errc::not_found;
+  if (x.subscribed)
+    return errc::none;
+  if (is_barred || x.denied || x.observer)
+    return errc::denied;
+  if (x.is_frozen())
+    return errc::frozen;
+  return x.member_count < members_max_of(x) ? errc::none : errc::too_large;
+}
+
 channel_key new_user_group(std::string_view owner,
                            std::string_view request_id) {
   constexpr std::size_t id_bytes = 12;

@@ -40,6 +40,8 @@ struct member_facts {
   bool allowed = false;
   /// The allow list is not empty.
   bool allows_some = false;
+  /// That of the `slow_mode_row`, or 0.
+  std::uint32_t slow_seconds = 0;
 
   /// False for a group with its own id until it gets a role or a setting.
   bool has_roles() const {
@@ -124,6 +126,15 @@ errc may_disband(const member_facts& x);
 ///         neither banned nor disbanded, `frozen`, and `denied`, also for an
 ///         observer.
 errc may_join(const member_facts& x);
+
+/// Checks whether `by` may make and revoke links, and answer requests to join.
+/// Errors: those of `may_change_members`, or for "" of `may_back_end_manage`.
+errc may_invite(std::string_view by, const member_facts& x);
+
+/// Checks whether a link can add the user. A member passes, for a retry.
+/// Errors: `not_found` if the group has ended or is banned, `frozen`, `denied`,
+///         and `too_large` if the group is full.
+errc may_enter(const member_facts& x, bool is_barred);
 
 /// Returns the user group that `owner` creates with `request_id`. It has the
 /// slot of the owner, so that one command can count the owner's groups and

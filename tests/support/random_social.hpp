@@ -94,10 +94,33 @@ inline command::any whole_group_command(const channel_key& group,
 inline command::any group_flag_command(const channel_key& group,
                                        const std::string& uid, bool on) {
   if (uid == "u1")
-    return command::flags_put{group, command::channel_flags::public_read,
-                              on ? UINT32_MAX : 0};
+    return command::flags_put{group,
+                              command::channel_flags::public_read,
+                              on ? UINT32_MAX : 0,
+                              {},
+                              on ? 5 : 0};
   return uid == "u0" ? command::any{command::finality_put{group, on}}
                      : command::group_freeze{group, !on};
+}
+
+inline command::any random_invite_command(random_commands& from,
+                                          const channel_key& group,
+                                          const std::string& by,
+                                          const std::string& uid) {
+  const auto on = from.below(2) != 0;
+  const std::string secret = on ? "asks" : "joins";
+  switch (from.below(6)) {
+  case 0:
+    return command::invite_drop{group, by, secret};
+  case 1:
+    return command::invite_join{group, uid, "joins"};
+  case 2:
+    return command::join_request_put{group, uid, "asks"};
+  case 3:
+    return command::join_request_end{group, by, uid, on};
+  default:
+    return command::invite_put{group, by, secret, {}, INT64_MAX, on};
+  }
 }
 
 /// Returns a random command that decides who may enter a group or write in it.
@@ -106,7 +129,10 @@ inline command::any random_control_command(random_commands& from,
                                            const std::string& by) {
   const auto uid = "u" + std::to_string(from.below(4));
   const auto on = from.below(3) != 0;
-  switch (from.below(16)) {
+  switch (from.below(18)) {
+  case 16:
+  case 17:
+    return random_invite_command(from, group, by, uid);
   case 14:
     return whole_group_command(group, uid, on);
   case 15:

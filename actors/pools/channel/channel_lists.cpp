@@ -47,6 +47,7 @@ void channel_lists::assign(const channel_view& x, bool may_move) {
   rows = x.rows;
   flags_ = x.flags;
   has_roles_ = x.has_roles;
+  slow_seconds_ = x.slow_seconds;
   assigned_version_ = x.list_version;
   observers_ = x.observers;
   auto readers = x.subscribers;
@@ -138,7 +139,7 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
   else if (const auto* finality = std::get_if<finality_put>(&x))
     flags_ = finality->applied_to(flags_);
   else if (const auto* some = std::get_if<flags_put>(&x))
-    flags_ = some->applied_to(flags_);
+    edit_settings(*some);
   else if (std::holds_alternative<channel_disband>(x) && exists)
     flags_ |= channel_flags::disband;
   else if (auto* remove = std::get_if<members_remove>(&x))
@@ -149,6 +150,11 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
     start_empty(channel_flags::was_erased | channel_flags::erasing, may_move);
   else if (std::holds_alternative<group_erase_end>(x))
     start_empty(channel_flags::was_erased, may_move);
+}
+
+void channel_lists::edit_settings(const command::flags_put& x) {
+  flags_ = x.applied_to(flags_);
+  slow_seconds_ = x.slow_seconds.value_or(slow_seconds_);
 }
 
 void channel_lists::start_empty(std::uint32_t flags, bool may_move) {
@@ -172,7 +178,8 @@ member_facts channel_lists::facts_of(std::string_view uid) const {
           = has_roles_ ? std::optional{keyed::chosen_rules{}} : std::nullopt,
           .observer = observer,
           .allowed = allowed_.contains(uid),
-          .allows_some = !allowed_.empty()};
+          .allows_some = !allowed_.empty(),
+          .slow_seconds = slow_seconds_};
 }
 
 errc channel_lists::ask_as_listener(std::string_view uid) const {

@@ -64,6 +64,11 @@ public:
     return flags_;
   }
 
+  /// Returns the wait of the slow mode, or 0.
+  std::uint32_t slow_seconds() const {
+    return slow_seconds_;
+  }
+
   /// Returns the version of the lists at the last `assign`. A command channel
   /// gets every change that way.
   std::uint64_t assigned_version() const {
@@ -111,6 +116,7 @@ public:
 private:
   subscriber_set& list_of(command::list which);
   void edit_one(const command::any& x, bool may_move);
+  void edit_settings(const command::flags_put& x);
   void start_empty(std::uint32_t flags, bool may_move);
   void clear(command::list which, bool may_move);
   void edit_observers(const command::any& x);
@@ -119,6 +125,7 @@ private:
   bool is_receiver(std::string_view uid) const;
 
   std::uint32_t flags_ = 0;
+  std::uint32_t slow_seconds_ = 0;
   bool has_roles_ = false;
   bool obeys_public_read_ = false;
   std::uint64_t assigned_version_ = 0;

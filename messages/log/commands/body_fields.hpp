@@ -97,6 +97,10 @@ public:
     return x ? flag(true).flag(*x) : flag(false);
   }
 
+  writer& maybe(std::optional<std::uint32_t> x) {
+    return x ? flag(true).number(*x) : flag(false);
+  }
+
   writer& names(const std::vector<std::string>& xs,
                 std::size_t most = limits::uids_per_command_max) {
     if (xs.size() > most) {
@@ -235,6 +239,10 @@ public:
 
   body_reader& maybe(std::optional<bool>& x) {
     return is_present() ? flag(x.emplace()) : *this;
+  }
+
+  body_reader& maybe(std::optional<std::uint32_t>& x) {
+    return is_present() ? number(x.emplace()) : *this;
   }
 
   body_reader& names(std::vector<std::string>& xs,

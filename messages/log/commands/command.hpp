@@ -11,6 +11,7 @@
 #include "messages/log/commands/group_put_command.hpp"
 #include "messages/log/commands/import_commands.hpp"
 #include "messages/log/commands/inbox_commands.hpp"
+#include "messages/log/commands/invite_commands.hpp"
 #include "messages/log/commands/notes_command.hpp"
 #include "messages/log/commands/observer_commands.hpp"
 #include "messages/log/commands/pending_commands.hpp"
@@ -126,6 +127,11 @@ enum class op : std::uint8_t {
   quote_put = 81,
   quote_drop = 82,
   import_extend = 83,
+  invite_put = 84,
+  invite_drop = 85,
+  invite_join = 86,
+  join_request_put = 87,
+  join_request_end = 88,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -310,7 +316,8 @@ struct any
         draft_put, observers_add, observers_remove, group_freeze, labels_put,
         group_erase, group_erase_end, staff_put, alerts_put, members_assign,
         group_put, announcements_put, finality_put, flags_put, quote_put,
-        quote_drop, import_extend> {
+        quote_drop, import_extend, invite_put, invite_drop, invite_join,
+        join_request_put, join_request_end> {
   using variant::variant;
 
   any() = default;

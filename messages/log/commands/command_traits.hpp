@@ -130,6 +130,11 @@ constexpr auto all_traits = std::to_array<traits>({
   // Its rule trims the log if the entry holds a message.
   {op::quote_drop, 10, notifies::revision, erased::never},
   {op::import_extend, 10, notifies::nobody, erased::never},
+  {op::invite_put, 10, notifies::nobody, erased::never},
+  {op::invite_drop, 10, notifies::nobody, erased::never},
+  {op::invite_join, 10, notifies::channel, erased::never},
+  {op::join_request_put, 10, notifies::nobody, erased::never},
+  {op::join_request_end, 10, notifies::channel, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -183,6 +188,7 @@ constexpr auto essential_ops = std::to_array<op>({
   op::finality_put,
   op::labels_put,
   op::group_disband,
+  op::invite_drop,
   op::group_put,
   op::announcements_put,
   op::conversation_put,

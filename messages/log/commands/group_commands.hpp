@@ -112,20 +112,25 @@ struct finality_put {
   bool operator==(const finality_put&) const = default;
 };
 
-/// Gives the `channel_flags::switches` in `mask` their `values`, for the back
-/// end. It makes the record of the channel if that is missing. It needs feature
-/// level 10.
-/// Errors: `invalid_argument` if `mask` has another flag.
+/// Gives the `channel_flags::switches` in `mask` their `values`, and changes
+/// the slow mode of a group. It makes the record of the channel if that is
+/// missing. It needs feature level 10.
+/// Errors: `invalid_argument` for a flag that `by` cannot set, or too many
+///         seconds, and for a user those of `may_manage`.
 struct flags_put {
   channel_key channel;
   std::uint32_t mask = 0;
   std::uint32_t values = 0;
+  std::string by = {};
+  /// 0 ends the slow mode.
+  std::optional<std::uint32_t> slow_seconds = {};
 
   /// Returns the `channel_flags` after this command.
   std::uint32_t applied_to(std::uint32_t flags) const;
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.mask).number(x.values);
+    f.name(x.by).maybe(x.slow_seconds);
   }
 
   bool operator==(const flags_put&) const = default;

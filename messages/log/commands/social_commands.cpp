@@ -25,6 +25,11 @@ std::optional<any> list_command_in(const any& x) {
   }
   if (const auto* join = std::get_if<group_join>(&x))
     return members_add{join->channel, list::subscriber, false, {join->uid}};
+  if (const auto* join = std::get_if<invite_join>(&x))
+    return members_add{join->channel, list::subscriber, false, {join->uid}};
+  if (const auto* end = std::get_if<join_request_end>(&x);
+      end != nullptr && end->approved)
+    return members_add{end->channel, list::subscriber, false, {end->uid}};
   if (const auto* end = std::get_if<group_disband>(&x))
     return channel_disband{end->channel};
   const auto* silence = std::get_if<group_silence>(&x);
@@ -56,6 +61,9 @@ std::uint32_t finality_put::applied_to(std::uint32_t flags) const {
 }
 
 std::uint32_t flags_put::applied_to(std::uint32_t flags) const {
+  if (slow_seconds)
+    flags = *slow_seconds != 0 ? flags | channel_flags::slowed
+                               : flags & ~channel_flags::slowed;
   return (flags & ~mask) | (values & mask) | channel_flags::exists;
 }
 

@@ -9,6 +9,7 @@
 #include "messages/log/queries/data_owner.hpp"
 #include "messages/log/queries/fetch_each.hpp"
 #include "messages/log/queries/fetch_group.hpp"
+#include "messages/log/queries/fetch_invites.hpp"
 #include "messages/log/queries/fetch_labels.hpp"
 #include "messages/log/queries/fetch_listed_chats.hpp"
 #include "messages/log/queries/log_page.hpp"
@@ -280,7 +281,8 @@ concept listed_in = (std::same_as<T, Types> || ...);
 template <
   listed_in<fetch_channel, fetch_members, fetch_streams, fetch_stream_origins,
             fetch_stream_owner, fetch_id_spans, fetch_candidates, fetch_read_to,
-            fetch_retention, fetch_member_facts, fetch_successors, fetch_group>
+            fetch_retention, fetch_member_facts, fetch_successors, fetch_group,
+            fetch_invites>
     Query>
 data_owner owner_of(const Query& x) {
   return data_owner::channel(x.channel);
@@ -363,7 +365,7 @@ struct look_up {
     fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids,
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,
     fetch_thread, fetch_reply_receivers, fetch_reaction_news,
-    fetch_listed_chats, fetch_group, fetch_stale_quotes>
+    fetch_listed_chats, fetch_group, fetch_invites, fetch_stale_quotes>
     what;
 };
 

@@ -59,6 +59,10 @@ result<channel_view> view_of(const fetch_channel& what, state& of) {
   if (!marked)
     return marked.error();
   res.has_roles = *marked;
+  const auto slow = slow_seconds_of(of, what.channel, row.flags);
+  if (!slow)
+    return slow.error();
+  res.slow_seconds = *slow;
   if (auto done = add_lists_of_channel(of, row, res); !done)
     return done.error();
   return res;

@@ -39,6 +39,10 @@ result<member_facts> with_group_facts(state& in, const channel_key& group,
   if (*row)
     x.rules = (*row)->rules;
   x.takes_roles = !x.user_group;
+  const auto slow = slow_seconds_of(in, group, x.flags);
+  if (!slow)
+    return slow.error();
+  x.slow_seconds = *slow;
   if (x.user_group || !x.denied)
     return x;
   const auto by_user = in.rows().has<keyed::silence_by_user_row>(group, uid);
@@ -84,6 +88,16 @@ result<bool> has_roles(state& in, const channel_key& channel) {
   if (!by_user || *by_user || in.mark().feature_level < sixth_feature_level)
     return by_user;
   return in.rows().has<keyed::group_rules_row>(channel);
+}
+
+result<std::uint32_t> slow_seconds_of(state& in, const channel_key& group,
+                                      std::uint32_t flags) {
+  if ((flags & command::channel_flags::slowed) == 0)
+    return 0U;
+  const auto row = in.rows().find<keyed::slow_mode_row>(group);
+  if (!row)
+    return row.error();
+  return row->value_or(keyed::slow_mode_row{}).seconds;
 }
 
 result<member_facts> member_facts_of(state& in, const channel_key& channel,

@@ -18,6 +18,10 @@ result<std::string> labels_of(keyed_tables& in, const channel_key& group);
 /// Reads only `member_facts::has_roles`.
 result<bool> has_roles(state& in, const channel_key& channel);
 
+/// Reads only `member_facts::slow_seconds`, for a group that has these flags.
+result<std::uint32_t> slow_seconds_of(state& in, const channel_key& group,
+                                      std::uint32_t flags);
+
 /// Copies the claims in the profile of `user` to the user's view.
 result<void> add_last_claims(state& in, const channel_key& user, user_view& to);
 

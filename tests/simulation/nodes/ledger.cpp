@@ -21,14 +21,31 @@ namespace {
 
 /// The test hides the serial number of each channel change in the channel's
 /// flags, to tell later which change a replica has. It takes the unused bits
-/// above the real flags, and then `large`, which has no effect here.
-constexpr int flag_bits = 22;
-constexpr std::uint32_t serial_max = (1U << (33 - flag_bits)) - 1;
+/// above the real flags, and real flags that have no effect here.
+constexpr std::uint32_t serial_bits
+  = ~((command::channel_flags::slowed << 1) - 1) | command::channel_flags::large
+    | command::channel_flags::allow_stranger
+    | command::channel_flags::muted_by_moderator
+    | command::channel_flags::banned_by_moderator;
+constexpr std::uint32_t serial_max = (1U << std::popcount(serial_bits)) - 1;
 
 constexpr std::uint32_t serial_in(std::uint32_t flags) {
-  return std::rotr(flags, flag_bits) & serial_max;
+  std::uint32_t res = 0;
+  for (auto bit = 1U << 31; bit != 0; bit >>= 1)
+    if ((serial_bits & bit) != 0)
+      res = (res << 1) | ((flags & bit) != 0 ? 1 : 0);
+  return res;
 }
 
+constexpr std::uint32_t flags_with(std::size_t serial) {
+  std::uint32_t res = 0;
+  for (auto bit = 1U; bit != 0; bit <<= 1)
+    if ((serial_bits & bit) != 0)
+      res |= (std::exchange(serial, serial >> 1) & 1) != 0 ? bit : 0;
+  return res;
+}
+
+static_assert(serial_in(flags_with(1'234)) == 1'234);
 static_assert(serial_in(command::channel_flags::after_put(~0U, 0)) == 0,
               "a flag that a put keeps would change the serial number");
 
@@ -71,8 +88,7 @@ std::size_t ledger::send(node_id at, std::size_t message, byte_vector& block) {
 std::size_t ledger::change(node_id at, bool effective, byte_vector& block) {
   require(changes_.size() <= serial_max,
           "the serial number of a change fits into the flags");
-  auto flags
-    = std::rotl(static_cast<std::uint32_t>(changes_.size()), flag_bits);
+  auto flags = flags_with(changes_.size());
   changes_.push_back(attempts_.size());
   command::encode(command::channel_put{channel_, flags, !effective}, block);
   attempts_.push_back({at});

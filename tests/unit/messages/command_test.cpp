@@ -154,7 +154,14 @@ std::vector<golden> goldens() {
      "01020200673101000100750300000000000000"},
     {group_freeze{g1, true}, "01020200673101"},
     {finality_put{g1, true}, "01020200673101"},
-    {flags_put{g1, 3, 1}, "0102020067310300000001000000"},
+    {flags_put{g1, 3, 1, "u", 5},
+     "01020200673103000000010000000100750105000000"},
+    {invite_put{g1, "u", "s", "t", 9, true},
+     "010202006731010075010073010074090000000000000001"},
+    {invite_drop{g1, "u", "s"}, "010202006731010075010073"},
+    {invite_join{g1, "u", "s"}, "010202006731010075010073"},
+    {join_request_put{g1, "u", "s"}, "010202006731010075010073"},
+    {join_request_end{g1, "u", "v", true}, "01020200673101007501007601"},
     {quote_put{g1, 1, 2, 3},
      "010202006731010000000000000002000000000000000300000000000000"},
     {quote_drop{g1, 1, 2, 3, 4, 5, {std::byte{7}}},
@@ -265,7 +272,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 83U);
+  EXPECT_EQ(command::op_count, 88U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

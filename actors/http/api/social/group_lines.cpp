@@ -47,6 +47,16 @@ struct member_preview {
     after.insert(x.uid);
   }
 
+  void operator()(const command::invite_join& x) {
+    (*this)(command::group_join{x.channel, x.uid});
+  }
+
+  void operator()(const command::join_request_end& x) {
+    by = x.by;
+    if (x.approved)
+      after.insert(x.uid);
+  }
+
   void operator()(const command::members_add& x) {
     if (x.list != command::list::subscriber)
       return;

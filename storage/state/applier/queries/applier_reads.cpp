@@ -17,6 +17,7 @@
 #include "storage/state/reads/catch_up_reads.hpp"
 #include "storage/state/reads/file_reads.hpp"
 #include "storage/state/reads/group_reads.hpp"
+#include "storage/state/reads/invite_reads.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
 #include "storage/state/reads/push_reads.hpp"

@@ -1,5 +1,7 @@
+#include "messages/basics/channel_id.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/users/erasure_job.hpp"
+#include "storage/state/reads/invite_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
@@ -17,12 +19,34 @@ namespace jindou::storage {
 
 using keyed::removed_member_row;
 
+namespace {
+
+errc objection_to(const command::flags_put& x, const member_facts& by) {
+  namespace bits = command::channel_flags;
+  const auto who
+    = x.by.empty() ? bits::setter::back_end : bits::setter::administrators;
+  if ((x.mask & ~(bits::switches & bits::settable_by(who))) != 0
+      || x.slow_seconds > keyed::slow_mode_row::seconds_max)
+    return errc::invalid_argument;
+  if (x.slow_seconds
+      && (x.channel.type != channel_type::group
+          || is_command_channel(x.channel.id)))
+    return errc::unsupported;
+  return x.by.empty() ? errc::none : may_manage(by);
+}
+
+} // namespace
+
 bool social_rules::has_group_controls() const {
   return state_.mark().feature_level >= fourth_feature_level;
 }
 
 bool social_rules::has_kept_removals() const {
   return state_.mark().feature_level >= fifth_feature_level;
+}
+
+bool social_rules::has_invites() const {
+  return state_.mark().feature_level >= tenth_feature_level;
 }
 
 /// Earlier releases give a user on the deny list all rights of the role.
@@ -42,26 +66,65 @@ result<void> social_rules::on(const command::group_join& x) {
     return facts.error();
   if (const auto e = may_join(*facts); e != errc::none || facts->subscribed)
     return refuse(e);
-  auto removed = state_.rows().has<removed_member_row>(x.channel, x.uid);
-  if (removed && !*removed && has_kept_removals())
-    removed = state_.rows().has<keyed::kept_removal_row>(x.channel,
-                                                         erasure_key(x.uid));
+  const auto removed = has_removal(state_, x.channel, x.uid);
   if (!removed)
     return removed.error();
   if (*removed || x.uid.empty())
     return refuse(errc::denied);
   if (facts->member_count >= members_max_of(*facts))
     return refuse(errc::too_large);
-  if (auto done = lists_.on(command::members_add{
-        x.channel, command::list::subscriber, false, {x.uid}});
-      !done)
-    return done;
-  return add_event(
-    {.channel = x.channel, .kind = "members_added", .operator_uid = x.uid},
-    {x.uid});
+  return admit(x.channel, x.uid, x.uid);
 }
 
-/// From level 10 on, the removal also holds in a group that is opened later.
+/// Adds a user who has asked for it.
+result<void> social_rules::admit(const channel_key& to, const std::string& uid,
+                                 const std::string& by) {
+  if (auto done = lists_.on(
+        command::members_add{to, command::list::subscriber, false, {uid}});
+      !done)
+    return done;
+  note_move(to, uid, true);
+  return add_event({.channel = to, .kind = "members_added", .operator_uid = by},
+                   {uid});
+}
+
+/// Each move also ends the user's request to join.
+void social_rules::note_move(const channel_key& in, const std::string& uid,
+                             bool is_own) {
+  if (!has_invites())
+    return;
+  state_.rows().drop<keyed::join_request_row>(in, uid);
+  if (is_own)
+    state_.rows().put(keyed::own_move_row{in, uid});
+  else
+    state_.rows().drop<keyed::own_move_row>(in, uid);
+}
+
+/// From level 10 on, a removal also holds in a group that is opened later. A
+/// step of a `group_put` follows from the back end's list of members, which
+/// need not know the users who have joined by themselves.
+result<social_rules::uid_list>
+social_rules::barred_by(const command::members_remove& x,
+                        const member_facts& group) {
+  if (!has_invites())
+    return group.is_open() ? x.uids : uid_list{};
+  uid_list res;
+  for (const auto& uid : x.uids) {
+    const auto is_free = state_.rows().has<keyed::own_move_row>(x.channel, uid);
+    if (!is_free)
+      return is_free.error();
+    if (*is_free && lists_.deferred_ != nullptr)
+      continue;
+    if (*is_free)
+      note_move(x.channel, uid, false);
+    res.push_back(uid);
+  }
+  if (group.is_open())
+    return res;
+  return group.has_roles() ? select_members(x.channel, std::move(res), true)
+                           : uid_list{};
+}
+
 result<void> social_rules::on(const command::members_remove& x) {
   if (!has_group_controls() || x.list != command::list::subscriber
       || x.channel.type != channel_type::group)
@@ -69,12 +132,7 @@ result<void> social_rules::on(const command::members_remove& x) {
   const auto facts = member_facts_of(state_, x.channel, {});
   if (!facts)
     return facts.error();
-  result<uid_list> gone = uid_list{};
-  if (facts->is_open())
-    gone = x.uids;
-  else if (state_.mark().feature_level >= tenth_feature_level
-           && facts->has_roles())
-    gone = select_members(x.channel, x.uids, true);
+  const auto gone = barred_by(x, *facts);
   if (!gone)
     return gone.error();
   if (auto done = lists_.on(x); !done)
@@ -97,6 +155,8 @@ result<void> social_rules::note_removed(const channel_key& from,
       rows.put(removed_member_row{from, uid, head_.time});
     if (uid == by && has_kept_removals())
       rows.drop<keyed::kept_removal_row>(from, erasure_key(uid));
+    if (!uid.empty())
+      note_move(from, uid, uid == by);
     has_more = has_more || uid != by;
   }
   if (!has_more)
@@ -216,8 +276,12 @@ template result<void> social_rules::on(const command::finality_put&);
 
 result<void> social_rules::on(const command::flags_put& x) {
   namespace bits = command::channel_flags;
-  if ((x.mask & ~bits::switches) != 0)
-    return refuse(errc::invalid_argument);
+  using keyed::slow_mode_row;
+  const auto by = member_facts_of(state_, x.channel, x.by);
+  if (!by)
+    return by.error();
+  if (const auto e = objection_to(x, *by); e != errc::none)
+    return refuse(e);
   auto made = lists_.on(command::channel_put{x.channel, bits::exists, true});
   if (!made || res_.error != errc::none)
     return made;
@@ -225,9 +289,14 @@ result<void> social_rules::on(const command::flags_put& x) {
   if (!found)
     return found.error();
   const auto before = (*found)->row.flags;
-  return x.applied_to(before) == before
-           ? result<void>{}
-           : store_flags(x.channel, x.applied_to(before), {});
+  const auto seconds = x.slow_seconds.value_or(by->slow_seconds);
+  if (seconds == by->slow_seconds && x.applied_to(before) == before)
+    return {};
+  if (seconds != 0)
+    state_.rows().put(slow_mode_row{x.channel, seconds});
+  else if (by->slow_seconds != 0)
+    state_.rows().drop<slow_mode_row>(x.channel);
+  return store_flags(x.channel, x.applied_to(before), x.by);
 }
 
 /// Shape: the channel exists.

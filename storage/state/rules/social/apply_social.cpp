@@ -185,7 +185,9 @@ result<void> social_rules::on(const command::group_remove& x) {
   auto gone = select_members(x.channel, x.uids, true);
   if (!gone)
     return gone.error();
-  // In an open group, a user could otherwise leave just before the removal.
+  // A user could otherwise leave just before the removal, and come back.
+  for (const auto& uid : x.uids)
+    note_move(x.channel, uid, false);
   if (auto done
       = note_removed(x.channel, x.by, facts->is_open() ? x.uids : *gone);
       !done || gone->empty())

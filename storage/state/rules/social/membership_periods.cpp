@@ -1,6 +1,7 @@
 #include "storage/state/rules/social/membership_periods.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/tables/invite_tables.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/reads/table_reads.hpp"
@@ -29,6 +30,7 @@ membership_periods::membership_periods(state& in, const channel& of,
     : rows_(in.rows()),
       of_(of),
       time_(time),
+      has_own_moves_(in.mark().feature_level >= tenth_feature_level),
       on_(list == command::list::subscriber
           && in.mark().feature_level >= fourth_feature_level
           && keeps_commands_for_subscribers(of.row.key)) {
@@ -60,6 +62,9 @@ result<void> membership_periods::begin(const command::members_add& by,
       rows_.put(last);
     return {};
   }
+  // The rule for a user who joins puts this row again.
+  if (has_own_moves_)
+    rows_.drop<keyed::own_move_row>(key, uid);
   if (all->size() >= membership_row::kept_max)
     rows_.drop<membership_row>(key, uid, all->front().from_version);
   rows_.put(membership_row{key, uid, of_.row.list_version + 1, 0, time_});

@@ -38,6 +38,7 @@ private:
   keyed_tables& rows_;
   const channel& of_;
   std::uint64_t time_;
+  bool has_own_moves_;
   bool on_;
   /// Whether the channel has any row. It saves a read for each new member.
   std::optional<bool> has_rows_;

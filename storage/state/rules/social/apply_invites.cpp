@@ -1,0 +1,161 @@
+#include "messages/tables/feature_rows.hpp"
+#include "storage/state/reads/invite_reads.hpp"
+#include "storage/state/reads/social_reads.hpp"
+#include "storage/state/rules/apply_tables.hpp"
+#include "storage/state/rules/social/apply_social.hpp"
+
+#include <algorithm>
+
+// The rules of the commands of `invite_commands.hpp`.
+
+namespace jindou::storage {
+
+namespace {
+
+using keyed::invite_row;
+using keyed::join_request_row;
+
+result<errc> objection_to_inviter(state& in, const channel_key& group,
+                                  const std::string& by) {
+  const auto facts = member_facts_of(in, group, by);
+  if (!facts)
+    return facts.error();
+  if ((facts->flags & command::channel_flags::notes) != 0)
+    return errc::reserved_for_notes;
+  return may_invite(by, *facts);
+}
+
+errc objection_to_link(const invite_view& x, const std::string& uid,
+                       const std::string& secret, bool needs_approval) {
+  const auto link = std::ranges::find(x.links, secret, &invite_row::secret);
+  if (uid.empty() || link == x.links.end()
+      || link->needs_approval != needs_approval)
+    return errc::not_found;
+  return may_enter(x.facts, x.is_barred);
+}
+
+/// Deletes the expired requests. If the table is still full, the oldest
+/// declined one goes too.
+result<void> make_room_for_request(state& in, const channel_key& group,
+                                   std::uint64_t now) {
+  auto all = in.rows().list(rows_with<join_request_row>(group));
+  if (!all)
+    return all.error();
+  std::ranges::stable_sort(*all, {}, &join_request_row::time);
+  auto count = all->size();
+  for (const auto& x : *all)
+    if (x.has_expired(now)
+        || (x.declined
+            && count >= join_request_row::declared.rows_per_owner_max)) {
+      in.rows().drop<join_request_row>(group, x.uid);
+      --count;
+    }
+  return {};
+}
+
+} // namespace
+
+// -- links --------------------------------------------------------------------
+
+result<void> social_rules::on(const command::invite_put& x) {
+  if (const auto e = objection_to_inviter(state_, x.channel, x.by);
+      !e || *e != errc::none)
+    return e ? refuse(*e) : e.error();
+  const auto live = view_of(fetch_invites{x.channel, {}, head_.time}, state_);
+  const auto all = state_.rows().list(rows_with<invite_row>(x.channel));
+  if (!live || !all)
+    return live ? all.error() : live.error();
+  for (const auto& old : *all)
+    if (std::ranges::count(live->links, old.secret, &invite_row::secret) == 0)
+      state_.rows().drop<invite_row>(x.channel, old.secret);
+  return table_rules{state_, head_, res_}.on(keyed::put_row(invite_row{
+    x.channel, x.secret, x.by, x.tenant, x.expires_at, x.needs_approval}));
+}
+
+result<void> social_rules::on(const command::invite_drop& x) {
+  if (const auto e = objection_to_inviter(state_, x.channel, x.by);
+      !e || *e != errc::none)
+    return e ? refuse(*e) : e.error();
+  auto& rows = state_.rows();
+  const auto exists = rows.has<invite_row>(x.channel, x.secret);
+  auto requests = rows.list(rows_with<join_request_row>(x.channel));
+  if (!exists || !requests)
+    return exists ? requests.error() : exists.error();
+  res_.changed = *exists ? 1 : 0;
+  if (*exists)
+    rows.drop<invite_row>(x.channel, x.secret);
+  std::erase_if(*requests, [&x](const join_request_row& one) {
+    return one.declined || one.secret != x.secret;
+  });
+  for (const auto& one : *requests)
+    rows.drop<join_request_row>(x.channel, one.uid);
+  return requests->empty() ? result<void>{} : notify_administrators(x.channel);
+}
+
+result<void> social_rules::on(const command::invite_join& x) {
+  const auto now = view_of(fetch_invites{x.channel, x.uid, head_.time}, state_);
+  if (!now)
+    return now.error();
+  if (const auto e = objection_to_link(*now, x.uid, x.secret, false);
+      e != errc::none || now->facts.subscribed)
+    return refuse(e);
+  return admit(x.channel, x.uid, x.uid);
+}
+
+// -- requests -----------------------------------------------------------------
+
+result<void> social_rules::on(const command::join_request_put& x) {
+  const auto now = view_of(fetch_invites{x.channel, x.uid, head_.time}, state_);
+  if (!now)
+    return now.error();
+  if (const auto e = objection_to_link(*now, x.uid, x.secret, true);
+      e != errc::none || now->facts.subscribed || !now->requests.empty())
+    return refuse(e);
+  auto done = make_room_for_request(state_, x.channel, head_.time);
+  if (done)
+    done = table_rules{state_, head_, res_}.on(
+      keyed::put_row(join_request_row{x.channel, x.uid, x.secret}));
+  if (!done || res_.error != errc::none)
+    return done;
+  if (done = notify_administrators(x.channel); !done)
+    return done;
+  return add_event(
+    {.channel = x.channel, .kind = "join_requested", .operator_uid = x.uid},
+    {x.uid});
+}
+
+result<void> social_rules::on(const command::join_request_end& x) {
+  if (const auto e = objection_to_inviter(state_, x.channel, x.by);
+      !e || *e != errc::none)
+    return e ? refuse(*e) : e.error();
+  if (x.uid.empty())
+    return refuse(errc::not_found);
+  auto now = view_of(fetch_invites{x.channel, x.uid, head_.time}, state_);
+  if (!now)
+    return now.error();
+  // The answer can be a retry.
+  if (now->requests.empty())
+    return refuse((x.approved ? now->facts.subscribed : now->is_barred)
+                    ? errc::none
+                    : errc::not_found);
+  if (const auto e = may_enter(now->facts, now->is_barred);
+      x.approved && e != errc::none)
+    return refuse(e);
+  if (auto done = notify_administrators(x.channel); !done || x.approved)
+    return done ? admit(x.channel, x.uid, x.by) : done;
+  state_.rows().put(join_request_row{x.channel, x.uid, {}, head_.time, true});
+  res_.changed = 1;
+  return {};
+}
+
+/// The other members get no notice, because it would make each of them call.
+result<void> social_rules::notify_administrators(const channel_key& of) {
+  const auto roles = state_.rows().list(rows_with<keyed::role_row>(of));
+  if (!roles)
+    return roles.error();
+  for (const auto& x : *roles)
+    marks_.observer(chat_change::kind::profile, of, x.uid);
+  return {};
+}
+
+} // namespace jindou::storage
