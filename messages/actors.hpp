@@ -200,7 +200,9 @@ using channel_actor = caf::typed_actor<
 /// Turns stored messages and a list of uids into frames in outboxes.
 using pusher_actor = caf::typed_actor<
   // PushOnline, PushBatch, PushOffline; best effort, answered for counting.
-  caf::reacts_to<push_delivery_ptr>>
+  caf::reacts_to<push_delivery_ptr>,
+  // INTERNAL: continues a round for watchers after the other pushes.
+  caf::reacts_to<atom::slice>>
   // Conforms to the STATUS protocol.
   ::extend_with<status_actor>;
 

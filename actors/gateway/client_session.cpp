@@ -89,6 +89,8 @@ void client_session::on_ready(socket_poller::event what) {
   if (is_securing(handshake_))
     return follow(handshake_->take({}));
   write();
+  if (watches_)
+    write_with_watched();
   if (std::exchange(read_blocked_, false))
     arm_read();
 }
@@ -244,7 +246,7 @@ void client_session::flush() {
     return begin_close(*asked.close_after);
   if (asked.close_after && phase_ == phase::open)
     leave(*asked.close_after);
-  write();
+  watches_ ? write_with_watched() : write();
   if (!asked.established && !window_.has_waited_enough())
     return;
   window_.stop_waiting();
@@ -258,7 +260,7 @@ void client_session::say(byte_vector bytes) {
   write();
 }
 
-void client_session::write() {
+void client_session::write(bool is_traced) {
   if (phase_ == phase::closed || (write_armed_ && link_.stream.has_unwritten()))
     return;
   auto x = link_.stream.write();
@@ -270,7 +272,7 @@ void client_session::write() {
   }
   if (x.what != byte_stream::verdict::done)
     return x.what == byte_stream::verdict::again_write ? arm_write() : shut();
-  if (x.bytes > 0)
+  if (x.bytes > 0 && is_traced)
     loop_->options().traces->note(trace_event::written, id());
   if (phase_ == phase::closing && steady_ms() >= deadline_ms_)
     finish();

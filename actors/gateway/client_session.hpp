@@ -97,7 +97,8 @@ private:
   bool pass_on(client_input::batch x);
 
   void say(byte_vector bytes);
-  void write();
+  void write(bool is_traced = true);
+  void write_with_watched();
   void arm_write();
 
   void begin_close(std::chrono::milliseconds linger = {},
@@ -133,13 +134,14 @@ private:
   std::uint8_t version_ = 0; // of the protocol, once it is open
   bool read_armed_ = false;
   bool write_armed_ = false;
-  bool read_blocked_ = false; // TLS must write before it can read
-  bool bulk_ = false;         // sends all the time, or too fast
-  bool in_line_ = false;      // waits for its turn among those
-  bool leaving_ = false;      // open until the deadline only
-  bool dismissed_ = false;    // the node stops, and its wave has come
-  bool heard_end_ = false;    // reads no more
-  bool said_close_ = false;   // of WebSocket, which nothing may follow
+  bool read_blocked_ = false;  // TLS must write before it can read
+  bool bulk_ = false;          // sends all the time, or too fast
+  bool in_line_ = false;       // waits for its turn among those
+  bool leaving_ = false;       // open until the deadline only
+  bool dismissed_ = false;     // the node stops, and its wave has come
+  bool limits_unsent_ = false; // the kernel takes little that it cannot send
+  bool heard_end_ = false;     // reads no more
+  bool said_close_ = false;    // of WebSocket, which nothing may follow
 };
 
 } // namespace jindou::actors

@@ -43,6 +43,9 @@ constexpr std::size_t slice_sessions = 32;
 constexpr std::size_t small_slice_sessions = 8;
 constexpr std::int64_t small_slices_ms = 30;
 
+/// The watchers of a chat are always written in slices, of about 0.1 ms.
+constexpr std::size_t slice_watchers = 16;
+
 /// How long the stand-in of the thread waits for events at a time.
 constexpr int stand_in_poll_ms = 5;
 
@@ -93,11 +96,13 @@ void io_loop::stop() {
   thread_.join();
   std::vector<session_ptr> dirty;
   std::deque<session_ptr> fanned_out;
+  slice_queue<session_ptr> watchers;
   std::vector<std::shared_ptr<session_port>> unreported;
   std::lock_guard guard{mx_};
   stopped_ = true;
   dirty.swap(dirty_);
   fanned_out.swap(fanned_out_);
+  std::swap(watchers, watchers_);
   unreported.swap(unreported_);
 }
 
@@ -125,6 +130,16 @@ void io_loop::wake(std::vector<session_ptr> dirty) {
   guard.unlock();
   if (!few || !scheduling::defer(shared_from_this()))
     hand_over();
+}
+
+void io_loop::wake_watchers(std::vector<session_ptr> dirty) {
+  if (dirty.size() <= direct_writes_max)
+    return wake(std::move(dirty));
+  std::unique_lock guard{mx_};
+  if (!stopped_)
+    watchers_.add(std::move(dirty));
+  guard.unlock();
+  hand_over();
 }
 
 void io_loop::run_here() {
@@ -260,8 +275,9 @@ void io_loop::flush() {
     dirty.push_back(std::move(fanned_out_.front()));
     fanned_out_.pop_front();
   }
+  watchers_.take(slice_watchers, dirty);
   posted_ = false;
-  auto more = !fanned_out_.empty();
+  auto more = !fanned_out_.empty() || !watchers_.empty();
   guard.unlock();
   if (more)
     hand_over();

@@ -9,6 +9,7 @@
 #include "actors/gateway/frame_share.hpp"
 #include "actors/gateway/gateway_options.hpp"
 #include "actors/gateway/login_scheduler.hpp"
+#include "actors/gateway/slice_queue.hpp"
 #include "actors/sessions/recv_memory.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/scheduling/hand_over.hpp"
@@ -119,6 +120,7 @@ public:
   // -- any thread -------------------------------------------------------------
 
   void wake(std::vector<session_ptr> dirty) override;
+  void wake_watchers(std::vector<session_ptr> dirty) override;
 
   /// Takes over an accepted socket. `upgraded` has the rest of a connection
   /// from the public port. Returns false, and closes the socket, if the gate is
@@ -258,6 +260,7 @@ private:
   std::mutex mx_;
   std::vector<session_ptr> dirty_;
   std::deque<session_ptr> fanned_out_; // The receivers of large pushes.
+  slice_queue<session_ptr> watchers_;
   std::int64_t small_slices_until_ms_ = 0;
   std::vector<std::shared_ptr<session_port>> unreported_;
   bool posted_ = false;

@@ -1,8 +1,9 @@
-// The limits of time and memory after which a `client_session` is closed.
+// The limits of time and memory of a `client_session`.
 
 #include "actors/gateway/client_session.hpp"
 #include "messages/metrics/counter.hpp"
 
+#include <netinet/tcp.h>
 #include <sys/ioctl.h>
 #include <utility>
 
@@ -13,6 +14,10 @@ namespace {
 /// After this time without input, an incomplete frame counts as stalled.
 constexpr std::int64_t stalled_input_ms = 5'000;
 
+/// The kernel takes no more from a watcher's connection while this much is
+/// unsent. Data that waits for its TCP acknowledgement does not count.
+constexpr int unsent_bytes_max = 64 << 10;
+
 } // namespace
 
 /// Closes the connection to free its memory. The client connects again.
@@ -21,6 +26,17 @@ void client_session::shed() {
   loop_->complain(counter::memory_rejections, link_.transport,
                   "the node is low on memory");
   shut();
+}
+
+/// The kernel would keep megabytes for a slow watcher, who could then not skip
+/// them. Writes for watchers stay out of the traces, which they would fill.
+void client_session::write_with_watched() {
+  if (phase_ != phase::closed && !std::exchange(limits_unsent_, true))
+    ::setsockopt(socket_.get(), IPPROTO_TCP, TCP_NOTSENT_LOWAT,
+                 &unsent_bytes_max, sizeof unsent_bytes_max);
+  const bool has_others = link_.stream.has_unwritten();
+  take_watched(link_.stream.queue(), write_armed_ && has_others);
+  write(has_others);
 }
 
 bool client_session::sweep(std::int64_t now_ms) {

@@ -3,6 +3,7 @@
 
 #include "actors/gateway/session_port.hpp"
 #include "actors/sessions/session_events.hpp"
+#include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -37,6 +38,35 @@ session_port::take(std::vector<shared_bytes>& to) {
     loop_->complain(transport().remote_address, "invalid SEND", res.complaint,
                     uid_);
   return res;
+}
+
+/// These frames get half of the outbox, so that they cannot make it overflow.
+session::pushed session_port::offer(const watched_frames& x) {
+  const auto most = loop_->state().crowded() ? limits::crowded_outbox_bytes
+                                             : loop_->config().outbox_bytes_max;
+  const std::lock_guard guard{mx_};
+  if (ending_)
+    return pushed::closed;
+  watches_.store(true, std::memory_order_relaxed);
+  const auto res = watched_.push(x, most / 2);
+  if (res.has_skipped)
+    loop_->stats().add(counter::watcher_skips);
+  out_.add(x.messages, x.frames.size(), x.messages > 0);
+  out_.add(x.events, 0, false);
+  return res.wakes ? pushed::wake : pushed::queued;
+}
+
+void session_port::take_watched(std::vector<shared_bytes>& to,
+                                bool is_socket_full) {
+  const std::lock_guard guard{mx_};
+  if (ending_ || is_socket_full)
+    return watched_.hold();
+  // A SUBACK may have come since `take`, and must not be overtaken.
+  outbox_.take(to);
+  const auto first = to.size();
+  watched_.take(to);
+  for (auto i = first; i < to.size(); ++i)
+    outbox_.bypass(to[i]);
 }
 
 void session_port::take_last(std::vector<shared_bytes>& to) {
@@ -100,6 +130,7 @@ void session_port::on_closed() {
   std::unique_lock guard{mx_};
   ending_ = true;
   outbox_ = {};
+  watched_ = {};
   unacked_ = unacked{};
   guard.unlock();
   if (has_identity_)

@@ -6,6 +6,7 @@
 #include "actors/gateway/shared_traffic.hpp"
 #include "actors/sessions/outbox.hpp"
 #include "actors/sessions/unacked.hpp"
+#include "actors/sessions/watcher_outbox.hpp"
 #include "messages/pools/session.hpp"
 
 #include <atomic>
@@ -45,6 +46,7 @@ public:
   void refuse(errc why, shared_bytes connack) override;
   void complain(errc why) override;
   pushed append(shared_bytes frames, frame_count count) override;
+  pushed offer(const watched_frames& x) override;
   void answered(std::size_t n) override;
   std::string take_request(std::uint32_t number) override;
   void close(wire::reason why, std::string_view text,
@@ -110,6 +112,10 @@ protected:
   /// also logs rejected logins and SENDs.
   requested_actions take(std::vector<shared_bytes>& to);
 
+  /// Appends the frames of watched chats to `to`. While the socket is full,
+  /// they stay here, where they can still be skipped.
+  void take_watched(std::vector<shared_bytes>& to, bool is_socket_full);
+
   /// Appends the queued frames to `to` and accepts no further frames. The
   /// requested actions stay pending.
   void take_last(std::vector<shared_bytes>& to);
@@ -143,6 +149,8 @@ protected:
   send_window window_;
   /// True if another thread has requested a close without a grace period.
   std::atomic<bool> closes_at_once_{false};
+  /// True once a watched chat has had frames for this session.
+  std::atomic<bool> watches_{false};
 
 private:
   using guard_type = std::unique_lock<std::mutex>;
@@ -175,6 +183,7 @@ private:
   // The open JSON-RPC requests. Null unless the client connected with JSON-RPC.
   std::unique_ptr<open_requests> requests_;
   outbox outbox_;
+  watcher_outbox watched_;
   unacked unacked_;
   traffic out_;
   requested_actions actions_;

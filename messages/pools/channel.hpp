@@ -126,6 +126,8 @@ struct subscription {
   connection_id session = 0;
   /// False ends it.
   bool wanted = true;
+  /// The session with that id. It can be null unless `wanted` is true.
+  session_ptr connection = {};
 
   // -- the answer
   // --------------------------------------------------------------

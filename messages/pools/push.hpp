@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <memory>
 #include <string>
 #include <vector>
@@ -58,6 +59,8 @@ struct push_content {
   /// The receivers get it one after the other, within this time. Later pushes
   /// can overtake it.
   std::chrono::milliseconds spread{0};
+  /// Only the sessions that watch the chat get it, also those of members.
+  bool only_for_watchers = false;
 };
 
 /// Most receivers of a notice make a call when they get it. If a large group
@@ -70,14 +73,39 @@ constexpr std::chrono::milliseconds notice_spread(std::size_t receivers) {
     receivers <= at_once_max ? 0 : std::min(receivers, spread_ms_max)};
 }
 
+/// A session that watches a chat.
+struct watcher {
+  static constexpr auto for_ever = std::numeric_limits<std::uint64_t>::max();
+
+  session_ptr to;
+  std::shared_ptr<const session_identity> who;
+  /// It gets the pushes with the numbers from `from` to before `until`.
+  std::uint64_t from = 0;
+  std::uint64_t until = for_ever;
+  /// It gets only what is `only_for_watchers`, and the rest as a member.
+  bool is_member = false;
+};
+using watcher_list = std::shared_ptr<const std::vector<watcher>>;
+
+/// The pushes of one chat that its watchers get with one write.
+struct watcher_round {
+  std::vector<std::shared_ptr<const push_content>> contents;
+  /// The number of the first of `contents`.
+  std::uint64_t first = 0;
+  /// About the bytes of `contents` in a connection.
+  std::size_t weight = 0;
+  /// The pushes before this round were dropped.
+  bool follows_skip = false;
+  watcher_list watchers;
+};
+
 /// Messages for one part of the receivers (events PushOnline, PushBatch and
 /// PushOffline).
 struct push_batch {
   std::shared_ptr<const push_content> content;
   std::shared_ptr<const std::vector<std::string>> receivers;
-  /// Only these connections of the receivers, if not null.
-  /// Shape: sorted.
-  std::shared_ptr<const std::vector<connection_id>> only;
+  /// If this is set, `content` and `receivers` are null.
+  std::shared_ptr<const watcher_round> round;
   /// Everything of one lane stays in order: hash(channel) + part.
   std::uint64_t lane = 0;
 };
@@ -85,8 +113,9 @@ struct push_batch {
 /// Names what the shell shows of a part that waits. Messages of a chat of two
 /// are pushed on their own.
 inline event_type event_of(const push_batch& x) {
-  return x.receivers && x.receivers->size() > 2 ? event_type::push_batch
-                                                : event_type::push_online;
+  return x.round || (x.receivers && x.receivers->size() > 2)
+           ? event_type::push_batch
+           : event_type::push_online;
 }
 
 using push_delivery = delivery<push_batch>;

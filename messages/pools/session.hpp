@@ -62,6 +62,11 @@ public:
   /// Flushes the outboxes of `dirty` soon, each by one gather write. Called
   /// once per batch, not per session. Any thread.
   virtual void wake(std::vector<session_ptr> dirty) = 0;
+
+  /// Does the same for the watchers of one chat, who let other output go first.
+  virtual void wake_watchers(std::vector<session_ptr> dirty) {
+    wake(std::move(dirty));
+  }
 };
 
 /// What a RECVACK of a command says beside that it came: the receiver has read
@@ -94,6 +99,18 @@ struct unacked_recv {
 struct frame_count {
   std::size_t frames = 1;
   bool recvs = false;
+};
+
+/// A block of encoded frames for a session that watches their chat.
+struct watched_frames {
+  shared_bytes frames;
+  /// The EVENT that replaces `frames` if they are skipped. It can be empty.
+  shared_bytes skip_notice;
+  /// Units: milliseconds of the steady clock.
+  std::int64_t made_ms = 0;
+  /// The numbers of RECVs and of EVENTs in `frames`.
+  std::size_t messages = 0;
+  std::size_t events = 0;
 };
 
 /// The frames of one direction of a connection since its login.
@@ -171,6 +188,12 @@ public:
 
   /// Appends whole encoded frames (with their WebSocket heads, if any).
   virtual pushed append(shared_bytes frames, frame_count count) = 0;
+
+  /// Appends frames of a watched chat. A client that reads too slowly skips
+  /// older ones, and stays connected. `wake` asks for `io().wake_watchers`.
+  virtual pushed offer(const watched_frames& x) {
+    return append(x.frames, {x.messages + x.events, x.messages > 0});
+  }
 
   /// Says that `n` SENDs and SUBs of this session have been answered, which may
   /// resume reading.

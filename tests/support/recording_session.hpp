@@ -165,4 +165,15 @@ private:
   std::shared_ptr<const session_identity> who_;
 };
 
+/// Returns a session of `uid` that has logged in.
+inline std::shared_ptr<recording_session>
+logged_in_session(connection_id id, std::string uid, counting_io& io,
+                  session_identity who = {}) {
+  auto res = std::make_shared<recording_session>(id, io);
+  who.uid = std::move(uid);
+  who.version = who.version == 0 ? wire::latest_version : who.version;
+  res->establish(std::move(who));
+  return res;
+}
+
 } // namespace jindou::test

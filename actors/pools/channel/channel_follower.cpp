@@ -53,7 +53,7 @@ void channel_follower::start(channel_actor::pointer self,
   hash_ = hash_of_channel(key_.type, key_.id);
   owns_lists_ = key_ == lists.key;
   reader.start(self, *services->slots, owns_lists_);
-  pushes.start(services, hash_, of);
+  pushes.start(self, services, hash_, of);
 }
 
 // -- applied state ------------------------------------------------------------
@@ -221,6 +221,7 @@ void channel_follower::pass_on(const push_content& content,
 void channel_follower::flush() {
   release_held();
   pushes.flush(lists);
+  pushes.push_round(lists);
 }
 
 // -- pushes from other nodes --------------------------------------------------

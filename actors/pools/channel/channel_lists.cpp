@@ -203,7 +203,7 @@ errc channel_lists::subscribe(subscription& x) {
   }
   if (!listeners_)
     listeners_ = std::make_unique<listener_set>();
-  listeners_->add(x.session, x.uid);
+  listeners_->add(x.connection, readers_.contains(x.uid));
   x.kept = true;
   return errc::none;
 }
@@ -220,7 +220,7 @@ errc channel_lists::unsubscribe(const subscription& x) {
 void channel_lists::review_listeners() {
   if (!listeners_)
     return;
-  listeners_->touch();
+  listeners_->review_members(readers_);
   // On no list, the uid "" shows whether the flags admit every user.
   if (!denied_.empty() || ask_as_listener("") != errc::none)
     listeners_->remove_users([this](std::string_view uid) {
@@ -272,12 +272,6 @@ std::vector<subscriber_set::part> channel_lists::participants() {
   auto members = readers_;
   members.remove(observers_);
   return members.parts();
-}
-
-std::span<const listener_set::part> channel_lists::listeners(bool may_move) {
-  if (!listeners_)
-    return {};
-  return listeners_->parts(readers_, may_move);
 }
 
 std::string channel_lists::describe() const {

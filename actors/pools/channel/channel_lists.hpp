@@ -100,11 +100,14 @@ public:
     return listeners_ && !listeners_->empty();
   }
 
-  /// `receivers` returns the users that get every message. `listeners` returns
-  /// the additional sessions that get every message. Both results are split
-  /// into parts (lanes), and one pusher actor serves each part.
+  /// Returns the sessions that watch, or null if none ever did.
+  listener_set* listeners() {
+    return listeners_.get();
+  }
+
+  /// Returns the users that get every message. The result is split into parts
+  /// (lanes), and one pusher actor serves each part.
   std::vector<subscriber_set::part> receivers(bool may_move);
-  std::span<const listener_set::part> listeners(bool may_move);
 
   /// Returns `receivers` without the observers.
   std::vector<subscriber_set::part> participants();

@@ -57,6 +57,14 @@ void give_up(const channel_services& services, const push_batch& x) {
     close_for_sync(*services.sessions, x);
 }
 
+/// A watcher cannot notice a lost push, but reads the history after a
+/// reconnect.
+void give_up(const channel_services& services, const watcher_list& all) {
+  services.stats->add(counter::deliveries_lost);
+  for (const auto& x : *all)
+    close_for_sync(*x.to);
+}
+
 } // namespace
 
 bool fan_out::fits(const kind& x) const {
@@ -119,20 +127,55 @@ void fan_out::flush(channel_lists& to) {
 void fan_out::push_gathered(channel_lists& to) {
   const auto content = std::exchange(gathered_, {});
   gathered_bytes_ = 0;
+  if (to.has_listeners() && services_->takes_switches())
+    to.obey_public_read();
+  if (auto* watchers = to.listeners(); watchers && !content->is_notice)
+    watchers->gather(content);
+  if (content->only_for_watchers)
+    return;
   auto receivers = to.receivers(quiet());
   if (content->foreign && services_->sessions && !has_two_ends(to.key))
     keep_those_here(receivers, to.readers(), *services_->sessions);
   if (content->is_notice && services_->sessions)
     content->spread
       = notice_spread(online_at_most(receivers, *services_->sessions));
-  if (to.has_listeners() && services_->takes_switches())
-    to.obey_public_read();
-  auto parts = to.listeners(quiet());
-  for (std::size_t i = 0; i < parts.size(); ++i)
-    if (!parts[i].uids->empty() && !content->is_notice)
-      push_in_pieces(
-        {content, parts[i].uids, parts[i].sessions, first_lane_ + i});
   push_to(content, receivers);
+}
+
+void fan_out::push_round(channel_lists& to) {
+  auto* watchers = to.listeners();
+  const auto due_ms = watchers != nullptr ? watchers->due_ms() : std::nullopt;
+  if (!due_ms)
+    return;
+  const auto now = services_->steady_ms();
+  if (now >= *due_ms && under_way_->round_parts.load() == 0) {
+    auto lane = first_lane_;
+    for (auto& part : watchers->take_round(now))
+      push_round_part(std::move(part), lane++);
+  }
+  if (const auto next_ms = watchers->due_ms(); next_ms && now >= timer_ms_) {
+    timer_ms_ = std::max(*next_ms, now + 1);
+    self_->delayed_send(channel_actor{self_},
+                        std::chrono::milliseconds{timer_ms_ - now},
+                        atom::tick::value);
+  }
+}
+
+/// A channel has one round in flight, so a part needs no place in the queue of
+/// its pusher.
+void fan_out::push_round_part(watcher_round part, std::uint64_t lane) {
+  auto ended = [pushes = under_way_](push_batch& x, errc e) {
+    if (e != errc::none && e != errc::stopping)
+      give_up(*pushes->services, x.round->watchers);
+    pushes->round_parts.fetch_sub(1);
+  };
+  push_batch batch;
+  batch.round = std::make_shared<const watcher_round>(std::move(part));
+  batch.lane = lane;
+  auto x
+    = std::make_shared<push_delivery>(std::move(batch), 0, std::move(ended));
+  under_way_->round_parts.fetch_add(1);
+  services_->push(x);
 }
 
 void fan_out::push_to(const std::shared_ptr<const push_content>& content,
@@ -147,8 +190,9 @@ void fan_out::close_receivers(channel_lists& of,
   auto unknown = std::make_shared<const push_content>();
   if (given)
     return give_up(*services_, {unknown, given, nullptr});
-  for (auto& x : of.listeners(false))
-    give_up(*services_, {unknown, x.uids, x.sessions});
+  if (auto* watchers = of.listeners())
+    for (const auto& x : watchers->parts())
+      give_up(*services_, x);
   for (auto& x : of.receivers(false))
     give_up(*services_, {unknown, x, nullptr});
 }
@@ -175,7 +219,7 @@ void fan_out::push_in_pieces(push_batch all) {
     push_part(
       {all.content,
        std::make_shared<const std::vector<std::string>>(first, first + n),
-       all.only, all.lane},
+       nullptr, all.lane},
       i == 0 ? 1 : 0);
   }
 }
@@ -195,10 +239,9 @@ void fan_out::push_part(push_batch part, std::int64_t places) {
     if (e != errc::stopping)
       give_up(*services, x);
     // The push was dropped, so count its receivers as offline in the
-    // metrics. Sessions that subscribed with SUB are not counted.
-    if (!x.only)
-      services->stats->add(counter::pushes_parked,
-                           x.receivers->size() * x.content->items.size());
+    // metrics.
+    services->stats->add(counter::pushes_parked,
+                         x.receivers->size() * x.content->items.size());
   };
   services_->push(
     std::make_shared<push_delivery>(std::move(part), places, std::move(ended)));

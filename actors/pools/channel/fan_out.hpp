@@ -15,11 +15,12 @@ namespace jindou::actors {
 /// Passes the messages of one channel to the pusher actors, which deliver them
 /// to the clients. It combines the messages of one scheduler run into one push.
 /// Each receiver is assigned to one pusher (its lane), so that its messages
-/// stay in order.
+/// stay in order. Watchers get the same pushes in rounds (`round_queue`).
 class fan_out {
 public:
-  void start(channel_services_ptr services, std::uint64_t first_lane,
-             lease& of) {
+  void start(channel_actor::pointer self, channel_services_ptr services,
+             std::uint64_t first_lane, lease& of) {
+    self_ = self;
     gathering_ = &of.gathering;
     services_ = services.get();
     under_way_->services = std::move(services);
@@ -48,6 +49,10 @@ public:
   /// the lists in `to` change.
   void flush(channel_lists& to);
 
+  /// Sends the next round to the watchers. If it is not due, or if the previous
+  /// one is in flight, this sets a timer instead, which sends `atom::tick`.
+  void push_round(channel_lists& to);
+
   /// Sends the pending push, and then sends `content` as a separate push.
   void push_alone(std::shared_ptr<push_content> content, channel_lists& to);
 
@@ -74,6 +79,7 @@ private:
   /// alive through it, so that the cores do not all write one reference count.
   struct in_flight {
     std::atomic<std::int64_t> count{0};
+    std::atomic<std::int64_t> round_parts{0};
     channel_services_ptr services;
   };
 
@@ -82,6 +88,7 @@ private:
   void push_gathered(channel_lists& to);
   void push_in_pieces(push_batch all);
   void push_part(push_batch part, std::int64_t places = 1);
+  void push_round_part(watcher_round part, std::uint64_t lane);
 
   const channel_services* services_ = nullptr;
   std::uint64_t first_lane_ = 0;
@@ -89,6 +96,8 @@ private:
   std::size_t gathered_bytes_ = 0;
   std::atomic<std::uint32_t>* gathering_ = nullptr;
   std::shared_ptr<in_flight> under_way_ = std::make_shared<in_flight>();
+  channel_actor::pointer self_ = nullptr;
+  std::int64_t timer_ms_ = 0; // When the last timer for a round ends.
 };
 
 } // namespace jindou::actors

@@ -1,60 +1,98 @@
 #include "actors/pools/channel/listener_set.hpp"
 
-#include "messages/basics/hash.hpp"
-
 #include <algorithm>
 #include <utility>
 
 namespace jindou::actors {
 
-namespace {
-
-using uid_list = std::vector<std::string>;
-using session_list = std::vector<connection_id>;
-
-listener_set::part sealed(uid_list uids, session_list sessions) {
-  std::sort(uids.begin(), uids.end());
-  uids.erase(std::unique(uids.begin(), uids.end()), uids.end());
-  std::sort(sessions.begin(), sessions.end());
-  return {std::make_shared<const uid_list>(std::move(uids)),
-          std::make_shared<const session_list>(std::move(sessions))};
-}
-
-} // namespace
-
-void listener_set::add(connection_id session, std::string_view uid) {
-  stale_ |= uids_.try_emplace(session, uid).second;
+void listener_set::add(session_ptr x, bool is_member) {
+  const auto id = x->id();
+  auto who = x->identity();
+  if (watchers_
+        .try_emplace(id, watcher{.to = std::move(x),
+                                 .who = std::move(who),
+                                 .from = queue_.next(),
+                                 .is_member = is_member})
+        .second)
+    parts_.clear();
 }
 
 bool listener_set::remove(connection_id session) {
-  auto was_there = uids_.erase(session) > 0;
-  stale_ |= was_there;
-  return was_there;
-}
-
-void listener_set::remove_users(
-  const std::function<bool(std::string_view)>& gone) {
-  stale_ |= std::erase_if(uids_, [&](auto& x) { return gone(x.second); }) > 0;
-}
-
-const std::vector<listener_set::part>&
-listener_set::parts(const subscriber_set& subscribers, bool may_move) {
-  if (!std::exchange(stale_, false))
-    return parts_;
-  auto n = may_move || parts_.empty() ? subscriber_set::parts_for(uids_.size())
-                                      : parts_.size();
-  std::vector<uid_list> uids(n);
-  std::vector<session_list> sessions(n);
-  for (auto& [session, uid] : uids_) {
-    if (subscribers.contains(uid))
-      continue;
-    auto i = hash_of_user(uid) % n;
-    uids[i].push_back(uid);
-    sessions[i].push_back(session);
-  }
+  if (watchers_.erase(session) == 0)
+    return false;
   parts_.clear();
-  for (std::size_t i = 0; i < n; ++i)
-    parts_.push_back(sealed(std::move(uids[i]), std::move(sessions[i])));
+  return true;
+}
+
+std::vector<session_ptr>
+listener_set::remove_users(const std::function<bool(std::string_view)>& gone) {
+  std::vector<session_ptr> res;
+  for (const auto& [id, x] : watchers_)
+    if (gone(x.who->uid)) {
+      end_here(x);
+      res.push_back(x.to);
+    }
+  for (const auto& x : res)
+    watchers_.erase(x->id());
+  return res;
+}
+
+void listener_set::review_members(const subscriber_set& members) {
+  for (auto& [id, x] : watchers_)
+    if (x.is_member != members.contains(x.who->uid)) {
+      end_here(x);
+      x.from = queue_.next();
+      x.is_member = !x.is_member;
+    }
+}
+
+/// Keeps a copy of `x` for the pushes that wait now.
+void listener_set::end_here(const watcher& x) {
+  parts_.clear();
+  if (std::max(x.from, queue_.first()) < queue_.next())
+    leaving_.emplace_back(x).until = queue_.next();
+}
+
+void listener_set::gather(std::shared_ptr<const push_content> x) {
+  if (!watchers_.empty())
+    queue_.add(std::move(x));
+}
+
+std::optional<std::int64_t> listener_set::due_ms() const {
+  return queue_.empty() ? std::nullopt : std::optional{queue_.due_ms()};
+}
+
+std::vector<watcher_round> listener_set::take_round(std::int64_t now_ms) {
+  const auto round = queue_.take(size(), now_ms);
+  std::vector<watcher_round> res;
+  for (const auto& part : parts())
+    res.emplace_back(round).watchers = part;
+  const auto is_served = [this](auto& x) { return x.until <= queue_.first(); };
+  if (std::erase_if(leaving_, is_served) > 0)
+    parts_.clear();
+  return res;
+}
+
+const std::vector<watcher_list>& listener_set::parts() {
+  if (!parts_.empty())
+    return parts_;
+  std::vector<watcher> plain;
+  std::vector<watcher> encrypted;
+  const auto close_part = [this](std::vector<watcher>& x) {
+    if (!x.empty())
+      parts_.push_back(
+        std::make_shared<const std::vector<watcher>>(std::exchange(x, {})));
+  };
+  const auto place = [&](const watcher& x) {
+    (x.who->encrypted ? encrypted : plain).push_back(x);
+    if (encrypted.size() == encrypted_per_part_max)
+      close_part(encrypted);
+  };
+  std::ranges::for_each(leaving_, place);
+  for (const auto& [id, x] : watchers_)
+    place(x);
+  close_part(plain);
+  close_part(encrypted);
   return parts_;
 }
 

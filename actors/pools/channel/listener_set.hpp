@@ -1,60 +1,76 @@
 #pragma once
 
+#include "actors/pools/channel/round_queue.hpp"
 #include "actors/pools/channel/subscriber_set.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/pools/push.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
-#include <string>
+#include <optional>
 #include <string_view>
 #include <unordered_map>
 #include <vector>
 
 namespace jindou::actors {
 
-/// The sessions that have subscribed to a data channel for as long as they
-/// live, pure. Split into parts as the subscribers are; parts are immutable and
-/// made anew when they are next asked for after a change.
+/// The sessions of this node that watch one chat, and the pushes that wait for
+/// them. A session gets exactly the pushes that were gathered while it watched,
+/// however long they wait. Pure.
 class listener_set {
 public:
-  struct part {
-    subscriber_set::part uids;
-    /// Only these sessions of the uids, sorted.
-    std::shared_ptr<const std::vector<connection_id>> sessions;
-  };
+  /// A pusher encrypts a round for at most this many connections, so that
+  /// several cores share the work.
+  static constexpr std::size_t encrypted_per_part_max = 1'000;
 
-  void add(connection_id session, std::string_view uid);
+  /// Adds a session that has logged in. A member gets the messages as a member,
+  /// and here only what is `only_for_watchers`.
+  void add(session_ptr x, bool is_member);
 
-  /// False: it was not there.
+  /// Removes a session, which also gives up the waiting pushes. Returns false
+  /// if it did not watch.
   bool remove(connection_id session);
 
-  /// Removes the sessions of those uids that `gone` says.
-  void remove_users(const std::function<bool(std::string_view)>& gone);
+  /// Removes and returns the sessions of the uids that `gone` selects. They
+  /// still get the waiting pushes.
+  std::vector<session_ptr>
+  remove_users(const std::function<bool(std::string_view)>& gone);
 
-  /// The subscribers have changed.
-  void touch() {
-    stale_ = true;
-  }
+  /// Notes who is a member. Call it after each change of the members.
+  void review_members(const subscriber_set& members);
 
   bool empty() const {
-    return uids_.empty();
+    return watchers_.empty();
   }
 
   std::size_t size() const {
-    return uids_.size();
+    return watchers_.size();
   }
 
-  /// The sessions of all that are not `subscribers`, who get every message
-  /// anyway. With `may_move` a uid may change its part: no push of the channel
-  /// is under way.
-  const std::vector<part>& parts(const subscriber_set& subscribers,
-                                 bool may_move);
+  /// Keeps `x` for a later round, unless nobody watches.
+  void gather(std::shared_ptr<const push_content> x);
+
+  /// Returns the earliest time of the next round, if pushes wait.
+  std::optional<std::int64_t> due_ms() const;
+
+  /// Takes the next round, in one part for each pusher. All connections without
+  /// encryption are in one part. A session can be in another part next time, so
+  /// the previous round must have ended.
+  std::vector<watcher_round> take_round(std::int64_t now_ms);
+
+  /// Returns all who watch, or who left and still get waiting pushes.
+  const std::vector<watcher_list>& parts();
 
 private:
-  std::unordered_map<connection_id, std::string> uids_;
-  std::vector<part> parts_;
-  bool stale_ = true;
+  void end_here(const watcher& x);
+
+  std::unordered_map<connection_id, watcher> watchers_;
+  std::vector<watcher> leaving_;
+  /// Empty after a change, so that it keeps no closed session in memory.
+  std::vector<watcher_list> parts_;
+  round_queue queue_;
 };
 
 } // namespace jindou::actors

@@ -10,30 +10,28 @@ namespace jindou::actors {
 namespace {
 
 /// Returns how many messages of `x` the user `uid` misses by being offline. The
-/// user's own messages do not count. The result is 0 if the push is only for
-/// selected connections (listeners), if the channel is an agent channel, or if
-/// the messages were sent on another node.
+/// user's own messages do not count. The result is 0 if the channel is an agent
+/// channel, or if the messages were sent on another node.
 std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
-  if (x.only || x.content->foreign
-      || x.content->channel.type == channel_type::agent)
+  if (x.content->foreign || x.content->channel.type == channel_type::agent)
     return 0;
   auto foreign = [uid](auto& item) { return item.stored.body.from_uid != uid; };
   return static_cast<std::uint64_t>(
     std::ranges::count_if(x.content->items, foreign));
 }
 
-/// A client that has opted in to message updates can read EVENT frames, so it
-/// also gets those of streams.
-bool is_addressed(const session& to, const session_identity& who,
-                  const push_batch& x) {
-  const auto& event = x.content->event;
-  const bool needs_opt_in
-    = event && (event->needs_opt_in || who.without_streams);
-  return (!x.only || std::ranges::binary_search(*x.only, to.id()))
-         && (!needs_opt_in || to.wants_message_updates());
-}
-
 } // namespace
+
+/// A client that has opted in to message updates can read EVENT frames, so it
+/// also gets those of streams. Web clients of versions 1 and 2 reconnect when
+/// they get an EVENT that they have not asked for.
+bool reads_event(const session& to, const session_identity& who,
+                 bool needs_opt_in) {
+  if (needs_opt_in)
+    return to.wants_message_updates();
+  return (who.json_rpc || who.version > 2)
+         && (!who.without_streams || to.wants_message_updates());
+}
 
 void presence::look(const session_table& logins, const push_batch& x) {
   online.clear();
@@ -47,7 +45,7 @@ void presence::look(const session_table& logins, const push_batch& x) {
     for (auto& one : found_) {
       auto to = std::move(one);
       auto who = to->identity();
-      if (!who || !is_addressed(*to, *who, x))
+      if (!who || !can_read(*to, *who, *x.content))
         continue;
       master
         = master || who->level == device_level::master || who->without_level;

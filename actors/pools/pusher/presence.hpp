@@ -16,6 +16,16 @@ inline bool is_opt_in_event(const push_content& x) {
   return x.event && x.event->needs_opt_in;
 }
 
+/// True if the session may get an EVENT of this kind.
+bool reads_event(const session& to, const session_identity& who,
+                 bool needs_opt_in);
+
+/// True if the session may get the frames of `x`.
+inline bool can_read(const session& to, const session_identity& who,
+                     const push_content& x) {
+  return !x.event || reads_event(to, who, x.event->needs_opt_in);
+}
+
 /// Decides which receivers of a push are online and which are offline. The
 /// decision depends only on the logged-in sessions, not on whether the push
 /// succeeds.

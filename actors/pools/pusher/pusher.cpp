@@ -33,6 +33,7 @@ pusher_actor::behavior_type pusher(pusher_pointer self,
     [self](const push_delivery_ptr& x) {
       self->guarded(1, [&] { self->state.on_push(x); });
     },
+    [self](atom::slice) { self->guarded(0, [&] { self->state.on_slice(); }); },
     [self](atom::status) { return self->state.on_status(); },
   };
 }
@@ -50,6 +51,8 @@ void pusher_state::start(pusher_pointer self, pusher_options options) {
 
 void pusher_state::on_push(const push_delivery_ptr& x) {
   auto& batch = x->content;
+  if (batch.round)
+    return advance({x, {*batch.round, options_.steady_ms()}, steady_ns()});
   if (batch.content->spread.count() > 0
       && batch.receivers->size() > spread_piece_size) {
     push_later_in_pieces(batch);
@@ -65,28 +68,30 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
   writer_.for_each(presence_.online, [&](const presence::device& one) {
     try_push(batch, one.to, *one.who, sum);
   });
-  charge_senders(*batch.content);
+  charge_senders(*batch.content, pushed_to_.size());
   presence_.online.clear(); // keeps no session alive
   // These events hold credit of the applier. If idle pushers kept enough of it,
   // the applier would wait for ever.
   if (is_opt_in_event(*batch.content))
     writer_.begin(nullptr);
   options_.traces->pushed(*batch.content, pushed_to_, began / 1'000);
-  wake_dirty();
+  dirty_.wake(&io_port::wake);
   auto events = batch.receivers->size() * batch.content->items.size();
   auto& kind = event_of(batch) == event_type::push_batch ? batch_ : online_;
   kind.ended(x->arrived_ns(), began, events, sum.failed);
   if (presence_.offline > 0)
     offline_.ended(x->arrived_ns(), began, presence_.offline);
   auto counted = steady_ns();
-  auto& stats = *options_.stats;
-  stats.add(counter::recvs, sum.delivered);
-  stats.add(counter::frames_out, sum.delivered);
-  stats.add(counter::pushes_delivered, sum.delivered);
-  stats.add(counter::pushes_parked, presence_.offline);
-  stats.add(counter::pushes_dropped, sum.dropped);
+  count(sum);
+  options_.stats->add(counter::pushes_parked, presence_.offline);
   x->answer(errc::none);
   ack_.ended(0, counted);
+}
+
+void pusher_state::on_slice() {
+  auto x = std::move(rounds_.front());
+  rounds_.pop_front();
+  advance(std::move(x));
 }
 
 std::string pusher_state::on_status() const {
@@ -94,6 +99,47 @@ std::string pusher_state::on_status() const {
 }
 
 // -- helpers ------------------------------------------------------------------
+
+/// Serves a slice of the watchers. The rest goes to the end of the mailbox, so
+/// that a large audience does not delay other chats.
+void pusher_state::advance(open_round x) {
+  now_ms_ = options_.steady_ms();
+  x.writer.revise(*options_.revisions, now_ms_);
+  x.writer.write_slice(
+    writer_, [&x](const watcher& one, const watched_frames& block) {
+      const auto how = one.to->offer(block);
+      if (how == session::pushed::wake)
+        x.dirty.add(one.to);
+      (how == session::pushed::closed ? x.sum.dropped : x.sum.delivered)
+        += block.messages + block.events;
+      ++x.reached;
+    });
+  if (x.writer.is_done())
+    return finish(x);
+  rounds_.push_back(std::move(x));
+  self_->send(pusher_actor{self_}, atom::slice::value);
+}
+
+void pusher_state::finish(open_round& x) {
+  const auto& round = *x.from->content.round;
+  x.dirty.wake(&io_port::wake_watchers);
+  for (const auto& content : round.contents)
+    charge_senders(*content, x.reached);
+  if (round.follows_skip)
+    options_.stats->add(counter::watcher_skips, x.reached);
+  batch_.ended(x.from->arrived_ns(), x.began_ns,
+               x.sum.delivered + x.sum.dropped);
+  count(x.sum);
+  x.from->answer(errc::none);
+}
+
+void pusher_state::count(const totals& sum) const {
+  auto& stats = *options_.stats;
+  stats.add(counter::recvs, sum.delivered);
+  stats.add(counter::frames_out, sum.delivered);
+  stats.add(counter::pushes_delivered, sum.delivered);
+  stats.add(counter::pushes_dropped, sum.dropped);
+}
 
 /// The lanes of a channel begin at different times, so that their pieces do not
 /// coincide. A waiting piece has no place in the queue, because it must not
@@ -171,7 +217,7 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
   pushed_to_.push_back({to->id(), traces::push_that(how)});
   switch (how) {
   case session::pushed::wake:
-    mark_dirty(std::move(to));
+    dirty_.add(std::move(to));
     [[fallthrough]];
   case session::pushed::queued:
     sum.delivered += n;
@@ -182,30 +228,32 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
 }
 
 /// A message that the back end has sent in the name of a user is free.
-void pusher_state::charge_senders(const push_content& x) const {
+void pusher_state::charge_senders(const push_content& x,
+                                  std::size_t receivers) const {
   constexpr auto limit = declared_rate<rate_limits::user_delivered_bytes>;
   for (const auto& item : x.items) {
     const auto& body = item.stored.body;
     if (item.origin != 0
         && body.payload.size() >= rate_limits::large_payload_bytes)
       options_.delivered_bytes->charge(
-        limit, body.from_uid, body.payload.size() * pushed_to_.size(), now_ms_);
+        limit, body.from_uid, body.payload.size() * receivers, now_ms_);
   }
 }
 
-void pusher_state::mark_dirty(session_ptr who) {
+void pusher_state::wake_list::add(session_ptr who) {
   auto* port = &who->io();
   auto same = [&](auto& kv) { return kv.first == port; };
-  auto i = std::find_if(dirty_.begin(), dirty_.end(), same);
-  if (i == dirty_.end())
-    i = dirty_.insert(dirty_.end(), {port, {}});
+  auto i = std::find_if(by_thread.begin(), by_thread.end(), same);
+  if (i == by_thread.end())
+    i = by_thread.insert(by_thread.end(), {port, {}});
   i->second.push_back(std::move(who));
 }
 
-void pusher_state::wake_dirty() {
-  for (auto& [port, who] : dirty_)
+void pusher_state::wake_list::wake(
+  void (io_port::*how)(std::vector<session_ptr>)) {
+  for (auto& [port, who] : by_thread)
     if (!who.empty())
-      port->wake(std::exchange(who, {}));
+      (port->*how)(std::exchange(who, {}));
 }
 
 } // namespace jindou::actors

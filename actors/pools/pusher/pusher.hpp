@@ -5,6 +5,7 @@
 #include "actors/pools/pusher/presence.hpp"
 #include "actors/pools/pusher/recent_revisions.hpp"
 #include "actors/pools/pusher/recv_writer.hpp"
+#include "actors/pools/pusher/round_writer.hpp"
 #include "actors/pools/resident.hpp"
 #include "actors/pools/timed_event.hpp"
 #include "messages/actors.hpp"
@@ -12,6 +13,7 @@
 #include "messages/metrics/metrics.hpp"
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -48,6 +50,7 @@ public:
 
   void start(pusher_pointer self, pusher_options options);
   void on_push(const push_delivery_ptr& x);
+  void on_slice();
   std::string on_status() const;
 
 private:
@@ -57,15 +60,34 @@ private:
     std::uint64_t failed = 0;
   };
 
+  /// The sessions whose I/O threads must be woken.
+  struct wake_list {
+    void add(session_ptr who);
+    void wake(void (io_port::*how)(std::vector<session_ptr>));
+
+    std::vector<std::pair<io_port*, std::vector<session_ptr>>> by_thread;
+  };
+
+  /// A round for watchers that this pusher has begun.
+  struct open_round {
+    push_delivery_ptr from;
+    round_writer writer;
+    std::int64_t began_ns = 0;
+    std::size_t reached = 0;
+    totals sum = {};
+    wake_list dirty = {};
+  };
+
+  void advance(open_round x);
+  void finish(open_round& x);
+  void count(const totals& sum) const;
   void push_later_in_pieces(const push_batch& all);
   void try_push(const push_batch& x, const session_ptr& to,
                 const session_identity& who, totals& sum);
   void set_aside(const push_batch& x, const session_identity& who,
                  std::string_view why, totals& sum);
   void push_to(const recv_block& block, session_ptr to, totals& sum);
-  void charge_senders(const push_content& x) const;
-  void mark_dirty(session_ptr who);
-  void wake_dirty();
+  void charge_senders(const push_content& x, std::size_t receivers) const;
 
   pusher_pointer self_ = nullptr;
   pusher_options options_;
@@ -73,7 +95,9 @@ private:
   std::int64_t now_ms_ = 0;
   presence presence_;
   std::vector<traces::push_to> pushed_to_;
-  std::vector<std::pair<io_port*, std::vector<session_ptr>>> dirty_;
+  wake_list dirty_;
+  /// The mailbox has one `atom::slice` for each of these.
+  std::deque<open_round> rounds_;
   timed_event online_;
   timed_event batch_;
   timed_event offline_;

@@ -56,8 +56,10 @@ void pusher_pool::push(const push_delivery_ptr& x) {
     stats_->add(counter::pusher_queue_full);
     return x->answer(errc::busy);
   }
-  auto& receivers = x->content.receivers;
-  auto large = receivers && receivers->size() > local_receivers_max;
+  const auto& [content, receivers, round, lane] = x->content;
+  const auto large = round
+                       ? round->watchers->size() > local_receivers_max
+                       : receivers && receivers->size() > local_receivers_max;
   caf::anon_send(pool_, x);
   if (large)
     scheduling::hand_over_ready_actors();

@@ -88,12 +88,11 @@ std::size_t recv_writer::look_ahead(std::span<const presence::device> next) {
 const recv_block& recv_writer::write(std::string_view receiver,
                                      const session& to,
                                      const session_identity& who) {
-  if (who.encrypted || !is_as_for_others(receiver, to)) {
+  if (who.encrypted || !is_as_for_others(*content_, receiver, to)) {
     fill(own_, receiver, to, who);
     return own_;
   }
-  dialect spoken{who.version, who.json_rpc, to.transport().websocket,
-                 who.without_streams};
+  const auto spoken = dialect_of(to, who);
   for (auto& [which, block] : shared_)
     if (which == spoken)
       return block;
@@ -102,14 +101,13 @@ const recv_block& recv_writer::write(std::string_view receiver,
   return shared_.emplace_back(spoken, std::move(fresh)).second;
 }
 
-/// Says whether no message looks different for this receiver, and none is left
-/// out.
-bool recv_writer::is_as_for_others(std::string_view receiver,
-                                   const session& to) const {
-  if (content_->channel.type == channel_type::person)
+bool is_as_for_others(const push_content& x, std::string_view receiver,
+                      const session& to) {
+  if (x.channel.type == channel_type::person)
     return false; // named after the other end
-  for (auto& item : content_->items)
-    if (item.origin == to.id() || item.stored.body.from_uid == receiver
+  for (auto& item : x.items)
+    if ((item.origin != 0 && item.origin == to.id())
+        || item.stored.body.from_uid == receiver
         || has_sent_pressed_card(receiver, item))
       return false;
   return true;
@@ -171,13 +169,9 @@ void recv_writer::append(recv_block& x, std::size_t index,
                         !f.flags.no_persist, item.mark, f.message_seq});
 }
 
-/// Web clients of versions 1 and 2 reconnect when they get an EVENT that they
-/// have not asked for.
 void recv_writer::append_event(recv_block& x, bool websocket,
                                const session_identity& who) {
   const auto& event = *content_->event;
-  if (!who.json_rpc && who.version <= 2 && !event.needs_opt_in)
-    return;
   for (std::string_view rest = event.json; !rest.empty();) {
     auto data = event.needs_opt_in ? rest.substr(0, rest.find('\n')) : rest;
     rest.remove_prefix(std::min(rest.size(), data.size() + 1));

@@ -66,7 +66,6 @@ public:
   const recv_block& write(std::string_view receiver, const session& to,
                           const session_identity& who);
 
-private:
   /// Sessions that read the same bytes.
   struct dialect {
     std::uint8_t version = 0;
@@ -77,8 +76,13 @@ private:
     friend bool operator==(const dialect&, const dialect&) = default;
   };
 
+  static dialect dialect_of(const session& to, const session_identity& who) {
+    return {who.version, who.json_rpc, to.transport().websocket,
+            who.without_streams};
+  }
+
+private:
   std::size_t look_ahead(std::span<const presence::device> next);
-  bool is_as_for_others(std::string_view receiver, const session& to) const;
   void fill(recv_block& x, std::string_view receiver, const session& to,
             const session_identity& who);
   wire::group_cipher::sealed seal(std::size_t index, wire::recv_frame f,
@@ -99,6 +103,11 @@ private:
   byte_vector payload_;
   std::array<char, 32> msg_key_{};
 };
+
+/// Says whether no message looks different for this receiver, and none is left
+/// out.
+bool is_as_for_others(const push_content& x, std::string_view receiver,
+                      const session& to);
 
 /// The fields of a RECV as `receiver` sees them, payload plain, not signed.
 /// A person channel named after the receiver is shown as the sender's; the

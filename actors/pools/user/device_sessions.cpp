@@ -1,7 +1,6 @@
 #include "actors/pools/user/device_sessions.hpp"
 
 #include "actors/pools/pusher/recv_writer.hpp"
-#include "actors/pools/user/subscriptions.hpp"
 #include "actors/pools/user/user_options.hpp"
 #include "actors/sessions/presence/kick_rules.hpp"
 #include "actors/sessions/rules/device_policy.hpp"
@@ -78,8 +77,8 @@ struct recv_resender {
 /// Sends the RECVs of `due` again whose messages are still readable. It sends
 /// them from the applier's thread, so that no purge can come between the check
 /// and the retry. The other messages may be edited, so it reads them.
-void resend_readable(const user_services& services, const subscriptions& subs,
-                     const session_ptr& to, std::vector<unacked_recv> due) {
+void resend_readable(const user_services& services, const session_ptr& to,
+                     std::vector<unacked_recv> due) {
   // Without a read lease, this node may have missed a purge or a removal.
   std::erase_if(due, [&slots = *services.slots](const unacked_recv& x) {
     return !slots.cache_validity->has_read_lease(
@@ -92,8 +91,7 @@ void resend_readable(const user_services& services, const subscriptions& subs,
   query.messages.reserve(due.size());
   for (const auto& x : due) {
     const channel_key channel{x.channel_type, std::string{x.channel_id}};
-    query.messages.push_back(
-      {channel, x.seq, who->uid, subs.has(to->id(), channel)});
+    query.messages.push_back({channel, x.seq, who->uid});
   }
   query.answer = make_reply<retry_verdicts>(
     [by = recv_resender{to, services.stats, services.traces, services.look_up},
@@ -136,13 +134,12 @@ void device_sessions::end(const kick_request& which) {
     which.apply_to(*one);
 }
 
-void device_sessions::push_again(const user_services& services,
-                                 const subscriptions& subs) {
+void device_sessions::push_again(const user_services& services) {
   auto now = services.steady_ms();
   const auto& retry = services.config->message_retry;
   for (auto& to : all_)
     resend_readable(
-      services, subs, to,
+      services, to,
       to->take_due(now - whole_ms(retry.interval), now, retry.max_count));
 }
 

@@ -6,7 +6,6 @@
 
 namespace jindou::actors {
 
-class subscriptions;
 struct kick_request;
 struct user_services;
 
@@ -39,7 +38,7 @@ public:
   /// time, unless it has been deleted, purged, hidden or has expired since. An
   /// edited message is sent with its latest payload. The retries of a channel's
   /// messages end with the user's membership.
-  void push_again(const user_services& services, const subscriptions& subs);
+  void push_again(const user_services& services);
 
 private:
   std::vector<session_ptr> all_;

@@ -38,13 +38,6 @@ std::vector<channel_key> subscriptions::take(connection_id session) {
   return res;
 }
 
-bool subscriptions::has(connection_id session,
-                        const channel_key& channel) const {
-  return std::ranges::any_of(lines_, [&](const auto& x) {
-    return x.session == session && x.channel == channel;
-  });
-}
-
 std::vector<subscriptions::line>::iterator
 subscriptions::find(const subscription& x) {
   return std::find_if(lines_.begin(), lines_.end(), [&](auto& y) {

@@ -23,8 +23,6 @@ public:
   /// Takes out all channels of a session that has ended.
   std::vector<channel_key> take(connection_id session);
 
-  bool has(connection_id session, const channel_key& channel) const;
-
   std::size_t size() const {
     return lines_.size();
   }

@@ -86,7 +86,7 @@ void user_state::on_tick() {
   for (auto& [request, x] : tokens_)
     if (x.since_ms < limit)
       x.order->answer->answer(errc::unknown);
-  sessions_.push_again(*services_, subscriptions_);
+  sessions_.push_again(*services_);
   if (is_held(*self_->lease()))
     queue_.note_held(services_->steady_ms());
   if (fetching_ && asked_ms_ < limit) // what waits for it is answered so

@@ -54,6 +54,7 @@ void user_state::subscribe(const user_delivery_ptr& from,
     = {f.channel_type, stored_channel_id(uid_, f.channel_id, f.channel_type)};
   what.uid = uid_;
   what.session = session->id();
+  what.connection = session;
   what.wanted = f.action == wire::sub_action::subscribe;
   auto verdict = verdict_on_shape(f);
   // A SUB costs the node as much as a SEND: it may make a channel. So may an

@@ -128,8 +128,6 @@ struct fetch_retries {
     channel_key channel;
     message_seq seq = 0;
     std::string uid;
-    /// True if the connection has subscribed to the channel with SUB.
-    bool listens = false;
   };
 
   std::vector<message> messages;

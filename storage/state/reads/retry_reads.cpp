@@ -10,18 +10,6 @@ namespace jindou::storage {
 
 namespace {
 
-/// True if the lists of a data channel allow the user's SUB.
-result<bool> may_listen(state& in, const channel_row& of,
-                        const std::string& uid) {
-  using command::list;
-  const auto denied = in.rows().has<member_row>(of.chan_no, list::deny, uid);
-  if (!denied || *denied)
-    return denied ? result<bool>{false} : denied.error();
-  if (of.counts[static_cast<std::size_t>(list::allow)] == 0)
-    return true;
-  return in.rows().has<member_row>(of.chan_no, list::allow, uid);
-}
-
 /// True if the membership in which the user got the message still lasts. A
 /// command is due until it is acknowledged, and nobody can edit it.
 result<bool> still_receives(const fetch_retries::message& x, state& in) {
@@ -33,9 +21,6 @@ result<bool> still_receives(const fetch_retries::message& x, state& in) {
   if (*found == nullptr
       || ((*found)->row.flags & command::channel_flags::disband) != 0)
     return false;
-  if (x.listens)
-    if (auto may = may_listen(in, (*found)->row, x.uid); !may || *may)
-      return may;
   const auto observer = find_observer(in, (*found)->row, x.uid);
   if (!observer)
     return observer.error();

@@ -83,15 +83,18 @@ test('a subscription ends with its session', async () => {
   assert.equal(again.recvs.length, 0);
 });
 
-test('a RECV of a subscription is repeated until it is acknowledged', async (t) => {
+test('only a subscriber gets a RECV again that it has not acknowledged', async (t) => {
   const at = await retryingNode(t);
-  await at.addUsers('e');
+  await at.addUsers('e', 'f');
+  await at.must('/channel/subscriber_add', { channel_id: 'again', channel_type: 7, subscribers: ['f'] });
   await at.must('/channel/flags', { channel_id: 'again', channel_type: 7, public_read: 1 });
-  const c = await at.login('e', { acknowledges: false });
-  await c.subscribe('again');
+  const [watcher, member] = await Promise.all(['e', 'f'].map((uid) => at.login(uid, { acknowledges: false })));
+  await watcher.subscribe('again');
+  await member.subscribe('again');
   await at.must('/message/send', { channel_id: 'again', channel_type: 7, payload: btoa('x') });
-  await eventually(() => c.recvs.length >= 2, 'the repetition');
-  assert.equal(c.recvs[1].id, c.recvs[0].id);
+  await eventually(() => member.recvs.length >= 3 && watcher.recvs.length > 0, 'two repetitions');
+  assert.equal(member.recvs[1].id, member.recvs[0].id);
+  assert.equal(watcher.recvs.length, 1);
 });
 
 test('others hear whether they receive anyway', async () => {

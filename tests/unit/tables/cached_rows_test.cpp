@@ -2,6 +2,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
 #include "tests/support/fake_replica.hpp"
+#include "tests/support/recording_session.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 #include "tests/unit/tables/test_tables.hpp"
 
@@ -73,8 +74,8 @@ protected:
   int rows_in_actor(const channel_key& key) {
     channels->deliver(actors::directory_key(key),
                       std::make_shared<channel_delivery>(
-                        channel_batch{subscription{key, "ann", 1, true}}, 1,
-                        [](channel_batch&, errc) {}));
+                        channel_batch{subscription{key, "ann", 1, true, ann}},
+                        1, [](channel_batch&, errc) {}));
     settle();
     self->send(channels->find(actors::directory_key(key)).handle,
                atom::status::value);
@@ -94,6 +95,8 @@ protected:
   std::shared_ptr<actors::channel_services> services
     = std::make_shared<actors::channel_services>();
   std::shared_ptr<actors::channel_directory> channels;
+  test::counting_io io;
+  session_ptr ann = test::logged_in_session(1, "ann", io);
   const channel_key team{channel_type::group, "team"};
 };
 

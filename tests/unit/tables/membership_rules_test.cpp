@@ -121,16 +121,6 @@ TEST_F(membership_rules_test, retried_a_recv_after_the_membership) {
   EXPECT_FALSE(retries({crew, 1, "ben"}));
 }
 
-TEST_F(membership_rules_test, retries_for_a_listener_whom_the_lists_allow) {
-  const channel_key news{channel_type::data, "news"};
-  run(command::members_add{news, command::list::deny, false, {"ben"}});
-  EXPECT_TRUE(retries({news, 1, "ann", true}));
-  EXPECT_FALSE(retries({news, 1, "ann"}) || retries({news, 1, "ben", true}));
-  run(command::members_add{news, command::list::allow, false, {"cat"}});
-  EXPECT_FALSE(retries({news, 1, "ann", true}));
-  EXPECT_TRUE(retries({news, 1, "cat", true}));
-}
-
 TEST(membership_level_test, changes_nothing_below_the_fourth_level) {
   erasure_world x;
   const channel_key crew{2, "crew"};

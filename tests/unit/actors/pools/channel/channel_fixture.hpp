@@ -135,7 +135,8 @@ protected:
                                           std::int64_t places = 1) {
     auto res = std::make_shared<subscription>();
     res->verdict = errc::lost; // until it is answered
-    subscription x{to, std::move(uid), session, wanted};
+    subscription x{to, uid, session, wanted};
+    x.connection = logged_in_session(session, std::move(uid), io);
     auto done = [res](channel_batch& content, errc e) {
       *res = std::get<subscription>(content);
       if (e != errc::none)
@@ -147,11 +148,24 @@ protected:
     return res;
   }
 
+  /// The watchers of the rounds so far, without those who are members.
+  std::vector<watcher> pushed_watchers() const {
+    std::vector<watcher> res;
+    for (const auto& p : pushes)
+      if (p.round)
+        std::ranges::copy_if(*p.round->watchers, std::back_inserter(res),
+                             [](const watcher& x) { return !x.is_member; });
+    return res;
+  }
+
   /// Everybody to whom the pushes so far go, sorted.
   std::vector<std::string> pushed_uids() const {
     std::vector<std::string> res;
     for (auto& p : pushes)
-      res.insert(res.end(), p.receivers->begin(), p.receivers->end());
+      if (p.receivers)
+        res.insert(res.end(), p.receivers->begin(), p.receivers->end());
+    for (const auto& x : pushed_watchers())
+      res.push_back(x.who->uid);
     std::sort(res.begin(), res.end());
     return res;
   }
@@ -159,9 +173,8 @@ protected:
   /// The sessions to which the pushes so far are bound, sorted.
   std::vector<connection_id> pushed_sessions() const {
     std::vector<connection_id> res;
-    for (auto& p : pushes)
-      if (p.only)
-        res.insert(res.end(), p.only->begin(), p.only->end());
+    for (const auto& x : pushed_watchers())
+      res.push_back(x.to->id());
     std::sort(res.begin(), res.end());
     return res;
   }
@@ -183,8 +196,10 @@ protected:
   std::vector<std::string> pushed_texts() const {
     std::vector<std::string> res;
     for (auto& p : pushes)
-      for (auto& item : p.content->items)
-        res.emplace_back(item.stored.body.payload);
+      for (const auto& content :
+           p.round ? p.round->contents : std::vector{p.content})
+        for (auto& item : content->items)
+          res.emplace_back(item.stored.body.payload);
     return res;
   }
 

@@ -1,5 +1,6 @@
 #include "actors/pools/channel/channel_lists.hpp"
 #include "messages/log/commands/command.hpp"
+#include "tests/support/recording_session.hpp"
 
 #include <gtest/gtest.h>
 
@@ -22,6 +23,8 @@ protected:
     aut.edit(std::vector<command::any>{add}, std::vector{res}, true);
   }
 
+  test::counting_io io;
+  session_ptr ann = test::logged_in_session(7, "ann", io);
   channel_lists aut;
 };
 
@@ -33,7 +36,7 @@ TEST_F(channel_lists_test, applies_only_successful_commands) {
 }
 
 TEST_F(channel_lists_test, removes_a_denied_listener) {
-  subscription x{aut.key, "ann", 7};
+  subscription x{aut.key, "ann", 7, true, ann};
   ASSERT_EQ(aut.subscribe(x), errc::none);
   EXPECT_TRUE(aut.has_listeners());
   put_on(command::list::deny, {"ann"});
@@ -43,7 +46,7 @@ TEST_F(channel_lists_test, removes_a_denied_listener) {
 TEST_F(channel_lists_test,
        removes_a_stranger_when_public_read_begins_to_count) {
   using command::channel_flags::public_read;
-  subscription x{aut.key, "ann", 7};
+  subscription x{aut.key, "ann", 7, true, ann};
   ASSERT_EQ(aut.subscribe(x), errc::none);
   aut.obey_public_read();
   EXPECT_FALSE(aut.has_listeners());

@@ -79,8 +79,8 @@ TEST_F(channel_subscription_test,
   subscribe("a", 7, feed);
   settle();
   settled(send("a", feed, {message("1")}));
-  ASSERT_EQ(pushes.size(), 1u);
-  EXPECT_EQ(pushes[0].only, nullptr) << "all sessions of a subscriber";
+  EXPECT_EQ(pushed_uids(), uids{"a"});
+  EXPECT_EQ(pushed_sessions(), sessions{}) << "all sessions of a subscriber";
   settled(order(
     feed, command::members_remove{feed, command::list::subscriber, {"a"}}));
   pushes.clear();
@@ -252,7 +252,7 @@ TEST_F(channel_subscription_test, stays_in_memory_while_somebody_listens) {
   EXPECT_EQ(channels->size(), 0u);
 }
 
-TEST_F(channel_subscription_test, cuts_a_thousand_sessions_into_parts) {
+TEST_F(channel_subscription_test, gathers_for_a_thousand_sessions) {
   for (connection_id i = 1; i <= 1'000; ++i) {
     subscribe("u" + std::to_string(i), i, feed);
     if (i % 100 == 0)
@@ -260,7 +260,36 @@ TEST_F(channel_subscription_test, cuts_a_thousand_sessions_into_parts) {
   }
   settled(send("boss", feed, {message("1")}, true));
   EXPECT_EQ(pushed_sessions().size(), 1'000u);
-  EXPECT_EQ(pushes.size(), 10u);
+  EXPECT_EQ(pushes.size(), 1U) << "one pusher encodes it once";
+  for (const auto* text : {"2", "3", "4"})
+    settled(send("boss", feed, {message(text)}, true));
+  EXPECT_EQ(pushed_texts(), (uids{"1", "2"}));
+  now += 25;
+  sched.advance_time(std::chrono::milliseconds{25});
+  settle();
+  EXPECT_EQ(pushed_texts(), (uids{"1", "2", "3", "4"})) << "by its own timer";
+  EXPECT_EQ(pushes.size(), 3U);
+}
+
+TEST_F(channel_subscription_test, has_one_round_in_flight) {
+  subscribe("a", 7, feed);
+  hold_pushes = true;
+  for (const auto* text : {"1", "2", "3"})
+    settled(send("boss", feed, {message(text)}, true));
+  pass(1'000);
+  EXPECT_EQ(pushed_texts(), uids{"1"});
+  held_pushes.at(0)->answer(errc::none);
+  pass(1);
+  EXPECT_EQ(pushed_texts(), (uids{"1", "2", "3"}));
+}
+
+TEST_F(channel_subscription_test, closes_the_watchers_of_a_lost_round) {
+  const auto sub = subscribe("a", 7, feed);
+  hold_pushes = true;
+  settled(send("boss", feed, {message("1")}, true));
+  EXPECT_FALSE(sub->connection->is_cut_off());
+  held_pushes.clear();
+  EXPECT_TRUE(sub->connection->is_cut_off());
 }
 
 TEST_F(channel_subscription_test, hears_of_an_end_however_long_it_waits) {

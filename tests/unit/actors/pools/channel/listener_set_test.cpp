@@ -1,112 +1,157 @@
 #include "actors/pools/channel/listener_set.hpp"
-#include "messages/basics/hash.hpp"
+#include "tests/support/recording_session.hpp"
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <map>
+#include <random>
 #include <set>
 
-using namespace jindou;
-using namespace jindou::actors;
-
+namespace jindou::actors {
 namespace {
 
-std::string listener_name(connection_id i) {
-  return "u" + std::to_string(i);
+class listener_set_test : public testing::Test {
+protected:
+  /// The ids of the pushes for each session.
+  using id_lists = std::map<connection_id, std::vector<std::string>>;
+
+  void watch(connection_id id, bool encrypted = false) {
+    session_identity who;
+    who.encrypted = encrypted;
+    const auto uid = std::to_string(id);
+    aut.add(test::logged_in_session(id, uid, io, who), members.contains(uid));
+  }
+
+  void gather(std::string id, std::size_t bytes = 0) {
+    auto x = std::make_shared<push_content>();
+    x->event = std::make_shared<pushed_event>(
+      pushed_event{std::move(id), {}, 0, std::string(bytes, 'x')});
+    aut.gather(x);
+  }
+
+  /// Takes a round, and notes who gets which of its pushes.
+  void take_round(id_lists& to) {
+    for (const auto& part : aut.take_round(0))
+      for (const auto& x : *part.watchers)
+        for (std::size_t i = 0; i < part.contents.size(); ++i)
+          if (!x.is_member && x.from <= part.first + i
+              && part.first + i < x.until)
+            to[x.to->id()].push_back(part.contents[i]->event->id);
+  }
+
+  /// Lets a session begin or stop to watch, or to be a member.
+  void change(connection_id id, bool of_members,
+              std::set<connection_id>& watching) {
+    const std::vector uid{std::to_string(id)};
+    if (of_members) {
+      members.contains(uid[0]) ? (void)members.remove(uid)
+                               : (void)members.add(uid);
+      aut.review_members(members);
+    } else if (watching.insert(id).second) {
+      watch(id);
+    } else {
+      watching.erase(id);
+      EXPECT_EQ(aut.remove_users([&](auto x) { return x == uid[0]; }).size(),
+                1U);
+    }
+  }
+
+  /// Returns the times of the rounds if a push comes every `step_ms`.
+  std::vector<std::int64_t> times_of_rounds(std::int64_t step_ms) {
+    std::vector<std::int64_t> res;
+    for (std::int64_t now = 5'000; now <= 5'600; now += step_ms) {
+      gather("x");
+      if (aut.due_ms() > now)
+        continue;
+      aut.take_round(now);
+      res.push_back(now - 5'000);
+    }
+    return res;
+  }
+
+  test::counting_io io;
+  subscriber_set members;
+  listener_set aut;
+};
+
+TEST_F(listener_set_test, gives_each_the_pushes_of_its_time_once_and_in_order) {
+  const auto seed = std::random_device{}();
+  SCOPED_TRACE(seed);
+  std::mt19937 random{seed};
+  std::set<connection_id> watching;
+  id_lists wanted;
+  id_lists got;
+  for (int step = 0; step < 3'000; ++step) {
+    if (random() % 2 == 0)
+      change(1 + (random() % 6), random() % 3 == 0, watching);
+    gather(std::to_string(step), random() % 60'000);
+    for (const auto id : watching)
+      if (!members.contains(std::to_string(id)))
+        wanted[id].push_back(std::to_string(step));
+    if (aut.due_ms() && random() % 4 == 0)
+      take_round(got);
+  }
+  while (aut.due_ms())
+    take_round(got);
+  EXPECT_EQ(got, wanted);
 }
 
-std::multiset<connection_id>
-sessions_of(const std::vector<listener_set::part>& parts) {
-  std::multiset<connection_id> res;
-  for (auto& x : parts)
-    res.insert(x.sessions->begin(), x.sessions->end());
-  return res;
+TEST_F(listener_set_test, keeps_no_session_that_has_unsubscribed) {
+  watch(1);
+  watch(1);
+  watch(2);
+  gather("a");
+  const std::weak_ptr<const std::vector<watcher>> before = aut.parts().at(0);
+  EXPECT_TRUE(aut.remove(1));
+  EXPECT_FALSE(aut.remove(1));
+  EXPECT_TRUE(before.expired());
+  id_lists got;
+  take_round(got);
+  EXPECT_EQ(got, (id_lists{{2, {"a"}}}));
 }
 
-/// Which part holds each uid.
-std::map<std::string, std::size_t>
-places_of(const std::vector<listener_set::part>& parts) {
-  std::map<std::string, std::size_t> res;
-  for (std::size_t i = 0; i < parts.size(); ++i)
-    for (auto& uid : *parts[i].uids)
-      EXPECT_TRUE(res.emplace(uid, i).second) << uid << " stands twice";
-  return res;
+TEST_F(listener_set_test, pauses_only_a_busy_chat_with_many_watchers) {
+  using times = std::vector<std::int64_t>;
+  for (connection_id id = 1; id < 40; ++id)
+    watch(id);
+  EXPECT_EQ(times_of_rounds(1).size(), 601U);
+  aut = {};
+  for (connection_id id = 1; id <= 12'000; ++id)
+    watch(id);
+  EXPECT_EQ(times_of_rounds(10), (times{0, 10, 250, 500}));
+}
+
+TEST_F(listener_set_test, has_one_part_for_all_who_need_no_encryption) {
+  for (connection_id id = 1; id <= 3'000; ++id)
+    watch(id, id % 2 == 0);
+  std::multiset<std::pair<bool, std::size_t>> parts;
+  for (const auto& x : aut.parts())
+    parts.emplace(x->front().who->encrypted, x->size());
+  EXPECT_EQ(parts,
+            (decltype(parts){{false, 1'500}, {true, 500}, {true, 1'000}}));
+}
+
+TEST_F(listener_set_test, skips_the_oldest_pushes_beyond_its_limit) {
+  watch(1);
+  for (const auto* id : {"a", "b", "c"})
+    gather(id, round_queue::weight_max / 3);
+  const auto first = aut.take_round(0).at(0);
+  EXPECT_TRUE(first.follows_skip);
+  EXPECT_EQ(first.contents.at(0)->event->id, "b");
+  EXPECT_FALSE(aut.take_round(0).at(0).follows_skip);
+  EXPECT_FALSE(aut.due_ms());
+}
+
+TEST_F(listener_set_test, holds_no_credit_of_the_applier) {
+  watch(1);
+  auto edit = std::make_shared<push_content>();
+  edit->event
+    = std::make_shared<pushed_event>(pushed_event{"e", {}, 0, {}, true});
+  const std::weak_ptr credit = edit->event;
+  aut.gather(std::move(edit));
+  EXPECT_TRUE(credit.expired());
+  EXPECT_EQ(aut.take_round(0).at(0).contents.at(0)->event->id, "e");
 }
 
 } // namespace
-
-TEST(listener_set_test, holds_every_session_once) {
-  listener_set x;
-  subscriber_set nobody;
-  EXPECT_TRUE(x.empty());
-  x.add(1, "a");
-  x.add(1, "a");
-  x.add(2, "a");
-  EXPECT_EQ(x.size(), 2u);
-  EXPECT_EQ(sessions_of(x.parts(nobody, true)),
-            (std::multiset<connection_id>{1, 2}));
-  EXPECT_TRUE(x.remove(1));
-  EXPECT_FALSE(x.remove(1));
-  EXPECT_EQ(sessions_of(x.parts(nobody, true)),
-            (std::multiset<connection_id>{2}));
-}
-
-TEST(listener_set_test, leaves_out_who_is_a_subscriber) {
-  listener_set x;
-  subscriber_set members;
-  members.assign({"a"});
-  x.add(1, "a");
-  x.add(2, "b");
-  EXPECT_EQ(sessions_of(x.parts(members, true)),
-            (std::multiset<connection_id>{2}));
-  members.remove({"a"});
-  x.touch();
-  EXPECT_EQ(sessions_of(x.parts(members, true)),
-            (std::multiset<connection_id>{1, 2}));
-}
-
-TEST(listener_set_test, removes_all_sessions_of_a_user) {
-  listener_set x;
-  subscriber_set nobody;
-  x.add(1, "a");
-  x.add(2, "a");
-  x.add(3, "b");
-  x.remove_users([](std::string_view uid) { return uid == "a"; });
-  EXPECT_EQ(sessions_of(x.parts(nobody, true)),
-            (std::multiset<connection_id>{3}));
-}
-
-TEST(listener_set_test, keeps_parts_short_and_uids_in_their_part) {
-  listener_set x;
-  subscriber_set nobody;
-  for (connection_id i = 1; i <= 1'000; ++i)
-    x.add(i, listener_name(i));
-  auto before = x.parts(nobody, true);
-  EXPECT_EQ(before.size(), 10u);
-  EXPECT_EQ(sessions_of(before).size(), 1'000u);
-  for (auto& part : before) {
-    EXPECT_TRUE(std::is_sorted(part.sessions->begin(), part.sessions->end()));
-    EXPECT_LT(part.uids->size(), 200u);
-  }
-  auto places = places_of(before);
-  for (connection_id i = 1'001; i <= 2'000; ++i)
-    x.add(i, listener_name(i));
-  for (auto& [uid, place] : places_of(x.parts(nobody, false))) {
-    auto was = places.find(uid);
-    EXPECT_TRUE(was == places.end() || was->second == place)
-      << uid << " moved while a push is under way";
-  }
-  x.touch();
-  EXPECT_EQ(x.parts(nobody, true).size(), 20u);
-}
-
-TEST(listener_set_test, shares_its_parts_until_something_changes) {
-  listener_set x;
-  subscriber_set nobody;
-  x.add(1, "a");
-  auto first = x.parts(nobody, true)[0].uids;
-  EXPECT_EQ(x.parts(nobody, true)[0].uids, first);
-  x.add(2, "b");
-  EXPECT_NE(x.parts(nobody, true)[0].uids, first);
-}
+} // namespace jindou::actors

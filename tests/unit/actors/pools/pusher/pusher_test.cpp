@@ -11,7 +11,6 @@ using namespace jindou;
 using namespace jindou::actors;
 
 using uids = std::vector<std::string>;
-using sessions = std::vector<connection_id>;
 
 class pusher_test : public test::actor_fixture {
 protected:
@@ -61,14 +60,24 @@ protected:
     return res;
   }
 
-  void push(std::shared_ptr<const push_content> content, uids to,
-            std::shared_ptr<const sessions> only = nullptr) {
+  void push(std::shared_ptr<const push_content> content, uids to) {
     push_batch x{std::move(content),
-                 std::make_shared<const uids>(std::move(to)), std::move(only),
-                 0};
+                 std::make_shared<const uids>(std::move(to)), nullptr, 0};
     self->send(worker,
                std::make_shared<push_delivery>(std::move(x), 1, nullptr));
     settle();
+  }
+
+  void begin_round(std::vector<std::shared_ptr<const push_content>> contents,
+                   const std::vector<session_ptr>& to) {
+    auto all = std::make_shared<std::vector<watcher>>();
+    for (const auto& x : to)
+      all->push_back({x, x->identity()});
+    push_batch x;
+    x.round = std::make_shared<watcher_round>(
+      watcher_round{.contents = std::move(contents), .watchers = all});
+    self->send(worker,
+               std::make_shared<push_delivery>(std::move(x), 0, nullptr));
   }
 
   static std::size_t recvs(const test::recording_session& x) {
@@ -150,18 +159,39 @@ TEST_F(pusher_test, reaches_all_sessions_with_what_came_over_http) {
   EXPECT_EQ(recvs(*web), 1u);
 }
 
-TEST_F(pusher_test, reaches_only_the_sessions_that_have_subscribed) {
-  auto one = log_in("a", device_level::slave);
-  auto two = log_in("a", device_level::slave);
-  auto other = log_in("b", device_level::slave);
-  push(content_of(channel_type::data, "boss"), {"a", "b", "gone"},
-       std::make_shared<const sessions>(sessions{two->id(), 99}));
-  EXPECT_EQ(recvs(*one), 0u);
-  EXPECT_EQ(recvs(*two), 1u);
-  EXPECT_EQ(recvs(*other), 0u);
-  EXPECT_EQ(stats->value(counter::pushes_delivered), 1u);
-  EXPECT_EQ(stats->value(counter::pushes_parked), 0u)
-    << "nobody waits for a listener that has gone";
+TEST_F(pusher_test, gives_watchers_a_round_at_once_and_expects_no_ack) {
+  const auto watching = log_in("a");
+  const auto other_device = log_in("a");
+  const auto content = content_of(channel_type::data, "boss");
+  begin_round({content, content, content}, {watching});
+  settle();
+  EXPECT_EQ(recvs(*watching), 3U);
+  EXPECT_EQ(watching->appends, 1U);
+  EXPECT_TRUE(watching->remembered.empty());
+  EXPECT_EQ(recvs(*other_device), 0U);
+  EXPECT_EQ(stats->value(counter::pushes_delivered), 3U);
+  EXPECT_EQ(stats->value(counter::pushes_parked), 0U);
+}
+
+TEST_F(pusher_test, serves_another_chat_before_the_end_of_a_large_round) {
+  std::vector<session_ptr> all;
+  while (all.size() < 1'000)
+    all.push_back(log_in("viewer"));
+  const auto member = log_in("member");
+  const auto content = content_of(channel_type::group, "boss");
+  begin_round({content}, all);
+  std::optional<std::uint64_t> delivered;
+  const auto note = [&](push_batch&, errc) {
+    delivered = stats->value(counter::pushes_delivered);
+  };
+  self->send(worker, std::make_shared<push_delivery>(
+                       push_batch{content, std::make_shared<uids>(1, "member"),
+                                  nullptr, 0},
+                       1, note));
+  settle();
+  EXPECT_EQ(delivered, 1U);
+  EXPECT_EQ(stats->value(counter::pushes_delivered), 1'001U);
+  EXPECT_EQ(io.wakes, 2U);
 }
 
 TEST_F(pusher_test, parks_for_whoever_has_no_master_on_line) {
