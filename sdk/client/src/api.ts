@@ -333,18 +333,11 @@ export class ClientApi {
   }
 
   private async askUid(token: string): Promise<void> {
-    let failure: Error | undefined;
-    const row = (await this.post('/features', {}, token).catch((error: unknown) => {
-      // A node before 0.5.0 does not have the call.
-      if (!isFinal(error) || ['user_banned', 'closed'].includes((error as ChatError).code))
-        throw error;
-      failure = error as Error;
-    })) as CallResponse<'/features'> | undefined;
-    const claims = uidClaimsOf(token);
-    const uid = textOr(row?.uid) || claims.sub;
-    if (!uid) throw failure ?? uidUnknown();
-    this.features = row && { row, time: Date.now() };
-    if (this.identity.confirm(claims, uid)) this.onIdentity?.();
+    const row = (await this.post('/features', {}, token)) as CallResponse<'/features'>;
+    const uid = textOr(row.uid);
+    if (!uid) throw uidUnknown();
+    this.features = { row, time: Date.now() };
+    if (this.identity.confirm(uidClaimsOf(token), uid)) this.onIdentity?.();
     else this.endForOtherUser();
   }
 

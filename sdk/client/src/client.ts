@@ -138,7 +138,7 @@ export class Client extends InboxClient implements Chat {
         key,
         from_channel_id: message.chat.id,
         from_channel_type: message.chat.type,
-        ...(tracked && (await files.tracks()) && { tracked: 1 }),
+        ...(tracked && { tracked: 1 }),
       });
     const { payload, stream, choice } = message;
     const isPress = choice && payload?.type === textType;
@@ -333,8 +333,7 @@ export class Client extends InboxClient implements Chat {
   }
 
   private payloadOf(content: string | object, options: SendOptions): Payload {
-    const quoted = options.replyTo;
-    const keepUnread = options.keepUnread && this.features().threads;
+    const { replyTo: quoted, keepUnread } = options;
     return {
       ...(typeof content === 'string' ? { type: textType, content } : content),
       ...(quoted && { reply: replyTo(quoted, this.profile(quoted.from).name, keepUnread) }),

@@ -62,7 +62,7 @@ export interface Presence {
 
 export interface SendOptions {
   readonly replyTo?: ChatMessage;
-  /** With `replyTo`, the message does not mark its chat as read. It needs `features().threads`. */
+  /** With `replyTo`, the message does not mark its chat as read. */
   readonly keepUnread?: boolean;
   readonly mention?: Partial<Mention>;
   /**

@@ -76,7 +76,7 @@ export class Getters extends ModerationClient {
   };
 
   hasMoreChats = (which?: ChatFilter | ChatSelection): boolean =>
-    !!this.session.list.nextOf(this.atNode(which));
+    !!this.session.list.pages.nextOf(selectionOf(which));
 
   unread = (which?: LabelOptions): number => {
     const { list } = this.session;
@@ -96,9 +96,7 @@ export class Getters extends ModerationClient {
   counts(sets: readonly (readonly string[])[]): readonly ChatCount[] | undefined {
     const { list } = this.session;
     list.labels.inUse = true;
-    return this.cached(`counts ${JSON.stringify(sets)}`, () =>
-      list.counts.of(sets, this.features().teamInbox ? this.chats : undefined),
-    );
+    return this.cached(`counts ${JSON.stringify(sets)}`, () => list.counts.of(sets, this.chats));
   }
 
   summary(chat: ChatId): ChatSummary {
@@ -205,7 +203,7 @@ export class Getters extends ModerationClient {
     if (!seq || !namesForStop(message, this.uid)) return false;
     if (this.stateOf(chat).replies.notes.get(seq)?.stoppable === false) return false;
     const { observer, frozen } = this.summary(chat);
-    return this.features().streamStop && !observer && !frozen;
+    return !observer && !frozen;
   }
 
   fileBytesMax(): number {
@@ -233,13 +231,6 @@ export class Getters extends ModerationClient {
 
   isFileGone(url: string): Promise<boolean> {
     return this.session.files.isGone(url);
-  }
-
-  /** The client filters wider pages if the node lacks the filter. One before 0.7.0 has none. */
-  protected atNode(which?: ChatFilter | ChatSelection): Selection {
-    const { filter, labels } = selectionOf(which);
-    const known = filter === 'alerting' && !this.session.account.readsById ? 'unread' : filter;
-    return { filter: this.features().inboxMarks ? known : undefined, labels };
   }
 
   protected stateOf(chat: ChatId) {

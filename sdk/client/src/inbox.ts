@@ -3,6 +3,7 @@ import type { InboxMarks } from './data_types.js';
 import { Getters } from './getters.js';
 import type { ChatFilter, ChatSelection, Pin, PinnedMessages } from './inbox_types.js';
 import { chatKey, named, personType } from './logic/ids.js';
+import { selectionOf } from './logic/labels.js';
 import type { Session } from './session.js';
 import type { ChatId, ChatMessage, Settings } from './types.js';
 
@@ -21,10 +22,10 @@ export class InboxClient extends Getters implements PinnedMessages {
 
   async loadMoreChats(which?: ChatFilter | ChatSelection): Promise<void> {
     const { list } = this.session;
-    const { labels } = this.atNode(which);
+    const { labels } = selectionOf(which);
     const before = list.rows(labels).length;
     // The list of another filter can have loaded all chats of a page.
-    do await list.loadMore(this.atNode(which));
+    do await list.loadMore(selectionOf(which));
     while (this.hasMoreChats(which) && list.rows(labels).length === before);
   }
 
@@ -77,7 +78,7 @@ export class InboxClient extends Getters implements PinnedMessages {
     if (notes) await this.deleteChat(notes);
     // A draft would keep the chat in the list.
     this.session.persistence.drafts.drop(chat);
-    if (chat.type === personType && this.features().drafts && this.stateOf(chat).settings.draft)
+    if (chat.type === personType && this.stateOf(chat).settings.draft)
       await this.changeSettings(chat, { draft: '' });
     const before = this.stateOf(chat).sequencer.newest;
     await this.session.api.call('/conversations/delete', named(chat));

@@ -22,16 +22,13 @@ export interface ChatCount {
   readonly chats: number;
   /** How many of them have unread messages or notes, or the mark. Observed and muted ones count. */
   readonly unread: number;
-  /** How many of them count in `unread()`. With a node before 0.10.0, it equals `unread`. */
+  /** How many of them count in `unread()`. */
   readonly alerting: number;
   /** Is true if a limit of the node has cut the count, so that there can be more. */
   readonly incomplete: boolean;
 }
 
-/**
- * The list of chats. Any number of selections can be in use at once. With a node before 0.8.0,
- * labels select nothing, and cause the error `no_labels`.
- */
+/** The list of chats. Any number of selections can be in use at once. */
 export interface ChatLists {
   /** Pinned chats come first, then the newest. Without a filter, it has archived chats too. */
   chats(which?: ChatFilter | ChatSelection): readonly ChatSummary[];
@@ -45,8 +42,7 @@ export interface ChatLists {
   unreadByLabel(): ReadonlyMap<string, number>;
   /**
    * Counts the chats for each of up to eight sets of labels, where an empty set has all chats.
-   * It is undefined while it loads, and without `features().teamInbox`. Changes cost no call.
-   * With a node before 0.10.0, they cost at most one in 2 seconds.
+   * It is undefined while it loads. Changes cost no call.
    */
   counts(sets: readonly (readonly string[])[]): readonly ChatCount[] | undefined;
 }

@@ -1,7 +1,7 @@
 // The part of the public interface for a chat that strangers can join.
 import type { ChatId, ChatMessage, Profile } from './data_types.js';
 
-/** What the node offers. A node before 0.5.0 cannot say that, and has only `rename`. */
+/** What the node offers. Until it has said that, only `rename` and `memberLists` are true. */
 export interface Features {
   readonly blocks: boolean;
   readonly reports: boolean;

@@ -30,9 +30,6 @@ export interface FindOptions extends LabelOptions {
 export interface Searches {
   /** Finds messages by their text, and files by their name. The newest comes first. */
   search(text: string, options?: SearchOptions): Promise<SearchPage>;
-  /**
-   * Finds up to 50 of the user's chats by their names, and adds them to `chats()`. A node before
-   * 0.7.0 responds with status 404.
-   */
+  /** Finds up to 50 of the user's chats by their names, and adds them to `chats()`. */
   findChats(text: string, options?: FindOptions): Promise<FoundChats>;
 }

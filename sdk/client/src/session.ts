@@ -68,7 +68,6 @@ export class Session implements Host {
       {
         beforeSync: () => this.persistence.beforeSync().then(() => this.account.refresh()),
         beforeRows: (chats) => this.persistence.drafts.beforeRows(chats),
-        readsById: () => this.account.readsById,
         draft: (chat) => this.persistence.drafts.of(chat),
         keepsUnsent: !!options.storage,
         uid: () => api.uid,
@@ -107,7 +106,6 @@ export class Session implements Host {
           .all()
           .map((x) => x.state)
           .filter((x) => x.marks.readIsDue || (x.marks.due && this.hasReceipts(x))),
-      this.account,
       command,
     );
     this.watcher = new Watcher(this, {

@@ -36,11 +36,7 @@ export function tokenIn(value: unknown, needsJwt: boolean): string {
 }
 
 export const uidUnknown = (): ChatError =>
-  setupError(
-    'no_token',
-    'the token has no claim "sub", ' +
-      'and a node before 0.6.0 does not name the uid. Upgrade the node, or pass options.uid',
-  );
+  setupError('no_token', 'the node has not named the user of the token. Pass options.uid');
 
 export const notTheApi = (address: string): string =>
   `${address} does not answer as the client ` +
@@ -111,8 +107,7 @@ export const loginRejected = (uid: string): ChatError =>
     401,
     'unauthorized',
     `the node has rejected the login of "${uid}" with reason 2 (AuthFail), but its client API ` +
-      'accepts the token. Check that the WebSocket leads to the same node. With jwt.uid-claim, a ' +
-      'node before 0.6.0 needs options.uid',
+      'accepts the token. Check that the WebSocket leads to the same node',
     0,
     true,
   );

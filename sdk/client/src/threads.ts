@@ -8,7 +8,7 @@ export type * from './threads/types.js';
 
 /**
  * Loads the thread of the message `seq`, which is its root or a reply, and keeps it current until
- * `close`. It begins with the first replies, and needs `features().threads`.
+ * `close`. It begins with the first replies.
  */
 export const openThread = (chat: Chat, id: ChatId, seq: number): Thread =>
   new OpenThread(chat as Client, id, seq);

@@ -285,7 +285,7 @@ export class WebPush {
     try {
       await this.chat.call('/push/register', { ...request, ...(page && { page }) });
     } catch (error) {
-      // A node before 0.6.0 rejects the field, and a newer one rejects a very long address.
+      // The node rejects a very long address.
       if (!page || (error as Partial<ChatError>).status !== 400) throw error;
       await this.chat.call('/push/register', request);
       console.warn('jindou: the node has rejected this page, so a click opens push.web-url', error);

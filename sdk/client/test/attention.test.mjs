@@ -35,7 +35,7 @@ function setRow(node, id, cell, fields) {
 
 /** Each line of the table gets its own ticket and label. */
 function nodeWith(t, table) {
-  const node = new GroupNode(t).readById();
+  const node = new GroupNode(t);
   const features = node.routes['/features']();
   Object.assign(node.routes, {
     '/features': () => ({ ...features, blocks: 1 }),

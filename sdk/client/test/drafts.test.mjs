@@ -90,33 +90,30 @@ it('does not take its own unanswered draft for that of another device', async (t
   assert.deepEqual([node.drafts.get('ben'), phone.summary(ben).draft], ['second', 'second']);
 });
 
-for (const keepsQuotes of [true, false]) {
-  it(`keeps the quote of a draft, with a node that ${keepsQuotes ? 'stores it' : 'does not'}`, async (t) => {
-    const [node, storage] = [new FakeNode(t), memory()];
-    const { '/conversation/settings': save, '/conversation/sync': sync } = node.routes;
-    let stored;
-    node.rows.set('ben', [row(1), row(2)]);
-    Object.assign(node.routes, {
-      '/features': () => ({ drafts: 1, inbox_marks: Number(keepsQuotes) }),
-      '/conversation/settings': (x) => {
-        stored = x.draft_reply_seq;
-        return save(x);
-      },
-      '/conversation/sync': () =>
-        ({ ...sync(), conversations: [{ ...sync().conversations[0], draft_reply_seq: stored }] }),
-    });
-    const first = await node.start({ storage });
-    first.setDraft(ben, 'Yes', { replySeq: 1, mentioned: ['ann'] });
-    await node.pass(3000);
-    await first.close();
-    const [laptop, phone] = [await node.start({ storage }), await node.start()];
-    assert.deepEqual(laptop.summary(ben).draftDetails, { replySeq: 1, mentioned: ['ann'] });
-    assert.equal(phone.summary(ben).draftDetails?.replySeq, keepsQuotes ? 1 : undefined);
-
-    phone.setDraft(ben, keepsQuotes ? 'Yes' : 'No');
-    await node.pass(3000);
-    laptop.refresh();
-    await node.pass(3000);
-    assert.equal(laptop.summary(ben).draftDetails, undefined);
+it('keeps the quote of a draft on all devices', async (t) => {
+  const [node, storage] = [new FakeNode(t), memory()];
+  const { '/conversation/settings': save, '/conversation/sync': sync } = node.routes;
+  let stored;
+  node.rows.set('ben', [row(1), row(2)]);
+  Object.assign(node.routes, {
+    '/conversation/settings': (x) => {
+      stored = x.draft_reply_seq;
+      return save(x);
+    },
+    '/conversation/sync': () =>
+      ({ ...sync(), conversations: [{ ...sync().conversations[0], draft_reply_seq: stored }] }),
   });
-}
+  const first = await node.start({ storage });
+  first.setDraft(ben, 'Yes', { replySeq: 1, mentioned: ['ann'] });
+  await node.pass(3000);
+  await first.close();
+  const [laptop, phone] = [await node.start({ storage }), await node.start()];
+  assert.deepEqual(laptop.summary(ben).draftDetails, { replySeq: 1, mentioned: ['ann'] });
+  assert.equal(phone.summary(ben).draftDetails?.replySeq, 1);
+
+  phone.setDraft(ben, 'Yes');
+  await node.pass(3000);
+  laptop.refresh();
+  await node.pass(3000);
+  assert.equal(laptop.summary(ben).draftDetails, undefined);
+});

@@ -21,13 +21,16 @@ export class GroupNode extends FakeNode {
   constructor(t) {
     super(t);
     const listed = () => [...this.groups.values()].filter((x) => !x.hidden);
+    const absent = ({ channel_id: id }) => this.groups.get(id)?.hidden ?? !this.groups.has(id);
     Object.assign(this.routes, {
-      '/features': () => ({ inbox_marks: 1 }),
+      '/features': () => ({ lines: 1 }),
       '/conversation/page': ({ after = '0', limit = 100, ...which }) => {
         const all = listed();
         const rest = select(all.slice(Number(after)), which);
         return { conversations: rest.slice(0, limit), cursor: `${this.changed.length}`,
-          next: rest[limit] && `${all.indexOf(rest[limit])}` };
+          next: rest[limit] && `${all.indexOf(rest[limit])}`,
+          removed: which.channels?.filter(absent)
+            .map((x) => ({ ...x, reason: this.groups.has(x.channel_id) ? 'deleted' : 'left' })) };
       },
       '/conversation/unread': (which) => ({ conversations:
         select(listed(), which).filter((x) => x.unread && !x.observer).slice(0, this.countedMax) }),
@@ -41,18 +44,9 @@ export class GroupNode extends FakeNode {
       },
       '/channel/get': (which) => ({ channels: select([...this.groups.values()], which)
         .map((x) => ({ logo: '', extra: {}, member_count: 2, role: 0, ...x })) }),
+      '/conversation/drafts': () => ({ more: 0, drafts: [] }),
       '/message/readed': () => ({}),
     });
-  }
-
-  /** Makes it a node of 0.10.0, which also says which of the named chats have no row. */
-  readById() {
-    const page = this.routes['/conversation/page'];
-    const absent = ({ channel_id: id }) => this.groups.get(id)?.hidden ?? !this.groups.has(id);
-    this.routes['/features'] = () => ({ inbox_marks: 1, team_inbox: 1, lines: 1, chats_by_id: 1 });
-    this.routes['/conversation/page'] = (x) => ({ ...page(x), removed: x.channels?.filter(absent)
-      .map((y) => ({ ...y, reason: this.groups.has(y.channel_id) ? 'deleted' : 'left' })) });
-    return this;
   }
 
   /** The next call of `path` reads its result at once, but responds when the returned function is called. */

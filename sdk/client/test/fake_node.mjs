@@ -10,6 +10,8 @@ export const person = (id) => ({ id, type: 1 });
 export const shown = (chat, id) =>
   chat.timeline(id).messages.map((x) => `${x.text} ${x.held ? 'held' : x.state}`);
 
+const subOf = (token) => /"sub":"?([^",}]*)/.exec(Buffer.from(token.split('.')[1] ?? '', 'base64url'))?.[1];
+
 const textOf = (row) => JSON.parse(atob(row.payload)).content;
 
 /** What the tabs of a browser share. With `plain`, it has only `read` and `write`. */
@@ -61,11 +63,14 @@ export class FakeNode {
   /** Each returns the JSON or the `Response` for a body and a token. */
   routes = {
     '/route': () => ({ ws_addr: 'ws://node' }),
-    '/features': () => ({ drafts: 1 }),
+    '/features': () => ({}),
     '/conversation/sync': () => ({ removed: [], cursor: 'c', more: 0,
       conversations: [...this.rows].map(([id, rows]) => conversation(rows.length,
         { channel_id: id, channel_type: 1, draft: this.drafts.get(id), recents: rows.slice(-1),
           extra_version: this.extras.length })) }),
+    '/conversation/page': async ({ channels }) => ({ cursor: 'c',
+      conversations: (await this.routes['/conversation/sync']({ cursor: '' })).conversations
+        .filter((x) => channels?.some((y) => y.channel_id === x.channel_id) ?? true) }),
     '/conversation/drafts': () => ({ more: 0, drafts: [...this.drafts].filter(([, x]) => x)
       .map(([id, draft]) => ({ channel_id: id, channel_type: 1, draft })) }),
     '/conversation/settings': (x) => this.drafts.set(x.channel_id, x.draft) && {},
@@ -134,9 +139,12 @@ export class FakeNode {
         throw new TypeError('fetch failed');
       const [path, json] = [new URL(url).pathname, JSON.parse(body)];
       this.calls.push([path, json]);
-      const result = await this.routes[path]?.(json, headers.Authorization.slice('Bearer '.length))
+      const token = headers.Authorization.slice('Bearer '.length);
+      const result = await this.routes[path]?.(json, token)
         ?? Response.json({ code: 'not_found', msg: 'no such call' }, { status: 404 });
-      return result instanceof Response ? result : Response.json(result);
+      if (result instanceof Response)
+        return result;
+      return Response.json(path === '/features' ? { uid: subOf(token), ...result } : result);
     };
   }
 

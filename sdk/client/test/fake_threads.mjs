@@ -8,20 +8,20 @@ export class FakeThreads extends FakeNode {
   /** Further fields of the chat's row. */
   summary = {};
   epoch = 0;
-  features = { threads: 1 };
   /** Returns how long a request or a response is under way. */
   delayMs = () => 0;
 
   constructor(t) {
     super(t);
     const routes = {
-      '/features': () => this.features,
+      '/features': () => ({ uid: 'me' }),
       '/channel/get': () => ({ channels: [] }),
       '/conversation/sync': (x) => ({ removed: [], cursor: `c${this.epoch}`, more: 0,
         ...(x.cursor && x.cursor !== `c${this.epoch}` && { reset: 1, reset_reason: 'content_epoch' }),
         conversations: [conversation(this.all.length, { channel_id: 'ann', channel_type: 1,
           recents: this.read().slice(-x.msg_count), extra_version: this.extras.length,
           hidden_to_seq: this.hiddenTo, ...this.summary })] }),
+      '/conversation/page': () => routes['/conversation/sync']({ msg_count: 1 }),
       '/messages': (x) => ({ messages: this.read((seq) => x.message_seqs.includes(seq)) }),
       '/channel/messagesync': (x) => this.history(x),
       '/message/extra/sync': this.routes['/message/extra/sync'],
@@ -41,7 +41,7 @@ export class FakeThreads extends FakeNode {
   /** Stores a message that answers `parent`, if that is not 0. Returns its sequence number. */
   add(parent = 0, { id = `70${parent}`, pushes = true } = {}) {
     const seq = this.all.length + 1;
-    const isReply = this.features.threads && parent > this.hiddenTo && `${id}` === `70${parent}`;
+    const isReply = parent > this.hiddenTo && `${id}` === `70${parent}`;
     const reply = parent ? { message_seq: parent, message_id: id } : undefined;
     this.all.push(row(seq, { type: 1, content: `text ${seq}`, reply },
       isReply ? { thread_root_seq: this.all[parent - 1].thread_root_seq ?? parent } : {}));

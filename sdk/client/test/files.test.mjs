@@ -384,16 +384,13 @@ it('stores files of 200 MiB in all', async (t) => {
   assert.deepEqual(codesOf(chat), ['file_not_stored', 'file_not_stored']);
 });
 
-it('removes a file whose message is gone, and hides its records from 0.5.0', async (t) => {
+it('removes a file whose message is gone', async (t) => {
   const [node, storage] = [new FileNode(t), memory()];
   const one = await node.start({ storage, offline: true });
   const key = `"me"outbox ${queue(one, 'one').key}`;
   storage.values.set('"me"outbox gone file', fileOf('gone'));
   await node.start({ storage, offline: true });
   assert.deepEqual([...storage.values.keys()], [key, `${key} file`]);
-  // 0.5.0 sends each record that has these fields.
-  const { chat, clientMsgNo } = JSON.parse(storage.values.get(key));
-  assert.deepEqual([chat, clientMsgNo], [undefined, undefined]);
 });
 
 it('uploads a file again if its key has expired in the outbox', async (t) => {
@@ -431,22 +428,20 @@ it('checks only the keys of old messages, also after a resend', async (t) => {
   assert.deepEqual(node.bodiesOf('/file/link').map((x) => x.keys), [[gone], [kept], [gone]]);
 });
 
-for (const offered of [1, undefined]) {
-  it(`passes \`tracked\` ${offered ? 'where the key is in clear text' : 'to no old node'}`, async (t) => {
-    const node = new FileNode(t, { tracked: offered });
-    const chat = await node.start({ cleanPictures: false });
-    const message = await chat.sendFile(ben, new Blob(['dots'], { type: 'image/png' }));
-    await chat.changeLogo(person('me'), fileOf('logo'));
-    await chat.upload(ben, fileOf('promised'), { tracked: true });
-    await chat.upload(ben, fileOf('own payload'));
-    await chat.sendFile(ben, fileOf('kept for ever'), { tracked: false });
-    await chat.forward({ ...message, file: { ...message.file, thumbnail: 'small' } }, person('cem'));
-    await chat.forward(message, person('dan'), { tracked: false });
-    const trackedOf = (path) => node.bodiesOf(path).map((x) => x.tracked);
-    assert.deepEqual(trackedOf('/file/upload'), [offered, offered, offered, undefined, undefined]);
-    assert.deepEqual(trackedOf('/file/forward'), [offered, offered, undefined]);
-  });
-}
+it('passes `tracked` where the key is in clear text', async (t) => {
+  const node = new FileNode(t);
+  const chat = await node.start({ cleanPictures: false });
+  const message = await chat.sendFile(ben, new Blob(['dots'], { type: 'image/png' }));
+  await chat.changeLogo(person('me'), fileOf('logo'));
+  await chat.upload(ben, fileOf('promised'), { tracked: true });
+  await chat.upload(ben, fileOf('own payload'));
+  await chat.sendFile(ben, fileOf('kept for ever'), { tracked: false });
+  await chat.forward({ ...message, file: { ...message.file, thumbnail: 'small' } }, person('cem'));
+  await chat.forward(message, person('dan'), { tracked: false });
+  const trackedOf = (path) => node.bodiesOf(path).map((x) => x.tracked);
+  assert.deepEqual(trackedOf('/file/upload'), [1, 1, 1, undefined, undefined]);
+  assert.deepEqual(trackedOf('/file/forward'), [1, 1, undefined]);
+});
 
 it('keeps the duration of a sound while it waits in the storage', async (t) => {
   const [node, storage] = [new FileNode(t), memory()];

@@ -8,10 +8,10 @@ import { FakeNode, jwt, memory, person, shown } from './fake_node.mjs';
 
 const ben = person('ben');
 
-/** A node with `jwt.uid-claim`. One of 0.5.0 does not name the uid. */
-function nodeWith(t, claim, namesUid = true) {
+/** A node with `jwt.uid-claim`. */
+function nodeWith(t, claim) {
   const node = new FakeNode(t);
-  node.routes['/features'] = (_, token) => namesUid ? { uid: uidClaimsOf(token)[claim] } : {};
+  node.routes['/features'] = (_, token) => ({ uid: uidClaimsOf(token)[claim] });
   node.loginReason = ({ uid, token }) => uid === uidClaimsOf(token)[claim] ? 1 : 2;
   return node;
 }
@@ -100,13 +100,9 @@ it('asks for the uid once, and goes on if only other claims change', async (t) =
     ['online', 3, 1]);
 });
 
-it('takes sub from the token if the node does not name the uid, with all digits', async (t) => {
-  const node = nodeWith(t, 'sub', false);
+it('reads a number in a claim with all its digits', () => {
   const token = `h.${btoa('{"name":"a \\"1\\"","sub":12345678901234567890}')}.s`;
-  assert.equal((await node.start({ token: () => token })).uid, '12345678901234567890');
-  delete node.routes['/features'];
-  const chat = await node.start(as({ sub: 42 }));
-  assert.deepEqual([chat.status, chat.uid], ['online', '42']);
+  assert.equal(uidClaimsOf(token).sub, '12345678901234567890');
 });
 
 it('counts the unread messages with one call, also without sub', async (t) => {

@@ -113,19 +113,6 @@ it('loads pins only when they are wanted and have changed', async (t) => {
   assert.equal(node.callsOf('/message/pins').length, 1);
 });
 
-it('sends no filter to a node that has none', async (t) => {
-  const node = new FakeNode(t);
-  node.routes['/conversation/unread'] = () => ({ conversations: [] });
-  node.routes['/conversation/page'] = ({ after }) => ({ cursor: 'c', next: after ? undefined : 'n',
-    conversations: [conversation(1, { channel_id: after ?? 'first', channel_type: 1,
-      unread: after ? 1 : 0 })] });
-  const chat = await node.start({ paging: true });
-  await Promise.all([chat.loadMoreChats('unread'), node.pass()]);
-  assert.deepEqual([chat.chats('unread').map((x) => x.chat.id), chat.hasMoreChats('unread')],
-    [['n'], false]);
-  assert.ok(node.calls.every(([, body]) => !body.filter));
-});
-
 /** Opens the chat, lets it store its copy, and closes it. Then the node names no changed chat. */
 async function storedBy(node) {
   const options = { storage: memory(), keepChats: true };

@@ -92,32 +92,6 @@ it('keeps the labels in the stored copy, and learns those that a copy of 0.7.0 l
   assert.equal(ids(await node.start(options), { labels: ['open'] }).length, 200);
 });
 
-it('selects nothing at a node that has no labels, and says why', async (t) => {
-  const node = new GroupNode(t);
-  for (let i = 0; i < 60; i += 1)
-    node.set(`g${i}`, { unread: 1, last_msg_seq: 1 });
-  const count = node.routes['/conversation/unread'];
-  node.routes['/conversation/unread'] = (x) =>
-    x.labels ? Response.json({ code: 'invalid_request', msg: 'field labels' }, { status: 400 }) : count(x);
-  const chat = node.open({ paging: true });
-  chat.chats(b7);
-  await node.pass();
-  assert.deepEqual([chat.status, ids(chat, b7), chat.unread(b7), chat.hasMoreChats(b7), ids(chat).length],
-    ['online', [], 0, false, 50]);
-  assert.deepEqual(chat.errors.map((x) => [x.code, x.setup]), [['no_labels', true]]);
-  await assert.rejects(chat.loadMoreChats(b7), { code: 'no_labels', message: /0\.8\.0/ });
-  await assert.rejects(fetchUnread('http://node', () => jwt({ sub: 'me' }), { ...b7, fetch: node.fetchOf() }),
-    { status: 400 });
-
-  node.routes['/conversation/unread'] = count;
-  node.set('g59', b7);
-  chat.cut();
-  chat.restore();
-  await node.pass(3000);
-  await chat.loadMoreChats(b7);
-  assert.deepEqual(ids(chat, b7), ['g59']);
-});
-
 it('shows the news of an observed chat only in its row, and sends nothing for it', async (t) => {
   const node = new GroupNode(t);
   node.set('g', { ...b7, observer: 1, mute: 1, archived: 1, marks_seq: 0 });

@@ -8,7 +8,7 @@ import { group, GroupNode, ids } from './fake_groups.mjs';
 const one = { unread: 1, last_msg_seq: 1 };
 
 async function start(t, fields) {
-  const node = new GroupNode(t).readById();
+  const node = new GroupNode(t);
   node.set('g', fields);
   const chat = await node.start({ paging: true });
   const events = [];
@@ -87,7 +87,7 @@ it('keeps a first message whose chat has no row yet', async (t) => {
 });
 
 it('reports the assignment of a waiting ticket that is not loaded', async (t) => {
-  const node = new GroupNode(t).readById();
+  const node = new GroupNode(t);
   for (let i = 0; i < 60; i += 1)
     node.set(`other${i}`);
   for (const id of ['taken', 'renamed'])

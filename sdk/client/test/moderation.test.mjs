@@ -61,19 +61,9 @@ test('the address of a picture stays until it is renewed', () => {
 function accountWith(call) {
   const account = new Account({ call, takeFeatures() {} }, { changed() {}, failed: assert.ifError },
     { onBlocks() {}, onDrafts() {} });
-  account.outdate('features', 'blocks', 'drafts');
+  account.outdate('features', 'blocks');
   return account;
 }
-
-test('a node without /features gets no other new call', async () => {
-  const paths = [];
-  const account = accountWith(async (path) => {
-    paths.push(path);
-    throw new ChatError(404, 'not_found', '');
-  });
-  await account.refresh();
-  assert.deepEqual([paths, account.features.blocks, account.features.rename], [['/features'], false, true]);
-});
 
 test('a list of blocks from before a change cannot undo it', async () => {
   let lists = 0;

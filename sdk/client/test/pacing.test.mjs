@@ -20,7 +20,7 @@ it('syncs after a random pause, which each sync starts again', async (t) => {
   const node = new FakeNode(t);
   let chance = 0;
   t.mock.method(Math, 'random', () => chance);
-  await node.start();
+  const chat = await node.start();
   const syncsIn = async (ms) => {
     node.calls.length = 0;
     await node.pass(ms);
@@ -28,7 +28,7 @@ it('syncs after a random pause, which each sync starts again', async (t) => {
   };
   chance = 0.99;
   assert.deepEqual([await syncsIn(28_000), await syncsIn(2000), await syncsIn(80_000)], [0, 1, 0]);
-  notify(node, 'conversationUpdate');
+  chat.refresh();
   assert.deepEqual([await syncsIn(1000), await syncsIn(87_000), await syncsIn(3000)], [1, 0, 1]);
 });
 
@@ -131,21 +131,21 @@ it('keeps the long pause until four responses in a row were quick', () => {
   assert.deepEqual(pauses, [1000, 1800, 1800, 1800, 1800, 200]);
 });
 
-it('syncs after `unreadClear` only if the notice does not say enough', async (t) => {
+it('reads a chat after `unreadClear` only if the notice does not say enough', async (t) => {
   const { node, chat } = await withMarks(t);
-  const syncsAfter = async (unread, read, deleted = 0) => {
+  const readsAfter = async (unread, read, deleted = 0) => {
     notify(node, 'unreadClear', { unread, readed_to_msg_seq: read, deleted_to_seq: deleted });
     await node.pass();
-    return callsOf(node, '/conversation/sync');
+    return callsOf(node, '/conversation/page');
   };
   node.push(2);
   assert.equal(chat.summary(ann).unread, 1);
-  assert.deepEqual([await syncsAfter(0, 2), chat.summary(ann).unread], [0, 0]);
+  assert.deepEqual([await readsAfter(0, 2), chat.summary(ann).unread], [0, 0]);
   node.push(3);
   chat.markRead(ann);
-  assert.equal(await syncsAfter(1, 2), 0, 'the mark of this device is newer');
-  assert.equal(await syncsAfter(1, 2), 1, 'another device has lowered the position');
+  assert.equal(await readsAfter(1, 2), 0, 'the mark of this device is newer');
+  assert.equal(await readsAfter(1, 2), 1, 'another device has lowered the position');
   node.push(4);
-  assert.equal(await syncsAfter(0, 4, 4), 1, 'another device has deleted the chat');
-  assert.equal(await syncsAfter(0, 9), 1, 'messages are missing');
+  assert.equal(await readsAfter(0, 4, 4), 1, 'another device has deleted the chat');
+  assert.equal(await readsAfter(0, 9), 1, 'messages are missing');
 });

@@ -53,18 +53,6 @@ test('a ban of the user and a new login renew only the rights that are wanted', 
   }
 });
 
-test('a node without rights still lets the owner of a large group write and manage', async (t) => {
-  const old = { user_group: 1, read_only: 1, member_count: 501 };
-  const node = nodeWith(t, { own: { ...old, role: 1 }, other: { ...old, role: 0 }, plain: { role: 0 } });
-  const chat = await node.start();
-  const shown = () => ['own', 'other', 'plain'].map((x) => chat.rights(group(x)))
-    .map((x) => [x.send, x.disband, x.leave].join(' '));
-  shown();
-  await node.pass(200);
-  assert.deepEqual(shown(),
-    ['allowed allowed allowed', 'read_only needs_role allowed', 'allowed unsupported unsupported']);
-});
-
 test('the time limit of edits does not depend on the clock of the device', async (t) => {
   const node = new FakeNode(t);
   const aheadMs = 7_200_000;

@@ -24,7 +24,6 @@ const mistakes = {
   'a login page in place of a token': [{ token: () => '<!doctype html>' }, /returned HTML/],
   'a token with its scheme': [{ token: () => `Bearer ${token}` }, /"Bearer"/],
   'a stored token without a uid': [{ token: () => 'stored' }, /needs options\.uid/],
-  'a token without sub at an old node': [{ token: () => jwt({ id: 1 }) }, /before 0\.6\.0/],
   'a URL without a server': [{ offline: true }, /cannot reach http:\/\/node/],
   'the URL of a web site': [answers('<html>', 200), /not answer as the client API/],
   'the URL of another API': [answers('{}', 200), /not answer as the client API/],

@@ -7,14 +7,10 @@ import { memory } from './fake_node.mjs';
 
 const one = { unread: 1, last_msg_seq: 1 };
 
-/** It has a full first page of read chats. It stores settings and marks, and counts like the node. */
+/** It has a full first page of read chats. It stores settings and marks. */
 function deskOf(t, others = 0) {
   const node = new GroupNode(t);
-  const count = (rows) => ({ chats: rows.length, unread: rows.filter((x) => x.unread).length });
   Object.assign(node.routes, {
-    '/features': () => ({ inbox_marks: 1, team_inbox: 1 }),
-    '/conversation/counts': ({ sets }) => ({ counts: sets.map((set) => count([...node.groups.values()]
-      .filter((x) => !x.archived && set.every((label) => x.labels?.includes(label))))) }),
     '/conversation/settings': ({ channel_id: id, ...fields }) =>
       node.set(id, { ...fields, marks_seq: node.groups.get(id).last_msg_seq }) ?? {},
     '/message/readed': ({ channels }) => channels.filter((x) => x.read_seq)
@@ -65,7 +61,7 @@ it('takes back the reading of an assigned chat, and reports the next one', async
   }
   await read();
   assert.equal(await unreadAfter({ observer: undefined, mute: 0 }), 1);
-  const respond = node.delay('/conversation/sync');
+  const respond = node.delay('/conversation/page');
   node.set('g');
   await node.notify('conversationUpdate', 'g');
   await read();
@@ -83,6 +79,13 @@ it('keeps the counts current, also for chats that are not loaded', async (t) => 
   const counts = () => chat.counts([['a'], []]);
   chat.subscribe(counts);
   assert.equal(counts(), undefined);
+  node.routes['/conversation/counts'] = ({ sets }) => {
+    const classes = [...node.groups.values()].filter((x) => !x.archived).map((x) => ({
+      channel_type: 2, channel_ids: [x.channel_id], unread: Math.sign(x.unread),
+      sets: sets.flatMap((set, i) => set.every((label) => x.labels?.includes(label)) ? i : []) }));
+    const count = (all) => ({ chats: all.length, unread: all.filter((x) => x.unread).length });
+    return { classes, counts: sets.map((_, i) => count(classes.filter((x) => x.sets.includes(i)))) };
+  };
   async function has(...expected) {
     await node.pass(4000);
     assert.deepEqual(counts().flatMap((x) => [x.chats, x.unread]), expected);
@@ -108,34 +111,8 @@ it('keeps the counts current, also for chats that are not loaded', async (t) => 
   assert.deepEqual(chat.errors, []);
 });
 
-it('needs few calls for the counts of a busy desk', async (t) => {
-  const node = deskOf(t, 40);
-  const chat = await node.start();
-  const stop = chat.subscribe(() => chat.counts([[]]));
-  async function callsFor(seq) {
-    node.calls = [];
-    for (let i = 0; i < 40; i += 1) {
-      node.set(`g${i}`, { unread: seq, last_msg_seq: seq });
-      node.push(seq, { channelId: `g${i}`, channelType: 2 });
-      await node.pass(100);
-    }
-    await node.pass(3000);
-    return node.callsOf('/conversation/counts').length;
-  }
-  assert.deepEqual([await callsFor(1), await callsFor(2)], [3, 0]);
-  assert.deepEqual(chat.counts([[]]), [{ chats: 40, unread: 40, alerting: 40, incomplete: false }]);
-  stop();
-  node.remove('g0');
-  await node.notify('conversationUpdate', 'g0');
-  assert.deepEqual(node.callsOf('/conversation/counts'), []);
-});
-
-it('has no counts at an older node, and rejects invalid sets', async (t) => {
-  const node = new GroupNode(t);
-  const chat = await node.start();
-  chat.counts([[]]);
-  await node.pass();
-  assert.deepEqual([chat.counts([[]]), node.callsOf('/conversation/counts'), chat.errors], [undefined, [], []]);
+it('rejects invalid sets of labels', async (t) => {
+  const chat = await new GroupNode(t).start();
   for (const sets of [[['a b']], ['a'], Array(9).fill([])])
     assert.throws(() => chat.counts(sets), { code: 'invalid_labels' });
 });
@@ -239,23 +216,3 @@ for (const reloads of [false, true])
     assert.doesNotMatch(stored(), /secret/);
     assert.equal(chat.summary(group('t')).notes, undefined);
   });
-
-it('counts again if a chat changes and changes back during the call', async (t) => {
-  const node = deskOf(t);
-  node.set('g', { labels: ['a'] });
-  const chat = await node.start();
-  const count = node.routes['/conversation/counts'];
-  let respond;
-  node.routes['/conversation/counts'] = () => new Promise((done) => { respond = done; });
-  chat.subscribe(() => chat.counts([['a']]));
-  chat.counts([['a']]);
-  await node.pass();
-  for (const labels of [['b'], ['a']]) {
-    node.set('g', { labels });
-    await node.notify('channelUpdate', 'g');
-  }
-  node.routes['/conversation/counts'] = count;
-  respond({ counts: [{ chats: 0, unread: 0 }] });
-  await node.pass(4000);
-  assert.equal(chat.counts([['a']])[0].chats, 1);
-});

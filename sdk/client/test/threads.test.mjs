@@ -14,8 +14,8 @@ const countsIn = (chat) => Object.fromEntries(
   chat.timeline(ann).messages.filter((x) => x.replyCount).map((x) => [x.seq, x.replyCount]));
 
 /** `parents` has the parent of each message of the history, or 0. */
-async function opened(t, parents, { features, ...options } = {}) {
-  const node = Object.assign(new FakeThreads(t), features && { features });
+async function opened(t, parents, options) {
+  const node = new FakeThreads(t);
   parents.forEach((x) => node.add(x));
   const chat = await node.start(options);
   await chat.open(ann);
@@ -46,19 +46,6 @@ it('asks the node about a forged id, an id that is a number, and a parent that i
   await node.pass();
   assert.deepEqual([countsIn(chat), chat.message(ann, 1).replyCount], [{ 42: 1 }, 2]);
   assert.deepEqual(node.takeReads(), ['/messages']);
-});
-
-it('counts nothing until the node has threads', async (t) => {
-  const { node, chat } = await opened(t, [0], { features: {} });
-  node.add(1);
-  node.features = { threads: 1 };
-  node.add(1);
-  await node.pass();
-  assert.deepEqual([countsIn(chat), node.takeReads()], [{}, []]);
-  chat.cut();
-  chat.restore();
-  await node.pass();
-  assert.deepEqual(countsIn(chat), { 1: 1 });
 });
 
 it('loads the counts for chats that version 0.7.0 has stored', async (t) => {

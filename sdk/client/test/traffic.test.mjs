@@ -10,6 +10,8 @@ const written = (node) => node.written.splice(0).map((all) => all.map((x) => x.m
 
 async function started(t) {
   const node = new FakeNode(t);
+  // A report of a delivery would take the RECVACKs with it.
+  node.routes['/features'] = () => ({ receipt_members_max: -1 });
   const chat = await node.start();
   written(node);
   return { node, chat };
@@ -75,8 +77,4 @@ async function marked(t, features) {
 
 it('reports no delivery in a group that is too large for receipts', async (t) => {
   assert.deepEqual(await marked(t, { receipt_members_max: 100 }), [['100'], ['100', '101']]);
-});
-
-it('reports all deliveries to a node that does not name its limit', async (t) => {
-  assert.deepEqual(await marked(t, {}), [['100', '101'], ['100', '101']]);
 });

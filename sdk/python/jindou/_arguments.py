@@ -48,7 +48,7 @@ def optional_object(name: str, value: object) -> Json | None:
 
 
 def optional_flag(name: str, value: object) -> int | None:
-    """Returns 0 or 1, because nodes before release 0.7.0 reject `true` and `false`."""
+    """Returns 0 or 1, which is how the node shows a flag."""
     if value is None:
         return None
     if value not in (0, 1):

@@ -139,8 +139,7 @@ class Client(Part[Mode]):
         payload = payload_of({"stoppable_by": uids} if uids else None, {"content": ""})
         return Stream(self._mode, self._nodes, Outgoing(
             address_of(group, to, sender), payload, idempotency_key, red_dot, keep_unread,
-            feature="stream_stop" if uids else None, parent=parent_of(reply_to, group, to, sender),
-            is_stream=True))
+            parent=parent_of(reply_to, group, to, sender), is_stream=True))
 
     def resume_stream(self, message: Message) -> Stream[Mode]:
         """Continues a message of the history that is still `streaming`, as after a crash."""

@@ -8,7 +8,6 @@ from ._arguments import optional_flag, read_once, uids_in
 from ._channels import group_channel
 from ._encoding import Json
 from ._errors import JindouError
-from ._features import need_feature
 from ._listing import list_ids
 from ._members import change_members
 from ._modes import Mode, iterator, method
@@ -44,7 +43,7 @@ class Group(Profile):
     notes_of: str | None = None
     """If this group has the notes of another one, the id of that one."""
     version: int | None = None
-    """It changes with the group, but not with its messages. It needs `upgrade finalize`."""
+    """It changes with the group, but not with its messages."""
     final_messages: bool = False
 
 
@@ -177,8 +176,6 @@ class Groups(Subject[Mode]):
         is_unread = optional_flag("unread", unread) == 1
         check_can_log_in(uids)
         async with Call(self._nodes) as call:
-            if is_unread:
-                await need_feature(call, "team_inbox")
             await change_members(call, "add", channel, uids, is_unread)
 
     @method
@@ -204,13 +201,7 @@ class Groups(Subject[Mode]):
     @method
     async def erase(self, group: str) -> ErasureState:
         """Hides the group and its notes, and starts to remove their data. You cannot undo this."""
-        try:
-            response = await self._nodes.write("/channel/erase", group_channel(group))
-        except JindouError as error:
-            if error.status != 404:
-                raise
-            raise JindouError("erasing a group needs release 0.8.0", error.outcome,
-                              "needs_upgrade", error.status) from None
+        response = await self._nodes.write("/channel/erase", group_channel(group))
         state: ErasureState = response["state"]
         return state
 

@@ -91,21 +91,10 @@ def payload_of(payload: object, fields: Json) -> Json:
     return with_fields(optional_object("payload", payload), fields)
 
 
-def names_pressers(payload: Json) -> bool:
-    """A node of an earlier release would store such a card, and let everybody answer it."""
-    return payload.get("type") == CARD_TYPE and payload.get("pressable_by") is not None
-
-
 def line_of(text: str) -> Json:
     return {"type": LINE_TYPE, "action": "status", "content": checked("text", text)}
 
 
 def encode_payload(payload: Json) -> str:
-    """Returns base64. Below feature level 8, a node recognizes a status line by its first bytes."""
-    if (payload.get("type") == LINE_TYPE and payload.get("action") == "status"
-            and isinstance(payload.get("content"), str)):
-        rest = {name: x for name, x in payload.items() if name not in ("type", "action")}
-        data = b'{"type":%d,"action":"status",' % LINE_TYPE + to_json(rest)[1:]
-    else:
-        data = to_json(payload)
-    return base64.b64encode(data).decode()
+    """Returns base64."""
+    return base64.b64encode(to_json(payload)).decode()

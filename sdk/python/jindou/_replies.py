@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from ._channels import GROUP
 from ._encoding import Json
 from ._errors import JindouError
-from ._features import has_feature, need_feature
 from ._messages import PAGE_SIZE, Message, check_message, message_of
 from ._payloads import BUTTON_ID_BYTES_MAX
 from ._stored import Stored, is_message_id
@@ -60,16 +59,13 @@ def _request_for(message: Message, payload: Json) -> Json | None:
 
 async def _check_press(nodes: Nodes, request: Json) -> Json:
     try:
-        async with Call(nodes) as call:
-            # A node without threads records no press.
-            if await has_feature(call, "threads"):
-                found: Json = await call.read("/message/choice", request)
-                return found
+        found: Json = await nodes.read("/message/choice", request)
     except JindouError as error:
         # A user can name a chat that cannot exist. An error for that would block the webhook.
         if error.code not in ("invalid_request", "channel_not_accessible"):
             raise
-    return {}
+        return {}
+    return found
 
 
 async def choice_of(nodes: Nodes, message: Message) -> Choice | None:
@@ -77,26 +73,18 @@ async def choice_of(nodes: Nodes, message: Message) -> Choice | None:
     payload, uid = message.payload, message.sender
     if not payload or not uid or not (request := _request_for(message, payload)):
         return None
-    found, reply = await _check_press(nodes, request), payload["reply"]
+    found = await _check_press(nodes, request)
     if "card" not in found:
         return None
-    card = message_of(found["card"])
-    # Release 0.8.0 ignores `press_seq`, so its result can be about another message of the user.
-    if "first" not in found and card.seq != reply.get("message_seq"):
-        return None
-    quoted = reply.get("payload")
-    has_same_text = isinstance(quoted, dict) and quoted.get("content") == card.text
-    is_edited = int(card.raw.get("version", 0)) > 0
     return Choice(
-        card=card, uid=uid, button=PressedButton(found["button"]["id"], found["button"]["label"]),
-        first=bool(found.get("first", found["first_seq"] == message.seq)),
-        first_of_user=bool(found.get("first_of_user", found["user_first_seq"] == message.seq)),
-        text_changed=bool(found.get("text_changed", is_edited and not has_same_text)))
+        card=message_of(found["card"]), uid=uid,
+        button=PressedButton(found["button"]["id"], found["button"]["label"]),
+        first=bool(found["first"]), first_of_user=bool(found["first_of_user"]),
+        text_changed=bool(found["text_changed"]))
 
 
 async def thread_of(nodes: Nodes, member: Stored) -> AsyncIterator[Message]:
     async with Call(nodes) as call:
-        await need_feature(call, "threads")
         seq = (await member.message(call)).seq
     body = {**member.chat, "message_seq": seq, "limit": PAGE_SIZE, "peer_channel_id": 0}
     page = await nodes.read("/message/thread", body)

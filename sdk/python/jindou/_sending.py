@@ -2,10 +2,10 @@ import uuid
 
 from ._arguments import checked, optional_flag
 from ._encoding import Json
-from ._features import Feature, has_feature, need_feature
+from ._features import Feature, need_feature
 from ._lanes import LaneName
 from ._messages import Message
-from ._payloads import TEXT_TYPE, encode_payload, names_pressers
+from ._payloads import TEXT_TYPE, encode_payload
 from ._stored import Stored, users_of
 from ._transport import Call, Nodes
 
@@ -28,17 +28,12 @@ class Outgoing:
     """A message that is ready to be sent."""
 
     def __init__(self, address: Json, payload: Json, key: str | None, red_dot: bool,
-                 keep_unread: bool, *, feature: Feature | None, parent: Stored | None = None,
-                 is_stream: bool = False) -> None:
+                 keep_unread: bool, *, feature: Feature | None = None,
+                 parent: Stored | None = None, is_stream: bool = False) -> None:
         number = str(uuid.uuid4()) if key is None else checked("idempotency_key", key)
         self.address = {**address, "client_msg_no": number}
         self.payload = payload
-        keeps = optional_flag("keep_unread", keep_unread) or 0
-        self._features: list[Feature] = [feature] if feature else []
-        if names_pressers(payload):
-            self._features.append("pressable_by")
-        if key is not None or keeps:
-            self._features.append("once")
+        self._feature = feature
         self._parent = parent
         self._lane: LaneName = "streams" if is_stream else "sends"
         self._body = {
@@ -46,19 +41,18 @@ class Outgoing:
             "payload": encode_payload(payload),
             "header": {"red_dot": int(optional_flag("red_dot", red_dot) != 0)},
             "is_stream": int(is_stream),
-            "keep_unread": keeps,
+            "keep_unread": optional_flag("keep_unread", keep_unread) or 0,
             "once": 1,
         }
 
     async def send(self, nodes: Nodes) -> str:
         async with Call(nodes, self._lane) as call:
-            for feature in self._features:
-                await need_feature(call, feature)
+            if self._feature:
+                await need_feature(call, self._feature)
             if self._parent:
                 quote = _quote_of(await self._parent.message(call))
                 self._body["payload"] = encode_payload({**self.payload, "reply": quote})
                 # A stream repeats a failed send, whose content must then be the same.
                 self._parent = None
-            once = await has_feature(call, "once")
-            sent = await call.request("harmless" if once else "single", "/message/send", self._body)
+            sent = await call.request("harmless", "/message/send", self._body)
         return str(sent["data"]["message_idstr"])

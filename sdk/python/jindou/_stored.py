@@ -9,7 +9,7 @@ from ._encoding import Json
 from ._errors import JindouError
 from ._features import need_feature
 from ._messages import STREAM_BIT, Message, message_of
-from ._payloads import encode_payload, names_pressers, with_fields
+from ._payloads import encode_payload, with_fields
 from ._transport import Call, Nodes
 
 
@@ -50,8 +50,6 @@ class Stored:
         async with Call(nodes) as call:
             if fields.get("buttons"):
                 await need_feature(call, "cards")
-            if keep_presses == 0:
-                await need_feature(call, "card_versions")
             for rounds in itertools.count():
                 try:
                     return await self._try_edit(call, payload, fields, keep_presses)
@@ -92,10 +90,7 @@ class Stored:
         new = old.raw["payload"]
         if payload is not None or fields:
             kept = {} if "type" in (payload or {}) else old.payload or {}
-            whole = with_fields({**kept, **(payload or {})}, fields)
-            if names_pressers(whole):
-                await need_feature(call, "pressable_by")
-            new = encode_payload(whole)
+            new = encode_payload(with_fields({**kept, **(payload or {})}, fields))
         if new == old.raw["payload"] and keep_presses != 0:
             return
         # A late copy of this request is a known repetition, or has an outdated version.

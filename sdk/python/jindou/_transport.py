@@ -32,9 +32,6 @@ SILENCE_SHARE = 1 / 3
 # After these errors, no byte has left the process.
 UNSENT = (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout)
 
-# The calls of release 0.10.0. During an upgrade, only some nodes have them.
-NEW_PATHS = ("/channel/set", "/channel/describe")
-
 
 @dataclass
 class Failure:
@@ -45,28 +42,22 @@ class Failure:
     wait: float = 0
 
 
-def _outcome_of(status: int, text: str, named: object) -> Outcome:
-    """A proxy, or a node before release 0.7.0, does not name the outcome."""
+def _outcome_of(status: int, named: object) -> Outcome:
+    """A proxy does not name the outcome."""
     outcomes: list[Outcome] = ["final", "not_done", "unknown"]
     for outcome in outcomes:
         if named == outcome:
             return outcome
     if status == 429:
         return "not_done"
-    temporary = text.startswith(("unknown", "busy", "unavailable", "lost", "stopping",
-                                 "not_leader"))
-    return "unknown" if status >= 500 or status == 408 or (status == 400 and temporary) else "final"
+    return "unknown" if status >= 500 or status == 408 else "final"
 
 
 def _rejection_of(response: httpx.Response) -> Failure:
     status, body = response.status_code, object_in(response.content) or {}
     reason, wait = str(body.get("msg", "")), response.headers.get("retry-after", "")
-    code = body.get("code")
-    # A node before release 0.9.0 names a missing `upgrade finalize` only in the text.
-    if code in (None, "unavailable") and "`upgrade finalize`" in reason:
-        code = "needs_upgrade"
     return Failure(f"status {status}{reason and ': '}{reason}",
-                   _outcome_of(status, reason, body.get("outcome")), code, status,
+                   _outcome_of(status, body.get("outcome")), body.get("code"), status,
                    float(wait) if wait.isdecimal() else 0)
 
 
@@ -188,7 +179,6 @@ class Call:
         """An attempt can be silent for a part of `span`, which is the timeout by default."""
         nodes, content = self.nodes, None if body is None else to_json(body)
         silence = (span or self._timeout) * (1 if kind == "single" else SILENCE_SHARE)
-        old_nodes: set[int] = set()
 
         def read(response: httpx.Response) -> Any:
             self.content_epoch = response.headers.get("x-wk-content-epoch", self.content_epoch)
@@ -200,11 +190,6 @@ class Call:
             result = await nodes.attempt(request, seconds, read, silence)
             if not isinstance(result, Failure):
                 return result
-            if result.status == 404 and not result.code and path in NEW_PATHS:
-                old_nodes.add(at)
-                result = Failure("this needs release 0.10.0",
-                                 "not_done" if len(old_nodes) < len(nodes.urls) else "final",
-                                 "needs_upgrade", 404)
             if result.outcome != "final" and nodes.current == at:
                 nodes.current = (at + 1) % len(nodes.urls)
             if result.outcome == "unknown" and kind != "read":

@@ -31,7 +31,7 @@ class UnreadMessage:
     payload: Json | None
     time: datetime
     plain_text: str | None = None
-    """The text without the marks of Markdown. A node before release 0.8.0 does not send it."""
+    """The text without the marks of Markdown."""
 
 
 @dataclass(frozen=True)

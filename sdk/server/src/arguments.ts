@@ -32,7 +32,7 @@ export function checkedObject(name: string, value: unknown): Json {
 
 export const optionalObject = optional(checkedObject);
 
-/** Returns 0 or 1, because nodes before release 0.7.0 reject `true` and `false`. */
+/** Returns 0 or 1, which is how the node shows a flag. */
 export const optionalFlag = optional((name, value) => {
   if (typeof value !== 'boolean' && value !== 0 && value !== 1)
     throw new TypeError(`${name} must be true or false`);

@@ -3,7 +3,6 @@ import { optionalFlag, optionalLabels, optionalUids, readOnce, uidsIn } from './
 import { type Channel, groupChannel } from './channels.js';
 import type { Json } from './encoding.js';
 import { hasCode, JindouError } from './errors.js';
-import { needFeature } from './features.js';
 import { listIds } from './listing.js';
 import { changeMembers } from './members.js';
 import { type Profile, profileFieldsOf, profileKeys, profileOf, readProfile } from './profiles.js';
@@ -73,7 +72,7 @@ export interface Group extends Profile {
   finalMessages: boolean;
   readOnly: boolean;
   disbanded: boolean;
-  /** It changes with the group, but not with its messages. It needs `upgrade finalize`. */
+  /** It changes with the group, but not with its messages. */
   version?: number;
   /** The row of `/channel/get`, which has the other flags. */
   raw: Json;
@@ -238,10 +237,7 @@ export class Groups {
     const unread = optionalFlag('unread', options.unread) === 1;
     const [channel, uids] = [groupChannel(id), uidsIn('members', members)];
     uids.forEach(checkCanLogIn);
-    await this.#nodes.run(async (call) => {
-      if (unread) await needFeature(call, 'team_inbox');
-      await changeMembers(call, 'add', channel, uids, unread);
-    });
+    await this.#nodes.run((call) => changeMembers(call, 'add', channel, uids, unread));
   }
 
   async remove(id: string, members: Iterable<string>): Promise<void> {
@@ -265,14 +261,8 @@ export class Groups {
 
   /** Hides the group and its notes, and starts to remove their data. You cannot undo this. */
   async erase(id: string): Promise<ErasureState> {
-    const channel = groupChannel(id);
-    try {
-      return (await this.#nodes.write<{ state: ErasureState }>('/channel/erase', channel)).state;
-    } catch (error) {
-      if (!(error instanceof JindouError) || error.status !== 404) throw error;
-      const text = 'erasing a group needs release 0.8.0';
-      throw new JindouError(text, error.outcome, 'needs_upgrade', error.status);
-    }
+    const body = groupChannel(id);
+    return (await this.#nodes.write<{ state: ErasureState }>('/channel/erase', body)).state;
   }
 
   async erasureState(id: string): Promise<ErasureState> {

@@ -126,9 +126,8 @@ export class Jindou {
     checkKeys(options, [...sendKeys, 'stoppableBy']);
     // With an idempotency key, the same users in another order must give the same content.
     const uids = optionalUids('stoppableBy', options.stoppableBy)?.sort() ?? [];
-    const feature = uids.length > 0 ? 'stream_stop' : undefined;
-    const payload = payloadOf({ text: '', payload: feature && { stoppable_by: uids } });
-    const { id, address } = await sendMessage(this.#nodes, options, payload, feature, true);
+    const payload = payloadOf({ text: '', ...(uids[0] && { payload: { stoppable_by: uids } }) });
+    const { id, address } = await sendMessage(this.#nodes, options, payload, undefined, true);
     return new Stream(this.#nodes, address, { id, text: '', payload });
   }
 

@@ -104,20 +104,11 @@ export function payloadOf(content: Content): Json {
   return withFields(content.payload, fields);
 }
 
-/** A node of an earlier release would store such a card, and let everybody answer it. */
-export const namesPressers = (payload: Json): boolean =>
-  payload.type === cardType && (payload.pressable_by ?? undefined) !== undefined;
-
 export const lineOf = (text: string): Json => ({
   type: lineType,
   action: 'status',
   content: checked('text', text),
 });
 
-/** Returns base64. Below feature level 8, a node recognizes a status line by its first bytes. */
-export function encodePayload(payload: Json): string {
-  const { type, action, ...rest } = payload;
-  const isLine = type === lineType && action === 'status' && typeof rest.content === 'string';
-  const start = `{"type":${lineType},"action":"status",`;
-  return toBase64(utf8(isLine ? start + toJson(rest).slice(1) : toJson(payload)));
-}
+/** Returns base64. */
+export const encodePayload = (payload: Json): string => toBase64(utf8(toJson(payload)));

@@ -11,12 +11,12 @@ export interface Profile {
   extra: Json;
 }
 
-/** A row of `/channel/get`. Nodes before release 0.7.0 lack `exists`. */
+/** A row of `/channel/get`. */
 export interface ProfileRow extends Json {
   name: string;
   logo: string;
   extra: Json;
-  exists?: number;
+  exists: number;
 }
 
 /** The node removes these from a name, which would then differ at each call. */

@@ -2,7 +2,6 @@
 import { groupType } from './channels.js';
 import { isObject, utf8 } from './encoding.js';
 import { hasCode } from './errors.js';
-import { hasFeature, needFeature } from './features.js';
 import { checkMessage, type Message, messageOf, type MessageRow, pageSize } from './messages.js';
 import { buttonIdBytesMax } from './payloads.js';
 import { type ChatOfId, isMessageId, placeOf, readMessage } from './stored.js';
@@ -25,12 +24,9 @@ export interface Choice {
 interface ChoiceRow {
   card?: MessageRow;
   button: Choice['button'];
-  first_seq: number;
-  user_first_seq: number;
-  /** Release 0.8.0 lacks these three. */
-  first?: number;
-  first_of_user?: number;
-  text_changed?: number;
+  first: number;
+  first_of_user: number;
+  text_changed: number;
 }
 
 interface ThreadPage {
@@ -53,14 +49,14 @@ function pressIn({ payload, sender: uid, raw }: Message) {
   if (isObject(raw.header) && raw.header.sync_once) return;
   const cardId = digitsOf(reply.message_id);
   if (!choice || utf8(choice).length > buttonIdBytesMax || !isMessageId(cardId)) return;
-  return { choice: choice.replace(/\p{Cs}/gu, '\ufffd'), uid, cardId, reply };
+  return { choice: choice.replace(/\p{Cs}/gu, '\ufffd'), uid, cardId };
 }
 
 export async function choiceOf(nodes: Nodes, message: Message): Promise<Choice | undefined> {
   checkMessage(message);
   const press = pressIn(message);
   if (!press) return undefined;
-  const { choice, uid, cardId, reply } = press;
+  const { choice, uid, cardId } = press;
   const { seq, raw } = message;
   const body = {
     login_uid: raw.channel_type === groupType ? undefined : uid,
@@ -72,29 +68,18 @@ export async function choiceOf(nodes: Nodes, message: Message): Promise<Choice |
     press_seq: seq,
     peer_channel_id: 0,
   };
-  const found = await nodes
-    .run(async (call) =>
-      // A node without threads records no press.
-      (await hasFeature(call, 'threads'))
-        ? call.read<ChoiceRow>('/message/choice', body)
-        : undefined,
-    )
-    .catch((error: unknown) => {
-      // A user can name a chat that cannot exist. An error for that would block the webhook.
-      if (!hasCode(error, 'invalid_request', 'channel_not_accessible')) throw error;
-    });
+  const found = await nodes.read<ChoiceRow>('/message/choice', body).catch((error: unknown) => {
+    // A user can name a chat that cannot exist. An error for that would block the webhook.
+    if (!hasCode(error, 'invalid_request', 'channel_not_accessible')) throw error;
+  });
   if (!found?.card) return undefined;
-  // Release 0.8.0 ignores `press_seq`, so its result can be about another message of the user.
-  if (found.first === undefined && found.card.message_seq !== reply.message_seq) return undefined;
-  const card = messageOf(found.card);
-  const quote = isObject(reply.payload) ? reply.payload.content : undefined;
   return {
-    card,
+    card: messageOf(found.card),
     button: found.button,
     uid,
-    first: !!(found.first ?? found.first_seq === seq),
-    firstOfUser: !!(found.first_of_user ?? found.user_first_seq === seq),
-    textChanged: !!(found.text_changed ?? (Number(card.raw.version) > 0 && quote !== card.text)),
+    first: !!found.first,
+    firstOfUser: !!found.first_of_user,
+    textChanged: !!found.text_changed,
   };
 }
 
@@ -104,10 +89,8 @@ export async function* thread(
   chat: ChatOfId,
 ): AsyncGenerator<Message> {
   const place = placeOf(message, chat);
-  const { seq } = await nodes.run(async (call) => {
-    await needFeature(call, 'threads');
-    return typeof message === 'string' ? readMessage(call, place, true) : message;
-  });
+  const { seq } =
+    typeof message === 'string' ? await nodes.run((x) => readMessage(x, place, true)) : message;
   const fixed = { ...place.chat, limit: pageSize, peer_channel_id: 0 };
   const pageOf = (member: number, after: number) =>
     nodes.read<ThreadPage>('/message/thread', { ...fixed, message_seq: member, after_seq: after });

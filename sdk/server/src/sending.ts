@@ -1,9 +1,9 @@
 import { checked, checkKeys, optionalFlag } from './arguments.js';
 import { addressOf, type Target, targetKeys } from './channels.js';
 import type { Json } from './encoding.js';
-import { type Feature, hasFeature, needFeature } from './features.js';
+import { type Feature, needFeature } from './features.js';
 import type { Message, MessageRow } from './messages.js';
-import { encodePayload, lineOf, namesPressers, textType } from './payloads.js';
+import { encodePayload, lineOf, textType } from './payloads.js';
 import { randomId } from './secrets.js';
 import { chatOf, placeOf, readMessage } from './stored.js';
 import type { Call, Nodes } from './transport.js';
@@ -67,11 +67,8 @@ export async function sendMessage(
   };
   const send = async (call: Call) => {
     if (feature) await needFeature(call, feature);
-    if (namesPressers(payload)) await needFeature(call, 'pressable_by');
-    if (key !== undefined || keepUnread) await needFeature(call, 'once');
     if (parent) body.payload = encodePayload({ ...payload, reply: quoteOf(await parent(call)) });
-    const kind = (await hasFeature(call, 'once')) ? 'harmless' : 'single';
-    return call.request<{ data: MessageRow }>(kind, '/message/send', body);
+    return call.request<{ data: MessageRow }>('harmless', '/message/send', body);
   };
   const { data } = await nodes.run(send, isStream ? 'streams' : 'sends');
   return { id: data.message_idstr, address };

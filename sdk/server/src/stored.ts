@@ -10,7 +10,6 @@ import {
   contentKeys,
   encodePayload,
   fieldsOf,
-  namesPressers,
   withFields,
 } from './payloads.js';
 import { randomId } from './secrets.js';
@@ -93,13 +92,11 @@ export async function edit(
   if (!hasContent && keepPresses !== 0) throw new TypeError('give text, payload, buttons or title');
   const attempt = async (call: Call) => {
     if (options.buttons?.length) await needFeature(call, 'cards');
-    if (keepPresses === 0) await needFeature(call, 'card_versions');
     const old = await readMessage(call, place);
     if (Number(old.raw.setting) & streamBit)
       throw new JindouError('a stream cannot be edited', 'final', 'message_not_updatable', 422);
     const kept = options.payload?.type === undefined ? old.payload : {};
     const whole = hasContent && withFields({ ...kept, ...options.payload }, fields);
-    if (whole && namesPressers(whole)) await needFeature(call, 'pressable_by');
     const payload = whole ? encodePayload(whole) : old.raw.payload;
     if (payload === old.raw.payload && keepPresses !== 0) return;
     // A late copy of this request is a known repetition, or has an outdated version.

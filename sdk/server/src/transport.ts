@@ -29,9 +29,6 @@ const silenceShare = 1 / 3;
 /** After these errors of Node.js and Bun, no byte has left the process. */
 const unsent = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|ConnectionRefused)$/;
 
-/** The calls of release 0.10.0. During an upgrade, only some nodes have them. */
-const newPaths = ['/channel/set', '/channel/describe'];
-
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** `time` is one of `performance.now()`. A timer can fire a little early by that clock. */
@@ -55,19 +52,11 @@ function cacheOption(): RequestInit {
   }
 }
 
-/** A proxy, or a node before release 0.7.0, does not name the outcome. */
-function outcomeOf(status: number, text: string, named: unknown): Outcome {
+/** A proxy does not name the outcome. */
+function outcomeOf(status: number, named: unknown): Outcome {
   if (named === 'final' || named === 'not_done' || named === 'unknown') return named;
   if (status === 429) return 'not_done';
-  const isTemporary = /^(unknown|busy|unavailable|lost|stopping|not_leader)/.test(text);
-  return status >= 500 || status === 408 || (status === 400 && isTemporary) ? 'unknown' : 'final';
-}
-
-/** A node before release 0.9.0 names a missing `upgrade finalize` only in the text. */
-function codeOf(text: string, named: unknown): string | undefined {
-  const code = typeof named === 'string' ? named : undefined;
-  const isVague = code === undefined || code === 'unavailable';
-  return isVague && text.includes('`upgrade finalize`') ? 'needs_upgrade' : code;
+  return status >= 500 || status === 408 ? 'unknown' : 'final';
 }
 
 function rejectionOf({ status, headers }: Response, text: string): Attempt {
@@ -75,8 +64,8 @@ function rejectionOf({ status, headers }: Response, text: string): Attempt {
   const reason = typeof msg === 'string' ? msg : '';
   const error = new JindouError(
     `status ${status}${reason && `: ${reason}`}`,
-    outcomeOf(status, reason, outcome),
-    codeOf(reason, code),
+    outcomeOf(status, outcome),
+    typeof code === 'string' ? code : undefined,
     status,
   );
   return { error, waitMs: 1000 * (Number(headers.get('retry-after')) || 0) };
@@ -275,16 +264,11 @@ export class Call {
       this.contentEpoch = response.headers.get('x-wk-content-epoch') ?? this.contentEpoch;
       return readJson(response, content);
     };
-    const oldNodes = new Set<number>();
     return (await this.#retry(kind, path.split('?')[0] ?? '', async (ms) => {
       const at = nodes.current;
       const url = `${nodes.urls[at]}${path}`;
       const result = await nodes.attempt(url, init, ms, read, silenceMs);
       if ('value' in result) return result;
-      if (result.error.status === 404 && !result.error.code && newPaths.includes(path)) {
-        const outcome = oldNodes.add(at).size < nodes.urls.length ? 'not_done' : 'final';
-        result.error = new JindouError('this needs release 0.10.0', outcome, 'needs_upgrade', 404);
-      }
       if (result.error.outcome !== 'final' && nodes.current === at)
         nodes.current = (at + 1) % nodes.urls.length;
       if (result.error.outcome === 'unknown' && kind !== 'read') {

@@ -48,7 +48,7 @@ export interface UnreadMessage extends Pick<
   'id' | 'seq' | 'sender' | 'text' | 'payload' | 'time'
 > {
   senderName: string;
-  /** The text without the marks of Markdown. A node before release 0.8.0 does not send it. */
+  /** The text without the marks of Markdown. */
   plainText?: string;
 }
 

@@ -22,9 +22,6 @@ after(() => {
 
 const { first } = LossyProxy;
 
-/** A node of release 0.6.0 has no `once` among its features. */
-const withoutOnce = (rule) => (x) => x.path === '/features' ? [200, { edits: 1 }] : rule(x);
-
 function signed(body, secret = webhookSecret, time = nowInSeconds()) {
   const mac = createHmac('sha256', secret).update(`${time}.${body}`).digest('hex');
   return [Buffer.from(body), { 'X-Jindou-Signature': `t=${time},v1=${mac}` }];
@@ -43,48 +40,13 @@ for (const library of libraries) describe(library.name, () => {
     return { proxy, group, stored, chat: await open([proxy.url, proxy.url], more) };
   }
 
-  it('sends no card, line or Stop that the node would ignore', async (t) => {
-    const { chat, proxy, group, stored } = await setUp(t, ({ path }) => path === '/features' && [200, { once: 1 }]);
+  it('sends no card or line that clients would not trust', async (t) => {
+    const { chat, group, stored } = await setUp(t, ({ path }) => path === '/features' && [200, { cards: 0, lines: 0 }]);
     const id = await chat.send({ group, text: 'hi' });
-    await chat.send({ group, sender: 'ann', text: 'Yes', replyTo: id, payload: { choice: 'yes' } });
-    assert.equal(await chat.choice((await all(chat.history({ group })))[1]), undefined);
-    const missing = { code: 'needs_upgrade', outcome: 'final' };
-    await assert.rejects(chat.stream({ group, stoppableBy: ['ann'] }), missing);
-    await assert.rejects(all(chat.thread(id, { group })), missing);
-
-    // The real node is new enough, but reserves no payload type.
-    proxy.rule = () => undefined;
     const card = { group, text: 'Refund?', buttons: [{ id: 'yes', label: 'Yes' }] };
     for (const call of [() => chat.send(card), () => chat.edit(id, card), () => chat.sendLine({ sender: 'ann', to: 'ben', text: 'Paid' })])
-      await assert.rejects(call, { ...missing, message: /moderation.reserved-types/ });
-    assert.deepEqual([await stored(), proxy.count('/message/choice'), (await all(chat.thread(id, { group }))).length], [2, 0, 2]);
-  });
-
-  it('reads the choice of a node of release 0.8.0, and cannot end its presses', async (t) => {
-    const { chat, proxy, group } = await setUp(t, () => undefined);
-    const id = await chat.send({ group, text: 'Refund?' });
-    await chat.send({ group, sender: 'ann', text: 'Yes', replyTo: id, payload: { choice: 'yes' } });
-    const [card, press] = await all(chat.history({ group }));
-    const old = await open([proxy.url]);
-    for (const [changes, expected] of [[{}, [false, true, false]], [{ version: '1' }, [false, true, false]],
-      [{ version: '1', payload: btoa('{"content":"Pay?"}') }, [false, true, true]], [{ message_seq: 7 }]]) {
-      const found = { card: { ...card.raw, ...changes }, button: { id: 'yes', label: 'Yes' }, first_seq: 1, user_first_seq: 2 };
-      proxy.rule = ({ path }) => [200, path === '/features' ? { threads: 1 } : found];
-      const choice = await old.choice(press);
-      assert.deepEqual(choice && [choice.first, choice.firstOfUser, choice.textChanged], expected);
-    }
-    await assert.rejects(old.edit(card, { keepPresses: false }), { code: 'needs_upgrade', outcome: 'final' });
-  });
-
-  it('repeats no send to a node that lacks once', async (t) => {
-    for (const [way, count] of [['lose', 1], [[400, { msg: 'busy' }], 0], [[502, 'Bad gateway'], 0]]) {
-      const { chat, proxy, group, stored } = await setUp(t, withoutOnce(first(send, way)));
-      await assert.rejects(chat.send({ group, text: 'hi' }), { name: 'JindouError', outcome: 'unknown' });
-      assert.deepEqual([proxy.count(send), await stored()], [1, count]);
-      await assert.rejects(chat.send({ group, text: 'hi', idempotencyKey: 'k' }),
-        { outcome: 'final', code: 'needs_upgrade' });
-      assert.equal(proxy.count(send), 1);
-    }
+      await assert.rejects(call, { code: 'needs_upgrade', outcome: 'final', message: /moderation.reserved-types/ });
+    assert.equal(await stored(), 1);
   });
 
   it('repeats any call that has certainly done nothing', async (t) => {
@@ -109,12 +71,12 @@ for (const library of libraries) describe(library.name, () => {
   });
 
   it('repeats no final error, and does not forget an unknown result', async (t) => {
-    const final = [503, { msg: 'needs `upgrade finalize`', code: 'unavailable', outcome: 'final' }];
+    const final = [503, { msg: 'needs `upgrade finalize`', code: 'needs_upgrade', outcome: 'final' }];
     const { chat, proxy, group } = await setUp(t, first(send, final, 'lose', final));
     await assert.rejects(chat.send({ group, text: 'a' }),
       { outcome: 'final', code: 'needs_upgrade', status: 503, message: /finalize/ });
     await assert.rejects(chat.send({ group, text: 'b' }), { outcome: 'unknown', status: 503 });
-    assert.deepEqual([proxy.count(send), proxy.count('/features')], [3, 1]);
+    assert.equal(proxy.count(send), 3);
   });
 
   it('obeys Retry-After, and gives up at its deadline', async (t) => {

@@ -81,21 +81,6 @@ for (const library of libraries) describe(library.name, () => {
     assert.equal((await chat.groups.get(group)).members.length, 501);
   });
 
-  it('tries the other nodes before it reports an old release', async (t) => {
-    const { chat: old, proxy, group } = await setUp(t);
-    proxy.rule = ({ path }) => /^.channel.(set|describe|erase)$/.test(path) ? [404, { status: 404, outcome: 'final' }]
-      : path === '/features' && [200, { threads: 1 }];
-    const open = (...urls) => library.open(urls, { token: node.token, timeoutMs: 120_000 });
-    const missing = { code: 'needs_upgrade', outcome: 'final' };
-    await assert.rejects((await open(proxy.url, proxy.url)).groups.set(group, { members: ['ann'] }), missing);
-    assert.equal(proxy.count('/channel/set'), 2);
-    assert.equal(await (await open(proxy.url, `http://${node.http}`)).groups.set(group, { members: ['ann'] }), true);
-    assert.deepEqual((await (await open(proxy.url, `http://${node.http}`)).groups.get(group)).members, ['ann']);
-    for (const call of [() => old.groups.get(group), () => old.groups.erase(group),
-      () => old.groups.add(group, ['mara'], { unread: true })])
-      await assert.rejects(call, missing);
-  });
-
   it('lists all pages, also after an empty or a failed one', async (t) => {
     const { chat, proxy } = await setUp(t);
     const pages = [[200, { uids: ['a1'], more: 1, next: 'x' }], [503, { outcome: 'not_done' }],

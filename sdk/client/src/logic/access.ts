@@ -16,7 +16,7 @@ export interface Access {
   readonly admins?: readonly string[];
 }
 
-const rightsFrom = (write: Verdict, manage: Verdict, own = manage, leave = manage): ChatRights => ({
+const rightsFrom = (write: Verdict, manage: Verdict): ChatRights => ({
   send: write,
   react: write,
   edit: write,
@@ -30,9 +30,9 @@ const rightsFrom = (write: Verdict, manage: Verdict, own = manage, leave = manag
   silence: manage,
   addMembers: manage,
   removeMembers: manage,
-  setRoles: own,
-  leave,
-  disband: own,
+  setRoles: manage,
+  leave: manage,
+  disband: manage,
 });
 
 export const unknownAccess: Access = { rights: rightsFrom('allowed', 'unknown'), role: 'member' };
@@ -40,22 +40,13 @@ export const unknownAccess: Access = { rights: rightsFrom('allowed', 'unknown'),
 /** The node leaves out a group of which the user is not a member. */
 export const noAccess: Access = { rights: rightsFrom('not_member', 'not_member'), role: 'member' };
 
-/** A node before 0.7.0 names no rights. It has roles only in user groups. */
-function rightsAtOldNode({ disband, silenced, read_only, user_group }: Row, role: Role) {
-  const barrier = disband ? 'disbanded' : silenced ? 'silenced' : undefined;
-  const write = barrier ?? (read_only && role === 'member' ? 'read_only' : 'allowed');
-  if (!user_group) return rightsFrom(write, 'unsupported');
-  const need = (has: boolean) => barrier ?? (has ? 'allowed' : 'needs_role');
-  return rightsFrom(write, need(role !== 'member'), need(role === 'owner'), 'allowed');
-}
-
 const inCamelCase = (name: string) => name.replace(/_(.)/g, (_, x: string) => x.toUpperCase());
 
 export function accessOf(row: Row): Access {
   const role = roles[row.role] ?? 'member';
   const named = Object.entries(row.rights ?? {}).map(([name, x]) => [inCamelCase(name), x]);
   return {
-    rights: { ...rightsAtOldNode(row, role), ...(Object.fromEntries(named) as object) },
+    rights: { ...unknownAccess.rights, ...(Object.fromEntries(named) as object) },
     role,
     ...(row.admin_uids && { owner: row.owner_uid, admins: row.admin_uids }),
   };

@@ -49,6 +49,8 @@ export class ChatState {
   alerted = false;
   /** A ticket has the id of its notes, and the notes have the id of their ticket. */
   links: { notes?: string; ticket?: string } = {};
+  /** Is true from the user's removal until these notes are linked again. */
+  isLost = false;
   /** The number of erasures of a group's id. It is undefined until that is known. */
   generation?: number;
   /** The message that the draft of the node answers. */
@@ -291,6 +293,7 @@ export class ChatState {
     next.labels = this.labels;
     next.undoneAt = this.undoneAt;
     next.links.ticket = this.links.ticket;
+    next.isLost = true;
     next.generation = this.generation;
     next.unlist();
     return next;
@@ -358,7 +361,7 @@ export class ChatState {
     if (isQuiet) this.inbox.skip(message.seq);
     else this.typing.stop(message.from);
     this.show(message);
-    this.replies.arrive(message, features.threads, this.observer.uid());
+    this.replies.arrive(message, this.observer.uid());
     if (message.mine) {
       if (!message.keepsUnread) this.unread.read(message.seq);
       return;

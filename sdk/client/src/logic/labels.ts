@@ -50,7 +50,6 @@ export const selectionKey = ({ filter, labels }: Selection): string =>
 export const hasLabels = (own: readonly string[], wanted: readonly string[]): boolean =>
   wanted.every((x) => own.includes(x));
 
-/** A node before 0.8.0 rejects the field, also if it is empty. */
 export const labelsField = (labels: readonly string[]) => labels.length > 0 && { labels };
 
 /** What a chat adds to the unread total, and its labels. */

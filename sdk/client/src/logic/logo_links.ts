@@ -8,7 +8,7 @@ interface LogoRow {
   logo_size?: number;
 }
 
-/** Returns no address for a picture that is too large. An older node tells no size. */
+/** Returns no address for a picture that is too large. */
 export const logoUrlIn = (row: LogoRow): string | undefined =>
   (row.logo_size ?? 0) <= unaskedBytesMax.small ? row.logo_url : undefined;
 

@@ -98,8 +98,8 @@ export class Replies {
     if (hasButtons(message)) this.reportPresses(row, message);
   }
 
-  /** Takes each new message, in order. `hasThreads` is false if the node may ignore its quote. */
-  arrive(message: ChatMessage, hasThreads: boolean, uid = ''): void {
+  /** Takes each new message, in order. */
+  arrive(message: ChatMessage, uid = ''): void {
     const { seq, id, mine, choice, payload, pressState } = message;
     const { root, stoppable } = this.notes.get(seq) ?? {};
     // A push does not say whether the sender or the back end has written the payload.
@@ -126,7 +126,7 @@ export class Replies {
     }
     if (root !== undefined) return;
     // With an empty id, the node decides. JavaScript cannot compare an id that is a number.
-    const parentId = hasThreads && message.reply ? textOr(reply.message_id) : '';
+    const parentId = message.reply ? textOr(reply.message_id) : '';
     this.follow(seq, Object.assign(this.note(seq), { id, parent: { seq: parent, id: parentId } }));
   }
 

@@ -23,10 +23,6 @@ export class Watches {
     return this.entries.size;
   }
 
-  get anyOnline(): boolean {
-    return [...this.states.values()].some((x) => x.presence.online);
-  }
-
   /** Returns false if the list has the same entries as before, in any order. */
   replace(watches: readonly Watch[]): boolean {
     const before = this.entries;

@@ -174,7 +174,7 @@ export class Drafts {
         {
           ...named(chat),
           draft: taken ? text : '',
-          ...(taken && replySeq && account.features.inboxMarks && { draft_reply_seq: replySeq }),
+          ...(taken && replySeq && { draft_reply_seq: replySeq }),
         },
         this.session.status === 'closed' ? undefined : 1,
       );
@@ -202,9 +202,8 @@ export class Drafts {
 
   /** Is true if another device has changed a draft that the node has taken. */
   private isReplaced({ chat, text, replySeq = 0 }: Draft): boolean {
-    const { list, account } = this.session;
-    // The node keeps no quote without a text, and an older node keeps none at all.
-    const keepsQuote = text !== '' && account.features.inboxMarks;
+    const { list } = this.session;
+    const keepsQuote = text !== ''; // The node keeps no quote without a text.
     const ofNode = list.of(chat).state.draftReplySeq ?? 0;
     return text !== this.ofNode(chat) || (keepsQuote && replySeq !== ofNode);
   }

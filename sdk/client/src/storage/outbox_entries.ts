@@ -31,12 +31,7 @@ export interface Saved extends Stamp {
   keysTime?: number;
 }
 
-/**
- * A message with a file is wrapped. A tab of 0.5.0 can share the storage, and would otherwise send
- * the payload without a key.
- */
-export const recordOf = (saved: Saved): object => (saved.file ? { withFile: saved } : saved);
-
+/** A stored message can be wrapped in `withFile`. */
 export type StoredRecord = Saved & Partial<DiscardMark> & { withFile?: Saved };
 
 /** `absent` if a message must be sent, its result if not, or nothing to try again. */

@@ -16,7 +16,6 @@ import {
   markKeyOf,
   mayBeStored,
   readOutbox,
-  recordOf,
   type Saved,
 } from './outbox_entries.js';
 import { fileSuffix, type UserStorage } from './storage.js';
@@ -387,7 +386,7 @@ export class StoredOutbox {
   private async save(entry: Entry): Promise<void> {
     if (entry.removed) return;
     Object.assign(entry.saved, this.session.persistence.generations.stamp(entry.saved.chat));
-    const written = this.storage.write(keyOf(entry.saved.clientMsgNo), recordOf(entry.saved));
+    const written = this.storage.write(keyOf(entry.saved.clientMsgNo), entry.saved);
     void this.files.keep(entry);
     if (await written) entry.stored = true;
   }

@@ -71,11 +71,7 @@ export async function allPages<Path extends PagedPath, Row>(
  */
 export class Account {
   features = featuresOf({});
-  /** Is true if marks can be sent on the connection. Each login finds it out again. */
-  takesMarks = false;
-  /** Is true if the node reads single chats by their ids, and has the filter `alerting`. */
-  readsById = false;
-  /** A larger group has no receipts. A node before 0.6.0 does not say it. */
+  /** A larger group has no receipts. */
   receiptMembersMax = Infinity;
   /** For how long the sender can edit or recall a message. */
   editAgeMs = Infinity;
@@ -143,17 +139,10 @@ export class Account {
   }
 
   private async askFeatures(): Promise<Features> {
-    try {
-      const row = this.api.takeFeatures() ?? (await this.api.call('/features', {}));
-      this.takesMarks = !!row.marks;
-      this.readsById = !!row.chats_by_id;
-      this.receiptMembersMax = row.receipt_members_max ?? Infinity;
-      this.editAgeMs = row.edit_age_seconds ? row.edit_age_seconds * 1000 : Infinity;
-      return featuresOf(row);
-    } catch (error) {
-      if (!isFinal(error)) throw error;
-      return featuresOf({}); // A node before 0.5.0 does not have the call.
-    }
+    const row = this.api.takeFeatures() ?? (await this.api.call('/features', {}));
+    this.receiptMembersMax = row.receipt_members_max ?? Infinity;
+    this.editAgeMs = row.edit_age_seconds ? row.edit_age_seconds * 1000 : Infinity;
+    return featuresOf(row);
   }
 
   private async askBlocks(): Promise<BlockedUser[]> {
@@ -173,14 +162,12 @@ export class Account {
   }
 
   private async askDrafts() {
-    const rows = this.features.drafts
-      ? await allPages(
-          this.api,
-          '/conversation/drafts',
-          (page) => page.drafts,
-          (x) => x.channel_id,
-        )
-      : [];
+    const rows = await allPages(
+      this.api,
+      '/conversation/drafts',
+      (page) => page.drafts,
+      (x) => x.channel_id,
+    );
     return rows.map((x) => ({ chat: chatOf(x), draft: x.draft }));
   }
 

@@ -36,8 +36,8 @@ export class ChatList {
     paging = false,
   ) {
     this.sync = new ListSync(this, api, host, observer, previewBytes, paging);
-    this.labels = new LabelCounts(api, host);
-    this.counts = new ChatCounts(api, host, this, observer);
+    this.labels = new LabelCounts(api);
+    this.counts = new ChatCounts(api, host, this);
   }
 
   get position(): ListPosition {
@@ -138,7 +138,7 @@ export class ChatList {
 
   /** Asks the node for the row of `chat`, or for all changes. */
   request(chat?: ChatId, changes?: readonly string[]): void {
-    if (chat && this.observer.readsById()) this.sync.lookups.want(chat, changes);
+    if (chat) this.sync.lookups.want(chat, changes);
     else this.sync.job.request();
   }
 
@@ -155,7 +155,6 @@ export class ChatList {
   }
 
   loggedIn(): void {
-    this.labels.loggedIn();
     this.counts.loggedIn();
     for (const x of this.all()) x.state.streams.interrupt();
     this.sync.loggedIn();
@@ -184,20 +183,15 @@ export class ChatList {
     this.request();
   }
 
-  nextOf(which: Selection): string | undefined {
-    return this.labels.find(which.labels)?.failure ? undefined : this.pages.nextOf(which);
-  }
-
   async loadMore(which: Selection): Promise<void> {
-    const [key, after] = [selectionKey(which), this.nextOf(which)];
+    const [key, after] = [selectionKey(which), this.pages.nextOf(which)];
     this.wantCount(which.labels);
     const set = this.labels.find(which.labels);
     if (after) this.sync.wantedPages.set(key, { ...which, after });
     await this.sync.runWhile(
       this.sync.job,
-      () => set?.isDue || (!!after && after === this.nextOf(which)),
+      () => set?.isDue || (!!after && after === this.pages.nextOf(which)),
     );
-    if (set?.failure) throw set.failure;
   }
 
   /** Is false while a group may have been erased unnoticed. Another one can then have its id. */
@@ -215,8 +209,9 @@ export class ChatList {
     if (!loader) return;
     // A deleted chat can be open, and must be opened again after an erasure.
     // Deleted notes can have a draft, which must go when they are lost.
-    const { listed, links, window, observed } = loader.state;
-    const wasShown = listed || (why === 'left' ? links.ticket : why === 'erased' && window.loaded);
+    const { listed, links, window, observed, isLost } = loader.state;
+    const wasShown =
+      listed || (why === 'left' ? links.ticket && !isLost : why === 'erased' && window.loaded);
     // The whole chat is newer than the backup.
     if (loader.state.samples.splice(0).length > 0) loader.state.undoneAt = Date.now();
     loader.state.unlist();
@@ -291,6 +286,8 @@ export class ChatList {
     const isLost = isLookup && x.reason === 'left';
     // Only a sync says whether the group was erased. A long list leaves that to the periodic one.
     if (isLost && state?.generation !== undefined && !this.hasMore) this.request();
+    // Deleted notes have no row, but their draft must go as soon as they are lost.
+    if (isLost && state?.links.ticket && !state.isLost) this.request();
     // A new chat gets its conversation a moment later, and a data channel never gets one.
     if (isLost && !state?.hasHadRow) return this.uncount(chat);
     // The chat can have got a new message while this response was on its way.

@@ -225,7 +225,7 @@ export class ChatLoader {
 
   private staleReplies(): number[] {
     const seqs = this.state.replies.settle();
-    return this.state.observer.features().threads ? seqs.slice(0, screenRows) : [];
+    return seqs.slice(0, screenRows);
   }
 
   private async rereadReplies(): Promise<void> {

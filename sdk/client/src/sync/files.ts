@@ -10,7 +10,7 @@ const renewalPoint = 0.8;
 const linksMax = 10_000;
 const probeMs = 10_000;
 
-/** `url` is empty if the file has no address. A file from before release 0.6.0 has no `size`. */
+/** `url` is empty if the file has no address. A very old file has no `size`. */
 interface Link {
   url: string;
   size?: number;
@@ -28,8 +28,6 @@ const idOf = ({ chat, key, name }: Wanted) => JSON.stringify([chatKey(chat), key
 /** The size limit of the node, and the addresses of the files that the application shows. */
 export class Files {
   private limit = { bytesMax: 0, wanted: false, stale: true };
-  /** Whether the node offers `tracked`, once that is known for this login. */
-  private tracking?: boolean;
   private readonly links = new Map<string, Link>();
   private readonly wanted = new Map<string, Wanted>();
   private readonly job: Job;
@@ -45,11 +43,6 @@ export class Files {
     if (!this.limit.wanted) this.job.request();
     this.limit.wanted = true;
     return this.limit.bytesMax;
-  }
-
-  /** Returns true if the node can delete a file after its last use. */
-  async tracks(): Promise<boolean> {
-    return (this.tracking ??= !!(await this.api.call('/file/limits', {})).tracked);
   }
 
   /** Returns the known address, and asks for a new one if that is missing or old. */
@@ -95,7 +88,6 @@ export class Files {
   /** The node can have other options now, and the user can have joined a group again. */
   loggedIn(): void {
     this.limit.stale = true;
-    this.tracking = undefined;
     [...this.links].filter(([, x]) => !x.url).forEach(([id]) => this.links.delete(id));
     this.job.request();
   }

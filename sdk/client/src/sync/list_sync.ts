@@ -63,7 +63,7 @@ export class ListSync {
   }
 
   loggedIn(): void {
-    this.calls.shortens = this.afterLogin = this.missedNotices = true;
+    this.afterLogin = this.missedNotices = true;
     this.job.request();
   }
 
@@ -100,22 +100,19 @@ export class ListSync {
     const finish = this.begin();
     const count = this.afterLogin && !this.first ? recentsAfterLogin : 1;
     this.afterLogin = false;
-    if (!(this.paging && this.first && !this.cursor && (await this.loadFirstPage())))
-      await this.catchUp(count);
+    if (this.paging && this.first && !this.cursor) await this.loadFirstPage();
+    else await this.catchUp(count);
     await list.labels.load(list.hasMore, (rows) =>
       list.pages.add(rows.filter((x) => !list.find(chatOf(x))?.state.listed)),
     );
-    await this.loadWantedRows().catch((error: unknown) => {
-      if (!isFinal(error)) throw error;
-      list.requestFullList(); // This node of the cluster is older than 0.5.0.
-    });
+    await this.loadWantedRows();
     if (this.missedErasures) await observer.checkUnlisted();
     this.first = this.missedErasures = false;
     if (this.missedNotices) list.all().forEach((x) => x.state.receipts.reconnected());
     this.missedNotices = this.afterLogin;
     finish();
     observer.onSynced();
-    if (observer.readsById()) this.lookupJob.request();
+    this.lookupJob.request();
   }
 
   /** Call this before the node is asked for `chats`, or for all. Call the result afterwards. */
@@ -143,7 +140,7 @@ export class ListSync {
       if (page.reset) this.reset(page, began);
       more = page.more === 1;
       // The full list of a long inbox has hundreds of pages.
-      if (page.reset && more && list.hasMore && this.observer.readsById()) {
+      if (page.reset && more && list.hasMore) {
         await this.loadFirstPage(list.all().map((x) => x.state.chat));
         return this.dropUnnamed();
       }
@@ -175,31 +172,25 @@ export class ListSync {
     }
   }
 
-  /** Returns false if the node is older than 0.5.0. It also reads the `loaded` chats again. */
-  private async loadFirstPage(loaded: ChatId[] = []): Promise<boolean> {
+  /** It also reads the `loaded` chats again. */
+  private async loadFirstPage(loaded: ChatId[] = []): Promise<void> {
     const { list } = this;
-    try {
-      const began = tick();
-      const { conversations, cursor = '', next } = await this.calls.page({ limit: listRows });
-      // The counts are read after the cursor, so the next sync names each later change.
-      const counts = next && (await this.api.call('/conversation/unread', { per_chat: 1 }));
-      if (counts) {
-        const rows = counts.conversations ?? [];
-        list.beginPages(next, rows);
-        // No mention brings a muted group back from the archive, and only its row names one.
-        const silent = rows.filter((x) => x.mute && x.archived && x.channel_type !== personType);
-        silent.slice(0, pageRowsMax).forEach((x) => list.of(chatOf(x)));
-      } else {
-        list.pages.end();
-      }
-      list.takeRows(conversations, began);
-      await this.lookUp(loaded.map((chat) => ({ chat, changes: ['profile', 'members'] })));
-      this.cursor = cursor;
-      return true;
-    } catch (error) {
-      if (!isFinal(error) || loaded.length > 0) throw error;
-      return false;
+    const began = tick();
+    const { conversations, cursor = '', next } = await this.calls.page({ limit: listRows });
+    // The counts are read after the cursor, so the next sync names each later change.
+    const counts = next && (await this.api.call('/conversation/unread', { per_chat: 1 }));
+    if (counts) {
+      const rows = counts.conversations ?? [];
+      list.beginPages(next, rows);
+      // No mention brings a muted group back from the archive, and only its row names one.
+      const silent = rows.filter((x) => x.mute && x.archived && x.channel_type !== personType);
+      silent.slice(0, pageRowsMax).forEach((x) => list.of(chatOf(x)));
+    } else {
+      list.pages.end();
     }
+    list.takeRows(conversations, began);
+    await this.lookUp(loaded.map((chat) => ({ chat, changes: ['profile', 'members'] })));
+    this.cursor = cursor;
   }
 
   /** Loads the next page, and the chats of later pages that the application has named. */
@@ -207,7 +198,7 @@ export class ListSync {
     const { list } = this;
     for (const wanted of this.wantedPages.values()) {
       const { filter, labels, isFirst } = wanted;
-      const after = list.nextOf(wanted);
+      const after = list.pages.nextOf(wanted);
       if (isFirst) wanted.after ??= after;
       if (!after || after !== wanted.after) continue;
       const began = tick();
@@ -220,17 +211,15 @@ export class ListSync {
       list.pages.advance(wanted, page.next);
       list.takeRows(page.conversations, began, true);
     }
-    if (this.first || !this.observer.readsById())
-      await this.lookUp(list.lacking().map((chat) => ({ chat, changes: [] })));
+    if (this.first) await this.lookUp(list.lacking().map((chat) => ({ chat, changes: [] })));
   }
 
   private async lookUpWanted(): Promise<void> {
     const { lookups, observer } = this;
     await this.prepared;
-    if (this.first && observer.readsById()) return; // The end of the sync requests this job again.
+    if (this.first) return; // The end of the sync requests this job again.
     const all = lookups.take(this.list.lacking());
     if (all.length === 0) return;
-    if (!observer.readsById()) return this.job.request();
     const finish = this.begin(all.map((x) => x.chat));
     await this.lookUp(all).catch((error: unknown) => {
       if (isFinal(error)) this.job.request();

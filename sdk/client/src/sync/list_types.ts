@@ -21,8 +21,6 @@ export interface ListObserver extends ChatObserver {
   beforeSync(): Promise<void>;
   /** Is called before the node is asked for some chats, or for all. Its result is called after. */
   beforeRows(chats?: readonly ChatId[]): () => void;
-  /** Is true if the node reads a chat by its id, at a cost that does not grow with the list. */
-  readsById(): boolean;
   /** Unread messages that the client will not announce again have begun to alert the user. */
   onAssigned(chat: ChatId): void;
   /** The node has named a chat. `changes` says what has changed in it. */
@@ -55,7 +53,6 @@ export interface SyncedList {
   find(chat: ChatId): ChatLoader | undefined;
   of(chat: ChatId): ChatLoader;
   lacking(): ChatId[];
-  nextOf(which: Selection): string | undefined;
   requestFullList(): void;
   beginPages(next: string, rows: readonly UnreadRow[]): void;
   takeRows(rows: readonly ConversationRow[], began: number, isLaterPage?: boolean): void;

@@ -6,7 +6,6 @@ import { collectMs, MarkPace } from '../logic/mark_pace.js';
 import type { Mark } from '../logic/marks.js';
 import { rateLimit, systemError } from '../logic/outbox.js';
 import { tick } from '../logic/ticks.js';
-import type { Account } from './account.js';
 import { pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
 
@@ -38,7 +37,6 @@ export class MarkReporter {
     private readonly api: ClientApi,
     private readonly host: Host,
     private readonly states: () => ChatState[],
-    private readonly account: Account,
     private readonly command: Command,
   ) {
     this.job = new Job(
@@ -74,16 +72,14 @@ export class MarkReporter {
 
   /** Uses the open connection, which costs the node less, and otherwise the call. */
   private send(body: object): Promise<unknown> {
-    const { api, account } = this;
+    const { api } = this;
     return api.writes.run(path, body, async (onUnanswered) => {
-      if (account.takesMarks && this.host.connected()) {
+      if (this.host.connected()) {
         const began = Date.now();
         const { reason, seq } = await this.command('markRead', body);
         // Only a node that has stored the marks responds with a number.
         if (seq > 0) return this.pace.note(Date.now() - began);
         if (reason === systemError) onUnanswered();
-        // During an upgrade, this node can be an earlier one.
-        else if (reason !== rateLimit) account.takesMarks = false;
       }
       this.pace.note(Infinity); // A call is expensive, and its time says nothing about the load.
       await api.attempt(path, body, onUnanswered);

@@ -16,10 +16,11 @@ export class Notes {
   /** The list then loads the row that it lacks, because the two can be on different pages. */
   link(ticket: string, notes: string): void {
     const { state } = this.list.of(group(ticket));
-    const { links, labels } = this.list.of(group(notes)).state;
+    const other = this.list.of(group(notes)).state;
     state.links.notes = notes;
-    links.ticket = ticket;
-    if (state.generation === undefined) state.labels = labels;
+    other.links.ticket = ticket;
+    other.isLost = false;
+    if (state.generation === undefined) state.labels = other.labels;
   }
 
   find(id?: string): ChatState | undefined {

@@ -29,7 +29,7 @@ export interface Uploaded {
  * its transfer.
  */
 export async function uploadFile(
-  { api, files, options: { cleanPictures } }: Uploader,
+  { api, options: { cleanPictures } }: Uploader,
   chat: ChatId,
   given: FileData,
   options: FileOptions,
@@ -43,9 +43,8 @@ export async function uploadFile(
         ? await cleaned(given, options.name)
         : { file: given, name: options.name };
     onClean?.(file);
-    const tracked = options.tracked && (await files.tracks());
-    const key = await upload(api, chat, file, { ...options, tracked }, given);
-    return { key, file, name, tracked };
+    const key = await upload(api, chat, file, options, given);
+    return { key, file, name };
   } catch (error) {
     await needReadable(given);
     throw error;
@@ -85,14 +84,14 @@ export async function uploadAttachment(
 ): Promise<Uploaded> {
   const { api } = session;
   const { cleanPictures } = session.options;
-  const { signal } = options;
+  const { signal, tracked } = options;
   let video: Promise<VideoFacts> | undefined;
   // The user can leave the tab during a long upload, and a hidden tab decodes no video.
   function onClean({ type }: FileData) {
     if (cleanPictures && type.startsWith('video/')) video = measuredVideo(given);
   }
   const uploading = uploadFile(session, chat, given, options, onClean);
-  const { key, file, name, tracked } = await uploading.catch(async (error: unknown) => {
+  const { key, file, name } = await uploading.catch(async (error: unknown) => {
     // If the node does not respond either, the device is offline, and that error counts.
     if (error instanceof ChatError && error.code === 'upload_failed' && error.status === 0)
       await api.call('/file/limits', {}, 1);

@@ -84,21 +84,14 @@ function put(api: ClientApi, ticket: Ticket, file: FileData, options: UploadOpti
 async function begin(api: ClientApi, body: CallRequest<'/file/upload'>, earlier?: Begun) {
   if (earlier && !(Date.now() >= earlier.renewAt)) return earlier;
   const key = earlier?.ticket.key;
-  const ticket = await api
-    .call('/file/upload', key ? { ...body, key } : body)
-    .catch((error: unknown) => {
-      // Nodes up to 0.6.0 reject the field.
-      if (key && error instanceof ChatError && error.status === 400)
-        return api.call('/file/upload', body);
-      throw error;
-    });
+  const ticket = await api.call('/file/upload', key ? { ...body, key } : body);
   const renewAt = Date.now() + ticket.expires_in * 1000 * renewalPoint;
   const tried = ticket.key === key && !!earlier?.tried;
   return { api, request: JSON.stringify(body), ticket, renewAt, tried };
 }
 
 /**
- * Returns the key of the file. Set `options.tracked` only if the node offers it. `given` is the
+ * Returns the key of the file. `given` is the
  * file from which `file` was made.
  */
 export async function upload(

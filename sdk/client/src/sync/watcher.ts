@@ -8,9 +8,6 @@ import { type Host, Job } from './job.js';
 /** The node answers a list within its `presence-interval`, which is 5 seconds by default. */
 const confirmMs = 10_000;
 
-/** A node before 0.5.0 does not say that a watch has become forbidden. A new list shows that. */
-const repeatMs = 300_000;
-
 export interface WatcherLinks {
   command: Command;
   onPresence(uid: string): void;
@@ -20,7 +17,6 @@ export interface WatcherLinks {
 export class Watcher {
   readonly watches = new Watches();
   private readonly job: Job;
-  private readonly period = setInterval(() => this.watches.anyOnline && this.repeat(), repeatMs);
   private readonly timers = new Set<ReturnType<typeof setTimeout>>();
 
   constructor(
@@ -56,7 +52,6 @@ export class Watcher {
 
   stop(): void {
     this.job.stop();
-    clearInterval(this.period);
     this.timers.forEach((x) => clearTimeout(x));
   }
 

@@ -34,8 +34,7 @@ export function draftOf(
   rootSeq: number,
 ): Pick<ThreadView, 'draft' | 'draftDetails'> {
   const { api, persistence } = chat['session'];
-  // The element of version 0.8.0 also loads this code, and its client keeps no such drafts.
-  const draft = persistence.threadDrafts?.all.get(keyOf(id, rootSeq)) as Draft | undefined;
+  const draft = persistence.threadDrafts.all.get(keyOf(id, rootSeq)) as Draft | undefined;
   function holds(mark?: Mark): mark is Mark {
     const message = mark?.id && chat.message(id, mark.seq);
     return message

@@ -94,7 +94,7 @@ export function Conversation({ id }: { id: ChatId }) {
   const [target, setTarget] = useTarget(chatKey(id));
   const [panel, setPanel] = useState<Panel | undefined>({ notes: route.value.notes });
   const showsDetails = panel === 'details';
-  const hasThreads = has('threads') && has('replies') && chat.features().threads;
+  const hasThreads = has('threads') && has('replies');
   const thread = hasThreads && !showsDetails && panel && 'rootSeq' in panel && panel;
   const notesRoute = showsDetails ? undefined : panel?.notes;
   const openThread = useCallback(

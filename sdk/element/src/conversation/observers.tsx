@@ -17,7 +17,7 @@ export function Observers({ id }: { id: ChatId }) {
   useEffect(() => {
     let current = true;
     const show = (all: readonly string[]) => current && setUids(all);
-    // A node before 0.8.0 has no observers. After another failure, the last list stays.
+    // After a failure, the last list stays.
     if (maySee && chat.status === 'online') chat.loadObservers(id).then(show, () => undefined);
     return () => {
       current = false;

@@ -17,7 +17,7 @@ export const pinsOf = ({ chat, has }: Session, id: ChatId): readonly Pin[] =>
 
 /** Returns true if the user can pin the message, or unpin it if it is `pinned`. */
 export function mayPin({ chat, has }: Session, x: ChatMessage, pinned: boolean) {
-  if (!has('pins') || !chat.features().pins || isHeldByBackEnd(chat, x)) return false;
+  if (!has('pins') || isHeldByBackEnd(chat, x)) return false;
   const { pin } = chat.rights(x.chat);
   // The peer cannot keep a pin by taking the user off the allow list.
   return pin === 'allowed' || (pinned && x.chat.type === 1 && pin === 'not_on_allow_list');

@@ -81,8 +81,7 @@ export function useWriting(id: ChatId, target?: Target, thread?: Thread) {
   const markdown = usePart('markdown', isMarkdown).code;
   const links = usePart('links', hasAtSign(text) && mayHaveLink.test(text)).code;
   function formatFor(content: string) {
-    // The part can come from an older node, which lacks this function.
-    if (isMarkdown && (markdown?.staysMarkdown?.(edited.text, content) ?? true)) return 'markdown';
+    if (isMarkdown && (markdown?.staysMarkdown(edited.text, content) ?? true)) return 'markdown';
     return (typed?.hasFormatting ?? mayHaveMarks)(content) ? 'typed' : 'plain';
   }
 

@@ -68,11 +68,9 @@ export function LeaveDialog({ id }: { id: ChatId }) {
       danger
       onSubmit={() => chat.leave(id, { forbidAdding })}>
       <p>{t('leaveQuestion')}</p>
-      {chat.features().privacy && (
-        <Switch on={forbidAdding} onChange={forbid}>
-          {t('forbidAdding')}
-        </Switch>
-      )}
+      <Switch on={forbidAdding} onChange={forbid}>
+        {t('forbidAdding')}
+      </Switch>
     </Dialog>
   );
 }

@@ -90,7 +90,7 @@ function usePrivacy(isOwn: boolean) {
   const [chosen, choose] = useState<Partial<Privacy>>();
   useEffect(() => {
     // After a failure, the switches are missing.
-    if (isOwn && chat.features().privacy) chat.loadPrivacy().then(setStored, () => undefined);
+    if (isOwn) chat.loadPrivacy().then(setStored, () => undefined);
   }, [chat, isOwn]);
   const shown = stored && { ...stored, ...chosen };
   return {
@@ -101,7 +101,7 @@ function usePrivacy(isOwn: boolean) {
           onChange={(on) => choose({ ...chosen, hideReadMarks: !on })}>
           {t('showReadMarks')}
         </Switch>
-        {chat.features().onlyContactsAdd && chat.features().groups && (
+        {chat.features().groups && (
           <Switch
             on={shown.onlyContactsAdd}
             onChange={(on) => choose({ ...chosen, onlyContactsAdd: on })}>

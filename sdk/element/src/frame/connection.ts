@@ -44,9 +44,7 @@ export function connect(urls: string[], getToken: TokenSource, options?: Options
     get search() {
       return chat.features().search;
     },
-    get edit() {
-      return chat.features().edits;
-    },
+    edit: true,
   };
   return { chat, can };
 }

@@ -54,7 +54,7 @@ export class Navigation {
     const client = this.clientFor(chat);
     if (!client || client.summary(chat).time > 0 || !client.isProfileLoading(chat)) return false;
     const { status } = client;
-    return status === 'connecting' || (status === 'online' && client.features().teamInbox);
+    return status === 'connecting' || status === 'online';
   }
 
   /** An element whose only chat is the notes shows them as they are. */

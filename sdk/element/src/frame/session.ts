@@ -67,8 +67,6 @@ export interface Place {
 /** What lasts as long as the connection. */
 export interface State extends Connection, Dialogs, Toasts {
   isGuest: Store<boolean>;
-  /** Is true if the node is too old for `labels`. */
-  lacksLabels: Store<boolean>;
   /** `within` limits the search to one chat. */
   search: Store<{ text: string; within?: ChatId }>;
   /** Which chats the list shows. */

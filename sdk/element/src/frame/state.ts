@@ -1,5 +1,5 @@
 // Creates the state of a connection. Dialogs and toasts import `session.ts`, so this is not there.
-import { type Chat, ChatError, type ChatFilter, type ChatId, chatKey } from '@jindou/client';
+import { type Chat, type ChatFilter, type ChatId, chatKey } from '@jindou/client';
 
 import { createDialogs } from '../parts/dialog';
 import { createToasts } from '../parts/toast';
@@ -7,14 +7,6 @@ import { Store } from '../store';
 import { FoundNames } from '../text/found_names';
 import type { Connection } from './connection';
 import type { State } from './session';
-
-/** The client tries the labels again after each login. */
-function labelWatch(chat: Chat): Store<boolean> {
-  const lacks = new Store(false);
-  chat.on('error', (x) => x instanceof ChatError && x.code === 'no_labels' && lacks.set(true));
-  chat.on('status', (x) => x === 'offline' && lacks.set(false));
-  return lacks;
-}
 
 /** An edit shows its message, so it must end with its chat. */
 function editsIn(chat: Chat): State['edits'] {
@@ -30,7 +22,6 @@ export const stateOf = (connection: Connection): State => ({
   ...connection,
   ...createDialogs(),
   ...createToasts(),
-  lacksLabels: labelWatch(connection.chat),
   search: new Store({ text: '' }),
   filter: new Store<ChatFilter>('inbox'),
   tab: new Store(0),

@@ -17,9 +17,7 @@ function DeleteDialog({ id }: { id: ChatId }) {
     <Dialog title={action} action={action} danger cautious onSubmit={() => chat.deleteChat(id)}>
       <p>{t('deleteQuestion')}</p>
       {id.type === 1 ? draft && <p>{t('deleteDraft')}</p> : <p>{t('deleteStayMember')}</p>}
-      {has('archive') && chat.features().inboxMarks && !archived && !single && (
-        <p class="hint">{t('deleteArchiveHint')}</p>
-      )}
+      {has('archive') && !archived && !single && <p class="hint">{t('deleteArchiveHint')}</p>}
     </Dialog>
   );
 }
@@ -33,7 +31,7 @@ function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] {
   const { chat: id, archived, pinned, mute } = summary;
   if (single || !can.profiles) return [];
   // A chat that has only a draft is not in the node's list.
-  const takesMarks = chat.features().inboxMarks && (id.type !== 1 || summary.time > 0);
+  const takesMarks = id.type !== 1 || summary.time > 0;
   const isUnread = summary.unread > 0 || summary.markedUnread;
   const change = (x: Parameters<typeof chat.changeSettings>[1]) => chat.changeSettings(id, x);
   function markRead() {

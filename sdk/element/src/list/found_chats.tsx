@@ -18,7 +18,7 @@ interface Found {
   failure?: unknown;
 }
 
-/** An older node, or a proxy in front of the node, does not have the call. */
+/** A proxy in front of the node can hold the call back. */
 const lacksCall = (x: unknown) => x instanceof ChatError && [403, 404, 405].includes(x.status);
 
 /** After a pause in typing, the node adds the chats that fit `text` to the loaded ones. */

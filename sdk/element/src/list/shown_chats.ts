@@ -3,11 +3,11 @@ import { type ChatFilter, chatKey, type ChatSummary } from '@jindou/client';
 
 import type { Session } from '../frame/session';
 
-export function offeredFilters({ chat, can, has }: Session): ChatFilter[] {
+export function offeredFilters({ can, has }: Session): ChatFilter[] {
   return [
     'inbox' as const,
     ...(can.profiles && has('unread-filter') ? ['alerting' as const] : []),
-    ...(chat.features().inboxMarks && has('archive') ? ['archived' as const] : []),
+    ...(has('archive') ? ['archived' as const] : []),
   ];
 }
 

@@ -24,7 +24,6 @@ function AllChats() {
   const session = useSession();
   const { chat, t, dialog, isListed, hasOwnFilter } = session;
   const labels = listLabels(session);
-  const lacksLabels = useStore(session.lacksLabels) && labels.length > 0;
   const filter = filterOf(session);
   const hasMore = chat.hasMoreChats({ filter, labels });
   const chats = shownChats(session);
@@ -36,7 +35,6 @@ function AllChats() {
       </>
     );
   if (chat.status !== 'online') return null;
-  if (lacksLabels) return <p class="empty">{t('unavailable')}</p>;
   if (hasOwnFilter && chat.chats({ filter, labels }).some((x) => chat.isProfileLoading(x.chat)))
     return <Spinner />;
   if (filter === 'alerting' || filter === 'archived')
@@ -80,7 +78,6 @@ function Account() {
 export function Sidebar() {
   const session = useSession();
   const { chat, t, dialog, search, has, tabs } = session;
-  const { privacy } = chat.features();
   const { text, within } = useStore(search);
   const filter = useStore(session.filter);
   const isSearching = !!text.trim() || !!within;
@@ -98,7 +95,7 @@ export function Sidebar() {
       <header part="list-header">
         <h2>{t('chats')}</h2>
         <slot name="list-header" />
-        {has('blocks') && privacy && (
+        {has('blocks') && (
           <IconButton
             icon="block"
             label={t('blockList')}
