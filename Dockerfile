@@ -57,13 +57,13 @@ FROM base AS installed
 COPY --from=chosen /dependencies /tmp/
 # The user is created first, so that its ids do not depend on other packages.
 # Existing volumes belong to these ids, so they must never change.
-# wget is for the health check, and restic is for backup.command.
+# wget is for the health check.
 RUN groupadd --system --gid 101 jindou \
   && useradd --system --uid 100 --gid 101 --home-dir /var/lib/jindou \
     --shell /usr/sbin/nologin jindou \
   && apt-get update \
   && apt-get satisfy -y --no-install-recommends "$(cat /tmp/dependencies)" \
-    ca-certificates restic wget \
+    ca-certificates wget \
   && rm -rf /tmp/dependencies /var/lib/apt/lists/*
 COPY --from=chosen /jindou.deb /tmp/
 RUN dpkg --install /tmp/jindou.deb && rm /tmp/jindou.deb

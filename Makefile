@@ -126,7 +126,7 @@ arm64-test: ## Run the unit tests and the archive for arm64 under qemu-user. ARG
 image-test: ## Build and run both images and the compose files. PACKAGE=FILE V2=PROGRAM
 	@scripts/checks/image-test.sh
 
-production-test: ## Follow the guides for Compose and nginx, also from earlier set-ups. PACKAGE=FILE
+production-test: ## Follow the guides for Compose and nginx. PACKAGE=FILE
 	@scripts/checks/production-test.sh
 
 proxy-test: ## Go live with the archive behind Caddy, nginx and no proxy. ARCHIVE=FILE or PACKAGE=FILE

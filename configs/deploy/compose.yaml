@@ -24,9 +24,6 @@ services:
     environment:
       JINDOU_NODE_PUBLIC_URL: ${JINDOU_NODE_PUBLIC_URL:-${CHAT_HOST:+https://}${CHAT_HOST:-http://127.0.0.1:5002}}
       JINDOU_BACKUP_DIR: ${JINDOU_BACKUP_DIR-/var/backups/jindou}
-      # Set-ups of release 0.9.0 or earlier can still copy their backups with restic.
-      JINDOU_BACKUP_COMMAND: ${JINDOU_BACKUP_COMMAND:-${RESTIC_REPOSITORY:+/bin/sh /copy-backup.sh}}
-      RESTIC_CACHE_DIR: ${RESTIC_CACHE_DIR:-/tmp/restic}
       # Only containers and this host can connect to the ports of the node.
       JINDOU_GATEWAY_TRUSTED_PROXIES: ${JINDOU_GATEWAY_TRUSTED_PROXIES:-${CHAT_HOST:+10.0.0.0/8,172.16.0.0/12,192.168.0.0/16}}
       JINDOU_CONSOLE_REMOTE_ON: ${JINDOU_CONSOLE_REMOTE_ON:-true}
@@ -43,7 +40,6 @@ services:
       - data:/var/lib/jindou
       - backups:/var/backups/jindou
       - ./local:/etc/jindou/local:ro
-      - ./copy-backup.sh:/copy-backup.sh:ro
     logging: *logging
     restart: unless-stopped
     # This must be longer than node.shutdown-time.
@@ -74,7 +70,7 @@ services:
     logging: *logging
     restart: unless-stopped
 
-  # Only `docker compose run` starts it, to move the files. See docs/operate/upgrading.md.
+  # Only `docker compose run` starts it, to move the files. See docs/operate/moving-files.md.
   rclone:
     profiles: [move]
     image: ${RCLONE_IMAGE:-rclone/rclone:1}

@@ -1,23 +1,19 @@
 #!/bin/bash
-# Measures a first and a second backup of many small files, and their copies by
-# restic into a local repository. Between the two backups, 1 % new files arrive.
+# Measures a first and a second backup of many small files. Between the two
+# backups, 1 % new files arrive.
 # A file has 4,000 random bytes, a chat has 10 files, and a user has 10 chats.
-# The files are in the page cache, as far as they fit. It needs restic.
+# The files are in the page cache, as far as they fit.
 # usage: scripts/bench/file-backups.sh [numbers of files, default 20000 200000]
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-command -v restic >/dev/null ||
-  { echo "file-backups.sh: install restic" >&2 && exit 1; }
 . scripts/bench/programs.sh
 mkdir -p build/bench
 work=$(realpath "$(mktemp -d build/bench/file-backups.XXXXXX)")
 . scripts/bench/node.sh
 trap 'stop_node; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
-export RESTIC_REPOSITORY=$work/repository RESTIC_PASSWORD=benchmark
-export RESTIC_CACHE_DIR=$work/cache
 
 add_files() {
   # shellcheck disable=SC2016 # JavaScript expands these
@@ -37,14 +33,6 @@ back_up() {
     --monitor.addr="127.0.0.1:$monitor" --backup-to "$work/backups/$1"
 }
 
-# The command of configs/deploy/copy-backup.sh.
-copy_off_site() (
-  cd "$work/backups/$1"
-  last=$(restic snapshots --json | grep -o '"short_id":"[0-9a-f]*' |
-    tail -n 1 | cut -d '"' -f 4 || true)
-  restic backup --ignore-ctime --parent "$last" .
-)
-
 # Runs a command, and prints the name $1, its time, and the size of the folder $2.
 timed() {
   local name=$1 folder=$2 begin
@@ -54,7 +42,6 @@ timed() {
   awk -v name="$name" -v ns=$(($(date +%s%N) - begin)) \
     -v mib="$(du -sm "$work/$folder" | cut -f1)" -v folder="$folder" \
     'BEGIN { printf "  %-16s %7.1f s, then %d MiB in %s\n", name, ns / 1e9, mib, folder }'
-  sed -n 's/^Files: */    files: /p' "$work/output"
 }
 
 peak_memory() {
@@ -65,16 +52,13 @@ peak_memory() {
 for count in "$@"; do
   echo "$count files"
   start_node --files.dir=files --client-api.addr=127.0.0.1:0
-  restic --quiet init >/dev/null
   add_files "$count"
   before=$(peak_memory)
   timed 'first backup' backups back_up first
-  timed 'first off-site' repository copy_off_site first
   add_files $((count / 100))
   timed 'second backup' backups back_up second
-  timed 'second off-site' repository copy_off_site second
   echo "  peak memory of the node: $before before, $(peak_memory) after"
   stop_node
-  rm -rf "$data" "$work/backups" "$work/repository" "$work/cache"
+  rm -rf "$data" "$work/backups"
 done
 echo "taken by the hypervisor: $(stolen_percent) %"

@@ -25,7 +25,7 @@ large-store     figures.sh       The same jobs with 5 and with 50 million messag
 abuse           abuse.sh         Latency of normal users beside one who uses all limits
 backup-cost     backup-cost.sh   The whole product with and without the backup log and an off-site copy
 cluster         cluster.sh       One node and three nodes. Argument: sizing or replace
-file-backups    file-backups.sh  A first and a second backup of small files, also with restic
+file-backups    file-backups.sh  A first and a second backup of small files
 group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,000 members
 instructions    instructions.sh  Instructions per message. Argument: --save
 labels          labels.sh        The first page and the count of an agent with 20,000 chats, by label

@@ -13,10 +13,8 @@ cd "$(dirname "$0")/../.."
 
 # shellcheck source=scripts/checks/images.sh
 source scripts/checks/images.sh
-# This build uses the link at the earlier path of the Dockerfile.
 say "drop-in image"
-build "${flags[@]}" -f "$context/configs/docker/Dockerfile" \
-  -t jindou:drop-in --target drop-in "$context"
+build "${flags[@]}" -t jindou:drop-in --target drop-in "$context"
 say "archive"
 build "${flags[@]}" --target archive --output "$work/archive" .
 tar -C "$work" -xzf "$work"/archive/jindou-*-linux-*.tar.gz

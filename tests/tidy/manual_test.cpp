@@ -15,34 +15,23 @@
 namespace jindou::tidy {
 namespace {
 
-/// The pages that released programs print, or that their installed files name.
+/// The pages that the last release prints, or that its installed files name.
 constexpr auto released_addresses = std::to_array<std::string_view>({
-  "back-end/editing.md",
-  "back-end/erasing-users.md",
   "back-end/integration.md",
   "back-end/jwt-login.md",
   "back-end/moderation.md",
   "back-end/profiles-and-groups.md",
-  "back-end/search.md",
-  "clients/blocking.md",
-  "clients/catching-up.md",
   "clients/client-api.md",
-  "clients/connecting.md",
   "clients/files.md",
-  "clients/reactions-and-mentions.md",
   "operate/backup-and-restore.md",
   "operate/cluster.md",
   "operate/docker.md",
-  "operate/earlier-set-ups.md",
   "operate/kubernetes.md",
   "operate/monitoring.md",
   "operate/nginx.md",
   "operate/production.md",
   "operate/push.md",
-  "operate/retention.md",
   "operate/security.md",
-  "reference/channel-types.md",
-  "reference/devices.md",
   "reference/metrics.md",
 });
 

@@ -1,7 +1,5 @@
 # The images of scripts/checks/production-test.sh.
 
-ARG INSTALLED=test-installed
-
 # Replaces the official image of Caddy.
 FROM test-base AS proxy
 RUN apt-get update && apt-get install -y --no-install-recommends caddy
@@ -22,6 +20,6 @@ RUN apt-get update && apt-get install -y --no-install-recommends rclone
 ENTRYPOINT ["rclone"]
 
 # A server with the Debian package and nginx.
-FROM ${INSTALLED} AS machine
+FROM test-installed AS machine
 RUN apt-get update && apt-get install -y --no-install-recommends nginx openssl curl rclone sudo
 COPY weed /usr/local/bin/

@@ -120,20 +120,6 @@ test('a local backup brings back the photos after the loss of the data', async (
   await site.showsOldAndNewPhotos(t, await signTokens(), photos);
 });
 
-test('a set-up of release 0.9.0 still copies each backup with restic', async () => {
-  provider = await startProvider();
-  const options = readFileSync(pathOf('.env'));
-  // Without a backup, the node makes one at its start.
-  await shell('docker compose down; docker volume rm -f jindou-deploy_backups');
-  await setVariable(`RESTIC_REPOSITORY=s3:${providerUrl}/restic
-AWS_ACCESS_KEY_ID=your-key-id
-AWS_SECRET_ACCESS_KEY=your-secret-key
-RESTIC_PASSWORD=password`);
-  await service('jindou').until(() => service('jindou').output.includes('[backup-command-done]'), 'restic');
-  assert.match(await service('jindou').must('restic', 'snapshots'), /^1 snapshots/m);
-  writeFileSync(pathOf('.env'), options);
-});
-
 test('a restore undoes the erasure of a user', async (t) => {
   await sleep(1_000); // The moment has whole seconds.
   const moment = new Date().toISOString().slice(0, 19).replace('T', ' ');
@@ -145,6 +131,7 @@ test('a restore undoes the erasure of a user', async (t) => {
 });
 
 test('the node keeps an off-site copy', async () => {
+  provider = await startProvider();
   await service('jindou').must('sh', '-c', 'rm -r /var/lib/jindou/replaced.*');
   await provider.must('sh', '-c', 'echo s3.bucket.create -name chat-backups | weed shell -master=127.0.0.1:9333');
   const [configure, show] = steps('Keep an off-site copy');
@@ -170,8 +157,8 @@ test('after the loss of the machine, an empty one with a built image has the pho
 test('the files move to the bucket of a provider', async () => {
   const [token] = await signTokens();
   const key = new URL(await site.upload(token, 'text/plain', 'moved')).pathname.slice('/files/'.length);
-  const [names, copy, , start] = blocksOf('upgrading', 'Move the files');
-  const [remove] = spansOf('upgrading', 'Move the files', 'the copy on the disk');
+  const [names, copy, , start] = blocksOf('moving-files', 'Steps');
+  const [remove] = spansOf('moving-files', 'Steps', 'the copy on the disk');
   await shell(`${names.replace('https://s3.example.com', providerUrl)
     .replace(/from=(\S+) to=(\S+)/, 'from=$2 to=$1')}${copy}
     echo '${providerOptions}JINDOU_FILES_DELETE_URL=${providerUrl}/chat' >>.env

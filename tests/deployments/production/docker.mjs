@@ -8,20 +8,20 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 
-import { Project } from '../images/compose_project.mjs';
+import { clone, Project } from '../images/compose_project.mjs';
 import { folder, volume } from '../images/container.mjs';
-import { current, host, linksIn, tokensFor } from './guide.mjs';
+import { host, linksIn, tokensFor } from './guide.mjs';
 import { Site } from './site.mjs';
 
-/** Commits `sources` to the repository from which the machine clones and pulls. */
-export const publish = (sources) => execFileSync('sh', ['-ec', `
+/** Commits the set-up to the repository from which the machine clones and pulls. */
+const publish = () => execFileSync('sh', ['-ec', `
   [ -d "$0" ] || git init -q -b main "$0"
   git -C "$0" rm -rq --ignore-unmatch .
   tar -c --exclude=.env --exclude='local/[!.]*' --exclude=node_modules \\
-    .gitignore Dockerfile configs/production $(ls -d configs/deploy 2>/dev/null) | tar -x -C "$0"
+    .gitignore Dockerfile configs/deploy | tar -x -C "$0"
   git -C "$0" add .
   git -C "$0" -c user.name=test -c user.email= commit -q --allow-empty -m Release`,
-join(folder, 'origin')], { cwd: sources });
+join(folder, 'origin')], { cwd: clone });
 
 /**
  * `tags` maps the names of images on the machine to the images that the script has built. `cwd` is
@@ -32,7 +32,7 @@ export const pathOf = (name) => join(engine.cwd, name);
 export const service = (name) => engine.project.containers[name];
 
 export function readProject(env) {
-  const project = new Project(engine.cwd, { CADDY_IMAGE: 'test-proxy', SEAWEEDFS_IMAGE: 'test-bucket',
+  const project = new Project(engine.cwd, { CADDY_IMAGE: 'test-proxy',
     RCLONE_IMAGE: 'test-rclone', ...env }, []);
   const image = engine.tags[project.services.jindou.image];
   if (image)
@@ -47,13 +47,13 @@ async function down() {
 }
 
 /** Leaves an empty machine with a new clone, and changes to the folder `setUp` of `configs`. */
-export async function newMachine(setUp, sources = current) {
+export async function newMachine(setUp) {
   await down();
   engine.cwd = join(folder, 'configs', setUp);
   for (const name of ['volumes', 'configs', '.git'])
     rmSync(join(folder, name), { recursive: true, force: true });
   engine.tags = {};
-  publish(sources);
+  publish();
   execFileSync('sh', ['-ec', 'git init -q; git remote add -f origin "$PWD/origin"; git checkout -f main'],
     { cwd: folder, stdio: 'pipe' });
 }

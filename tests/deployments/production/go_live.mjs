@@ -9,9 +9,10 @@ import { after, test } from 'node:test';
 
 import { eventually } from '../../e2e/support/eventually.mjs';
 import { archiveName } from '../archive/manual.mjs';
+import { clone } from '../images/compose_project.mjs';
 import { folder } from '../images/container.mjs';
 import { configureNginx } from '../proxies/site.mjs';
-import { blocksOf, current, host, linksIn, tokenOf, tokensFor, withNginxLine } from './guide.mjs';
+import { blocksOf, host, linksIn, tokenOf, tokensFor, withNginxLine } from './guide.mjs';
 import { Site } from './site.mjs';
 
 const [threeLines, printLinks] = blocksOf('production', 'Go live');
@@ -126,7 +127,7 @@ test('the archive has the files for both proxies, and those of the earlier set-u
 });
 
 test('with the three lines of the README', async (t) => {
-  assert.ok(readFileSync(join(current, 'README.md'), 'utf8').replaceAll('chat.example.com', host).includes(threeLines));
+  assert.ok(readFileSync(join(clone, 'README.md'), 'utf8').replaceAll('chat.example.com', host).includes(threeLines));
   const proxy = new Server();
   proxy.start(t, startCaddy, true);
   await eventually(() => existsSync(proxy.path(ca)) && proxy.read(ca), 'the certificate authority');
@@ -147,7 +148,7 @@ test('in a rehearsal, Caddy needs no low port, and does not try to change the tr
 test('behind nginx below a path', async (t) => {
   const proxy = new Server();
   const site = new Site(`https://${host}/chat`, proxy.makeCertificate());
-  const [belowPath] = blocksOf('nginx', 'Serve below a path', current, 'nginx');
+  const [belowPath] = blocksOf('nginx', 'Serve below a path', 'nginx');
   const file = withNginxLine(proxy.read('jindou/share/doc/jindou/configs/deploy/nginx.conf'), belowPath)
     .replaceAll('/etc/letsencrypt/live/chat.example.com', proxy.home).replaceAll('chat.example.com', host);
   proxy.start(t, `nginx ${configureNginx(proxy.home, file).join(' ')}`, true);

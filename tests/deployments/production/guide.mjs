@@ -15,12 +15,9 @@ assert.equal(process.ppid, 1, 'run this file with its script, which gives it its
 writeFileSync(join(folder, 'hosts'), `127.0.0.1 localhost ${host}\n`);
 execFileSync('mount', ['--bind', join(folder, 'hosts'), '/etc/hosts']);
 
-/** The sources of this clone, and of release 0.5.0. */
-export const [current, released] = [clone, process.env.RELEASE];
-
-/** Returns the text below a heading of a page in docs/operate or of the changelog, up to the next heading. */
-function sectionOf(page, heading, sources) {
-  const text = readFileSync(join(sources, page === 'CHANGELOG' ? '' : 'docs/operate', `${page}.md`), 'utf8');
+/** Returns the text below a heading of a page in docs/operate, up to the next heading. */
+function sectionOf(page, heading) {
+  const text = readFileSync(join(clone, 'docs/operate', `${page}.md`), 'utf8');
   const section = text.split(/^##+ /m).find((x) => x.startsWith(`${heading}\n`));
   assert.ok(section, `${page}.md has no section "${heading}"`);
   // A script that replaces the name keeps its pattern.
@@ -28,13 +25,13 @@ function sectionOf(page, heading, sources) {
 }
 
 /** Returns the code blocks of a section. */
-export const blocksOf = (page, heading, sources = current, language = 'sh') =>
-  [...sectionOf(page, heading, sources).matchAll(/^( *)```(\w+)\n(.*?)^ *```/gms)]
+export const blocksOf = (page, heading, language = 'sh') =>
+  [...sectionOf(page, heading).matchAll(/^( *)```(\w+)\n(.*?)^ *```/gms)]
     .filter((x) => x[2] === language).map(([, indent, , lines]) => lines.replace(new RegExp(`^${indent}`, 'gm'), ''));
 
 /** Returns the code spans in the first line of a section that has the text `mark`. */
-export const spansOf = (page, heading, mark, sources = current) =>
-  [...sectionOf(page, heading, sources).split('\n').find((x) => x.includes(mark))
+export const spansOf = (page, heading, mark) =>
+  [...sectionOf(page, heading).split('\n').find((x) => x.includes(mark))
     .matchAll(/`(.+?)`/g)].map((x) => x[1]);
 
 /** Returns a file with a line of the manual. The file must have that line, apart from its `value`. */
@@ -48,18 +45,6 @@ function withLine(file, line, value) {
 export const withCaddyLine = (file, line) => withLine(file, line, /:[^}]*/);
 export const withNginxLine = (file, line) => withLine(file, line, / \S+(?=;$| \{$)/);
 
-/** Returns the code spans in a row of the table that says how to leave the shipped bucket. */
-export const bucketSpans = (row) => spansOf('CHANGELOG', 'Leave the bucket', row);
-
-/** Returns step 1 of the move for the shipped bucket. `setUp` is a column of that table. */
-export function fromShippedBucket(setUp) {
-  const column = ['Compose', 'nginx'].indexOf(setUp);
-  const [endpoint, command] = ['endpoint', 'secret key'].map((row) => bucketSpans(row)[column]);
-  return blocksOf('upgrading', 'Move the files')[0].replace('https://s3.example.com', endpoint)
-    .replace('your-key-id', 'jindou').replace('your-secret-key', `$(${command})`)
-    .replace(':s3:chat', ':s3:files');
-}
-
 /** Returns the login links in the output of the shell. */
 export const linksIn = (output) => output.match(/http\S+#\S+/g);
 export const tokenOf = (link) => new URLSearchParams(new URL(link).hash.slice(1)).get('token');
@@ -71,17 +56,3 @@ export function tokensFor(secret) {
   return ['alice', 'bob'].map((sub) => `${part({ alg: 'HS256' })}.${part({ sub, iat, exp: iat + 3600 })}`)
     .map((text) => `${text}.${createHmac('sha256', secret.trim()).update(text).digest('base64url')}`);
 }
-
-/** Returns the options in the output of `--dump-config`, without their origins. */
-export function optionsIn(dump) {
-  let section;
-  return Object.fromEntries([...dump.matchAll(/^(?:\[(.+)\]|([\w-]+) = (.*))$/gm)].flatMap(([, heading, key, value]) => {
-    section = heading ?? section;
-    return key ? [[`${section}.${key}`, value]] : [];
-  }));
-}
-
-export const changedKeys = (a, b) => Object.keys({ ...a, ...b }).filter((x) => a[x] !== b[x]).sort();
-
-/** The version of the old package. */
-export const oldVersion = () => execFileSync('dpkg-deb', ['--field', process.env.OLD, 'Version'], { encoding: 'utf8' }).trim();

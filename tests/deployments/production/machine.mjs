@@ -34,8 +34,8 @@ export class Machine extends Container {
   }
 
   /** Follows sections of a page that have only commands, and returns the site. */
-  async follow(page, headings, sources) {
-    await this.shell(...headings.flatMap((x) => blocksOf(page, x, sources)));
+  async follow(page, headings) {
+    await this.shell(...headings.flatMap((x) => blocksOf(page, x)));
     return this.site();
   }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
 import { withOptions } from '../year/manual.mjs';
-import { blocksOf, current, host, linksIn, withNginxLine } from './guide.mjs';
+import { blocksOf, host, linksIn, withNginxLine } from './guide.mjs';
 import { Machine } from './machine.mjs';
 import { publicPortsIn, Site, uploadHasBegun } from './site.mjs';
 
@@ -13,7 +13,7 @@ let tokens;
 const photos = [];
 const siteFile = '/etc/nginx/conf.d/jindou.conf';
 
-const steps = (heading, language) => blocksOf('nginx', heading, current, language);
+const steps = (heading, language) => blocksOf('nginx', heading, language);
 const loginLinks = async () => linksIn(await machine.shell(...steps('Log in')));
 const editOptions = (heading) => machine.edit('/etc/jindou/node.conf', (x) => withOptions(x, steps(heading, 'ini')[0]));
 const editNginx = (path, heading) => machine.edit(path, (x) => withNginxLine(x, steps(heading, 'nginx')[0]));
@@ -76,7 +76,7 @@ test('certbot can renew the certificate', async () => {
 
 test('after the loss of the machine, an empty one shows the photo', async (t) => {
   // `make backup-test` uses a bucket. Here, the off-site copy is a folder that outlasts the machine.
-  const offSite = (heading, language) => blocksOf('backup-and-restore', heading, current, language)
+  const offSite = (heading, language) => blocksOf('backup-and-restore', heading, language)
     .map((x) => x.replace('https://s3.example.org', '/mnt'));
   const [makeKey, restart] = offSite('Off-site backups');
   await machine.shell(makeKey, 'cp /etc/jindou/backup.key .; install -d -o jindou /mnt/chat-backups');

@@ -1,5 +1,5 @@
 // A node moves its files from its disk to a bucket, and then grows to three nodes. The steps are
-// those of docs/operate/upgrading.md. `make production-test` runs them with rclone.
+// those of docs/operate/moving-files.md. `make production-test` runs them with rclone.
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';

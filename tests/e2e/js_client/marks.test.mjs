@@ -46,9 +46,9 @@ it('sends its marks on the connection', async (t) => {
   assert.deepEqual(await read(t, 'ben'), { commands: 2, calls: 0 });
 });
 
-it('makes calls if the node takes the command as a message, as an earlier release does', async (t) => {
+it('makes calls if the command fails', async (t) => {
   assert.deepEqual(await read(t, 'cem', (x) => x.replace('markRead', 'unknown')),
-    { commands: 1, calls: 2 });
+    { commands: 2, calls: 2 });
 });
 
 it('loads receipts after a sync only if their notice was lost', async (t) => {

@@ -38,7 +38,7 @@ it('calls only after a lost notice, and after one without rows', async (t) => {
   assert.deepEqual(await react('a'), ['a', 0]);
   assert.deepEqual(await react('b', { cmd: 'lost' }), ['a', 0]);
   assert.deepEqual(await react('c'), ['c', 1]);
-  // A node of an earlier release names only the chat.
+  // A notice can name only the chat.
   assert.deepEqual(await react('d', { feed: undefined }), ['d', 1]);
   assert.deepEqual(await react(''), [undefined, 0]);
 });

@@ -12,12 +12,11 @@ import { settleChats } from '../support/settle_chats.mjs';
 const idsOf = (chat) => chat.chats().map((x) => x.chat.id);
 
 /** Returns a `fetch` that notes the paths in its member `paths`, and lacks the `missing` ones. */
-function counting(missing = []) {
+function counting() {
   const paths = [];
   return Object.assign((url, request) => {
-    const { pathname } = new URL(url);
-    paths.push(pathname);
-    return fetch(missing.includes(pathname) ? `${url}-unknown` : url, request);
+    paths.push(new URL(url).pathname);
+    return fetch(url, request);
   }, { paths });
 }
 
@@ -115,16 +114,11 @@ describe('the state of a client', { concurrency: true }, () => {
     await assert.rejects(ivy.findChats('ivy', { signal: AbortSignal.abort() }), { code: 'cancelled' });
   });
 
-  it('loads the whole list from an older node, and in the adapter', async (t) => {
+  it('loads the whole list in the adapter', async (t) => {
     await fill('dan', 101);
-    const older = counting(['/conversation/page', '/conversation/unread']);
-    assert.equal(await jindou.fetchUnread(node.url, () => sign('dan'), { fetch: older }), 101);
-    for (const [connect, options] of [[online, { fetch: older }], [adapter, {}]]) {
-      const dan = await connect(t, node.url, 'dan', options);
-      assert.deepEqual([idsOf(dan).length, dan.unread(), dan.hasMoreChats(), dan.errors],
-        [101, 101, false, []]);
-      await dan.close();
-    }
+    const dan = await adapter(t, node.url, 'dan', {});
+    assert.deepEqual([idsOf(dan).length, dan.unread(), dan.hasMoreChats(), dan.errors],
+      [101, 101, false, []]);
   });
 
   it('continues a page that large messages have shortened, and rejects a wrong place', async () => {

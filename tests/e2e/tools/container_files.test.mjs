@@ -3,7 +3,7 @@
 // start without that setting. `make image-test` runs the images themselves.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, readdirSync, readlinkSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -13,10 +13,8 @@ import { binFolder } from '../support/node_process.mjs';
 const project = new URL('../../../', import.meta.url);
 const files = ['docs/wukongim/moving.md', 'docs/wukongim/differences.md',
   'docs/get-started/installation.md',
-  ...['production', 'docker', 'nginx', 'upgrading'].map((x) => `docs/operate/${x}.md`),
+  ...['production', 'docker', 'nginx', 'upgrading', 'moving-files'].map((x) => `docs/operate/${x}.md`),
   'configs/deploy/compose.yaml',
-  ...['compose.base.yaml', 'compose.disk.yaml', 'compose.yaml', 'start-node.sh']
-    .map((x) => `configs/production/${x}`),
   ...readdirSync(new URL('configs/docker', project))
     .filter((x) => !x.startsWith('.')).map((x) => `configs/docker/${x}`)];
 
@@ -66,15 +64,10 @@ test('the container files use only variables and flags that exist', () => {
     assert.deepEqual(unknownIn(readFileSync(new URL(file, project), 'utf8')), [], file);
 });
 
-test('the earlier path of the Dockerfile is a link to it', () => {
-  assert.equal(readlinkSync(new URL('configs/docker/Dockerfile', project)), '../../Dockerfile');
-});
-
 test('a clone with the settings of Git for Windows has a Dockerfile, and no CRLF', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'jindou-windows-'));
   t.after(() => rmSync(folder, { recursive: true }));
-  const names = ['Dockerfile', 'scripts/install.sh', 'configs/production/start-node.sh',
-    'configs/deploy/copy-backup.sh', 'configs/debian/postinst'];
+  const names = ['Dockerfile', 'scripts/install.sh', 'configs/debian/postinst'];
   // The sources may be an archive without a repository.
   const git = (...args) => execFileSync('git', ['-c', 'core.autocrlf=true', '-c',
     'core.symlinks=false', ...args], { cwd: folder, stdio: 'pipe', env: { PATH: process.env.PATH } });
