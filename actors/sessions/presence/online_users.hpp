@@ -75,9 +75,11 @@ struct kick_request {
            && (!flag || *flag == x.flag);
   }
 
-  /// Only a new token also names a flag, and it has a text.
+  /// Only a new token also names a flag, and it has a text. The request of
+  /// another node arrives once for each connection, and must not end the
+  /// others.
   bool is_logout_of_device() const {
-    return flag && text.empty();
+    return connection == 0 && flag && text.empty();
   }
 
   /// Closes the session `x` if this request ends it. `x` must be a logged-in

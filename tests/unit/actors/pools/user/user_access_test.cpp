@@ -103,6 +103,8 @@ TEST_F(user_access_test, closes_all_jwt_sessions_at_the_logout_of_one_flag) {
   s->establish(who);
   kick_for_token("u", 0).apply_to(*s);
   EXPECT_TRUE(s->closes.empty()) << "a new token revokes no JWT";
+  kick_request{.uid = "u", .connection = s->id() + 1, .flag = 1}.apply_to(*s);
+  EXPECT_TRUE(s->closes.empty()) << "its own DISCONNECT follows";
   kick_request{.uid = "u", .flag = 0}.apply_to(*s);
   EXPECT_TRUE(s->is_cut_off());
   EXPECT_EQ(s->closes.at(0).first, 0) << "without a DISCONNECT";
