@@ -42,7 +42,7 @@ constexpr std::pair<std::string_view, std::string_view> push_sentences[]{
   {"large_group", "The group has more than push.members-max members, and the "
                   "user is not mentioned by uid. A mention of all by the "
                   "owner or an administrator causes a push there, at a "
-                  "limited rate."},
+                  "limited rate. So does a post in a read-only group."},
   {"no_record", "The push still waits, perhaps for the end of a stream, or no "
                 "node remembers it."},
 };

@@ -24,6 +24,29 @@ bool large_mentions::add(arrival x, std::int64_t now_ms) {
   return true;
 }
 
+bool large_mentions::add_post(arrival x) {
+  const auto group = x.push.message->channel;
+  x.push.hold = nullptr;
+  if (const auto at = next_posts_.find(group); at != next_posts_.end()) {
+    if (at->second)
+      x.push.first_seq = at->second->push.first_seq;
+    at->second = std::move(x);
+    return true;
+  }
+  if (next_posts_.size() == posting_groups_max)
+    return false;
+  next_posts_.try_emplace(group);
+  waiting_.push_back({.what = std::move(x), .is_post = true});
+  return true;
+}
+
+void large_mentions::drop(const mention& x) {
+  if (!x.is_post)
+    return;
+  if (auto next = next_posts_.extract(x.what.push.message->channel).mapped())
+    add_post(*std::move(next));
+}
+
 std::optional<large_mentions::mention>
 large_mentions::take_due(std::int64_t now_ms) {
   if (waiting_.empty() || now_ms < next_ms_)
@@ -44,6 +67,8 @@ std::vector<std::string> large_mentions::pass(mention x,
   if (page.size() == page_size) {
     x.after = std::move(page.back().uid);
     put_back(std::move(x));
+  } else {
+    drop(x);
   }
   return res;
 }

@@ -27,6 +27,8 @@ waiting<void> read_member_lists(node_call call, webhooks::receiver_lists& from,
   for (auto& [channel, x] : to) {
     x.is_large = facts[i] && facts[i]->member_count > members_max;
     x.with_observers = facts[i] && facts[i]->alerts_observers();
+    x.is_read_only
+      = facts[i] && (facts[i]->flags & command::channel_flags::read_only) != 0;
     if (facts[i] && !x.is_large)
       from.find(channel, replies.receiver(i), x.with_observers);
     else

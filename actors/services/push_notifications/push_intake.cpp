@@ -240,11 +240,12 @@ waiting<void> push_intake::add_members(std::vector<arrival> all) {
       x.members = list.members;
       x.is_large = list.is_large;
       x.with_observers = list.with_observers;
+      x.is_read_only = list.is_read_only;
       if (!x.members && !x.is_large)
         services_.stats->add(skip_cause::unavailable);
     }
-    if (x.is_large && x.push.message->mentions_all)
-      co_await add_if_sender_has_role(x);
+    if (x.is_large)
+      co_await add_for_all_members(x);
     arrived_.add(std::move(x), services_.feeds.steady_ms());
   }
   --reads_;
@@ -300,18 +301,30 @@ push_intake::look_at_streams(std::vector<waiting_streams::message_ptr> all) {
   co_await add_members(std::move(ended));
 }
 
-// -- mentions of all in large groups ------------------------------------------
+// -- posts and mentions of all in large groups --------------------------------
 
-waiting<void> push_intake::add_if_sender_has_role(arrival x) {
-  const auto& message = *x.push.message;
-  fetch_member_facts query{message.channel, message.from_uid, {}};
+waiting<bool> push_intake::sender_has_role(const push_message& x) {
+  fetch_member_facts query{x.channel, x.from_uid, {}};
   auto call = services_.feeds.call();
   const auto sender = co_await call.read_local(std::move(query));
   if (!sender)
     services_.stats->add(skip_cause::unavailable);
-  else if (sender->role == keyed::member_role::member
-           || log_.note_loss(*x.push.hold->in)
-           || !large_.add(std::move(x), services_.feeds.steady_ms()))
+  co_return sender && sender->role != keyed::member_role::member;
+}
+
+/// A post causes no reminder, because each would be an e-mail to every reader.
+waiting<void> push_intake::add_for_all_members(arrival x) {
+  const auto is_post = x.is_read_only && mode_.which == webhooks::hook::push;
+  const auto mentions_all = x.push.message->mentions_all;
+  if (!is_post && !mentions_all)
+    co_return;
+  const auto may_mention
+    = mentions_all && co_await sender_has_role(*x.push.message);
+  const auto now_ms = services_.feeds.steady_ms();
+  const auto is_added = !log_.note_loss(*x.push.hold->in)
+                        && ((may_mention && large_.add(x, now_ms))
+                            || (is_post && large_.add_post(x)));
+  if (!is_added)
     services_.stats->add(skip_cause::large_group);
 }
 
@@ -337,13 +350,15 @@ waiting<void> push_intake::add_page_of(large_mentions::mention x) {
                                         large_mentions::page_size);
   --reads_;
   const auto now = services_.now();
-  if (is_too_old(push.message->sent_ms, now))
+  if (is_too_old(push.message->sent_ms, now)) {
     services_.stats->add(skip_cause::too_old);
-  else if (!page)
+    large_.drop(x);
+  } else if (!page) {
     large_.put_back(std::move(x));
-  else
+  } else {
     for (const auto& uid : large_.pass(std::move(x), *std::move(page)))
       add(uid, push, now);
+  }
 }
 
 // -- reactions ----------------------------------------------------------------

@@ -92,7 +92,8 @@ private:
   waiting<void> read_members(member_lists& lists);
   waiting<void> add_members(std::vector<arrival> all);
   waiting<void> look_at_streams(std::vector<waiting_streams::message_ptr> all);
-  waiting<void> add_if_sender_has_role(arrival x);
+  waiting<bool> sender_has_role(const push_message& x);
+  waiting<void> add_for_all_members(arrival x);
   waiting<void> add_mentioned_observers(arrival x);
   waiting<void> add_page_of(large_mentions::mention x);
   waiting<void> add_reaction(command::reaction_put x);

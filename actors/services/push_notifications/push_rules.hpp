@@ -35,6 +35,8 @@ struct arrival {
   bool is_quiet = false;
   /// The group has `alert_observers`.
   bool with_observers = false;
+  /// Only administrators and the back end can write in the group.
+  bool is_read_only = false;
 };
 
 push_message push_message_of(const channel_key& channel,

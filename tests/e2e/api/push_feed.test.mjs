@@ -383,6 +383,18 @@ describe('no push', { concurrency: true }, () => {
     assert.equal(user.device.requests.length, 1);
   });
 
+  it('comes from a large group with a post, unless the reader has muted it', async () => {
+    const [reader, quiet] = await Promise.all(['reader', 'muter'].map((x) => userWith(x)));
+    const club = await groupOf('ann', 'reader', 'muter', ...Array.from({ length: 60 }, (_, i) => `fan${i}`));
+    await mute(quiet, club);
+    await explained(node, await say(node, 'ann', club, 'talk'), 'reader', 'large_group');
+    await node.must('/channel/settings', { ...club, read_only: 1 });
+    const post = await say(node, 'ann', club, 'news');
+    assert.equal((await reader.device.next()).body, 'news');
+    await explained(node, post, 'muter', 'muted');
+    assert.equal(quiet.device.requests.length, 0);
+  });
+
   it('comes from a muted chat or a large group, unless the user is mentioned by uid', async () => {
     const [quiet, member, stranger] = await Promise.all(['quiet', 'member', 'stranger'].map((x) => userWith(x)));
     const [small, large] = [await groupOf('ann', 'quiet'), await groupOf('ann', 'member', 'x', 'y')];

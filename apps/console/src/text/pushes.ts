@@ -144,9 +144,9 @@ export const pushCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   large_group: [
     ['Large group', '群成员过多'],
     [
-      'Above push.members-max, only mentions by uid, replies and @all of the owner or an ' +
-        'administrator cause a push.',
-      '成员数超过 push.members-max 时，只有按 UID 提及、回复，或群主、管理员提及所有人才会推送。',
+      'Above push.members-max, only mentions by uid, replies, @all of the owner or an ' +
+        'administrator, and posts in a read-only group cause a push.',
+      '成员数超过 push.members-max 时，只有按 UID 提及、回复、群主或管理员提及所有人，以及只读群中的消息才会推送。',
     ],
   ],
   no_record: [

@@ -285,6 +285,23 @@ TEST(large_mentions_test, passes_one_page_at_a_time) {
   EXPECT_FALSE(x.take_due(200));
 }
 
+TEST(large_mentions_test, lets_only_the_newest_post_follow_a_running_one) {
+  large_mentions x;
+  for (message_seq seq = 1; seq < 100; ++seq)
+    EXPECT_TRUE(x.add_post({waiting_message(seq)}));
+  const auto first = x.take_due(0).value();
+  EXPECT_TRUE(x.add_post({waiting_message(100)}));
+  EXPECT_FALSE(x.take_due(100));
+  x.pass(first, {{"dan"}});
+  const auto next = x.take_due(100).value();
+  EXPECT_EQ(next.what.push.message->seq, 100U);
+  EXPECT_EQ(next.what.push.first_seq, 2U);
+  x.drop(next);
+  EXPECT_TRUE(x.empty());
+  x.add_post({waiting_message(101)});
+  EXPECT_TRUE(x.take_due(200));
+}
+
 TEST(device_limits_test, allows_60_attempts_in_any_minute) {
   device_limits x;
   for (std::int64_t i = 0; i < 60; ++i) {
