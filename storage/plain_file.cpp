@@ -1,5 +1,7 @@
 #include "storage/plain_file.hpp"
 
+#include "messages/system/files.hpp"
+
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
@@ -105,15 +107,15 @@ result<void> make_folder(const std::string& path) {
 }
 
 result<void> sync_folder(const std::string& path) {
-  auto fd = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (fd < 0)
-    return system_error(errno, "open " + path);
-  auto done = ::fsync(fd) == 0;
-  auto code = errno;
-  ::close(fd);
-  if (!done)
-    return system_error(code, "sync " + path);
-  return {};
+  const auto done = jindou::sync_folder(path);
+  return done ? result<void>{}
+              : system_error(done.error().value(), "sync " + path);
+}
+
+result<void> replace_file(const std::string& path, std::string_view content) {
+  const auto done = jindou::replace_file(path, content);
+  return done ? result<void>{}
+              : system_error(done.error().value(), "write " + path);
 }
 
 } // namespace jindou::storage

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 
 namespace jindou::storage {
 
@@ -44,8 +45,9 @@ private:
 /// Errors: those of a file.
 result<void> make_folder(const std::string& path);
 
-/// Makes the names in a directory durable.
+/// Those of `messages/system/files.hpp`, with the errors of the store.
 result<void> sync_folder(const std::string& path);
+result<void> replace_file(const std::string& path, std::string_view content);
 
 /// Translates an errno.
 error system_error(int code, const std::string& what);

@@ -1,9 +1,9 @@
 #include "actors/gateway/listener.hpp"
 
 #include "actors/basics/log.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <cerrno>
-#include <charconv>
 #include <cstdint>
 #include <future>
 #include <sys/socket.h>
@@ -46,16 +46,14 @@ result<tcp::endpoint, std::string> parse_address(std::string_view text) {
   auto port_text = text.substr(colon + 1);
   if (host.size() > 1 && host.front() == '[' && host.back() == ']')
     host = host.substr(1, host.size() - 2);
-  std::uint16_t port = 0;
-  auto end = port_text.data() + port_text.size();
-  if (auto x = std::from_chars(port_text.data(), end, port);
-      x.ec != std::errc{} || x.ptr != end)
+  const auto port = parse_number<std::uint16_t>(port_text);
+  if (!port)
     return sentence(all, "the port is not a number from 0 to 65535");
   boost::system::error_code ec;
   auto address = asio::ip::make_address(host, ec);
   if (ec)
     return sentence(all, "the address is not an IP address");
-  return tcp::endpoint{address, port};
+  return tcp::endpoint{address, *port};
 }
 
 listener::listener(std::vector<std::shared_ptr<io_loop>> loops,

@@ -1,8 +1,9 @@
 #include "actors/inspection/request.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 
 namespace jindou::actors::inspection {
@@ -18,12 +19,8 @@ constexpr std::array<option, 2> general_options{{
 }};
 
 std::optional<std::int64_t> whole_number(std::string_view text) {
-  std::int64_t x = 0;
-  auto end = text.data() + text.size();
-  auto [stop, fault] = std::from_chars(text.data(), end, x);
-  if (fault != std::errc{} || stop != end || x < 0)
-    return std::nullopt;
-  return x;
+  const auto x = parse_number<std::int64_t>(text);
+  return x >= 0 ? x : std::nullopt;
 }
 
 /// Parses a duration such as `500ms`, `60s`, `5m` or `1h` into nanoseconds.
@@ -168,15 +165,6 @@ result<request, std::string> read_request(std::span<const std::string> words,
   if (auto i = res.options.find("sort"); i != res.options.end())
     res.sort = i->second;
   return res;
-}
-
-std::optional<std::uint64_t> decimal_in(std::string_view text) {
-  std::uint64_t x = 0;
-  const auto* end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, x);
-  if (error != std::errc{} || stop != end)
-    return std::nullopt;
-  return x;
 }
 
 } // namespace jindou::actors::inspection

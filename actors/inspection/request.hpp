@@ -98,9 +98,6 @@ constexpr std::size_t rows_max = 1'000;
 /// many words.
 result<std::vector<std::string>, std::string> words_of(std::string_view line);
 
-/// Returns nothing unless all of `text` is a decimal number.
-std::optional<std::uint64_t> decimal_in(std::string_view text);
-
 /// Quotes `word`, so that `words_of` reads it as one unchanged word.
 std::string quoted_word(std::string_view word);
 

@@ -1,15 +1,15 @@
 #include "apps/cli/words.hpp"
 
 #include "messages/basics/secret_text.hpp"
+#include "messages/system/crypto.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 
 #include <array>
-#include <charconv>
 #include <fstream>
 #include <iostream>
-#include <random>
 #include <sstream>
 
 namespace asio = boost::asio;
@@ -17,11 +17,10 @@ namespace asio = boost::asio;
 namespace jindou::client {
 
 std::optional<std::chrono::milliseconds> parse_duration(std::string_view text) {
-  std::int64_t n = 0;
-  auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), n);
-  if (ec != std::errc{} || n < 0 || n > 1'000'000'000)
+  auto unit = text;
+  const auto n = take_leading_number<std::int64_t>(unit).value_or(-1);
+  if (n < 0 || n > 1'000'000'000)
     return std::nullopt;
-  auto unit = text.substr(static_cast<std::size_t>(end - text.data()));
   using namespace std::chrono;
   if (unit == "ms")
     return milliseconds{n};
@@ -86,15 +85,7 @@ std::string_view reason_name(std::uint8_t code) {
 }
 
 std::string random_name() {
-  static std::mt19937_64 engine{std::random_device{}()};
-  static constexpr std::string_view digits = "0123456789abcdef";
-  std::string text(16, '0');
-  auto x = engine();
-  for (auto& c : text) {
-    c = digits[x & 15];
-    x >>= 4;
-  }
-  return text;
+  return random_hex(8);
 }
 
 } // namespace jindou::client

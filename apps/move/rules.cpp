@@ -1,12 +1,12 @@
 #include "apps/move/rules.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace jindou::moving {
 
@@ -89,11 +89,10 @@ version_support support_of(std::string_view version) {
     if (version.starts_with(separator))
       version.remove_prefix(1);
     separator = '.';
-    const auto got
-      = std::from_chars(version.data(), version.data() + version.size(), x);
-    if (got.ec != std::errc{})
+    const auto got = take_leading_number<unsigned>(version);
+    if (!got)
       return version_support::unknown;
-    version.remove_prefix(static_cast<std::size_t>(got.ptr - version.data()));
+    x = *got;
   }
   if (found < oldest || found > newest)
     return version_support::none;

@@ -1,10 +1,12 @@
 #include "apps/move/work_folder.hpp"
 
 #include "apps/move/v2/state_file.hpp"
+#include "messages/system/files.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <fstream>
+#include <sstream>
 #include <sys/stat.h>
 
 namespace jindou::moving {
@@ -14,12 +16,18 @@ namespace {
 constexpr const char* state_name = "v2-state.jsonl";
 constexpr const char* skipped_name = "skipped.jsonl";
 
-/// If this fails, the first write to the stream fails.
-std::ofstream open_private(const std::filesystem::path& file,
-                           std::ios::openmode mode = std::ios::out) {
+/// If this fails, the next write in the folder fails.
+void make_private_folders(const std::filesystem::path& path) {
   std::error_code ignored;
   const auto before = ::umask(S_IRWXG | S_IRWXO);
-  std::filesystem::create_directories(file.parent_path(), ignored);
+  std::filesystem::create_directories(path, ignored);
+  ::umask(before);
+}
+
+std::ofstream open_private(const std::filesystem::path& file,
+                           std::ios::openmode mode = std::ios::out) {
+  make_private_folders(file.parent_path());
+  const auto before = ::umask(S_IRWXG | S_IRWXO);
   std::ofstream res{file, mode};
   ::umask(before);
   return res;
@@ -43,17 +51,12 @@ old_state work_folder::load_state() const {
 /// An interrupted write leaves the previous file, which is still valid.
 void work_folder::save_state(const old_state& x) const {
   const auto file = path_ / state_name;
-  const std::filesystem::path next = file.string() + ".new";
-  auto out = open_private(next);
+  std::ostringstream out;
   write_state(x, out);
-  out.close();
-  std::error_code error;
-  if (out)
-    std::filesystem::rename(next, file, error);
-  if (!out || error)
+  make_private_folders(path_);
+  if (!replace_file(file, out.view()))
     log_.note("cannot write " + file.string()
               + ", so the next run is slower; see --work-dir");
-  std::filesystem::remove(next, error);
 }
 
 void work_folder::remove_state() const {
@@ -61,7 +64,7 @@ void work_folder::remove_state() const {
   const auto file = path_ / state_name;
   std::filesystem::remove(file, ignored);
   // A run that was killed in `save_state` has left the tokens there too.
-  std::filesystem::remove(file.string() + ".new", ignored);
+  std::filesystem::remove(draft_of_file(file), ignored);
 }
 
 bool work_folder::save(const std::string& name, const std::string& why,

@@ -1,7 +1,8 @@
 #include "apps/shell/address.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <algorithm>
-#include <charconv>
 
 namespace jindou::shell {
 
@@ -12,10 +13,8 @@ std::optional<address> parse_address(const std::string& text) {
   auto bare_v6
     = std::count(text.begin(), text.end(), ':') > 1 && !text.starts_with('[');
   if (colon != text.npos && !bare_v6 && !text.ends_with(']')) {
-    auto end = text.data() + text.size();
-    auto [stop, fault]
-      = std::from_chars(text.data() + colon + 1, end, res.port);
-    if (fault != std::errc{} || stop != end || res.port == 0)
+    res.port = parse_number<std::uint16_t>(text.substr(colon + 1)).value_or(0);
+    if (res.port == 0)
       return std::nullopt;
     host = text.substr(0, colon);
   }

@@ -1,14 +1,14 @@
 #include "apps/shell/value_text.hpp"
 
+#include "messages/system/numbers.hpp"
+#include "messages/system/time.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
-#include <ctime>
 #include <cwchar>
 #include <utility>
 
@@ -20,8 +20,9 @@ using actors::inspection::kind;
 
 /// Parses `text` as a number. Returns false if it is not a number.
 bool read(std::string_view text, double& to) {
-  auto end = text.data() + text.size();
-  return std::from_chars(text.data(), end, to).ptr == end && !text.empty();
+  const auto x = parse_number<double>(text);
+  to = x.value_or(to);
+  return x.has_value();
 }
 
 /// Inserts thousands separators: `1204.5` becomes `1,204.5`.
@@ -84,18 +85,6 @@ std::string duration(double ns) {
   return short_number(ns / 1e3) + " µs";
 }
 
-/// Formats a Unix time in milliseconds as the log does:
-/// `2026-01-31T12:00:00.123Z`.
-std::string utc(double ms) {
-  auto all = static_cast<std::int64_t>(ms);
-  auto seconds = static_cast<std::time_t>(all / 1'000);
-  std::tm parts{};
-  gmtime_r(&seconds, &parts);
-  std::array<char, 32> date{};
-  std::strftime(date.data(), date.size(), "%Y-%m-%dT%H:%M:%S", &parts);
-  return fmt::format("{}.{:03}Z", date.data(), all % 1'000);
-}
-
 /// The ranges of code points that a terminal shows as nothing or as a blank:
 /// Unicode's Default_Ignorable_Code_Point, the other spaces and separators, the
 /// annotation marks and the empty Braille pattern.
@@ -135,7 +124,7 @@ std::string for_people(std::string_view text, kind is) {
   case kind::duration:
     return duration(x);
   case kind::time:
-    return utc(x);
+    return timestamp_text(static_cast<std::int64_t>(x));
   case kind::percent:
     return short_number(x) + " %";
   default:
@@ -150,7 +139,8 @@ std::string for_programs(std::string_view text, kind is) {
     return std::string{text};
   if (is == kind::duration)
     return fmt::format("{}", std::round(x / 1e3) / 1e3);
-  return is == kind::time ? utc(x) : std::string{text};
+  return is == kind::time ? timestamp_text(static_cast<std::int64_t>(x))
+                          : std::string{text};
 }
 
 std::string name_with_unit(std::string_view name, kind is) {

@@ -1,7 +1,8 @@
 #include "messages/basics/bucket_url.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 
 namespace jindou {
@@ -36,9 +37,8 @@ std::string host_header_of(std::string x, std::uint16_t default_port) {
       c = static_cast<char>(c - 'A' + 'a');
   auto port = default_port;
   if (const auto at = x.rfind(':'); at != x.npos && !x.ends_with(']')) {
-    const auto* end = x.data() + x.size();
-    const auto read = std::from_chars(x.data() + at + 1, end, port);
-    if (read.ec != std::errc{} || read.ptr != end || port == 0)
+    port = parse_number<std::uint16_t>(x.substr(at + 1)).value_or(0);
+    if (port == 0)
       return {};
     x.resize(at);
   }

@@ -1,9 +1,9 @@
 #include "messages/basics/channel_id.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <array>
-#include <charconv>
 
 namespace jindou {
 
@@ -52,10 +52,8 @@ private:
 
 std::optional<channel_key> channel_named(std::string_view id,
                                          std::string_view digits) {
-  std::uint8_t type = 0;
-  const auto* end = digits.data() + digits.size();
-  if (std::from_chars(digits.data(), end, type).ptr != end || type == 0
-      || id.empty())
+  const auto type = parse_number<std::uint8_t>(digits).value_or(0);
+  if (type == 0 || id.empty())
     return std::nullopt;
   return in_stored_order({type, std::string{id}});
 }

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/basics/bytes.hpp"
+#include "messages/system/numbers.hpp"
 
-#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -29,11 +29,10 @@ inline std::optional<byte_vector> parse_hex(std::string_view text) {
     return std::nullopt;
   byte_vector res;
   for (; !text.empty(); text.remove_prefix(2)) {
-    std::uint8_t one = 0;
-    const auto* end = text.data() + 2;
-    if (std::from_chars(text.data(), end, one, 16).ptr != end)
+    const auto one = parse_number<std::uint8_t>(text.substr(0, 2), 16);
+    if (!one)
       return std::nullopt;
-    res.push_back(std::byte{one});
+    res.push_back(std::byte{*one});
   }
   return res;
 }

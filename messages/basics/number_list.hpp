@@ -1,6 +1,7 @@
 #pragma once
 
-#include <charconv>
+#include "messages/system/numbers.hpp"
+
 #include <string>
 #include <string_view>
 
@@ -17,11 +18,10 @@ void append_numbers(std::string& text, Numbers... all) {
 /// `text`. Returns false if `text` does not begin with a number that fits.
 template <class Number>
 bool take_number(std::string_view& text, Number& to) {
-  auto [end, error]
-    = std::from_chars(text.data(), text.data() + text.size(), to);
-  if (error != std::errc{})
+  const auto read = take_leading_number<Number>(text);
+  if (!read)
     return false;
-  text.remove_prefix(end - text.data());
+  to = *read;
   text.remove_prefix(text.empty() ? 0 : 1);
   return true;
 }

@@ -3,6 +3,7 @@
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <algorithm>
@@ -181,7 +182,7 @@ std::string secret_line::problem_text() const {
 }
 
 std::vector<secret_line> secret_lines(std::string_view content) {
-  const auto decoded = as_utf8(content);
+  const auto decoded = decoded_text(content);
   const auto line_end = line_end_in(decoded);
   std::vector<secret_line> res;
   std::string_view text{decoded};

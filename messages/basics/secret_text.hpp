@@ -37,7 +37,7 @@ struct secret_line {
   std::string problem_text() const;
 };
 
-/// Splits the content of a file. It accepts the encodings of `as_utf8`.
+/// Splits the content of a file. It accepts the encodings of `decoded_text`.
 std::vector<secret_line> secret_lines(std::string_view content);
 
 /// Reads a file with one secret, which is its first line that is not empty.

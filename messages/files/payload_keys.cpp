@@ -2,9 +2,9 @@
 
 #include "messages/basics/has_bytes.hpp"
 #include "messages/files/file_keys.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 
 namespace jindou {
@@ -13,11 +13,10 @@ namespace {
 
 /// Removes the escape with which `rest` begins, and returns its character.
 char take_escape(std::string_view& rest, std::size_t digits_at) {
-  const auto size = digits_at + 2;
-  unsigned char code = 0;
-  std::from_chars(rest.data() + digits_at, rest.data() + size, code, 16);
-  rest.remove_prefix(size);
-  return static_cast<char>(code);
+  const auto code
+    = leading_number<unsigned char>(rest.substr(digits_at, 2), 16);
+  rest.remove_prefix(digits_at + 2);
+  return static_cast<char>(code.value_or(0));
 }
 
 /// Decodes the escapes that a key can have. Many JSON writers escape a slash,

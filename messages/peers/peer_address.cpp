@@ -2,11 +2,11 @@
 
 #include "messages/options.hpp"
 #include "messages/peers/member_list.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>
 #include <cctype>
-#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -17,10 +17,8 @@ namespace {
 /// Parses a decimal number. Returns 0 if `text` is not a number or is greater
 /// than `most`.
 std::uint16_t number_up_to(std::string_view text, std::uint16_t most) {
-  std::uint16_t res = 0;
-  auto end = text.data() + text.size();
-  auto [stop, code] = std::from_chars(text.data(), end, res);
-  return code == std::errc{} && stop == end && res <= most ? res : 0;
+  const auto res = parse_number<std::uint16_t>(text).value_or(0);
+  return res <= most ? res : 0;
 }
 
 bool is_of_family(const std::string& host, int family) {

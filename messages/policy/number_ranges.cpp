@@ -1,7 +1,8 @@
 #include "messages/policy/number_ranges.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 namespace jindou::moderation {
@@ -15,13 +16,8 @@ struct listed_range {
 
 std::optional<std::uint32_t> listed_number(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-  text = text.substr(0, text.find_last_not_of(' ') + 1);
-  std::uint32_t res = 0;
-  const auto* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, res);
-  if (read.ec != std::errc{} || read.ptr != end)
-    return std::nullopt;
-  return res;
+  return parse_number<std::uint32_t>(
+    text.substr(0, text.find_last_not_of(' ') + 1));
 }
 
 /// Removes the first entry from `list`. Returns nothing if it is malformed.

@@ -1,12 +1,12 @@
 #include "messages/search/search_payload.hpp"
 
 #include "messages/search/search_text.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/frame.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::search {
@@ -45,11 +45,8 @@ public:
     found.has_other_values = true;
     if (depth_ != 1 || name_ != "type")
       return true;
-    std::int64_t x = 0;
-    const auto* last = digits.data() + digits.size();
-    auto [rest, error] = std::from_chars(digits.data(), last, x);
-    if (rest == last && error == std::errc{})
-      found.type = x;
+    if (const auto x = parse_number<std::int64_t>(digits))
+      found.type = *x;
     return true;
   }
 

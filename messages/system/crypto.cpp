@@ -22,13 +22,17 @@ OSSL_PARAM kdf_input(const char* name, std::string_view x) {
 
 } // namespace
 
-std::string random_bytes(std::size_t count) {
-  std::string res(count, '\0');
+void fill_with_random(std::span<std::byte> to) {
   const auto has_random_bytes
-    = RAND_bytes(reinterpret_cast<unsigned char*>(res.data()),
-                 static_cast<int>(count))
+    = RAND_bytes(reinterpret_cast<unsigned char*>(to.data()),
+                 static_cast<int>(to.size()))
       == 1;
   JINDOU_ASSERT(has_random_bytes);
+}
+
+std::string random_bytes(std::size_t count) {
+  std::string res(count, '\0');
+  fill_with_random(std::as_writable_bytes(std::span{res}));
   return res;
 }
 

@@ -1,13 +1,16 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
 
 namespace jindou {
 
-/// Returns bytes that nobody can predict. It ends the process if the machine
-/// has none, so that no caller can go on with a weak secret.
+/// Writes bytes that nobody can predict. It ends the process if the machine has
+/// none, so that no caller can go on with a weak secret.
+void fill_with_random(std::span<std::byte> to);
+
 std::string random_bytes(std::size_t count);
 
 /// Returns `count` random bytes as twice as many small hexadecimal digits.

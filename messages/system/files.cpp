@@ -11,10 +11,6 @@ namespace jindou {
 
 namespace {
 
-std::error_code last_file_error() {
-  return {errno, std::generic_category()};
-}
-
 file_result write_then_sync(const std::string& path, int flags,
                             std::string_view rest) {
   const auto fd = ::open(path.c_str(), flags | O_CLOEXEC, 0600);
@@ -34,6 +30,10 @@ file_result write_then_sync(const std::string& path, int flags,
 }
 
 } // namespace
+
+std::error_code last_file_error() {
+  return {errno, std::generic_category()};
+}
 
 file_result replace_file(const std::string& path, std::string_view content) {
   const auto draft = draft_of_file(path);

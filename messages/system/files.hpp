@@ -10,6 +10,9 @@ namespace jindou {
 
 using file_result = result<void, std::error_code>;
 
+/// Returns the value of `errno`.
+std::error_code last_file_error();
+
 /// Replaces or creates a file that only its owner can read. It syncs the file
 /// and its folder, so it blocks on the disk. A crash or an error leaves the old
 /// or the new content, and never a part.

@@ -183,7 +183,8 @@ std::string utc_text(std::int64_t seconds, const std::string& format) {
 std::optional<std::int64_t> utc_seconds_in(std::string_view text,
                                            const std::string& format) {
   std::chrono::sys_seconds res;
-  if (!cctz::parse(format, std::string{text}, cctz::utc_time_zone(), &res))
+  if (!cctz::parse(format, std::string{text}, cctz::utc_time_zone(), &res)
+      || cctz::format(format, res, cctz::utc_time_zone()) != text)
     return std::nullopt;
   return res.time_since_epoch().count();
 }

@@ -27,7 +27,7 @@ std::optional<std::uint64_t> parse_moment_with_zone(std::string_view text);
 /// Formats a time in UTC. `format` has the fields of `strftime`.
 std::string utc_text(std::int64_t seconds, const std::string& format);
 
-/// Reverses `utc_text`. Returns nothing unless all of `text` fits `format`.
+/// Reverses `utc_text`. Returns nothing for a text that it cannot have made.
 std::optional<std::int64_t> utc_seconds_in(std::string_view text,
                                            const std::string& format);
 

@@ -1,8 +1,9 @@
 #include "messages/threads/card_state.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <system_error>
 #include <utility>
 
@@ -30,12 +31,13 @@ void append_hex_number(std::string& to, std::uint64_t x) {
 }
 
 /// Removes the number from `from`. Returns false if there is none.
-bool take_hex_number(std::string_view& from, auto& to) {
-  const auto* end = from.data() + from.size();
-  const auto [at, error] = std::from_chars(from.data(), end, to, 16);
-  if (error != std::errc{} || at == end)
+template <class Number>
+bool take_hex_number(std::string_view& from, Number& to) {
+  const auto read = take_leading_number<Number>(from, 16);
+  if (!read || from.empty())
     return false;
-  from = {at + 1, end};
+  to = *read;
+  from.remove_prefix(1);
   return true;
 }
 

@@ -2,11 +2,11 @@
 
 #include "messages/basics/has_bytes.hpp"
 #include "messages/search/search_payload.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/users/group_line_type.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <array>
-#include <charconv>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,12 +23,10 @@ std::optional<std::uint32_t> version_in_number(std::string_view number,
   const auto prefix = std::to_string(card) + '-';
   if (!number.starts_with(prefix))
     return std::nullopt;
-  constexpr std::ptrdiff_t hash_bytes = 14;
-  std::uint32_t res = 0;
-  const auto* end = number.data() + number.size();
-  const auto [at, error]
-    = std::from_chars(number.data() + prefix.size(), end, res);
-  if (error != std::errc{} || end - at != 1 + hash_bytes || *at != '-')
+  constexpr std::size_t hash_bytes = 14;
+  number.remove_prefix(prefix.size());
+  const auto res = take_leading_number<std::uint32_t>(number);
+  if (number.size() != 1 + hash_bytes || !number.starts_with('-'))
     return std::nullopt;
   return res;
 }

@@ -2,11 +2,11 @@
 
 #include "messages/files/payload_keys.hpp"
 #include "messages/log/commands/command.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/threads/reply_claim.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou {
@@ -61,9 +61,7 @@ struct last_scalar final : wire::json_listener {
   /// Returns 0 unless the whole value is a number that fits.
   template <class Number>
   Number as() const {
-    Number res = 0;
-    const auto* end = value.data() + value.size();
-    return std::from_chars(value.data(), end, res).ptr == end ? res : 0;
+    return parse_number<Number>(value).value_or(0);
   }
 
   std::string value;

@@ -3,11 +3,11 @@
 #include "messages/basics/has_bytes.hpp"
 #include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/threads/card.hpp"
 #include "messages/threads/card_digests.hpp"
 #include "messages/wire/sha256.hpp"
 
-#include <charconv>
 #include <system_error>
 #include <utility>
 
@@ -18,9 +18,7 @@ namespace {
 /// Returns 0 unless all of `digits` is a number that fits.
 template <class Number>
 Number claimed_number(std::string_view digits) {
-  Number res = 0;
-  const auto* end = digits.data() + digits.size();
-  return std::from_chars(digits.data(), end, res).ptr == end ? res : 0;
+  return parse_number<Number>(digits).value_or(0);
 }
 
 constexpr std::size_t usual_number_bytes_max = 100;
@@ -30,10 +28,7 @@ constexpr std::size_t usual_depth_max = 32;
 constexpr std::size_t pressed_label_bytes_max = 320;
 
 std::uint32_t claimed_version(std::string_view digits) {
-  std::uint32_t res = 0;
-  const auto* end = digits.data() + digits.size();
-  const auto [at, error] = std::from_chars(digits.data(), end, res);
-  return at == end && error == std::errc{} ? res : UINT32_MAX;
+  return parse_number<std::uint32_t>(digits).value_or(UINT32_MAX);
 }
 
 /// If a name is repeated, its last value counts, as in the clients' parsers.

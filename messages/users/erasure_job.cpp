@@ -4,11 +4,11 @@
 #include "messages/basics/hex.hpp"
 #include "messages/basics/little_endian.hpp"
 #include "messages/files/file_keys.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>
 #include <bit>
-#include <charconv>
 #include <utility>
 
 namespace jindou {
@@ -33,9 +33,7 @@ erasure_counts read_counts(le_reader& from) {
 
 template <class T>
 T decimal_in_name(std::string_view text) {
-  T res = 0;
-  std::from_chars(text.data(), text.data() + text.size(), res);
-  return res;
+  return leading_number<T>(text).value_or(0);
 }
 
 std::string uid_field_for(erasure_exceptions x) {

@@ -1,9 +1,9 @@
 #include "messages/users/revocation.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "messages/users/erasure_job.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou {
@@ -14,8 +14,7 @@ namespace {
 constexpr std::int64_t countdown_start = 999'999'999'999;
 
 std::int64_t seconds_in(std::string_view digits) {
-  std::int64_t res = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), res);
+  const auto res = leading_number<std::int64_t>(digits).value_or(0);
   return std::clamp<std::int64_t>(res, 0, countdown_start);
 }
 

@@ -1,10 +1,10 @@
 #include "messages/wire/crypto.hpp"
 
+#include "messages/system/crypto.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
-#include <openssl/rand.h>
 
 #include <algorithm>
 #include <charconv>
@@ -113,8 +113,7 @@ result<void> agree_on(EVP_PKEY* mine, byte_span peer_key, raw_key& out) {
 
 /// A fresh pair: the private key goes to `secret`, the public one to `open`.
 pkey_ptr make_pair(raw_key& secret, raw_key& open) {
-  if (RAND_priv_bytes(raw(secret.data()), x25519_bytes) != 1)
-    return nullptr;
+  fill_with_random(secret);
   auto key = private_pkey(secret);
   auto size = open.size();
   if (!key
@@ -124,19 +123,16 @@ pkey_ptr make_pair(raw_key& secret, raw_key& open) {
 }
 
 /// 16 characters of `0-9a-zA-Z`, all equally likely.
-bool make_salt(std::string& salt) {
+std::string make_salt() {
   constexpr std::string_view letters
     = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
   constexpr auto fair = 256 - 256 % letters.size();
-  while (salt.size() < aes_block) {
-    unsigned char dice[2 * aes_block];
-    if (RAND_bytes(dice, sizeof(dice)) != 1)
-      return false;
-    for (auto x : dice)
+  std::string salt;
+  while (salt.size() < aes_block)
+    for (const unsigned char x : random_bytes(2 * aes_block))
       if (x < fair && salt.size() < aes_block)
         salt += letters[x % letters.size()];
-  }
-  return true;
+  return salt;
 }
 
 /// The keys that follow from a private key, the peer's public key and an IV.
@@ -225,8 +221,9 @@ result<key_agreement> agree(std::string_view client_key) {
   raw_key raw_public;
   key_agreement made;
   auto mine = make_pair(raw_private.bytes, raw_public);
-  if (!mine || !make_salt(made.salt))
+  if (!mine)
     return errc::unavailable;
+  made.salt = make_salt();
   auto keys = derive(mine.get(), peer, made.salt);
   if (!keys)
     return keys.error();

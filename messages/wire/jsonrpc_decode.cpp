@@ -1,13 +1,12 @@
 #include "messages/basics/hex.hpp"
+#include "messages/system/crypto.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/jsonrpc.hpp"
 #include "messages/wire/jsonrpc_fields.hpp"
 #include "messages/wire/jsonrpc_params.hpp"
 #include "messages/wire/update_events.hpp"
 
-#include <openssl/rand.h>
-
-#include <charconv>
 #include <utility>
 
 namespace jindou::wire::jsonrpc {
@@ -81,11 +80,8 @@ outcome recvack(members& m, number_source) {
   params_reader p{m, "RecvAckParams"};
   recvack_frame f;
   f.flags = p.header();
-  auto id = p.text(field::message_id);
-  auto end = id.data() + id.size();
-  auto [at, bad] = std::from_chars(id.data(), end, f.message_id);
-  if (bad != std::errc{} || at != end)
-    f.message_id = 0;
+  f.message_id = parse_number<decltype(f.message_id)>(p.text(field::message_id))
+                   .value_or(0);
   f.message_seq = p.natural(field::message_seq);
   return p.finish(f, "recvack");
 }
@@ -235,8 +231,7 @@ std::string written(const json_value& id) {
 
 std::string random_number() {
   unsigned char bytes[16];
-  if (RAND_bytes(bytes, sizeof(bytes)) != 1)
-    return {}; // a SEND without number is not recognised when it is repeated
+  fill_with_random(std::as_writable_bytes(std::span{bytes}));
   bytes[6] = static_cast<unsigned char>((bytes[6] & 0x0f) | 0x40); // UUID 4
   bytes[8] = static_cast<unsigned char>((bytes[8] & 0x3f) | 0x80);
   return hex_of(std::as_bytes(std::span{bytes}));

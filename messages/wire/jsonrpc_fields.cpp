@@ -1,9 +1,9 @@
 #include "messages/wire/jsonrpc_fields.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_copy.hpp"
 #include "messages/wire/json_reader.hpp"
 
-#include <charconv>
 #include <utility>
 #include <vector>
 
@@ -144,11 +144,8 @@ public:
     if (payload_.is_open())
       return payload_.number(digits);
     if (auto* v = set(kind::number)) {
-      std::int64_t x = 0;
-      auto end = digits.data() + digits.size();
-      auto [at, bad] = std::from_chars(digits.data(), end, x);
-      if (bad == std::errc{} && at == end)
-        v->integer = x;
+      if (const auto x = parse_number<std::int64_t>(digits))
+        v->integer = *x;
       v->text = digits;
     }
     return true;

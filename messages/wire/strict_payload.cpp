@@ -1,11 +1,11 @@
 #include "messages/wire/strict_payload.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 #include <string>
 #include <utility>
@@ -18,12 +18,7 @@ namespace {
 /// Rejects a sign, a fraction and an exponent, because Android reads 99.5 and
 /// 9.9e1 as 99.
 std::optional<std::uint16_t> payload_type_in(std::string_view digits) {
-  std::uint16_t res = 0;
-  const auto* end = digits.data() + digits.size();
-  const auto parsed = std::from_chars(digits.data(), end, res);
-  if (parsed.ec != std::errc{} || parsed.ptr != end)
-    return std::nullopt;
-  return res;
+  return parse_number<std::uint16_t>(digits);
 }
 
 bool lists_command(std::string_view list, std::string_view command) {

@@ -6,7 +6,6 @@
 
 #include <array>
 #include <cerrno>
-#include <cstdio>
 #include <unistd.h>
 
 namespace jindou::storage::backup_log {
@@ -38,21 +37,6 @@ std::string history_in_note(const std::string& text) {
   return is_history_id(id) ? id : "";
 }
 
-result<void> replace_note(const std::string& data_dir, const std::string& path,
-                          std::string_view content) {
-  const auto draft = path + ".new";
-  ::unlink(draft.c_str());
-  auto file = plain_file::open(draft, plain_file::mode::create);
-  if (!file)
-    return file.error();
-  auto done = file->write(as_bytes(content));
-  if (done)
-    done = file->sync();
-  if (done && std::rename(draft.c_str(), path.c_str()) != 0)
-    done = system_error(errno, "rename " + draft);
-  return done ? sync_folder(data_dir) : done;
-}
-
 std::string path_of_restore_note(const std::string& data_dir) {
   return data_dir + "/restored-from";
 }
@@ -73,8 +57,7 @@ std::string history_note::last_history() const {
 }
 
 result<void> history_note::write(const std::string& history) const {
-  return replace_note(data_dir, path_of_note(*this),
-                      line_of_note(*this, history));
+  return replace_file(path_of_note(*this), line_of_note(*this, history));
 }
 
 /// The file has the format of a segment without a batch.
@@ -91,7 +74,7 @@ result<void> restore_note::write(const std::string& data_dir,
   ::unlink(path_of_note({data_dir}).c_str());
   const auto frame = frame_of(segment_header{
     {}, 0, data_uuid, restored_ms, {}, history_tally{}, descent});
-  return replace_note(data_dir, path_of_restore_note(data_dir),
+  return replace_file(path_of_restore_note(data_dir),
                       std::string{segment_magic}.append(as_text(frame)));
 }
 

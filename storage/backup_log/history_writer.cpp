@@ -1,5 +1,6 @@
 #include "storage/backup_log/history_writer.hpp"
 
+#include "messages/system/crypto.hpp"
 #include "storage/backup_log/segment_reader.hpp"
 #include "storage/start/store_start.hpp"
 
@@ -18,10 +19,7 @@ history_writer::history_writer(history_folder folder, history_lock lock)
 
 result<history_writer> history_writer::begin(const std::string& log_folder,
                                              segment_header first) {
-  const auto name = random_name();
-  if (!name)
-    return name.error();
-  const history_folder folder{log_folder, name->substr(0, 16)};
+  const history_folder folder{log_folder, random_hex(8)};
   // Each call makes only its last folder private.
   const auto backup_dir = std::filesystem::path{log_folder}.parent_path();
   for (const auto& x : {backup_dir.string(), log_folder, folder.path()})

@@ -1,9 +1,9 @@
 #include "storage/backup_log/log_folder.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "storage/plain_file.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <utility>
 
@@ -34,8 +34,7 @@ std::vector<std::uint64_t> numbers_with(const std::string& path,
                                         std::string_view suffix) {
   std::vector<std::uint64_t> res;
   for (const auto& name : names_in_folder(path)) {
-    std::uint64_t number = 0;
-    std::from_chars(name.data(), name.data() + name.size(), number);
+    const auto number = leading_number<std::uint64_t>(name).value_or(0);
     if (name == segment_name(number, suffix))
       res.push_back(number);
   }

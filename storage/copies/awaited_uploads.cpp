@@ -1,13 +1,12 @@
 #include "storage/copies/awaited_uploads.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/system/numbers.hpp"
 #include "storage/copies/file_folder.hpp"
 #include "storage/plain_file.hpp"
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
-#include <cstdio>
 #include <fstream>
 #include <unistd.h>
 #include <utility>
@@ -26,8 +25,9 @@ std::string awaited_line(std::uint64_t hash, std::uint64_t bytes) {
 }
 
 bool read_awaited_number(std::string_view text, std::uint64_t& to) {
-  const auto [stop, code] = std::from_chars(text.begin(), text.end(), to);
-  return code == std::errc{} && stop == text.end();
+  const auto read = parse_number<std::uint64_t>(text);
+  to = read.value_or(to);
+  return read.has_value();
 }
 
 } // namespace
@@ -113,19 +113,7 @@ awaited_uploads read_awaited_uploads(const std::string& path,
 
 result<void> write_awaited_uploads(const std::string& path,
                                    const awaited_uploads& x) {
-  const auto draft = path + ".new";
-  ::unlink(draft.c_str()); // of an interrupted call
-  auto file = plain_file::open(draft, plain_file::mode::create);
-  if (!file)
-    return file.error();
-  const auto text = x.journal();
-  if (auto done = file->write(as_bytes(text)); !done)
-    return done;
-  if (auto done = file->sync(); !done)
-    return done;
-  if (std::rename(draft.c_str(), path.c_str()) != 0)
-    return system_error(errno, "rename " + draft);
-  return {};
+  return replace_file(path, x.journal());
 }
 
 result<void> copy_awaited_uploads(const std::string& from,

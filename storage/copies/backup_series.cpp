@@ -1,5 +1,6 @@
 #include "storage/copies/backup_series.hpp"
 
+#include "messages/system/time.hpp"
 #include "storage/copies/file_list.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/start_rows.hpp"
@@ -8,7 +9,6 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
-#include <ctime>
 #include <filesystem>
 #include <functional>
 #include <sys/stat.h>
@@ -126,18 +126,17 @@ backup_series::newest_first(std::int64_t now) const {
   for (std::filesystem::directory_iterator i{dir_, code}; !code && i != end(i);
        i.increment(code)) {
     auto name = i->path().filename().string();
-    std::tm begun{};
-    auto rest = ::strptime(name.c_str(), (prefix_ + series_time_format).c_str(),
-                           &begun);
-    if (rest == nullptr || (*rest != '\0' && rest != suspect_suffix)
-        || i->is_symlink(code))
+    const auto suspect = name.ends_with(suspect_suffix);
+    name.resize(name.size() - (suspect ? suspect_suffix.size() : 0));
+    const auto begun = utc_seconds_in(name, prefix_ + series_time_format);
+    if (!begun || i->is_symlink(code))
       continue;
     res.push_back({.path = i->path(),
-                   .begun = ::timegm(&begun),
-                   .suspect = *rest != '\0',
+                   .begun = *begun,
+                   .suspect = suspect,
                    .whole = !is_absent(copy_manifest_path(i->path())),
                    .stamp = stamp_of_backup(i->path()),
-                   .is_ahead = ::timegm(&begun) > now});
+                   .is_ahead = *begun > now});
     if (struct stat x{}; ::stat(copy_store_path(i->path()).c_str(), &x) == 0)
       res.back().bytes = static_cast<std::uint64_t>(x.st_size);
   }

@@ -1,13 +1,13 @@
 #include "storage/copies/copy_manifest.hpp"
 
 #include "messages/log/entries/record.hpp"
+#include "messages/system/numbers.hpp"
+#include "messages/system/time.hpp"
 #include "storage/backup_log/log_folder.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/plain_file.hpp"
 
 #include <array>
-#include <charconv>
-#include <ctime>
 #include <filesystem>
 #include <map>
 #include <unistd.h>
@@ -29,12 +29,10 @@ result<std::uint64_t> number_in(std::string_view text, std::string_view name) {
   if (at == text.npos)
     return unreadable("has no " + std::string{name});
   auto rest = text.substr(at + wanted.size());
-  std::uint64_t res = 0;
-  auto end = rest.data() + rest.size();
-  auto [stop, code] = std::from_chars(rest.data(), end, res);
-  if (code != std::errc{} || stop == end || *stop != '\n')
+  const auto res = take_leading_number<std::uint64_t>(rest);
+  if (!res || !rest.starts_with('\n'))
     return unreadable("has a wrong " + std::string{name});
-  return res;
+  return *res;
 }
 
 std::string lines_of(const missing_files& x) {
@@ -114,14 +112,6 @@ result<copy_manifest> sum_up(plain_file& file, const chunk_fun& each) {
 }
 
 } // namespace
-
-std::string utc_text(std::int64_t seconds, const char* format) {
-  std::time_t time = seconds;
-  std::tm parts{};
-  ::gmtime_r(&time, &parts);
-  std::array<char, 64> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), format, &parts)};
-}
 
 std::string date_of(const copy_manifest& x) {
   return utc_text(static_cast<std::int64_t>(x.made / 1'000), "%F %T UTC");

@@ -73,9 +73,6 @@ struct copy_manifest {
   friend bool operator==(const copy_manifest&, const copy_manifest&) = default;
 };
 
-/// Returns a time as `strftime` writes it. Units: since 1970.
-std::string utc_text(std::int64_t seconds, const char* format);
-
 /// When it was made, for people.
 std::string date_of(const copy_manifest& x);
 

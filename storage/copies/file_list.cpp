@@ -2,10 +2,10 @@
 
 #include "messages/files/file_keys.hpp"
 #include "messages/log/entries/record.hpp"
+#include "messages/system/numbers.hpp"
 #include "storage/plain_file.hpp"
 
 #include <array>
-#include <charconv>
 #include <utility>
 
 namespace jindou::storage {
@@ -17,9 +17,11 @@ constexpr std::size_t file_list_buffer_bytes = 65'536;
 /// A key, two numbers and their separators.
 constexpr std::size_t file_list_line_bytes_max = 192;
 
-bool read_listed_number(std::string_view text, auto& to) {
-  const auto [stop, code] = std::from_chars(text.begin(), text.end(), to);
-  return code == std::errc{} && stop == text.end();
+template <class Number>
+bool read_listed_number(std::string_view text, Number& to) {
+  const auto read = parse_number<Number>(text);
+  to = read.value_or(to);
+  return read.has_value();
 }
 
 error corrupt_file_list(const std::string& backup_dir, const char* why) {

@@ -211,10 +211,7 @@ result<restored_files> restore_held_files(saved_copies& from, live_holds& holds,
   if (auto done = make_folder(files_dir); !done)
     return done.error();
   // No lock keeps a second run away.
-  const auto name = random_name();
-  if (!name)
-    return name.error();
-  incoming_files incoming{files_dir, *name, &holds};
+  incoming_files incoming{files_dir, random_name(), &holds};
   for (auto held = holds.after("");; held = holds.after((*held)->key)) {
     if (!held)
       return held.error();

@@ -56,9 +56,7 @@ result<std::string> give_identity(connection& db, const restore_target& to) {
   if (!tx)
     return tx.error();
   auto uuid = random_name();
-  if (!uuid)
-    return uuid;
-  auto rows = new_identity(report, to, *uuid, now_ms());
+  auto rows = new_identity(report, to, uuid, now_ms());
   if (!rows)
     return rows.error();
   if (auto done = row_writer{db}.write(*rows); !done)

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -46,19 +45,7 @@ result<std::string> read_small_file(const fs::path& path) {
 result<void> write_atomically(const fs::path& path, const std::string& text) {
   if (auto done = make_folder(path.parent_path()); !done)
     return done;
-  auto draft = path.string() + ".new";
-  // An interrupted copy may have left this temporary file.
-  ::unlink(draft.c_str());
-  auto target = plain_file::open(draft, plain_file::mode::create);
-  if (!target)
-    return target.error();
-  if (auto done = target->write(as_bytes(text)); !done)
-    return done;
-  if (auto done = target->sync(); !done)
-    return done;
-  if (std::rename(draft.c_str(), path.c_str()) != 0)
-    return system_error(errno, "rename " + draft);
-  return sync_folder(path.parent_path());
+  return replace_file(path, text);
 }
 
 /// Returns the path of `file` relative to `dir`. Either path may lead through

@@ -1,6 +1,7 @@
 #include "storage/retention/stored_history.hpp"
 
 #include "messages/raft/feature_level.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/log/log_scan.hpp"
 #include "storage/schema/columns.hpp"
@@ -103,7 +104,7 @@ const reported_position& stored_history::reported() {
 
 raft::log_index stored_history::index_named(std::string_view name) {
   auto text = or_absent(control_value(rows_, name));
-  return text ? std::strtoull(text->c_str(), nullptr, 10) : 0;
+  return leading_number<raft::log_index>(text.value_or("")).value_or(0);
 }
 
 raft::log_index stored_history::deletion_mark() {

@@ -1,8 +1,7 @@
 #include "storage/start/damage_list.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "storage/log.hpp"
-
-#include <charconv>
 
 namespace jindou::storage {
 
@@ -34,11 +33,10 @@ std::optional<damaged_row> damaged_row_of(std::string_view name,
   auto prefix = res.in == table::log ? log_prefix : ix_prefix;
   if (!name.starts_with(prefix))
     return std::nullopt;
-  auto digits = name.substr(prefix.size());
-  auto end = digits.data() + digits.size();
-  auto read = std::from_chars(digits.data(), end, res.key);
-  if (read.ec != std::errc{} || read.ptr != end)
+  const auto key = parse_number<decltype(res.key)>(name.substr(prefix.size()));
+  if (!key)
     return std::nullopt;
+  res.key = *key;
   res.what = what;
   return res;
 }

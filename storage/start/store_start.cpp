@@ -1,10 +1,10 @@
 #include "storage/start/store_start.hpp"
 
-#include "messages/basics/hex.hpp"
 #include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "messages/system/crypto.hpp"
 #include "storage/log.hpp"
 #include "storage/log/disk_space.hpp"
 #include "storage/log/row_writer.hpp"
@@ -23,7 +23,6 @@
 
 #include <algorithm>
 #include <map>
-#include <sys/random.h>
 
 namespace jindou::storage {
 
@@ -39,14 +38,12 @@ row_put meta_row(std::string name, value x) {
 }
 
 /// Names and numbers of a new store.
-result<std::vector<row_put>> identity_rows(const store_options& x,
-                                           const std::string& uuid) {
+std::vector<row_put> identity_rows(const store_options& x,
+                                   const std::string& uuid) {
   auto cluster
     = x.config->cluster.id.empty() ? random_name() : x.config->cluster.id;
-  if (!cluster)
-    return cluster.error();
   return std::vector<row_put>{
-    meta_row("data_uuid", uuid), meta_row("cluster_id", *cluster),
+    meta_row("data_uuid", uuid), meta_row("cluster_id", cluster),
     meta_row("node_id", std::int64_t{x.config->node.id}),
     meta_row("boot_id", std::int64_t{1}),
     meta_row("clean_pos", std::int64_t{0})};
@@ -81,23 +78,19 @@ result<void> set_up_pages(connection& db, const store_options& x) {
 
 result<void> make_store(connection& db, const store_options& x) {
   auto uuid = x.data_uuid.empty() ? random_name() : x.data_uuid;
-  if (!uuid)
-    return uuid.error();
-  auto rows = identity_rows(x, *uuid);
-  if (!rows)
-    return rows.error();
+  auto rows = identity_rows(x, uuid);
   replica_origin as{x.config->node.id};
   // The first node starts blank too. If it were the sole voter, it would start
   // a second cluster after it has lost its data directory.
   if (starts_blank(x))
-    as = {as.node, true, replica_offset_of(*uuid)};
+    as = {as.node, true, replica_offset_of(uuid)};
   for (group_id group = 0; group <= x.config->cluster.groups; ++group) {
     auto first = first_replica(group, as);
-    rows->push_back(put_of(first.row));
-    rows->push_back(put_of(first.cut));
+    rows.push_back(put_of(first.row));
+    rows.push_back(put_of(first.cut));
   }
   row_writer writer{db};
-  for (auto& row : *rows)
+  for (auto& row : rows)
     if (auto done = writer.put(row); !done)
       return done;
   return {};
@@ -233,11 +226,8 @@ result<void> count_boot(connection& db, start_report& report) {
 
 } // namespace
 
-result<std::string> random_name() {
-  std::uint8_t bytes[16];
-  if (::getrandom(bytes, sizeof(bytes), 0) != sizeof(bytes))
-    return error{fault::io, 0, 0, "cannot get random bytes from the system"};
-  return hex_of(std::as_bytes(std::span{bytes}));
+std::string random_name() {
+  return random_hex(16);
 }
 
 std::string validate(const store_options& x) {

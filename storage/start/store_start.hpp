@@ -35,7 +35,7 @@ struct store_options {
 };
 
 /// A name that nobody else has: 128 random bits in hex.
-result<std::string> random_name();
+std::string random_name();
 
 /// Says what is out of its bounds; empty = nothing.
 std::string validate(const store_options& x);

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "apps/bench/network/conductor.hpp"
+#include "messages/system/numbers.hpp"
 #include "tests/benchmarks/pool_session.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -36,9 +36,7 @@ public:
 protected:
   void on_recv(const wire::recv_frame& f) override {
     pool_session::on_recv(f);
-    auto text = f.payload;
-    std::int64_t due = 0;
-    std::from_chars(text.data(), text.data() + text.size(), due);
+    const auto due = leading_number<std::int64_t>(f.payload).value_or(0);
     recv_.add(id(), static_cast<std::uint64_t>(now_ns() - due));
   }
 

@@ -1,5 +1,6 @@
 #include "messages/basics/errc.hpp"
 #include "messages/limits.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/codec.hpp"
 #include "tests/vectors/frame_fields.hpp"
 #include "tests/vectors/json_fields.hpp"
@@ -32,12 +33,7 @@ std::optional<std::size_t> number_after(std::string_view name,
   auto at = name.find(before);
   if (at == std::string_view::npos)
     return std::nullopt;
-  std::size_t value = 0;
-  auto digits = name.substr(at + before.size());
-  auto end = digits.data() + digits.size();
-  if (std::from_chars(digits.data(), end, value).ptr == digits.data())
-    return std::nullopt;
-  return value;
+  return leading_number<std::size_t>(name.substr(at + before.size()));
 }
 
 std::uint8_t version_in(std::string_view name) {

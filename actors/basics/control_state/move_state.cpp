@@ -1,8 +1,7 @@
 #include "actors/basics/control_state/move_state.hpp"
 
 #include "actors/basics/log.hpp"
-
-#include <charconv>
+#include "messages/system/numbers.hpp"
 
 namespace jindou::actors {
 
@@ -17,12 +16,11 @@ move_mark move_mark::parse(std::string_view value) {
     return {};
   if (!value.starts_with(complete_prefix))
     return {move_phase::unfinished};
-  const auto* end = value.data() + value.size();
-  std::int64_t time = 0;
-  auto read = std::from_chars(value.data() + complete_prefix.size(), end, time);
-  if (read.ec != std::errc{} || read.ptr != end)
+  const auto time
+    = parse_number<std::int64_t>(value.substr(complete_prefix.size()));
+  if (!time)
     return {move_phase::unfinished};
-  return {move_phase::complete, time};
+  return {move_phase::complete, *time};
 }
 
 std::string move_mark::value() const {

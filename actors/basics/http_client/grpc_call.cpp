@@ -1,9 +1,9 @@
 #include "actors/basics/http_client/grpc_call.hpp"
 
 #include "actors/basics/net/trimmed.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace jindou::actors::outbound {
 
@@ -165,12 +165,8 @@ void grpc_response::add_header(std::string_view line) {
     names_size_limit_ = names_size_limit(value);
   if (name != "grpc-status")
     return;
-  unsigned code = 0;
-  const auto* end = value.data() + value.size();
-  auto read = std::from_chars(value.data(), end, code);
-  auto known
-    = read.ec == std::errc{} && read.ptr == end && code < grpc_codes.size();
-  code_ = known ? code : code_unknown;
+  const auto code = parse_number<unsigned>(value);
+  code_ = code && *code < grpc_codes.size() ? *code : code_unknown;
 }
 
 std::optional<response> grpc_response::result(unsigned http_status,

@@ -1,9 +1,9 @@
 #include "actors/basics/http_client/url.hpp"
 
 #include "actors/basics/net/trimmed.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <sys/un.h>
 
 namespace jindou::actors::outbound {
@@ -14,9 +14,9 @@ using namespace std::string_view_literals;
 
 template <class Number>
 bool read_whole(std::string_view digits, Number& to, int base) {
-  auto* end = digits.data() + digits.size();
-  auto read = std::from_chars(digits.data(), end, to, base);
-  return read.ec == std::errc{} && read.ptr == end;
+  const auto read = parse_number<Number>(digits, base);
+  to = read.value_or(to);
+  return read.has_value();
 }
 
 /// Percent-decodes the user info of a URL and returns it as `user:password`. A

@@ -1,10 +1,10 @@
 #include "actors/basics/moderation/lenient_types.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <cstdlib>
 #include <string>
@@ -31,11 +31,11 @@ unsigned take_escape(std::string_view& rest) {
   auto digits = rest.substr(0, 4);
   const auto size = digits.size();
   digits.remove_prefix(digits.starts_with('+') ? 1 : 0);
-  const auto* end = digits.data() + digits.size();
-  if (std::from_chars(digits.data(), end, res, 16).ptr != end)
+  const auto code = parse_number<decltype(res)>(digits, 16);
+  if (!code && !digits.empty())
     return 0;
   rest.remove_prefix(size);
-  return res;
+  return code.value_or(res);
 }
 
 /// Decodes the escapes, and keeps only the visible ASCII characters.

@@ -1,9 +1,9 @@
 #include "actors/basics/moderation/payload_facts.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 
-#include <charconv>
 #include <utility>
 #include <vector>
 
@@ -112,18 +112,15 @@ unsigned allowed_values(payload_part x) {
 }
 
 unsigned bit_of_number(std::string_view digits) {
-  std::uint32_t x = 0;
-  const auto* end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, x);
-  if (read.ec != std::errc{} || read.ptr != end)
+  const auto x = parse_number<std::uint32_t>(digits);
+  if (!x)
     return value_bit::number;
-  return x <= 1 ? value_bit::flag : value_bit::count;
+  return *x <= 1 ? value_bit::flag : value_bit::count;
 }
 
 /// Android also reads 1e3, 1000.5 and "1000" as 1000.
 std::optional<std::uint16_t> lenient_type(std::string_view text) {
-  double x = -1;
-  std::from_chars(text.data(), text.data() + text.size(), x);
+  const auto x = leading_number<double>(text).value_or(-1);
   if (x >= 0 && x <= UINT16_MAX)
     return static_cast<std::uint16_t>(x);
   return std::nullopt;

@@ -1,9 +1,9 @@
 #include "actors/basics/moderation/shown_markdown.hpp"
 
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <utility>
 #include <vector>
@@ -72,9 +72,8 @@ bool is_ascii_sign(char c) {
 std::string numeric_entity(std::string_view digits) {
   const auto is_hex = digits.starts_with('x') || digits.starts_with('X');
   digits.remove_prefix(is_hex ? 1 : 0);
-  unsigned code = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), code,
-                  is_hex ? 16 : 10);
+  const auto code
+    = leading_number<unsigned>(digits, is_hex ? 16 : 10).value_or(0);
   if (code == 0 || code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff))
     return " ";
   std::string res;

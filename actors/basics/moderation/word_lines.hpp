@@ -10,7 +10,7 @@
 /// spreadsheet, a YAML list or JSON. Pure.
 namespace jindou::moderation {
 
-/// Reads a whole file, which `as_utf8` has converted.
+/// Reads a whole file, which `decoded_text` has converted.
 /// Errors: a sentence, if no line of such a file can be used.
 result<word_entries, std::string> read_word_lines(std::string_view text);
 

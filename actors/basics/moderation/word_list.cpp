@@ -1,7 +1,7 @@
 #include "actors/basics/moderation/word_list.hpp"
 
 #include "actors/basics/moderation/word_lines.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -12,7 +12,7 @@ result<word_list, std::string> word_list::parse(std::string_view content) {
   if (content.size() > file_bytes_max)
     return "the file has more than " + std::to_string(file_bytes_max >> 20U)
            + " MiB";
-  const auto text = as_utf8(content);
+  const auto text = decoded_text(content);
   auto found = read_word_lines(text);
   if (!found)
     return found.error();

@@ -22,7 +22,7 @@ constexpr std::size_t file_bytes_max = 8UL << 20U;
 /// The keywords of `moderation.words-file`. Pure.
 class word_list {
 public:
-  /// Reads the content of a file, in any encoding of `as_utf8`.
+  /// Reads the content of a file, in any encoding of `decoded_text`.
   /// Errors: a sentence that names the cause and the solution, but no keyword.
   static result<word_list, std::string> parse(std::string_view content);
 

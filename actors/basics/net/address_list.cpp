@@ -1,9 +1,9 @@
 #include "actors/basics/net/address_list.hpp"
 
 #include "actors/basics/net/trimmed.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <optional>
 
@@ -23,12 +23,8 @@ bytes_type bytes_of(const ip::address& x) {
 }
 
 std::optional<unsigned> prefix_of(std::string_view text, unsigned max) {
-  unsigned n = 0;
-  auto end = text.data() + text.size();
-  auto [at, bad] = std::from_chars(text.data(), end, n);
-  if (bad != std::errc{} || at != end || n > max)
-    return std::nullopt;
-  return n;
+  const auto n = parse_number<unsigned>(text);
+  return n <= max ? n : std::nullopt;
 }
 
 bool same_prefix(const bytes_type& x, const bytes_type& y, unsigned bits) {

@@ -1,8 +1,7 @@
 #include "actors/basics/net/forwarded_client.hpp"
 
 #include "actors/basics/net/trimmed.hpp"
-
-#include <charconv>
+#include "messages/system/numbers.hpp"
 
 namespace jindou::actors {
 
@@ -32,9 +31,9 @@ std::string_view without_port(std::string_view text, std::string_view& port) {
 bool read_port(std::string_view text, std::uint16_t& to) {
   if (text.empty())
     return true;
-  auto end = text.data() + text.size();
-  auto [at, bad] = std::from_chars(text.data() + 1, end, to);
-  return text.front() == ':' && bad == std::errc{} && at == end;
+  const auto port = parse_number<std::uint16_t>(text.substr(1));
+  to = port.value_or(to);
+  return text.front() == ':' && port;
 }
 
 forwarded_client read_element(std::string_view element) {

@@ -1,8 +1,9 @@
 #include "actors/basics/net/proxy_header.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <arpa/inet.h>
 #include <array>
-#include <charconv>
 #include <optional>
 #include <string_view>
 #include <sys/socket.h>
@@ -64,10 +65,10 @@ proxy_header read_line(std::string_view line) {
   std::array<std::byte, 16> bytes{};
   if (::inet_pton(family, std::string{words[2]}.c_str(), bytes.data()) != 1)
     return only(verdict::broken);
-  auto end = words[4].data() + words[4].size();
-  auto port = std::from_chars(words[4].data(), end, res.port);
-  if (port.ec != std::errc{} || port.ptr != end)
+  const auto port = parse_number<std::uint16_t>(words[4]);
+  if (!port)
     return only(verdict::broken);
+  res.port = *port;
   res.address = address_text(family, bytes.data());
   return res;
 }

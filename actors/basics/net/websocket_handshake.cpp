@@ -1,6 +1,7 @@
 #include "actors/basics/net/websocket_handshake.hpp"
 
 #include "actors/basics/net/request_start.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <boost/asio/buffer.hpp>
@@ -11,7 +12,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace jindou::actors::websocket {
 
@@ -75,8 +75,8 @@ void read_forwarded(const request& x, handshake& to) {
   auto* name
     = x.find("X-Forwarded-For") != x.end() ? "X-Forwarded-For" : "X-Real-IP";
   to.forwarded = joined(x, name);
-  auto port = x["X-Real-Port"];
-  std::from_chars(port.data(), port.data() + port.size(), to.forwarded_port);
+  to.forwarded_port
+    = leading_number<std::uint16_t>(x["X-Real-Port"]).value_or(0);
 }
 
 handshake answer(const request& x) {

@@ -4,10 +4,10 @@
 #include "actors/basics/recording/upload_history.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/users/erasure_job.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <map>
 
@@ -170,10 +170,7 @@ void user_history::record(history_event x, uid_proof proof) {
 }
 
 found_events user_history::find(const history_query& query) const {
-  message_id id = 0;
-  const auto* end = query.match.data() + query.match.size();
-  if (std::from_chars(query.match.data(), end, id).ptr != end)
-    id = 0;
+  const auto id = parse_number<message_id>(query.match).value_or(0);
   found_events res;
   kept_events kept;
   const history_pool::visitor keep = [&](const history_event& x) {

@@ -3,10 +3,9 @@
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/users/labels.hpp"
 #include "messages/users/read_rule.hpp"
-
-#include <charconv>
 
 namespace jindou::actors::http {
 
@@ -142,11 +141,11 @@ result<channel_key, api_error> parse_channel_query(std::string_view query) {
       return invalid_request(name + " must have one value, with valid escapes");
   channel_key key;
   key.id = query_value(query, "channel_id").value_or("");
-  auto type = query_value(query, "channel_type").value_or("0");
-  auto end = type.data() + type.size();
-  auto read = std::from_chars(type.data(), end, key.type);
-  if (read.ec != std::errc{} || read.ptr != end)
+  const auto type = parse_number<std::uint8_t>(
+    query_value(query, "channel_type").value_or("0"));
+  if (!type)
     return invalid_request("channel_type must be a whole number up to 255");
+  key.type = *type;
   if (is_blank(key.id) || !is_storable(key.id))
     return invalid_request("channel_id must be a name that can be stored");
   return key;
@@ -208,13 +207,9 @@ channel_key read_changed_channel(json_fields& x) {
 }
 
 std::optional<std::uint64_t> decimal_in(std::string_view text) {
-  std::uint64_t res = 0;
-  const auto* end = text.data() + text.size();
-  auto read = std::from_chars(text.data(), end, res);
-  if (read.ec != std::errc{} || read.ptr != end
-      || (text.size() > 1 && text.front() == '0'))
+  if (text.size() > 1 && text.front() == '0')
     return std::nullopt;
-  return res;
+  return parse_number<std::uint64_t>(text);
 }
 
 std::string parse_uid(json_fields& x) {

@@ -1,11 +1,11 @@
 #include "actors/http/webhooks/verdicts.hpp"
 
 #include "messages/basics/hex.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <array>
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -49,9 +49,9 @@ public:
   bool number(std::string_view digits) override {
     if (!is_member("reason"))
       return other_value();
-    const auto* last = digits.data() + digits.size();
-    const auto got = std::from_chars(digits.data(), last, object_.reason);
-    return (got.ec == std::errc{} && got.ptr == last) || other_value();
+    const auto got = parse_number<decltype(object_.reason)>(digits);
+    object_.reason = got.value_or(object_.reason);
+    return got || other_value();
   }
 
   bool text(std::string_view x) override {

@@ -2,12 +2,12 @@
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/commands/member_commands.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
 #include <atomic>
-#include <charconv>
 #include <optional>
 
 namespace jindou::actors::inspection {
@@ -24,10 +24,8 @@ read_skipped_request(const std::vector<std::string>& words) {
     return std::nullopt;
   skipped_request res;
   res.what = words[0] == "drop" ? skipped_action::drop : skipped_action::resend;
-  const auto* end = words[1].data() + words[1].size();
-  auto is_id
-    = std::from_chars(words[1].data(), end, res.id).ptr == end && res.id > 0;
-  if (!is_id && words[1] != "all")
+  res.id = parse_number<decltype(res.id)>(words[1]).value_or(0);
+  if (res.id <= 0 && words[1] != "all")
     return std::nullopt;
   return res;
 }

@@ -3,6 +3,7 @@
 #include "actors/inspection/census/first_few.hpp"
 #include "actors/inspection/commands/node_commands.hpp"
 #include "actors/inspection/port/node_scope.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -95,7 +96,8 @@ connection_order place_of_connection(scanned x, const connection_column* by) {
     return {x.load.age_s, "", ~x.of.id()};
   if (by->is == kind::text)
     return {0, by->cell(x), ~x.of.id()};
-  return {-std::strtoll(by->cell(x).c_str(), nullptr, 10), "", ~x.of.id()};
+  return {-leading_number<std::int64_t>(by->cell(x)).value_or(0), "",
+          ~x.of.id()};
 }
 
 table own_connections(const node_parts& of, const request& asked) {
@@ -138,7 +140,7 @@ table own_connections(const node_parts& of, const request& asked) {
 table merged_connections(std::vector<node_answer> all) {
   auto res = merged_nodes(std::move(all), false);
   std::ranges::stable_sort(res.rows, {}, [&res](const auto& row) {
-    return decimal_in(cell_in(res, row, "uptime"));
+    return parse_number<std::uint64_t>(cell_in(res, row, "uptime"));
   });
   return res;
 }

@@ -10,6 +10,7 @@
 #include "actors/pools/channel/channel_options.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -103,7 +104,7 @@ inquiry::inquiry(shell_call& call, channel_key channel)
       message_(call.asked.arguments.at(1)),
       uid_(read_uid(call.asked.arguments.at(2))),
       now_(read_cluster_clock(of_)),
-      number_(decimal_in(message_).value_or(0)),
+      number_(parse_number<std::uint64_t>(message_).value_or(0)),
       accepted_ms_(call.asked.relayed ? call.asked.number("accepted", 0) : 0) {
   facts_.command_channel = is_command_channel(channel_.id);
   facts_.now_us = now_.steady_us;

@@ -2,9 +2,9 @@
 #include "actors/inspection/port/merged_actor.hpp"
 #include "actors/inspection/port/survey.hpp"
 #include "actors/sessions/presence/kick_rules.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -27,10 +27,9 @@ std::optional<std::vector<session_ptr>> sessions_of(const session_table& all,
     all.append_sessions(text, res);
     return res;
   }
-  connection_id id = 0;
-  if (!named("session:")
-      || std::from_chars(text.data(), text.data() + text.size(), id).ptr
-           != text.data() + text.size())
+  const auto id
+    = named("session:") ? parse_number<connection_id>(text) : std::nullopt;
+  if (!id)
     return std::nullopt;
   all.for_each([&](const session_ptr& x) {
     if (x->id() == id)
@@ -66,7 +65,7 @@ void close_everywhere(const online_users& online, const std::string& whom,
   if (whom.starts_with("session:")) {
     if (found.rows.empty())
       return answer->answer(found);
-    std::from_chars(x.uid.data(), x.uid.data() + x.uid.size(), x.connection);
+    x.connection = parse_number<connection_id>(x.uid).value_or(0);
     x.uid = found.rows[0][2];
   }
   online.kick(std::move(x), make_reply<void>([=](const result<void>&) {

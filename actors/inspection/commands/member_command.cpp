@@ -4,12 +4,12 @@
 #include "actors/inspection/commands/member_commands.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -153,10 +153,8 @@ table can_stop(const raft_snapshot& cluster, node_id node, node_id self) {
 
 /// Returns 0 if `text` is not a valid node id.
 node_id node_named(const std::string& text) {
-  node_id res = 0;
-  auto* end = text.data() + text.size();
-  return std::from_chars(text.data(), end, res).ptr == end && res <= 1'023 ? res
-                                                                           : 0;
+  const auto res = parse_number<node_id>(text).value_or(0);
+  return res <= 1'023 ? res : 0;
 }
 
 /// Errors: a message for the operator.

@@ -1,6 +1,6 @@
 #include "actors/inspection/commands/node_commands.hpp"
+#include "messages/system/numbers.hpp"
 
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -53,9 +53,8 @@ void run(const node_parts& of, const request& r,
          const reply_ptr<table>& answer) {
   auto verb = r.arguments[0];
   auto which = r.arguments.size() > 1 ? r.arguments[1] : std::string{};
-  std::int64_t no = 0;
-  auto end = which.data() + which.size();
-  auto number = std::from_chars(which.data(), end, no).ptr == end && no > 0;
+  const auto no = parse_number<std::int64_t>(which).value_or(0);
+  const auto number = no > 0;
   auto good = verb == "ls"     ? which.empty()
               : verb == "show" ? number
                                : verb == "drop" && (number || which == "all");

@@ -5,9 +5,9 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/census/census.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace jindou::actors::inspection {
 
@@ -24,11 +24,10 @@ result<lease_ptr, std::string> lease_of(const node_parts& of,
                                         std::string_view name) {
   if (name.starts_with(pusher_word)) {
     name.remove_prefix(pusher_word.size());
-    std::size_t number = 0;
-    auto end = name.data() + name.size();
-    if (name.empty() || std::from_chars(name.data(), end, number).ptr != end)
+    const auto number = parse_number<std::size_t>(name);
+    if (!number)
       return std::string{"invalid pusher name. Use pusher:NUMBER."};
-    return of.pushers->find(number).lease;
+    return of.pushers->find(*number).lease;
   }
   auto which = read_actor_name(name);
   if (!which)

@@ -8,9 +8,9 @@
 #include "actors/inspection/figures.hpp"
 #include "actors/inspection/shell_call.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -124,9 +124,8 @@ waiting<table> show_channel(const channel_key& key, shell_call& call) {
 }
 
 table show_session(const node_parts& of, std::string_view number) {
-  connection_id id = 0;
-  auto end = number.data() + number.size();
-  if (number.empty() || std::from_chars(number.data(), end, id).ptr != end)
+  const auto id = parse_number<connection_id>(number);
+  if (!id)
     return ended(outcome::usage, "invalid session name. Use session:NUMBER.");
   std::vector<session_ptr> found;
   of.sessions->for_each([&](const session_ptr& x) {

@@ -4,11 +4,11 @@
 #include "actors/inspection/commands/inquiry.hpp"
 #include "actors/inspection/trace_queries/slow.hpp"
 #include "actors/inspection/trace_queries/tap.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -43,11 +43,8 @@ std::string since_in_words(const trace_memory::view& x, const clock_pair& now,
 std::optional<std::size_t> rows_wanted(const request& x) {
   if (x.arguments.empty())
     return x.options.contains("limit") ? x.limit : 20;
-  auto& text = x.arguments.front();
-  std::size_t n = 0;
-  auto end = text.data() + text.size();
-  auto [stop, fault] = std::from_chars(text.data(), end, n);
-  if (fault != std::errc{} || stop != end || n == 0 || n > rows_max)
+  const auto n = parse_number<std::size_t>(x.arguments.front()).value_or(0);
+  if (n == 0 || n > rows_max)
     return std::nullopt;
   return n;
 }

@@ -1,6 +1,7 @@
 #include "actors/inspection/files/top_uploaders.hpp"
 
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <optional>
 #include <string>
@@ -27,7 +28,8 @@ std::optional<space_ranking> take_ranking(const shell_call& call,
   });
   const auto after = call.asked.options.find("after");
   if (after != call.asked.options.end()) {
-    auto found = from.by_number.extract(decimal_in(after->second).value_or(0));
+    auto found = from.by_number.extract(
+      parse_number<std::uint64_t>(after->second).value_or(0));
     if (found.empty())
       return std::nullopt;
     return std::move(found.mapped().ranking);

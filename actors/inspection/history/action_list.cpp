@@ -4,12 +4,12 @@
 #include "actors/inspection/stored/report_tables.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/users/erasure_job.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -50,10 +50,9 @@ std::string take_action_field(std::string_view& line) {
   auto text = take_action_part(line, '\t');
   std::string res{take_action_part(text, '%')};
   while (text.size() >= 2) {
-    std::uint8_t byte = 0;
-    std::from_chars(text.data(), text.data() + 2, byte, 16);
+    res += static_cast<char>(
+      parse_number<std::uint8_t>(text.substr(0, 2), 16).value_or(0));
     text.remove_prefix(2);
-    res += static_cast<char>(byte);
     res += take_action_part(text, '%');
   }
   return res;
@@ -61,10 +60,11 @@ std::string take_action_field(std::string_view& line) {
 
 std::optional<listed_action> decode_action(std::string_view line) {
   const auto field = [&line] { return take_action_field(line); };
-  if (const auto crc = decimal_in(field()); crc != crc32_of(line))
+  if (const auto crc = parse_number<std::uint64_t>(field());
+      crc != crc32_of(line))
     return std::nullopt;
-  const auto at_ms = decimal_in(field());
-  const auto no = decimal_in(field());
+  const auto at_ms = parse_number<std::uint64_t>(field());
+  const auto no = parse_number<std::uint64_t>(field());
   if (!at_ms || !no)
     return std::nullopt;
   listed_action res{*at_ms, *no, field(), field(), field(), field()};

@@ -3,6 +3,7 @@
 #include "actors/inspection/history/history_commands.hpp"
 #include "actors/inspection/port/node_scope.hpp"
 #include "actors/inspection/trace_queries/slow.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <array>
@@ -76,16 +77,16 @@ table packed_series(const node_parts& of, const request& asked) {
 }
 
 /// Combines the values of one node, which are in `packed`, with `to`.
-void combine_points(std::vector<double>& to, const std::string& packed,
+void combine_points(std::vector<double>& to, std::string_view packed,
                     aggregate how) {
-  const auto* at = packed.c_str();
   for (auto& value : to) {
-    char* end = nullptr;
-    const auto x = std::strtod(at, &end);
-    if (*end != ',')
+    const auto read = take_leading_number<double>(packed);
+    if (!packed.starts_with(','))
       return;
-    if (std::exchange(at, end + 1) == end)
+    packed.remove_prefix(1);
+    if (!read)
       continue;
+    const auto x = *read;
     if (how == aggregate::sum)
       value = std::isnan(value) ? x : value + x;
     else

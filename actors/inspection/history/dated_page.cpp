@@ -1,6 +1,7 @@
 #include "actors/inspection/history/dated_page.hpp"
 
 #include "actors/inspection/port/node_scope.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <map>
@@ -58,7 +59,7 @@ std::pair<std::int64_t, std::uint64_t> dated_bound(std::string_view after,
   if (after.size() != at_digits + node_digits + no_digits)
     return {INT64_MAX, 0};
   const auto part = [after](std::size_t begin, std::size_t width) {
-    return decimal_in(after.substr(begin, width)).value_or(0);
+    return parse_number<std::uint64_t>(after.substr(begin, width)).value_or(0);
   };
   const auto at = static_cast<std::int64_t>(part(0, at_digits));
   if (const auto last = part(at_digits, node_digits); node != last)

@@ -3,6 +3,7 @@
 #include "actors/basics/log.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/history/action_list.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/users/erasure_job.hpp"
 
 #include <openssl/crypto.h>
@@ -75,7 +76,7 @@ std::vector<std::string> arguments_that_begin(const shell_command* of,
 }
 
 double number_of(const std::string& text) {
-  return text.empty() ? -1.0 : std::strtod(text.c_str(), nullptr);
+  return text.empty() ? -1.0 : leading_number<double>(text).value_or(0);
 }
 
 /// Returns the caller's name without ": ", which ends it in an audit line.

@@ -1,5 +1,7 @@
 #include "actors/inspection/port/merged_actor.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
@@ -18,7 +20,7 @@ std::int64_t queue_length(const node_answer& x) {
   auto text = fact_in(x.said, "queue");
   if (text.empty())
     text = fact_in(x.said, "events");
-  return text.empty() ? -1 : std::strtoll(text.c_str(), nullptr, 10);
+  return text.empty() ? -1 : leading_number<std::int64_t>(text).value_or(0);
 }
 
 bool is_in_memory(const node_answer& x) {

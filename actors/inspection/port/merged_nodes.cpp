@@ -1,6 +1,7 @@
 // Merges the responses to a command that only knows its own node.
 
 #include "actors/inspection/port/merged_table.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -41,8 +42,9 @@ void append_rows(table& to, table& from) {
 }
 
 void sum_counts(table& to, const table& from) {
-  const auto count
-    = [](const fact& x) { return std::strtoull(x.text.c_str(), nullptr, 10); };
+  const auto count = [](const fact& x) {
+    return leading_number<std::uint64_t>(x.text).value_or(0);
+  };
   for (const auto& x : from.facts) {
     const auto at = std::ranges::find(to.facts, x.name, &fact::name);
     if (at != to.facts.end())

@@ -1,6 +1,7 @@
 #include "actors/inspection/port/merged_table.hpp"
 
 #include "actors/inspection/port/dispatcher.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -16,7 +17,7 @@ namespace {
 void choose_order(request& x, const table& of) {
   if (x.command == "slow" && !x.arguments.empty())
     x.limit = std::min<std::size_t>(
-      x.limit, std::strtoul(x.arguments[0].c_str(), nullptr, 10));
+      x.limit, leading_number<std::size_t>(x.arguments[0]).value_or(0));
   else if (x.command == "slow" && !x.options.contains("limit"))
     x.limit = request{}.limit;
   if (!x.sort.empty())

@@ -1,11 +1,11 @@
 #include "actors/inspection/port/merged_tap.hpp"
 
 #include "actors/inspection/trace_queries/tap.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 #include <string_view>
 #include <utility>
@@ -17,15 +17,14 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Returns the number at the start of `text`, or 0 if there is none.
-std::int64_t leading_number(std::string_view text) {
-  std::int64_t x = 0;
-  std::from_chars(text.data(), text.data() + text.size(), x);
-  return std::max<std::int64_t>(x, 0);
+std::int64_t leading_count(std::string_view text) {
+  return std::max<std::int64_t>(leading_number<std::int64_t>(text).value_or(0),
+                                0);
 }
 
 /// Returns the position at the end of a node's `table::next`, or 0.
 std::int64_t position_in(std::string_view next) {
-  return leading_number(next.substr(next.rfind(' ') + 1));
+  return leading_count(next.substr(next.rfind(' ') + 1));
 }
 
 } // namespace
@@ -38,8 +37,8 @@ merged_tap::merged_tap(request asked, std::int64_t now_us)
   for (std::string_view left = given->second; !left.empty();) {
     auto one = left.substr(0, left.find(','));
     left.remove_prefix(std::min(left.size(), one.size() + 1));
-    positions_[static_cast<node_id>(leading_number(one))]
-      = {leading_number(one.substr(one.find(':') + 1)), one.ends_with('s')};
+    positions_[static_cast<node_id>(leading_count(one))]
+      = {leading_count(one.substr(one.find(':') + 1)), one.ends_with('s')};
   }
 }
 
@@ -70,7 +69,7 @@ table merged_tap::merge(std::vector<node_answer> all) const {
       std::ranges::move(x.rows, std::back_inserter(res.rows));
   }
   std::ranges::stable_sort(res.rows, {},
-                           [](auto& row) { return leading_number(row[1]); });
+                           [](auto& row) { return leading_count(row[1]); });
   auto left = asked_.number("max", tap_events_default);
   res.rows.resize(std::min(res.rows.size(), static_cast<std::size_t>(left)));
   res.next = next_line(all, left - std::ssize(res.rows));

@@ -2,9 +2,9 @@
 
 #include "actors/inspection/port/envelope.hpp"
 #include "actors/inspection/port/shell_relay.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <utility>
 
@@ -92,8 +92,8 @@ node_id node_of_session(const node_parts& of, std::string_view name) {
   constexpr std::string_view word = "session:";
   online_device x;
   if (name.starts_with(word))
-    std::from_chars(name.data() + word.size(), name.data() + name.size(),
-                    x.connection);
+    x.connection
+      = parse_number<connection_id>(name.substr(word.size())).value_or(0);
   return std::ranges::count(current_members(of), x.node()) != 0 ? x.node()
                                                                 : of.node;
 }

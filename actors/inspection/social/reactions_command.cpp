@@ -7,6 +7,7 @@
 #include "actors/inspection/stored_messages/found_rows.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
@@ -55,7 +56,7 @@ public:
     if (!asked_.uid.empty())
       co_await add_rejected_calls();
     std::ranges::stable_sort(res_.rows, std::greater{}, [](const auto& row) {
-      return decimal_in(row[0]).value_or(0);
+      return parse_number<std::uint64_t>(row[0]).value_or(0);
     });
     res_.facts.push_back({"complete", yes_or_no(complete_)});
     add_stale_fact(res_, call_.stale());

@@ -5,9 +5,9 @@
 #include "actors/inspection/stored/report_tables.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <span>
 #include <utility>
 
@@ -108,12 +108,10 @@ table unfinished_resolution(errc why) {
 /// has.
 void add_resolved_id(report_resolution& to, std::string word) {
   if (const auto colon = word.find(':'); colon != std::string::npos) {
-    std::uint32_t filing = 0;
-    const auto* end = word.data() + word.size();
-    const auto read = std::from_chars(word.data() + colon + 1, end, filing);
-    if (read.ec == std::errc{} && read.ptr == end) {
+    if (const auto filing
+        = parse_number<std::uint32_t>(word.substr(colon + 1))) {
       word.resize(colon);
-      to.read_filings[word] = filing;
+      to.read_filings[word] = *filing;
     }
   }
   to.ids.push_back(std::move(word));

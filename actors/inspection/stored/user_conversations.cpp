@@ -5,6 +5,7 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -29,7 +30,7 @@ using newest_chats
 
 bool is_newest_chats_cursor(std::string_view x) {
   return x.find('-') == message_id_digits
-         && decimal_in(x.substr(0, message_id_digits))
+         && parse_number<std::uint64_t>(x.substr(0, message_id_digits))
          && parse_browse_cursor(x.substr(message_id_digits + 1));
 }
 

@@ -7,6 +7,7 @@
 #include "actors/inspection/stored_messages/message_tables.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
 #include "messages/log/state/expiry.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -32,7 +33,7 @@ std::optional<message_scan_cursor> read_scan_cursor(node_id node,
   auto rest = text;
   for (auto& x : parts) {
     const auto end = std::min(rest.find('.'), rest.size());
-    x = decimal_in(rest.substr(0, end)).value_or(0);
+    x = parse_number<std::uint64_t>(rest.substr(0, end)).value_or(0);
     rest.remove_prefix(std::min(end + 1, rest.size()));
   }
   const message_scan_cursor res{parts[1], parts[2], parts[3]};
@@ -50,7 +51,7 @@ public:
       if (only_.empty() && text_.starts_with(x))
         only_ = x.substr(0, x.size() - 1);
     text_.erase(0, only_.empty() ? 0 : only_.size() + 1);
-    id_ = decimal_in(text_).value_or(0);
+    id_ = parse_number<std::uint64_t>(text_).value_or(0);
     if (wants("message"))
       page_.next.emplace();
   }

@@ -7,6 +7,7 @@
 #include "actors/inspection/user_events/event_commands.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -45,8 +46,9 @@ public:
     for (const auto& row : events.rows)
       for (const auto& x : channels)
         if (cell_in(events, row, "channel") == spell(x))
-          add(decimal_in(cell_in(events, row, "at")).value_or(0),
-              found_rejection(events, row));
+          add(
+            parse_number<std::uint64_t>(cell_in(events, row, "at")).value_or(0),
+            found_rejection(events, row));
     auto res = nearest_first();
     add_silent_of_events(res, events);
     co_return res;
@@ -167,7 +169,7 @@ waiting<table> find_sent(shell_call& call) {
       || read_uid(call.asked.arguments[0]).empty())
     co_return ended(outcome::usage, "usage: find SENDER --to RECEIVER "
                                     "[--at TIME [--within DURATION]]");
-  const auto at = has_time ? parse_moment(given.at("at")) : INT64_MAX;
+  const auto at = has_time ? ms_or_moment_in(given.at("at")) : INT64_MAX;
   if (!at)
     co_return ended(outcome::usage, "--at must be a time with a zone, such as "
                                     "2026-03-01T14:30+08:00");

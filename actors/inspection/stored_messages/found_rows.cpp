@@ -3,9 +3,8 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-
-#include <cctz/time_zone.h>
-#include <chrono>
+#include "messages/system/numbers.hpp"
+#include "messages/system/time.hpp"
 
 namespace jindou::actors::inspection {
 
@@ -48,15 +47,10 @@ void add_silent_of_events(table& to, const table& events) {
   to.notes.insert(to.notes.end(), events.notes.begin(), events.notes.end());
 }
 
-std::optional<std::uint64_t> parse_moment(std::string_view text) {
-  if (const auto ms = decimal_in(text))
+std::optional<std::uint64_t> ms_or_moment_in(std::string_view text) {
+  if (const auto ms = parse_number<std::uint64_t>(text))
     return *ms <= INT64_MAX ? ms : std::nullopt;
-  for (const auto* format : {"%Y-%m-%dT%H:%M%Ez", "%Y-%m-%dT%H:%M:%E*S%Ez"})
-    if (std::chrono::sys_time<std::chrono::milliseconds> x;
-        cctz::parse(format, std::string{text}, cctz::utc_time_zone(), &x)
-        && x.time_since_epoch().count() >= 0)
-      return x.time_since_epoch().count();
-  return std::nullopt;
+  return parse_moment_with_zone(text);
 }
 
 } // namespace jindou::actors::inspection

@@ -29,6 +29,6 @@ void add_silent_of_events(table& to, const table& events);
 
 /// Parses milliseconds since 1970, or a time such as `2026-03-01T14:30+08:00`.
 /// The seconds are optional. The zone is required, and can be `Z`.
-std::optional<std::uint64_t> parse_moment(std::string_view text);
+std::optional<std::uint64_t> ms_or_moment_in(std::string_view text);
 
 } // namespace jindou::actors::inspection

@@ -12,6 +12,7 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/options.hpp"
 #include "messages/search/search_payload.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/tables/change_author_row.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -51,7 +52,8 @@ struct named_message {
 /// Errors: the response of the command.
 waiting<result<named_message, table>>
 read_named_message(shell_call& call, const channel_key& channel) {
-  const auto seq = decimal_in(call.asked.arguments[1]).value_or(0);
+  const auto seq
+    = parse_number<std::uint64_t>(call.asked.arguments[1]).value_or(0);
   if (seq == 0 || seq > INT64_MAX)
     co_return ended(outcome::usage, "SEQ must be a sequence number from 1 on");
   const history_range range{channel, seq, seq, 1};
@@ -183,7 +185,7 @@ waiting<errc> add_press_facts(shell_call& call, const channel_key& channel,
 waiting<table> run_message(shell_call& call, const channel_key& channel) {
   if (const auto trace = call.asked.options.find("trace");
       trace != call.asked.options.end()) {
-    const auto id = decimal_in(trace->second).value_or(0);
+    const auto id = parse_number<std::uint64_t>(trace->second).value_or(0);
     if (id == 0)
       co_return ended(outcome::usage, "--trace must be a message id");
     co_return local_stages(call.of, channel, id);
@@ -223,7 +225,9 @@ table without_payload(const shell_call& call, const channel_key& channel,
                       table res, const char* state) {
   res.facts
     = {{"channel", spell(channel)},
-       {"seq", unless_zero(decimal_in(call.asked.arguments[1]).value_or(0)),
+       {"seq",
+        unless_zero(
+          parse_number<std::uint64_t>(call.asked.arguments[1]).value_or(0)),
         kind::number},
        {"state", state}};
   return with_stale_fact(call, std::move(res));

@@ -5,6 +5,7 @@
 #include "actors/inspection/port/node_scope.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -153,8 +154,10 @@ table summed_rejections(std::vector<node_answer> all) {
   for (const auto& row : std::exchange(res.rows, {})) {
     auto& [count, at]
       = sums[{cell_in(res, row, "event"), cell_in(res, row, "cause")}];
-    count += decimal_in(cell_in(res, row, "count")).value_or(0);
-    at = std::max(at, decimal_in(cell_in(res, row, "at")).value_or(0));
+    count
+      += parse_number<std::uint64_t>(cell_in(res, row, "count")).value_or(0);
+    at = std::max(
+      at, parse_number<std::uint64_t>(cell_in(res, row, "at")).value_or(0));
   }
   res.columns = rejection_columns();
   res.total = 0;
@@ -163,7 +166,8 @@ table summed_rejections(std::vector<node_answer> all) {
                         std::to_string(x.second)});
   std::stable_sort(res.rows.begin(), res.rows.end(),
                    [](const auto& a, const auto& b) {
-                     return decimal_in(a[2]) > decimal_in(b[2]);
+                     return parse_number<std::uint64_t>(a[2])
+                            > parse_number<std::uint64_t>(b[2]);
                    });
   return res;
 }

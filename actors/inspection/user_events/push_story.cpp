@@ -2,6 +2,7 @@
 
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/request.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <utility>
 #include <vector>
@@ -54,7 +55,7 @@ struct push_row {
   }
 
   std::uint64_t number(std::string_view name) const {
-    return decimal_in(cell(name)).value_or(0);
+    return parse_number<std::uint64_t>(cell(name)).value_or(0);
   }
 
   std::string note() const {

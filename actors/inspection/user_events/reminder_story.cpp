@@ -6,6 +6,7 @@
 #include "actors/inspection/user_events/push_story.hpp"
 #include "actors/inspection/user_events/stored_causes.hpp"
 #include "actors/services/reminders/reminder_services.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
@@ -68,9 +69,9 @@ std::optional<reminder_answer> answer_in(const table& events,
   std::optional<reminder_answer> res;
   for (const auto& row : events.rows) {
     const auto cell = [&](auto name) { return cell_in(events, row, name); };
-    const auto last = decimal_in(cell("seq")).value_or(0);
+    const auto last = parse_number<std::uint64_t>(cell("seq")).value_or(0);
     if (cell("channel") != spell(x.channel) || last < x.seq
-        || decimal_in(cell("first_seq")).value_or(0) > x.seq)
+        || parse_number<std::uint64_t>(cell("first_seq")).value_or(0) > x.seq)
       continue;
     const std::string event = cell("event");
     reminder_answer one{event.substr(event.find('_') + 1), cell("cause"),

@@ -8,6 +8,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
 #include "actors/services/push_notifications/reply_receivers.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/tables/alert_tables.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -21,7 +22,7 @@ std::optional<asked_message> asked_message_of(const request& asked,
                                               const table& answer) {
   std::string uid{read_uid(asked.arguments[2])};
   const auto channel = read_channel_name(asked.arguments[0], uid);
-  const auto seq = decimal_in(fact_in(answer, "seq"));
+  const auto seq = parse_number<std::uint64_t>(fact_in(answer, "seq"));
   if (answer.end != outcome::ok || !channel || !seq)
     return std::nullopt;
   return asked_message{*channel, std::move(uid), *seq};

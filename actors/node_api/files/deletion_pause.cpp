@@ -2,8 +2,8 @@
 
 #include "messages/log/commands/command.hpp"
 #include "messages/log/state/content_epoch.hpp"
+#include "messages/system/numbers.hpp"
 
-#include <charconv>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -38,9 +38,7 @@ bool has_files_elsewhere(const option_values& x) {
 bool awaits_resume_of_copy(const control_values& values,
                            std::uint64_t copied_ms) {
   const auto text = value_named(values, resumed_copy_name);
-  std::uint64_t resumed_ms = 0;
-  std::from_chars(text.data(), text.data() + text.size(), resumed_ms);
-  return resumed_ms < copied_ms;
+  return leading_number<std::uint64_t>(text).value_or(0) < copied_ms;
 }
 
 deletion_pause pause_by(const control_values& values,

@@ -7,9 +7,9 @@
 #include "actors/node_api/reports/report_search.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_keys.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 #include <tuple>
 #include <utility>
@@ -28,11 +28,11 @@ std::string report_cursor_at(const report_list_row& x) {
 bool read_report_cursor(std::string_view text, report_list_row& to) {
   if (text.empty())
     return true;
-  const auto* end = text.data() + text.size();
-  const auto [rest, error] = std::from_chars(text.data(), end, to.position);
-  if (error != std::errc{} || rest == end || *rest != '-')
+  const auto position = take_leading_number<std::uint64_t>(text);
+  if (!position || !text.starts_with('-'))
     return false;
-  to.id.assign(rest + 1, end);
+  to.position = *position;
+  to.id = text.substr(1);
   return to.position <= INT64_MAX && group_in_report_id(to.id);
 }
 

@@ -2,11 +2,11 @@
 
 #include "messages/basics/hex.hpp"
 #include "messages/files/payload_keys.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors {
@@ -131,9 +131,7 @@ std::optional<group_id> group_in_report_id(std::string_view id) {
   if (id.size() != keyed::report_id_bytes
       || id.find_first_not_of("0123456789abcdef") != std::string_view::npos)
     return std::nullopt;
-  group_id res = 0;
-  std::from_chars(id.data(), id.data() + group_digits, res, 16);
-  return res;
+  return parse_number<group_id>(id.substr(0, group_digits), 16).value_or(0);
 }
 
 command::report_put filing_of(const report& x) {

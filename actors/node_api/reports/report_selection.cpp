@@ -1,7 +1,8 @@
 #include "actors/node_api/reports/report_selection.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -35,11 +36,11 @@ std::optional<queue_place> queue_place_in(std::string_view cursor) {
   if (cursor.empty())
     return res;
   for (auto* number : {&res.rank, &res.opened}) {
-    const auto* end = cursor.data() + cursor.size();
-    const auto [rest, error] = std::from_chars(cursor.data(), end, *number);
-    if (error != std::errc{} || rest == end || *rest != '-')
+    const auto read = take_leading_number<std::uint64_t>(cursor);
+    if (!read || !cursor.starts_with('-'))
       return std::nullopt;
-    cursor = {rest + 1, end};
+    *number = *read;
+    cursor.remove_prefix(1);
   }
   res.id = cursor;
   if (res.id.size() != keyed::report_id_bytes)

@@ -1,12 +1,10 @@
 #include "actors/services/admin_actions/action_file.hpp"
 
 #include "actors/basics/log.hpp"
+#include "messages/system/files.hpp"
 
 #include <algorithm>
-#include <cerrno>
 #include <chrono>
-#include <cstdio>
-#include <fcntl.h>
 #include <filesystem>
 #include <fstream>
 #include <system_error>
@@ -20,26 +18,11 @@ namespace {
 /// A full list in which every byte is escaped has less than 3 MiB.
 constexpr std::uintmax_t action_file_bytes_max = 4 << 20;
 
-/// Opens a file or folder, writes `text` and syncs it. Returns 0 or an `errno`.
-int write_and_sync(const std::string& path, int flags, std::string_view text) {
-  const auto fd = ::open(path.c_str(), flags | O_CLOEXEC, 0600);
-  if (fd < 0)
-    return errno;
-  while (!text.empty()) {
-    const auto n = ::write(fd, text.data(), text.size());
-    if (n < 0)
-      break;
-    text.remove_prefix(static_cast<std::size_t>(n));
-  }
-  const auto code = text.empty() && ::fsync(fd) == 0 ? 0 : errno;
-  ::close(fd);
-  return code;
-}
-
 } // namespace
 
-action_file::action_file(std::string folder) : folder_(std::move(folder)) {
-  ::unlink(draft_.c_str());
+action_file::action_file(const std::string& folder)
+    : path_(folder + "/admin-actions") {
+  ::unlink(draft_of_file(path_).c_str());
   std::error_code error;
   const auto size = std::filesystem::file_size(path_, error);
   if (error == std::errc::no_such_file_or_directory)
@@ -108,20 +91,15 @@ int action_file::save() {
 
 /// A crash or a full disk leaves the previous file as it was.
 int action_file::write(const std::string& text) {
-  auto code = write_and_sync(draft_, O_WRONLY | O_CREAT | O_TRUNC, text);
-  if (code == 0)
-    code = std::rename(draft_.c_str(), path_.c_str()) == 0
-             ? write_and_sync(folder_, O_RDONLY, {})
-             : errno;
-  const auto failed_before = std::exchange(failing_, code != 0);
-  if (code == 0)
+  const auto done = replace_file(path_, text);
+  const auto failed_before = std::exchange(failing_, !done);
+  if (done)
     return 0;
-  ::unlink(draft_.c_str());
   if (!failed_before)
     log().warn("[admin-actions-not-saved] cannot write {}: {}. The node keeps "
                "the admin actions in memory and retries.",
-               path_, std::generic_category().message(code));
-  return code;
+               path_, done.error().message());
+  return done.error().value();
 }
 
 } // namespace jindou::actors

@@ -19,7 +19,7 @@ class action_file final : public admin_actions {
 public:
   /// Loads the file of a data directory, which this process must have locked.
   /// Errors: they are logged, and the list keeps working in memory.
-  explicit action_file(std::string folder);
+  explicit action_file(const std::string& folder);
 
   /// It is called when a saved list changes. Set it before the first change.
   std::function<void()> on_unsaved = [] {};
@@ -43,9 +43,7 @@ private:
   void note_change();
   int write(const std::string& text);
 
-  std::string folder_;
-  std::string path_ = folder_ + "/admin-actions";
-  std::string draft_ = path_ + ".new";
+  std::string path_;
   mutable std::mutex mutex_;
   inspection::action_list list_;
   /// The contents of the file and of its draft. Only `save` changes them.

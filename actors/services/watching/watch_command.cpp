@@ -2,11 +2,11 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::watching {
@@ -15,9 +15,7 @@ namespace {
 
 /// Returns 0 unless `digits` is a whole number from 0 to 255.
 std::uint8_t byte_in(std::string_view digits) {
-  std::uint8_t res = 0;
-  const auto* end = digits.data() + digits.size();
-  return std::from_chars(digits.data(), end, res).ptr == end ? res : 0;
+  return parse_number<std::uint8_t>(digits).value_or(0);
 }
 
 bool is_watchable_name(std::string_view x) {

@@ -2,10 +2,10 @@
 
 #include "actors/basics/net/trimmed.hpp"
 #include "actors/sessions/rules/login_rules.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/users/revocation.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::jwt {
@@ -75,9 +75,9 @@ bool is_login_only(const json_node& all) {
 } // namespace
 
 std::optional<std::int64_t> date_in(const json_node& x) {
-  double res = -1;
-  if (x.is == json_node::kind::number)
-    std::from_chars(x.text.data(), x.text.data() + x.text.size(), res);
+  const auto res = x.is == json_node::kind::number
+                     ? parse_number<double>(x.text).value_or(-1)
+                     : -1;
   if (res < 0 || res > date_max)
     return std::nullopt;
   return static_cast<std::int64_t>(res);

@@ -5,7 +5,7 @@
 #include "actors/sessions/jwt/pem.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/secret_text.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/ec.h>
@@ -306,7 +306,7 @@ std::optional<key_list> remaining_secrets(std::string_view text) {
 result<key_list, std::string> parse_key_set(std::string_view text) {
   if (text.size() > key_text_bytes_max)
     return std::string{"it is larger than 256 KiB"};
-  const auto set = parse_object(as_utf8(text));
+  const auto set = parse_object(decoded_text(text));
   const auto* all = set ? set->find("keys") : nullptr;
   if (!set && text.find('\0') != std::string_view::npos)
     return std::string{"it has zero bytes, as in UTF-16 without a byte order "
@@ -321,7 +321,7 @@ result<key_list, std::string> parse_key_set(std::string_view text) {
 }
 
 result<key_list, std::string> parse_key_file(std::string_view text) {
-  const auto utf8 = as_utf8(text);
+  const auto utf8 = decoded_text(text);
   if (text.size() > key_text_bytes_max || !looks_like_pem(utf8))
     return parse_key_set(text);
   const auto all = parse_pem(utf8);

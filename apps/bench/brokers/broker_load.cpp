@@ -2,8 +2,8 @@
 
 #include "apps/bench/network/crowd.hpp"
 #include "apps/cli/words.hpp"
+#include "messages/system/numbers.hpp"
 
-#include <charconv>
 #include <cstdio>
 #include <deque>
 #include <fstream>
@@ -373,8 +373,7 @@ void subscriber::on_acked(bool) {
 }
 
 void subscriber::on_message(std::string_view payload) {
-  std::uint32_t number = 0;
-  std::from_chars(payload.data(), payload.data() + payload.size(), number);
+  const auto number = leading_number<std::uint32_t>(payload).value_or(0);
   if (number <= last_)
     ++owner_.tally.disordered;
   last_ = number;

@@ -1,6 +1,7 @@
 #include "apps/bench/brokers/nats.hpp"
 
-#include <charconv>
+#include "messages/system/numbers.hpp"
+
 #include <string>
 
 namespace jindou::bench::nats {
@@ -17,12 +18,7 @@ void append(byte_vector& out, std::string_view text) {
 
 /// The last word of a MSG line is the size of what follows.
 std::optional<std::size_t> size_of(std::string_view text) {
-  text.remove_prefix(text.rfind(' ') + 1);
-  std::size_t size = 0;
-  auto res = std::from_chars(text.data(), text.data() + text.size(), size);
-  if (res.ec != std::errc{} || res.ptr != text.data() + text.size())
-    return std::nullopt;
-  return size;
+  return parse_number<std::size_t>(text.substr(text.rfind(' ') + 1));
 }
 
 } // namespace

@@ -4,8 +4,8 @@
 #include "apps/bench/network/idle.hpp"
 #include "apps/bench/network/web_format.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/system/numbers.hpp"
 
-#include <charconv>
 #include <chrono>
 #include <optional>
 #include <thread>
@@ -28,11 +28,7 @@ std::uint32_t members_in(const wire::recv_frame& f) {
 /// Returns the number of the first member `name`, which has quotes and a colon.
 std::optional<std::uint32_t> number_member(std::string_view json,
                                            std::string_view name) {
-  const auto digits = json_member(json, name);
-  std::uint32_t res = 0;
-  const auto parsed
-    = std::from_chars(digits.data(), digits.data() + digits.size(), res);
-  return parsed.ec == std::errc{} ? std::optional{res} : std::nullopt;
+  return leading_number<std::uint32_t>(json_member(json, name));
 }
 
 } // namespace

@@ -1,7 +1,8 @@
 #include "apps/bench/network/chat_mix.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 namespace jindou::bench {
@@ -21,10 +22,9 @@ std::string chat_uid(std::uint32_t user) {
 }
 
 std::uint32_t number_in(std::string_view name) {
-  std::uint32_t x = 0;
-  if (!name.empty())
-    std::from_chars(name.data() + 1, name.data() + name.size(), x);
-  return x;
+  return name.empty()
+           ? 0
+           : leading_number<std::uint32_t>(name.substr(1)).value_or(0);
 }
 
 std::string channel_of(const chat_event& e) {

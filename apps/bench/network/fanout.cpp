@@ -2,6 +2,7 @@
 
 #include "apps/bench/network/crowd.hpp"
 #include "apps/cli/words.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <cstdio>
 #include <cstdlib>
@@ -166,9 +167,9 @@ private:
     auto dash = f.client_msg_no.rfind('-');
     if (dash == std::string_view::npos)
       return;
-    auto number = std::string{f.client_msg_no.substr(dash + 1)};
     auto i = under_way_.find(
-      static_cast<std::uint32_t>(std::strtoul(number.c_str(), nullptr, 10)));
+      leading_number<std::uint32_t>(f.client_msg_no.substr(dash + 1))
+        .value_or(0));
     if (i == under_way_.end() || --i->second.left > 0)
       return;
     whole_.add(static_cast<std::uint64_t>(now_ns() - i->second.sent_at));

@@ -1,6 +1,7 @@
 #include "apps/bench/network/idle.hpp"
 
 #include "apps/bench/network/crowd.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <boost/asio/steady_timer.hpp>
 
@@ -128,8 +129,7 @@ std::optional<double> metric(const std::string& page, const std::string& name) {
     at = end + 1;
     if (line.starts_with(name) && line.size() > name.size()
         && line[name.size()] == ' ')
-      return std::strtod(std::string{line.substr(name.size())}.c_str(),
-                         nullptr);
+      return leading_number<double>(line.substr(name.size() + 1));
   }
   return std::nullopt;
 }

@@ -1,8 +1,8 @@
 #include "apps/bench/network/pair.hpp"
 
 #include "apps/cli/words.hpp"
+#include "messages/system/numbers.hpp"
 
-#include <charconv>
 #include <cstring>
 
 namespace jindou::bench {
@@ -20,9 +20,7 @@ void write_index(std::uint32_t index, char* to) {
 }
 
 std::uint32_t read_index(std::string_view digits) {
-  std::uint32_t index = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), index, 16);
-  return index;
+  return leading_number<std::uint32_t>(digits, 16).value_or(0);
 }
 
 } // namespace

@@ -1,11 +1,11 @@
 #include "apps/bench/network/web_format.hpp"
 
 #include "actors/basics/net/websocket_framing.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
-#include <charconv>
 #include <utility>
 #include <variant>
 
@@ -26,9 +26,7 @@ void append_text(std::string_view x, byte_vector& out) {
 
 template <class Number>
 void read_member(std::string_view text, std::string_view name, Number& to) {
-  const auto digits = json_member(text, name);
-  to = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), to);
+  to = leading_number<Number>(json_member(text, name)).value_or(0);
 }
 
 std::string json_rpc_text(const wire::frame& f) {

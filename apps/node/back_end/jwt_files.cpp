@@ -2,7 +2,7 @@
 
 #include "configs/src/input/strict_load.hpp"
 #include "messages/basics/secret_text.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 
 #include <filesystem>
 #include <utility>
@@ -86,7 +86,7 @@ std::vector<std::string> jwt_secret_warnings(const std::string& path) {
   const auto text = configs::read_file(path);
   if (!text)
     return res;
-  const auto decoded = as_utf8(*text);
+  const auto decoded = decoded_text(*text);
   for (const auto& line : secret_lines(*text))
     if (line.problem == secret_problem::none
         && has_comment_after_blank(line.trimmed())

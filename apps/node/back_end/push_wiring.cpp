@@ -5,7 +5,7 @@
 #include "actors/services/push_notifications/push_setup.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -45,7 +45,7 @@ result<signing_key, start_error> load_web_key(const secret_file& x) {
   std::string text(web_key_bytes_max, '\0');
   in.read(text.data(), web_key_bytes_max);
   text.resize(static_cast<std::size_t>(in.gcount()));
-  auto res = signing_key::parse_p256(as_utf8(text));
+  auto res = signing_key::parse_p256(decoded_text(text));
   if (!res)
     return fault(res.error());
   return *std::move(res);

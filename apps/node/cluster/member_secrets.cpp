@@ -7,7 +7,7 @@
 #include "configs/src/parsers/address.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/secret_text.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -53,7 +53,7 @@ result<std::string, start_error> read_jwt_text(const secret_file& x) {
   const auto text = configs::read_file(x.path, jwt_secrets_bytes_max);
   if (!text)
     return start_error{.text = text.error().text};
-  std::string res{as_utf8(*text)};
+  std::string res{decoded_text(*text)};
   if (res.ends_with('\n'))
     res.pop_back();
   return res;

@@ -7,11 +7,11 @@
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/src/command_line.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/copies/shrink.hpp"
 
-#include <charconv>
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
@@ -66,11 +66,10 @@ public:
   }
 
   std::uint64_t number_of(const char* key) const {
-    std::uint64_t res = 0;
-    if (auto i = numbers_.find(key); i != numbers_.end())
-      std::from_chars(i->second.data(), i->second.data() + i->second.size(),
-                      res);
-    return res;
+    const auto i = numbers_.find(key);
+    return i == numbers_.end()
+             ? 0
+             : leading_number<std::uint64_t>(i->second).value_or(0);
   }
 
 private:

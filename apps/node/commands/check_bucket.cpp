@@ -5,8 +5,7 @@
 #include "configs/src/command_line.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_keys.hpp"
-
-#include <openssl/rand.h>
+#include "messages/system/crypto.hpp"
 
 #include <array>
 #include <chrono>
@@ -35,15 +34,12 @@ int check_bucket(const configs::options& chosen) {
     return configs::finish(
       {configs::exit_config,
        "jindou-node: --check-bucket needs the option files.bucket-url\n"});
-  std::array<unsigned char, file_key_part_bytes> random{};
-  if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1)
-    return configs::finish(
-      {configs::exit_failed, "jindou-node: cannot make a random key\n"});
+  const auto random = random_bytes(file_key_part_bytes);
   const auto now = std::chrono::duration_cast<std::chrono::milliseconds>(
     std::chrono::system_clock::now().time_since_epoch());
   auto code = configs::exit_ok;
   for (const auto& x : actors::http::check_bucket(
-         chosen, now.count(), std::as_bytes(std::span{random}), send_probe)) {
+         chosen, now.count(), as_bytes(random), send_probe)) {
     std::printf("%-8s%s\n", label_of(x.is), visible(x.text).c_str());
     if (x.is == bucket_finding::grade::wrong)
       code = configs::exit_failed;

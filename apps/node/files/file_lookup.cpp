@@ -5,9 +5,9 @@
 #include "apps/node/start/store_fault.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/files/file_status.hpp"
+#include "messages/system/numbers.hpp"
 #include "storage/copies/file_folder.hpp"
 
-#include <charconv>
 #include <optional>
 #include <string_view>
 
@@ -35,13 +35,8 @@ size_of_whole_object(const actors::http::bucket_response& x) {
     = x.headers.find(x.status == 206 ? "content-range" : "content-length");
   if (found == x.headers.end() || x.headers.contains("content-encoding"))
     return std::nullopt;
-  std::string_view digits = found->second;
-  digits.remove_prefix(digits.rfind('/') + 1);
-  std::uint64_t res = 0;
-  const auto [stop, code] = std::from_chars(digits.begin(), digits.end(), res);
-  if (code != std::errc{} || stop != digits.end())
-    return std::nullopt;
-  return res;
+  const std::string_view text = found->second;
+  return parse_number<std::uint64_t>(text.substr(text.rfind('/') + 1));
 }
 
 file_lookup look_in_bucket(const option_sections::files& files,

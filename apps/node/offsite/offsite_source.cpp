@@ -8,6 +8,7 @@
 #include "apps/node/offsite/format/span_facts.hpp"
 #include "apps/node/offsite/stores/local_files.hpp"
 #include "apps/node/restore/found_spans.hpp"
+#include "messages/system/time.hpp"
 #include "storage/backup_log/log_folder.hpp"
 #include "storage/backup_log/segment_reader.hpp"
 
@@ -108,8 +109,7 @@ public:
       return done;
     const auto text
       = text_of(done.error()) + ". The log can be read up to "
-        + storage::utc_text(static_cast<std::int64_t>(reached_ms_ / 1'000),
-                            "%F %T UTC");
+        + utc_text(static_cast<std::int64_t>(reached_ms_ / 1'000), "%F %T UTC");
     if (reached_ms_ <= until_ms_)
       return failure(fault::corrupt, text);
     damage_.push_back(text + ", so later erasures and bans are not listed");

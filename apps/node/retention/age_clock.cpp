@@ -3,6 +3,7 @@
 #include "cluster/member/cluster_time.hpp"
 #include "messages/log/entries/log_time.hpp"
 #include "messages/raft/cache_validity.hpp"
+#include "messages/system/files.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -26,17 +27,6 @@ std::optional<jump_guard::memory> read_time_file(const std::string& path) {
                               && std::cmp_less_equal(res.time, log_time_max))
     return res;
   return std::nullopt;
-}
-
-bool write_time_file(const std::string& path, jump_guard::memory x) {
-  const auto draft = path + ".new";
-  std::ofstream out{draft};
-  out << x.time << ' ' << x.jumped << '\n';
-  out.close();
-  std::error_code error;
-  if (out)
-    std::filesystem::rename(draft, path, error);
-  return out && !error;
 }
 
 jump_guard guard_at(cluster::moment now,
@@ -141,7 +131,8 @@ void age_clock::keep_file() {
     = kept_ && kept_->jumped == x.jumped
       && (x.jumped || std::abs(x.time - kept_->time) < time_file_interval_ms);
   // After a failed write, the next call tries again.
-  if (!is_current && write_time_file(path_, x))
+  if (!is_current
+      && replace_file(path_, fmt::format("{} {:d}\n", x.time, x.jumped)))
     kept_ = x;
 }
 

@@ -1,14 +1,10 @@
 #include "apps/node/start/secret_file.hpp"
 
-#include "messages/basics/hex.hpp"
 #include "messages/basics/secret_text.hpp"
+#include "messages/system/crypto.hpp"
+#include "messages/system/files.hpp"
 
-#include <openssl/rand.h>
-
-#include <array>
 #include <cerrno>
-#include <cstdio>
-#include <fcntl.h>
 #include <filesystem>
 #include <fstream>
 #include <sys/stat.h>
@@ -32,32 +28,6 @@ start_error content_fault(const secret_file& x, const std::string& why) {
   return {78, about(x, why)};
 }
 
-/// Writes `text` to a file that only its owner can access, and flushes it to
-/// disk. Returns false if any step fails, and preserves `errno`.
-bool write_file(const std::string& path, const std::string& text) {
-  auto fd = open(path.c_str(), O_CREAT | O_TRUNC | O_WRONLY | O_CLOEXEC, 0600);
-  if (fd < 0)
-    return false;
-  auto whole
-    = write(fd, text.data(), text.size()) == static_cast<ssize_t>(text.size())
-      && fsync(fd) == 0;
-  auto why = errno;
-  close(fd);
-  errno = why;
-  return whole;
-}
-
-/// Makes the name of a new file durable. Some file systems cannot do that, so a
-/// failure is ignored.
-void sync_folder_of(const std::string& path) {
-  auto folder = std::filesystem::path{path}.remove_filename() / ".";
-  auto fd = open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (fd < 0)
-    return;
-  fsync(fd);
-  close(fd);
-}
-
 } // namespace
 
 bool is_readable_by_all(const std::string& path) {
@@ -67,23 +37,14 @@ bool is_readable_by_all(const std::string& path) {
 }
 
 std::string random_secret() {
-  std::array<unsigned char, 24> raw{};
-  if (RAND_bytes(raw.data(), static_cast<int>(raw.size())) != 1)
-    return {};
-  return hex_of(std::as_bytes(std::span{raw}));
+  return random_hex(24);
 }
 
 result<void, start_error> write_secret(const secret_file& x,
                                        const std::string& text) {
-  auto draft = x.path + ".new";
-  if (write_file(draft, text + "\n")
-      && rename(draft.c_str(), x.path.c_str()) == 0) {
-    sync_folder_of(x.path);
-    return {};
-  }
-  auto fault = system_fault(x);
-  unlink(draft.c_str());
-  return fault;
+  if (const auto done = replace_file(x.path, text + "\n"); !done)
+    return start_error{1, about(x, done.error().message())};
+  return {};
 }
 
 result<std::string, start_error> read_secret(const secret_file& x) {
@@ -119,8 +80,6 @@ result<std::string, start_error> secret_of(const secret_file& x) {
                                       : read_secret(x);
   }
   auto secret = random_secret();
-  if (secret.empty())
-    return start_error{1, about(x, "the random number generator failed")};
   if (auto done = write_secret(x, secret); !done)
     return done.error();
   return secret;

@@ -34,7 +34,7 @@ bool is_readable_by_all(const std::string& path);
 /// group can access it, and exit code 1 if a system call fails.
 result<std::string, start_error> secret_of(const secret_file& x);
 
-/// Returns 24 random bytes as hex, or "" if the random number generator fails.
+/// Returns 24 random bytes as hex.
 std::string random_secret();
 
 /// Replaces the file with one that contains the line `text` and that only its

@@ -1,6 +1,6 @@
 #include "configs/src/input/ini_reader.hpp"
 
-#include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 
 #include <algorithm>
 #include <array>
@@ -240,7 +240,7 @@ result<std::string, config_error> plain_lines(std::string_view text) {
   if (text.size() > ini_bytes_max)
     return config_error{.text = "the file is longer than "
                                 + std::to_string(ini_bytes_max) + " bytes"};
-  auto out = as_utf8(text);
+  auto out = decoded_text(text);
   unify_ends(out);
   if (out.ends_with('\x1a')) // Ctrl-Z, the end of a file in DOS
     out.pop_back();

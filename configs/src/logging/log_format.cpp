@@ -1,6 +1,7 @@
 #include "configs/src/logging/log_format.hpp"
 
 #include "messages/basics/visible_text.hpp"
+#include "messages/system/time.hpp"
 
 #include <spdlog/common.h>
 #include <spdlog/details/log_msg.h>
@@ -8,7 +9,6 @@
 #include <array>
 #include <cstdio>
 #include <cstdlib>
-#include <ctime>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -16,19 +16,8 @@ namespace jindou::configs {
 
 namespace {
 
-/// `2026-01-31T12:00:00.123Z`: one form, sortable, without time zone.
 std::string utc(std::chrono::system_clock::time_point time) {
-  using namespace std::chrono;
-  auto milliseconds_all = floor<milliseconds>(time.time_since_epoch()).count();
-  auto seconds_all = static_cast<std::time_t>(milliseconds_all / 1'000);
-  std::tm parts{};
-  gmtime_r(&seconds_all, &parts);
-  std::array<char, 32> date{};
-  std::strftime(date.data(), date.size(), "%Y-%m-%dT%H:%M:%S", &parts);
-  std::array<char, 48> out{};
-  std::snprintf(out.data(), out.size(), "%s.%03dZ", date.data(),
-                static_cast<int>(milliseconds_all % 1'000));
-  return out.data();
+  return timestamp_text(time.time_since_epoch() / std::chrono::milliseconds{1});
 }
 
 void append_member(std::string& out, std::string_view name,

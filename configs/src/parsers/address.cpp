@@ -1,8 +1,9 @@
 #include "configs/src/parsers/address.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <arpa/inet.h>
 #include <array>
-#include <charconv>
 
 namespace jindou::configs {
 
@@ -13,22 +14,13 @@ bool is_ip(const std::string& text, int family) {
   return ::inet_pton(family, text.c_str(), bytes.data()) == 1;
 }
 
-std::optional<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t port = 0;
-  auto end = text.data() + text.size();
-  auto [stop, code] = std::from_chars(text.data(), end, port);
-  if (text.empty() || code != std::errc{} || stop != end)
-    return std::nullopt;
-  return port;
-}
-
 } // namespace
 
 std::optional<address> parse_address(std::string_view text) {
   auto colon = text.rfind(':');
   if (colon == text.npos)
     return std::nullopt;
-  auto port = parse_port(text.substr(colon + 1));
+  auto port = parse_number<std::uint16_t>(text.substr(colon + 1));
   std::string ip{text.substr(0, colon)};
   auto in_brackets = ip.size() >= 2 && ip.front() == '[' && ip.back() == ']';
   if (in_brackets)

@@ -3,11 +3,11 @@
 #include "configs/src/parsers/address.hpp"
 #include "messages/basics/bucket_url.hpp"
 #include "messages/basics/text_encoding.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
-#include <charconv>
 #include <optional>
 
 namespace jindou::configs {
@@ -58,7 +58,8 @@ parsed_url parse_after_scheme(bool tls, std::string_view rest) {
   auto url = parse_bucket_url(scheme + std::string{authority});
   auto host = url ? url->host : "";
   if (const auto at = host.rfind(':'); at != host.npos && host.back() != ']') {
-    std::from_chars(host.data() + at + 1, host.data() + host.size(), res.port);
+    res.port
+      = parse_number<std::uint16_t>(host.substr(at + 1)).value_or(res.port);
     host.resize(at);
   }
   res.host = canonical_host(host).value_or("");

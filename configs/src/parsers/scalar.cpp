@@ -1,10 +1,10 @@
 #include "configs/src/parsers/scalar.hpp"
 
 #include "messages/basics/text_encoding.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <span>
 #include <utility>
 
@@ -56,22 +56,11 @@ constexpr std::array<unit, 14> byte_names{{
   {"tib", std::int64_t{1} << 40},
 }};
 
-/// Parses the number at the start of `text` and removes it from `text`.
-std::optional<std::int64_t> take_digits(std::string_view& text, int base) {
-  std::int64_t n = 0;
-  auto end = text.data() + text.size();
-  auto [stop, code] = std::from_chars(text.data(), end, n, base);
-  if (code != std::errc{})
-    return std::nullopt;
-  text.remove_prefix(static_cast<std::size_t>(stop - text.data()));
-  return n;
-}
-
 /// Parses a number followed by one of `units`, with an optional space between
 /// them. Returns the number multiplied by the unit's factor.
 std::optional<std::int64_t> with_unit(std::string_view text,
                                       std::span<const unit> units) {
-  auto n = take_digits(text, 10);
+  auto n = take_leading_number<std::int64_t>(text, 10);
   if (!n)
     return std::nullopt;
   if (text.starts_with(' '))
@@ -123,7 +112,7 @@ std::optional<std::int64_t> parse_integer(std::string_view text, bool bytes) {
   if (rest.starts_with('-'))
     return std::nullopt;
   auto base = take_base(rest);
-  if (auto n = take_digits(rest, base); n && rest.empty())
+  if (auto n = take_leading_number<std::int64_t>(rest, base); n && rest.empty())
     return negative ? -*n : *n;
   return bytes ? with_unit(text, byte_names) : std::nullopt;
 }

@@ -1,9 +1,9 @@
 #include "configs/src/wukongim/values.hpp"
 
 #include "configs/src/parsers/scalar.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::configs::wk {
@@ -21,13 +21,10 @@ std::optional<double> take_time(std::string_view& left) {
   left.remove_prefix(number.size());
   auto name = left.substr(0, left.find_first_of(digits));
   left.remove_prefix(name.size());
-  double count = 0;
-  const auto* end = number.data() + number.size();
-  auto read = std::from_chars(number.data(), end, count);
-  if (read.ec == std::errc{} && read.ptr == end)
+  if (const auto count = parse_number<double>(number))
     for (auto [unit, nanoseconds] : go_time_units)
       if (unit == name)
-        return count * nanoseconds;
+        return *count * nanoseconds;
   return std::nullopt;
 }
 

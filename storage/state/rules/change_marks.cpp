@@ -2,12 +2,12 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/receipt_tables.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::storage {
@@ -27,10 +27,7 @@ result<std::uint64_t> oldest_cursor_of(state& in, std::string_view uid) {
   auto stored = control_value(in.rows(), oldest_cursor_name(uid));
   if (!stored)
     return stored.error();
-  const auto digits = stored->value_or("");
-  std::uint64_t res = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), res);
-  return res;
+  return leading_number<std::uint64_t>(stored->value_or("")).value_or(0);
 }
 
 bool change_marks::are_kept() const {

@@ -2,10 +2,10 @@
 
 #include "messages/basics/little_endian.hpp"
 #include "messages/log/entries/record.hpp"
+#include "messages/system/crypto.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <openssl/evp.h>
-#include <openssl/rand.h>
 
 #include <algorithm>
 #include <memory>
@@ -37,10 +37,6 @@ constexpr std::size_t seal_body_at = seal_tag_at + seal_tag_bytes;
 
 unsigned char* seal_chars(std::span<std::byte> x) {
   return reinterpret_cast<unsigned char*>(x.data());
-}
-
-bool fill_with_random(std::span<std::byte> to) {
-  return RAND_bytes(seal_chars(to), static_cast<int>(to.size())) == 1;
 }
 
 /// Encrypts the body of `all` in place and writes its tag, or decrypts it and
@@ -83,9 +79,8 @@ std::uint32_t crc_of_sealed(byte_span all) {
 
 std::optional<cursor_key> cursor_key::random() {
   cursor_key res;
-  if (!fill_with_random(res.secret)
-      || !fill_with_random(std::as_writable_bytes(std::span{&res.id, 1})))
-    return std::nullopt;
+  fill_with_random(res.secret);
+  fill_with_random(std::as_writable_bytes(std::span{&res.id, 1}));
   return res;
 }
 
@@ -121,7 +116,8 @@ std::optional<std::string> sealed_cursor::text_of(const sync_cursor& x,
   all.insert(all.end(), body.begin(), body.end());
   const auto nonce
     = std::span{all}.subspan(seal_tag_at - seal_nonce_bytes, seal_nonce_bytes);
-  if (!fill_with_random(nonce) || !run_siv(with, all, true))
+  fill_with_random(nonce);
+  if (!run_siv(with, all, true))
     return std::nullopt;
   store_le(all.data(), crc_of_sealed(all));
   return wire::base64_encode(all);

@@ -10,10 +10,8 @@
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/pending_replies.hpp"
-#include "messages/basics/hex.hpp"
 #include "messages/metrics/counter.hpp"
-
-#include <openssl/rand.h>
+#include "messages/system/crypto.hpp"
 
 #include <array>
 #include <chrono>
@@ -66,14 +64,6 @@ http_answer no_console_session() {
   return console_error(401, "no_session",
                        "log in, or send the header 'Authorization: Bearer "
                        "SECRET' with a secret of jindou-shell");
-}
-
-/// Returns 192 random bits as hex, or "" if the generator fails.
-std::string random_console_id() {
-  std::array<unsigned char, 24> raw{};
-  if (RAND_bytes(raw.data(), static_cast<int>(raw.size())) != 1)
-    return {};
-  return hex_of(std::as_bytes(std::span{raw}));
 }
 
 /// Without `Path`, the cookie is sent only to the folder of the API, also if a
@@ -254,10 +244,8 @@ private:
     auto session = check_secret(*x.browser, secret);
     if (!session)
       return session.error();
-    session->id = random_console_id();
-    session->csrf_token = random_console_id();
-    if (session->id.empty() || session->csrf_token.empty())
-      return console_error(503, "unavailable", "cannot get random numbers");
+    session->id = random_hex(24);
+    session->csrf_token = random_hex(24);
     const auto time_ms
       = options_.config->console.session_time / std::chrono::milliseconds{1};
     session->name = name;

@@ -6,10 +6,10 @@
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/users/notes_json.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <ranges>
 
@@ -43,12 +43,8 @@ std::uint32_t count_of(json_fields& x) {
 /// Reads a number that fills a text, if it is no greater than `max`.
 std::optional<std::uint64_t> number_in(std::string_view text,
                                        std::uint64_t max) {
-  std::uint64_t n = 0;
-  auto end = text.data() + text.size();
-  auto read = std::from_chars(text.data(), end, n);
-  if (read.ec != std::errc{} || read.ptr != end || n > max)
-    return std::nullopt;
-  return n;
+  const auto n = parse_number<std::uint64_t>(text);
+  return n <= max ? n : std::nullopt;
 }
 
 struct known_channel {

@@ -4,10 +4,10 @@
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
-#include <charconv>
 #include <vector>
 
 namespace jindou::actors::http {
@@ -29,9 +29,11 @@ std::optional<feed_cursor> feed_cursor::parse(std::string_view text) {
   feed_cursor res;
   for (auto* field : {&res.owner, &res.epoch, &res.member_since,
                       &res.deleted_to, &res.change}) {
-    const auto* end = text.data() + cursor_field_digits;
-    if (std::from_chars(text.data(), end, *field, 16).ptr != end)
+    const auto read
+      = parse_number<std::uint64_t>(text.substr(0, cursor_field_digits), 16);
+    if (!read)
       return std::nullopt;
+    *field = *read;
     text.remove_prefix(cursor_field_digits);
   }
   return res;

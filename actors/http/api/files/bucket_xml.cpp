@@ -1,8 +1,8 @@
 #include "actors/http/api/files/bucket_xml.hpp"
 
 #include "messages/basics/visible_text.hpp"
+#include "messages/system/time.hpp"
 
-#include <cctz/time_zone.h>
 #include <chrono>
 #include <pugixml.hpp>
 #include <sstream>
@@ -31,10 +31,8 @@ listed_object listed_object_in(const pugi::xml_node& x) {
                     x.child_value("VersionId"),
                     std::string_view{x.name()} == "DeleteMarker",
                     x.child("IsLatest").text().as_bool()};
-  std::chrono::sys_seconds time;
-  if (cctz::parse("%Y-%m-%dT%H:%M:%E*S%Ez", x.child_value("LastModified"),
-                  cctz::utc_time_zone(), &time))
-    res.modified = time;
+  if (const auto ms = parse_moment_with_zone(x.child_value("LastModified")))
+    res.modified = std::chrono::sys_seconds{std::chrono::seconds{*ms / 1'000}};
   return res;
 }
 

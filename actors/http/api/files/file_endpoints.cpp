@@ -13,9 +13,8 @@
 #include "actors/node_api/files/hold_writes.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/system/crypto.hpp"
 #include "messages/tables/feature_rows.hpp"
-
-#include <openssl/rand.h>
 
 #include <array>
 #include <utility>
@@ -84,11 +83,8 @@ waiting<result<std::string>> add_file(http_call& call,
                                       const upload_request& x) {
   if (!x.key.empty())
     co_return x.key;
-  std::array<unsigned char, file_key_part_bytes> random{};
-  if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1)
-    co_return errc::unavailable;
-  auto key = new_file_key(x.uid, x.channel, x.content_type,
-                          std::as_bytes(std::span{random}));
+  const auto random = random_bytes(file_key_part_bytes);
+  auto key = new_file_key(x.uid, x.channel, x.content_type, as_bytes(random));
   // Nothing ever deletes a file without a hold.
   if (const auto& node = call.options.node;
       !node.awaits_level(fifth_feature_level)

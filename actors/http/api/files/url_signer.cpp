@@ -3,10 +3,10 @@
 #include "actors/sessions/jwt/keys.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/basics/percent_encoding.hpp"
+#include "messages/system/time.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <array>
-#include <ctime>
 
 namespace jindou::actors::http {
 
@@ -15,12 +15,7 @@ namespace {
 constexpr std::string_view signing_algorithm = "AWS4-HMAC-SHA256";
 
 std::string signing_time_of(std::chrono::system_clock::time_point x) {
-  const auto seconds = std::chrono::system_clock::to_time_t(x);
-  std::tm parts{};
-  gmtime_r(&seconds, &parts);
-  std::array<char, 32> text{};
-  return {text.data(),
-          std::strftime(text.data(), text.size(), "%Y%m%dT%H%M%SZ", &parts)};
+  return utc_text(std::chrono::system_clock::to_time_t(x), "%Y%m%dT%H%M%SZ");
 }
 
 } // namespace

@@ -5,11 +5,11 @@
 #include "messages/files/payload_keys.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/state/imported.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 
 namespace jindou::actors::http {
@@ -24,10 +24,10 @@ std::uint32_t read_u32(json_fields& x, std::string_view name) {
 /// because a JSON number may have lost precision in a double.
 message_id read_imported_id(json_fields& x) {
   auto digits = x.name("message_idstr");
-  auto id = digits.empty() ? x.id("message_id") : 0;
-  auto end = digits.data() + digits.size();
-  auto whole = std::from_chars(digits.data(), end, id).ptr == end;
-  x.refuse_if(!whole || id <= 0, "message_id must be a number above 0");
+  const auto id = digits.empty()
+                    ? x.id("message_id")
+                    : parse_number<std::int64_t>(digits).value_or(0);
+  x.refuse_if(id <= 0, "message_id must be a number above 0");
   return static_cast<message_id>(id);
 }
 

@@ -3,10 +3,10 @@
 #include "actors/http/api/json/json_member.hpp"
 #include "messages/basics/text_encoding.hpp"
 #include "messages/limits.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/json_reader.hpp"
 
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -287,7 +287,7 @@ std::vector<json_fields::member> json_fields::members() const {
     if (x.is == json_kind::text)
       size = x.text.size();
     else if (x.is == json_kind::number)
-      std::from_chars(x.text.data(), x.text.data() + x.text.size(), size);
+      size = leading_number<std::uint64_t>(x.text).value_or(0);
     res.push_back({x.name, size});
   }
   return res;
@@ -374,11 +374,9 @@ std::int64_t json_fields::number_of(const json_value& x, std::string_view name,
                                     std::int64_t min, std::int64_t max) {
   if (x.is == json_kind::null)
     return 0;
-  std::int64_t n = 0;
-  auto end = x.text.data() + x.text.size();
-  auto read = std::from_chars(x.text.data(), end, n);
-  expect(x.is == json_kind::number && read.ec == std::errc{} && read.ptr == end,
-         name, "must be a whole number");
+  const auto read = parse_number<std::int64_t>(x.text);
+  expect(x.is == json_kind::number && read, name, "must be a whole number");
+  const auto n = read.value_or(0);
   return expect(n >= min && n <= max, name, "is out of range") ? n : 0;
 }
 

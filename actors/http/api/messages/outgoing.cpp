@@ -2,9 +2,7 @@
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/hex.hpp"
-
-#include <openssl/rand.h>
+#include "messages/system/crypto.hpp"
 
 #include <array>
 #include <memory>
@@ -93,11 +91,7 @@ submit_batch submit_to(const send_request& request, const std::string& uid,
 }
 
 std::string random_number_text() {
-  std::array<std::byte, 16> bytes{};
-  auto* raw = reinterpret_cast<unsigned char*>(bytes.data());
-  if (RAND_bytes(raw, static_cast<int>(bytes.size())) != 1)
-    return {}; // a message without number is not taken for a repeated one
-  return hex_of(bytes) + '0';
+  return random_hex(16) + '0';
 }
 
 } // namespace jindou::actors::http

@@ -4,10 +4,10 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/sessions/session_table.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <compare>
 #include <span>
 #include <utility>
@@ -20,9 +20,7 @@ constexpr std::size_t connections_usual = 20;
 constexpr std::size_t connections_max = 10'000;
 
 std::uint32_t number_or_zero(std::string_view digits) {
-  std::uint32_t n = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), n);
-  return n;
+  return leading_number<std::uint32_t>(digits).value_or(0);
 }
 
 /// The sort keys of v2.

@@ -1,6 +1,7 @@
 #include "actors/http/api/node/metrics_page.hpp"
 
 #include "messages/metrics/counter.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <prometheus/metric_family.h>
 #include <prometheus/text_serializer.h>
@@ -197,7 +198,7 @@ std::vector<double> process_stat() {
   std::vector<double> out;
   std::string word;
   while (rest >> word)
-    out.push_back(std::strtod(word.c_str(), nullptr));
+    out.push_back(leading_number<double>(word).value_or(0));
   return out;
 }
 
@@ -206,7 +207,7 @@ double boot_time() {
   std::string word;
   while (in >> word)
     if (word == "btime" && in >> word)
-      return std::strtod(word.c_str(), nullptr);
+      return leading_number<double>(word).value_or(0);
   return 0;
 }
 

@@ -3,6 +3,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/tables/group_labels_row.hpp"
 #include "messages/users/group_rule_names.hpp"
 #include "messages/users/read_rule.hpp"
@@ -10,7 +11,6 @@
 #include "messages/wire/json_reader.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 #include <utility>
 
@@ -33,9 +33,7 @@ public:
   }
 
   bool number(std::string_view digits) override {
-    double x = 0;
-    return std::from_chars(digits.data(), digits.data() + digits.size(), x).ec
-           == std::errc{};
+    return parse_number<double>(digits).has_value();
   }
 
   bool text(std::string_view) override {

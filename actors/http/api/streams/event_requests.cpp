@@ -5,9 +5,9 @@
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/text_encoding.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 namespace jindou::actors::http {
@@ -52,9 +52,7 @@ void take_snapshot(std::string json, stream_state& to) {
 std::uint8_t end_reason_in(std::string_view payload) {
   auto digits = json_member(payload, "end_reason");
   std::erase(digits, '"');
-  std::uint8_t res = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), res);
-  return res;
+  return leading_number<std::uint8_t>(digits).value_or(0);
 }
 
 void take_payload(command::event_put& x) {

@@ -1,9 +1,9 @@
 #include "actors/http/server/transfers/byte_range.hpp"
 
 #include "messages/basics/text_encoding.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 namespace jindou::actors::http {
@@ -15,10 +15,7 @@ std::optional<std::uint64_t> range_position_of(std::string_view digits) {
   if (digits.empty()
       || digits.find_first_not_of("0123456789") != std::string_view::npos)
     return std::nullopt;
-  std::uint64_t res = 0;
-  const auto read
-    = std::from_chars(digits.data(), digits.data() + digits.size(), res);
-  return read.ec == std::errc{} ? res : UINT64_MAX;
+  return parse_number<std::uint64_t>(digits).value_or(UINT64_MAX);
 }
 
 } // namespace

@@ -1,5 +1,7 @@
 #include "actors/http/server/transfers/file_folder.hpp"
 
+#include "messages/system/files.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
@@ -31,10 +33,6 @@ constexpr int placing_attempts_max = 16;
 
 constexpr int download_open_flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK;
 
-std::error_code last_disk_error() {
-  return {errno, std::generic_category()};
-}
-
 std::string incoming_folder_in(const std::string& folder) {
   return folder + '/' + std::string{incoming_folder_name};
 }
@@ -63,30 +61,21 @@ std::string folder_above(const std::string& path) {
 std::error_code make_private_folder(const std::string& path) {
   if (::mkdir(path.c_str(), 0700) == 0 || errno == EEXIST)
     return {};
-  return last_disk_error();
+  return last_file_error();
 }
 
-/// A folder is missing if the sweeper has already deleted the new file. Some
-/// file systems cannot sync a folder.
+/// A folder is missing if the sweeper has already deleted the new file.
 std::error_code sync_file_folder(const std::string& path) {
-  const auto folder = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (folder < 0)
-    return errno == ENOENT ? std::error_code{} : last_disk_error();
-  const auto res = ::fsync(folder) == 0 || errno == EINVAL ? std::error_code{}
-                                                           : last_disk_error();
-  ::close(folder);
-  return res;
+  const auto done = sync_folder(path);
+  return done || done.error() == std::errc::no_such_file_or_directory
+           ? std::error_code{}
+           : done.error();
 }
 
 std::error_code rename_unless_taken(const std::string& from,
                                     const std::string& to) {
-  if (::renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(),
-                  RENAME_NOREPLACE)
-      == 0)
-    return {};
-  // NFS lacks that flag.
-  if (errno != EINVAL || ::link(from.c_str(), to.c_str()) != 0)
-    return last_disk_error();
+  if (::link(from.c_str(), to.c_str()) != 0)
+    return last_file_error();
   ::unlink(from.c_str());
   return {};
 }
@@ -126,7 +115,7 @@ std::error_code remove_draft(const std::string& path) {
   // name.
   if ((::unlink(path.c_str()) != 0 && errno != ENOENT)
       || (has_no_name(file) && ::ftruncate(file, 0) != 0))
-    ec = last_disk_error();
+    ec = last_file_error();
   if (file >= 0)
     ::close(file);
   return ec;
@@ -163,7 +152,7 @@ std::error_code incoming_file::create() {
   descriptor_
     = ::open(draft_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   has_draft_ = descriptor_ >= 0;
-  return has_draft_ ? std::error_code{} : last_disk_error();
+  return has_draft_ ? std::error_code{} : last_file_error();
 }
 
 std::error_code incoming_file::cancellation() const {
@@ -179,7 +168,7 @@ std::error_code incoming_file::append(std::string_view bytes) {
     const auto n = ::pwrite(descriptor_, bytes.data(), bytes.size(),
                             static_cast<off_t>(size_));
     if (n < 0 && errno != EINTR)
-      return last_disk_error();
+      return last_file_error();
     const auto written = n < 0 ? 0 : static_cast<std::size_t>(n);
     bytes.remove_prefix(written);
     size_ += written;
@@ -209,7 +198,7 @@ std::error_code incoming_file::move_into_place() {
 
 std::error_code incoming_file::publish() {
   if (::fsync(descriptor_) != 0)
-    return last_disk_error();
+    return last_file_error();
   ::close(std::exchange(descriptor_, -1));
   const auto of_channel = folder_above(path_);
   const auto of_user = folder_above(of_channel);
@@ -263,7 +252,7 @@ std::error_code outgoing_file::open() {
 
 std::error_code outgoing_file::adopt(int descriptor) {
   if (descriptor < 0)
-    return last_disk_error();
+    return last_file_error();
   struct stat about{};
   if (::fstat(descriptor, &about) != 0 || !S_ISREG(about.st_mode)) {
     ::close(descriptor);
@@ -291,7 +280,7 @@ std::error_code outgoing_file::read(std::uint64_t offset,
     if (n == 0) // Somebody has truncated the file.
       return std::make_error_code(std::errc::io_error);
     if (n < 0 && errno != EINTR)
-      return last_disk_error();
+      return last_file_error();
     done += n < 0 ? 0 : static_cast<std::size_t>(n);
   }
   return {};

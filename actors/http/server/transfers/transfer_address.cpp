@@ -5,10 +5,10 @@
 #include "messages/basics/hex.hpp"
 #include "messages/basics/percent_encoding.hpp"
 #include "messages/files/file_keys.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <openssl/crypto.h>
 
-#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -40,13 +40,7 @@ std::string signature_of_grant(const transfer_grant& x,
 
 std::optional<std::uint64_t> number_in_query(std::string_view query,
                                              std::string_view name) {
-  const auto text = query_value(query, name).value_or("");
-  const auto* end = text.data() + text.size();
-  std::uint64_t res = 0;
-  const auto read = std::from_chars(text.data(), end, res);
-  if (read.ec != std::errc{} || read.ptr != end)
-    return std::nullopt;
-  return res;
+  return parse_number<std::uint64_t>(query_value(query, name).value_or(""));
 }
 
 uploader uploader_in_query(std::string_view query) {

@@ -2,10 +2,11 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/http/webhooks/presence/session_records.hpp"
+#include "messages/system/files.hpp"
 
 #include <cerrno>
-#include <cstdio>
 #include <fcntl.h>
+#include <filesystem>
 #include <system_error>
 #include <unistd.h>
 #include <utility>
@@ -50,19 +51,6 @@ bool write_at(int fd, std::size_t offset, byte_span bytes) {
   return true;
 }
 
-/// Replaces a file atomically.
-bool replace_file(const std::string& path, byte_span bytes) {
-  auto draft = path + ".new";
-  auto fill = [&](int fd) { return write_at(fd, 0, bytes) && fsync(fd) == 0; };
-  if (with_file(draft, O_WRONLY | O_CREAT | O_TRUNC, fill)
-      && std::rename(draft.c_str(), path.c_str()) == 0)
-    return true;
-  const auto failure = errno;
-  ::unlink(draft.c_str()); // It has uids.
-  errno = failure;
-  return false;
-}
-
 byte_vector records_of_logins(const std::vector<online_session>& all) {
   byte_vector res;
   for (const auto& x : all)
@@ -79,18 +67,19 @@ session_journal::compact(std::int64_t now_ms,
     return open;
   // They come first, because the file can end with a torn record.
   auto old = records_of_logins(open);
-  const auto added = old.size();
   auto read
     = with_file(path_, O_RDONLY, [&](int fd) { return read_to_end(fd, old); })
       || errno == ENOENT;
   auto res = open_sessions_in(old);
   const auto fresh = records_of_logins(res);
-  auto replaced = read && replace_file(path_, fresh);
-  size_ = compacted_size_ = replaced ? fresh.size() : old.size() - added;
-  auto folder = path_.substr(0, path_.rfind('/') + 1) + '.';
-  if (!replaced
-      || !with_file(folder, O_RDONLY, [](int fd) { return fsync(fd) == 0; }))
-    warn(now_ms);
+  const auto done
+    = read ? replace_file(path_, as_text(fresh)) : last_file_error();
+  // After a failure, the file has the old or the new records.
+  std::error_code unknown;
+  const auto size = std::filesystem::file_size(path_, unknown);
+  size_ = compacted_size_ = unknown ? 0 : size;
+  if (!done)
+    warn(now_ms, done.error());
   return res;
 }
 
@@ -111,18 +100,17 @@ void session_journal::flush(bool durable, std::int64_t now_ms) {
     return write_at(fd, size_, bytes) && (!sync || fdatasync(fd) == 0);
   };
   if (!with_file(path_, O_WRONLY | O_CREAT, append))
-    return warn(now_ms);
+    return warn(now_ms, last_file_error());
   size_ += bytes.size();
   if (size_ > 2 * compacted_size_ + slack_bytes)
     compact(now_ms);
 }
 
-void session_journal::warn(std::int64_t now_ms) {
-  auto why = std::generic_category().message(errno);
+void session_journal::warn(std::int64_t now_ms, std::error_code why) {
   if (warnings_.admit(now_ms))
     log().warn("[sessions-not-saved] cannot update {}: {}. After a crash, "
                "user.onlinestatus may not report all logouts.",
-               path_, why);
+               path_, why.message());
 }
 
 } // namespace jindou::actors::webhooks

@@ -5,6 +5,7 @@
 #include "messages/basics/bytes.hpp"
 
 #include <string>
+#include <system_error>
 #include <vector>
 
 namespace jindou::actors::webhooks {
@@ -37,7 +38,7 @@ public:
   void flush(bool durable, std::int64_t now_ms);
 
 private:
-  void warn(std::int64_t now_ms);
+  void warn(std::int64_t now_ms, std::error_code why);
 
   std::string path_;
   byte_vector pending_;

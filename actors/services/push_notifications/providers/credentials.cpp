@@ -2,10 +2,10 @@
 
 #include "actors/basics/json/json_tree.hpp"
 #include "actors/services/push_notifications/providers/response_table.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace jindou::actors::device_push::providers {
 
@@ -23,12 +23,8 @@ std::string audience_for(const outbound::url& to) {
 
 /// Returns 0 if the response names no lifetime.
 std::int64_t lifetime_in(const json_node& response) {
-  std::int32_t res = 0;
-  if (const auto* x = response.find("expires_in"))
-    if (std::from_chars(x->text.data(), x->text.data() + x->text.size(), res).ec
-        == std::errc{})
-      return res;
-  return 0;
+  const auto* x = response.find("expires_in");
+  return x == nullptr ? 0 : leading_number<std::int32_t>(x->text).value_or(0);
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "actors/basics/json/json_tree.hpp"
 #include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 
 #include <algorithm>
 
@@ -149,7 +150,7 @@ private:
   std::optional<fcm_settings> fcm() {
     constexpr auto option = "fcm-key-file";
     const auto& path = x_.fcm_key_file;
-    const auto parsed = parse_object(as_utf8(text_in(option, path)));
+    const auto parsed = parse_object(decoded_text(text_in(option, path)));
     need(parsed.has_value(), option,
          path
            + ": it must be the JSON key of a service account, but it is not "

@@ -1,9 +1,9 @@
 #include "actors/services/push_notifications/providers/response_table.hpp"
 
 #include "actors/basics/json/json_tree.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace jindou::actors::device_push::providers {
 
@@ -40,13 +40,9 @@ provider_error error_in(const outbound::response& x) {
     return {};
   provider_error res{all->text_of("reason").value_or(""),
                      all->text_of("error").value_or("")};
-  if (const auto* time = all->find("timestamp")) {
-    const auto& digits = time->text;
-    std::int64_t ms = 0;
-    if (std::from_chars(digits.data(), digits.data() + digits.size(), ms).ec
-        == std::errc{})
-      res.since_ms = ms;
-  }
+  if (const auto* time = all->find("timestamp"))
+    if (const auto ms = leading_number<std::int64_t>(time->text))
+      res.since_ms = *ms;
   const auto* error = all->find("error");
   if (error == nullptr)
     return res;

@@ -5,7 +5,7 @@
 #include "actors/basics/net/pem_blocks.hpp"
 #include "actors/basics/net/trimmed.hpp"
 #include "messages/basics/hex.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/system/files.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <openssl/core_names.h>
@@ -222,7 +222,7 @@ std::string signing_key::create_p256_text() {
 
 result<signing_key, std::string>
 signing_key::parse_p256(std::string_view text) {
-  const auto utf8 = as_utf8(text);
+  const auto utf8 = decoded_text(text);
   const auto object = parse_object(utf8);
   const auto lines = key_lines_of(object ? key_text_in(*object) : utf8);
   auto key = lines.find(pem_begin) == std::string::npos

@@ -1,10 +1,9 @@
 #include "actors/services/push_notifications/providers/web_encryption.hpp"
 
-#include <openssl/core_names.h>
+#include "messages/system/crypto.hpp"
+
 #include <openssl/err.h>
 #include <openssl/evp.h>
-#include <openssl/kdf.h>
-#include <openssl/rand.h>
 
 #include <array>
 
@@ -19,31 +18,6 @@ constexpr int gcm_tag_bytes = 16;
 
 unsigned char* buffer_of(std::string& x) {
   return reinterpret_cast<unsigned char*>(x.data());
-}
-
-OSSL_PARAM input_named(const char* name, std::string_view x) {
-  return OSSL_PARAM_construct_octet_string(name, const_cast<char*>(x.data()),
-                                           x.size());
-}
-
-/// Returns "" if `secret` is empty or OpenSSL fails.
-std::string hkdf(std::string_view salt, std::string_view secret,
-                 std::string_view label, std::size_t size) {
-  const std::unique_ptr<EVP_KDF, void (*)(EVP_KDF*)> kind{
-    EVP_KDF_fetch(nullptr, "HKDF", nullptr), EVP_KDF_free};
-  const std::unique_ptr<EVP_KDF_CTX, void (*)(EVP_KDF_CTX*)> x{
-    EVP_KDF_CTX_new(kind.get()), EVP_KDF_CTX_free};
-  std::string digest = "SHA256";
-  const std::array inputs{
-    OSSL_PARAM_construct_utf8_string(OSSL_KDF_PARAM_DIGEST, digest.data(), 0),
-    input_named(OSSL_KDF_PARAM_SALT, salt),
-    input_named(OSSL_KDF_PARAM_KEY, secret),
-    input_named(OSSL_KDF_PARAM_INFO, label), OSSL_PARAM_construct_end()};
-  std::string res(size, '\0');
-  const auto good
-    = x && !secret.empty()
-      && EVP_KDF_derive(x.get(), buffer_of(res), size, inputs.data()) == 1;
-  return good ? res : "";
 }
 
 /// Returns the record in AES-128-GCM with its tag, or "" if a step has failed.
@@ -72,10 +46,7 @@ std::string sealed_record(std::string key, std::string nonce,
 
 std::string encrypt_for(const device& to, std::string_view text) {
   const auto own = signing_key::create_p256();
-  std::string salt(salt_bytes, '\0');
-  if (!own || RAND_bytes(buffer_of(salt), salt_bytes) != 1)
-    return {};
-  return encrypt_with(to, text, *own, salt);
+  return own ? encrypt_with(to, text, *own, random_bytes(salt_bytes)) : "";
 }
 
 std::string encrypt_with(const device& to, std::string_view text,
@@ -83,12 +54,13 @@ std::string encrypt_with(const device& to, std::string_view text,
   if (text.size() > web_text_bytes_max || to.auth.size() != 16)
     return {};
   const auto label = std::string{"WebPush: info\0"sv} + to.p256dh + own.point();
-  const auto secret = hkdf(to.auth, own.shared_secret(to.p256dh), label, 32);
+  const auto secret
+    = derived_key(own.shared_secret(to.p256dh), to.auth, label, 32);
   // The byte 2 marks the last record.
-  const auto record
-    = sealed_record(hkdf(salt, secret, "Content-Encoding: aes128gcm\0"sv, 16),
-                    hkdf(salt, secret, "Content-Encoding: nonce\0"sv, 12),
-                    std::string{text} + '\2');
+  const auto record = sealed_record(
+    derived_key(secret, salt, "Content-Encoding: aes128gcm\0"sv, 16),
+    derived_key(secret, salt, "Content-Encoding: nonce\0"sv, 12),
+    std::string{text} + '\2');
   if (record.empty())
     return {};
   // The record size 4,096 and the length of the key, which is 65.

@@ -2,6 +2,8 @@
 
 #include "apps/node/offsite/age/primitives.hpp"
 #include "messages/basics/text_encoding.hpp"
+#include "messages/system/crypto.hpp"
+#include "messages/system/files.hpp"
 
 #include <algorithm>
 #include <array>
@@ -109,7 +111,7 @@ std::string key_file_text(const age_key& x) {
 }
 
 result<age_key> parse_key_file(std::string_view saved) {
-  const auto text = lower_case(as_utf8(saved));
+  const auto text = lower_case(decoded_text(saved));
   const auto prefix = std::string{secret_key_label} + '1';
   std::set<std::string> words;
   std::set<std::string> joined;

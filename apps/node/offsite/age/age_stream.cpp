@@ -2,6 +2,7 @@
 
 #include "actors/sessions/jwt/keys.hpp"
 #include "apps/node/offsite/age/primitives.hpp"
+#include "messages/system/crypto.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <openssl/crypto.h>
@@ -45,12 +46,12 @@ std::string chunk_nonce(std::uint64_t number, bool is_last) {
 std::string wrapping_key(std::string_view shared, const std::string& ephemeral,
                          const age_key& key) {
   return derived_key(shared, ephemeral + key.public_key,
-                     "age-encryption.org/v1/X25519");
+                     "age-encryption.org/v1/X25519", age_key_bytes);
 }
 
 /// Returns the rest of the header's last line.
 std::string header_mac(std::string_view file_key, std::string_view header) {
-  const auto key = derived_key(file_key, {}, "header");
+  const auto key = derived_key(file_key, {}, "header", age_key_bytes);
   return ' ' + age_field(actors::jwt::hs256_of(key, header)) + '\n';
 }
 
@@ -86,7 +87,7 @@ result<std::string> take_payload_key(std::string_view& file,
     return failure(fault::corrupt, "its header is changed or incomplete");
   const auto salt = file.substr(mac.size(), payload_salt_bytes);
   file.remove_prefix(mac.size() + salt.size());
-  return derived_key(file_key, salt, "payload");
+  return derived_key(file_key, salt, "payload", age_key_bytes);
 }
 
 } // namespace
@@ -100,13 +101,13 @@ age_writer::age_writer(const age_key& key, std::size_t bytes_expected) {
   is_good_ = aead_seal(wrapping_key(x25519_shared_key(secret, key.public_key),
                                     ephemeral, key),
                        chunk_nonce(0, false), file_key, wrapped)
-             && !ephemeral.empty() && !salt.empty();
+             && !ephemeral.empty();
   file_.reserve(bytes_expected + (bytes_expected / 1'024) + 1'024);
   file_.append(age_first_line).append(x25519_stanza.substr(1));
   file_.append(age_field(ephemeral)).append("\n").append(age_field(wrapped));
   file_.append(age_header_end);
   file_ += header_mac(file_key, file_) + salt;
-  payload_key_ = derived_key(file_key, salt, "payload");
+  payload_key_ = derived_key(file_key, salt, "payload", age_key_bytes);
 }
 
 void age_writer::add(std::string_view plain) {

@@ -1,12 +1,10 @@
 #include "apps/node/offsite/age/primitives.hpp"
 
-#include "actors/sessions/jwt/keys.hpp"
 #include "messages/basics/assert.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <openssl/evp.h>
-#include <openssl/rand.h>
 
 #include <array>
 
@@ -51,21 +49,6 @@ openssl_owner<EVP_CIPHER_CTX> run_chacha(std::string_view key,
 }
 
 } // namespace
-
-std::string random_bytes(std::size_t count) {
-  std::string res(count, '\0');
-  return RAND_bytes(raw_output(res), static_cast<int>(count)) == 1 ? res : "";
-}
-
-std::string derived_key(std::string_view secret, std::string_view salt,
-                        std::string_view label) {
-  const std::string no_salt(age_key_bytes, '\0');
-  const auto extracted
-    = actors::jwt::hs256_of(salt.empty() ? no_salt : salt, secret);
-  if (secret.empty() || extracted.empty())
-    return {};
-  return actors::jwt::hs256_of(extracted, std::string{label} + '\1');
-}
 
 std::string x25519_public_key(std::string_view secret) {
   const auto pair = x25519_pair(secret);

@@ -15,12 +15,6 @@ namespace jindou::app::offsite {
 constexpr std::size_t age_key_bytes = 32;
 constexpr std::size_t aead_tag_bytes = 16;
 
-std::string random_bytes(std::size_t count);
-
-/// HKDF with SHA-256 (RFC 5869).
-std::string derived_key(std::string_view secret, std::string_view salt,
-                        std::string_view label);
-
 std::string x25519_public_key(std::string_view secret);
 std::string x25519_shared_key(std::string_view secret, std::string_view peer);
 

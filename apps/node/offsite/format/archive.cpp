@@ -4,6 +4,7 @@
 #include "apps/node/backup/backup_state.hpp"
 #include "apps/node/offsite/age/primitives.hpp"
 #include "messages/basics/hex.hpp"
+#include "messages/system/crypto.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -21,7 +22,8 @@ archive::archive(std::unique_ptr<object_store> store, age_key key,
                  cancel_check is_cancelled, clock_fun clock)
     : store_(std::move(store)),
       key_(std::move(key)),
-      name_key_(derived_key(key_.secret, {}, "jindou-object-names")),
+      name_key_(
+        derived_key(key_.secret, {}, "jindou-object-names", age_key_bytes)),
       is_cancelled_(std::move(is_cancelled)),
       clock_(std::move(clock)) {
   // nop
@@ -115,7 +117,7 @@ result<void> archive::check_cancelled() const {
 }
 
 std::uint64_t random_id() {
-  return id_in(hex_of(as_bytes(random_bytes(8))));
+  return id_in(random_hex(8));
 }
 
 } // namespace jindou::app::offsite

@@ -1,9 +1,10 @@
 #include "apps/node/offsite/format/object_names.hpp"
 
+#include "messages/system/numbers.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <charconv>
 #include <type_traits>
 
 namespace jindou::app::offsite {
@@ -81,10 +82,7 @@ std::string id_text(std::uint64_t id) {
 }
 
 std::uint64_t id_in(std::string_view text) {
-  text = text.substr(0, 16);
-  std::uint64_t res = 0;
-  std::from_chars(text.begin(), text.end(), res, 16);
-  return res;
+  return leading_number<std::uint64_t>(text.substr(0, 16), 16).value_or(0);
 }
 
 } // namespace jindou::app::offsite

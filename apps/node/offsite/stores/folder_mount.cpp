@@ -72,7 +72,7 @@ result<folder_place> check_mount(const std::string& folder,
       << res->inode << '\n';
   // A full disk of the store must not stop the uploads.
   if (res->has_copy && out.view() != in.view())
-    std::ignore = replace_whole_file(path, out.view());
+    std::ignore = storage::replace_file(path, out.view());
   return res;
 }
 

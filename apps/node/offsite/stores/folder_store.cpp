@@ -34,7 +34,7 @@ public:
     if (done)
       done = storage::make_folder(path.substr(0, path.rfind('/')));
     if (done)
-      done = replace_whole_file(path, body);
+      done = storage::replace_file(path, body);
     return done ? done : failure(fault::io, text_of(done.error()));
   }
 

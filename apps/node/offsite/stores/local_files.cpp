@@ -3,7 +3,6 @@
 #include "storage/copies/file_folder.hpp"
 
 #include <cerrno>
-#include <cstdio>
 #include <span>
 #include <unistd.h>
 
@@ -34,21 +33,6 @@ result<std::string> read_whole_file(const std::string& path,
     return failure(fault::corrupt, path + " is too large");
   auto file = storage::plain_file::open(path, storage::plain_file::mode::read);
   return file ? read_next(*file, *size) : file.error();
-}
-
-result<void> replace_whole_file(const std::string& path,
-                                std::string_view body) {
-  const auto draft = path + ".new";
-  ::unlink(draft.c_str());
-  auto file
-    = storage::plain_file::open(draft, storage::plain_file::mode::create);
-  auto done = file ? file->write(as_bytes(body)) : file.error();
-  if (done)
-    done = file->sync();
-  if (done && std::rename(draft.c_str(), path.c_str()) != 0)
-    done = storage::system_error(errno, "rename " + draft);
-  ::unlink(draft.c_str());
-  return done ? storage::sync_folder(path.substr(0, path.rfind('/'))) : done;
 }
 
 result<void> append_to_file(const std::string& path, std::string_view bytes) {

@@ -17,10 +17,6 @@ result<std::string> read_next(storage::plain_file& file, std::size_t bytes);
 result<std::string> read_whole_file(const std::string& path,
                                     std::size_t bytes_max);
 
-/// The file appears as a whole, and is durable on return. A kill can leave a
-/// file whose name has the suffix `.new`.
-result<void> replace_whole_file(const std::string& path, std::string_view body);
-
 /// Creates the file and its folders if they are missing. It syncs nothing.
 result<void> append_to_file(const std::string& path, std::string_view bytes);
 

@@ -203,13 +203,13 @@ TEST_F(user_history_test, continues_a_page_within_one_millisecond) {
 }
 
 TEST(found_rows_test, a_time_needs_a_zone_and_a_real_date) {
-  using inspection::parse_moment;
-  EXPECT_EQ(parse_moment("1970-01-01T08:01+08:00"), 60'000U);
-  EXPECT_EQ(parse_moment("1970-01-01T00:01:02Z"), 62'000U);
-  EXPECT_EQ(parse_moment("1234"), 1'234U);
+  using inspection::ms_or_moment_in;
+  EXPECT_EQ(ms_or_moment_in("1970-01-01T08:01+08:00"), 60'000U);
+  EXPECT_EQ(ms_or_moment_in("1970-01-01T00:01:02Z"), 62'000U);
+  EXPECT_EQ(ms_or_moment_in("1234"), 1'234U);
   for (const auto* x : {"", "14:30", "2026-03-01T14:30", "2026-02-30T14:30Z",
                         "1969-01-01T00:00Z", "18446744073709551615"})
-    EXPECT_FALSE(parse_moment(x)) << x;
+    EXPECT_FALSE(ms_or_moment_in(x)) << x;
 }
 
 } // namespace

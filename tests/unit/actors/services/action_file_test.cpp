@@ -60,14 +60,15 @@ TEST_F(action_file_test, removes_a_torn_line_and_the_draft_of_a_crash) {
   EXPECT_FALSE(file_has("ben"));
 }
 
-TEST_F(action_file_test, saves_again_after_a_full_disk) {
+TEST_F(action_file_test, saves_again_after_a_failure) {
   const auto x = open();
-  std::filesystem::create_symlink("/dev/full", draft);
+  std::filesystem::create_directory(draft);
   x->add({"shell", "eve", "ban ben"});
   settle();
-  EXPECT_EQ(lines.with("No space left").size(), 1U);
+  EXPECT_EQ(lines.with("File exists").size(), 1U);
   EXPECT_TRUE(file_has("ban ann"));
   EXPECT_EQ(host->reports()().front().backlog, 1U);
+  std::filesystem::remove(draft);
   pass(std::chrono::milliseconds{250});
   EXPECT_EQ(open()->list().at(1).no, 2U);
 }

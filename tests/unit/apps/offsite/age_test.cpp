@@ -4,6 +4,7 @@
 #include "apps/node/offsite/stores/local_files.hpp"
 #include "apps/node/offsite/stores/offsite_access.hpp"
 #include "messages/basics/text_encoding.hpp"
+#include "messages/system/crypto.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
