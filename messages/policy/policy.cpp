@@ -115,7 +115,9 @@ struct rules {
     // message is from the back end.
     if (member.is_frozen())
       return {{errc::frozen}};
-    if (has(flag::read_only))
+    // A vote and the close of an own poll count as reactions.
+    if (has(flag::read_only)
+        && (what != action::react || !has(flag::readers_react)))
       return only_roles(rejection_cause::read_only);
     return granted;
   }

@@ -11,8 +11,9 @@ namespace jindou::command {
 /// Sets the reaction of a user to a message. An empty `emoji` removes it. The
 /// result has the reaction number of the user's row in `changed`, or 0 without
 /// one. It is marked as `duplicate` if the row was already as requested.
-/// Errors: `not_found` if the message is not readable, `too_large` if it has
-///         too many reactions or the channel has no reaction number left.
+/// Errors: `not_found` if the message is not readable, `too_large` if the
+///         channel has no reaction number left, or at `listed_max` below
+///         feature level 10.
 struct reaction_put {
   channel_key channel;
   message_seq seq = 0;

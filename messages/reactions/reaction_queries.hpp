@@ -3,6 +3,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
 #include "messages/log/queries/data_owner.hpp"
+#include "messages/polls/poll_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
 
 #include <cstddef>
@@ -15,11 +16,32 @@
 /// The queries for reactions and mentions.
 namespace jindou {
 
+struct emoji_total {
+  std::string emoji = {};
+  std::uint32_t users = 0;
+  /// True if the reader is one of them.
+  bool own = false;
+};
+
+/// The reactions to one message, without their users.
+struct reaction_totals {
+  static constexpr std::size_t top_max = 20;
+
+  message_seq seq = 0;
+  /// The last reaction number of the channel at the time of the read, or 0.
+  std::uint32_t number = 0;
+  std::uint32_t users = 0;
+  /// The most frequent emoji in descending order, and that of the reader.
+  std::vector<emoji_total> top = {};
+};
+
 struct message_reactions {
   /// Sorted by message. Removed reactions are left out.
   std::vector<keyed::reaction_row> rows = {};
   /// The response covers so many of the first messages, and at least one.
   std::size_t covered = 0;
+  /// A tallied message has these instead of rows.
+  std::vector<reaction_totals> totals = {};
 };
 
 /// Asks for the reactions to as many of some messages as can be read quickly.
@@ -28,6 +50,8 @@ struct fetch_reactions {
   channel_key channel;
   std::vector<message_seq> seqs;
   reply_ptr<message_reactions> answer;
+  /// The user whose reaction the totals mark. It can be empty.
+  std::string reader = {};
 };
 
 struct reaction_page {
@@ -37,6 +61,10 @@ struct reaction_page {
   std::uint32_t passed = 0;
   /// The last reaction number of the channel.
   std::uint32_t latest = 0;
+  /// The polls that have changed.
+  std::vector<keyed::poll_row> polls = {};
+  /// Those of the tallied messages that have a row without a uid.
+  std::vector<reaction_totals> totals = {};
 };
 
 /// Asks for the reactions that have changed after a reaction number. If that is
@@ -49,12 +77,22 @@ struct fetch_reaction_feed {
   /// The reactions to the messages up to this one are left out.
   message_seq hidden_to = 0;
   reply_ptr<reaction_page> answer;
+  /// As in `fetch_reactions`.
+  std::string reader = {};
+};
+
+/// Asks for the same changes, but with totals for every message, and no rows.
+struct fetch_changed_totals {
+  channel_key channel;
+  std::uint32_t after = 0;
+  reply_ptr<reaction_page> answer = {};
 };
 
 struct reaction_news {
   /// Readers to whom the feed shows the same rows.
   struct audience {
     std::vector<keyed::reaction_row> rows = {};
+    std::vector<keyed::poll_row> polls = {};
     std::vector<std::string> uids = {};
   };
 
@@ -114,6 +152,10 @@ inline data_owner owner_of(const fetch_reactions& x) {
 }
 
 inline data_owner owner_of(const fetch_reaction_feed& x) {
+  return data_owner::channel(x.channel);
+}
+
+inline data_owner owner_of(const fetch_changed_totals& x) {
   return data_owner::channel(x.channel);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/files/file_tables.hpp"
+#include "messages/polls/poll_tables.hpp"
 #include "messages/reminders/reminder_tables.hpp"
 #include "messages/tables/alert_tables.hpp"
 #include "messages/tables/back_end_extra_row.hpp"
@@ -84,7 +85,8 @@ using feature_tables = table_list<
   staff_row, group_version_row, due_alert_row, card_terms_row, card_edit_row,
   change_author_row, back_end_extra_row, quote_row, stale_quotes_row,
   imported_reading_row, invite_row, join_request_row, own_move_row,
-  slow_mode_row>;
+  slow_mode_row, poll_row, vote_row, poll_list_row, emoji_total_row,
+  emoji_rank_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

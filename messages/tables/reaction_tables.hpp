@@ -56,7 +56,8 @@ struct reaction_row {
   /// A removed reaction stays for the feed. This is a part of the key, so that
   /// a history read need not pass those rows.
   bool removed = false;
-  /// It is empty in the one row that stands for the erased users of a message.
+  /// It is empty in the one row that stands for the erased users of a message,
+  /// and for all users of a tallied one.
   std::string uid = {};
   jindou::message_id message_id = 0;
   std::string emoji = {};
@@ -87,7 +88,8 @@ struct reaction_row {
   }
 };
 
-/// Has the key of the `reaction_row` with a reaction number.
+/// Has the key of the `reaction_row` with a reaction number. If `uid` is empty
+/// and `removed` is false, it has that of a `poll_row`.
 struct reaction_feed_row {
   channel_key channel;
   std::uint32_t number = 0;
@@ -119,7 +121,9 @@ struct reaction_feed_row {
 /// Counts the reactions to a message that are not removed. Counting their rows
 /// instead would delay the SENDs of the node by a millisecond each time.
 struct reaction_count_row {
-  static constexpr std::uint32_t users_max = 1'000;
+  /// A message with more users is tallied. Below feature level 10, it takes no
+  /// further reaction.
+  static constexpr std::uint32_t listed_max = 1'000;
 
   channel_key channel;
   message_seq seq = 0;
@@ -140,6 +144,58 @@ struct reaction_count_row {
     f({"id", content::channel_id}, x.channel.id);
     f({"message_seq"}, x.seq);
     f({"users"}, x.users);
+  }
+};
+
+/// Counts the users of one emoji of a tallied message (`reaction_tally.hpp`).
+struct emoji_total_row {
+  channel_key channel;
+  message_seq seq = 0;
+  std::string emoji = {};
+  std::uint32_t users = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(95),
+    .name = "emoji_total",
+    .key_columns = 4,
+    .owned_by = owner::channel,
+    .level = tenth_feature_level,
+    .goes_at = message_stage::purge,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({"message_seq"}, x.seq);
+    f({"emoji", content::user_text, 0, reaction_row::emoji_bytes_max}, x.emoji);
+    f({"users"}, x.users);
+  }
+};
+
+/// Has the same, with the most frequent emoji first. An emoji can be any text,
+/// so a message can have as many of them as users.
+struct emoji_rank_row {
+  channel_key channel;
+  message_seq seq = 0;
+  /// The number of users, with each bit inverted.
+  std::uint32_t rank = 0;
+  std::string emoji = {};
+
+  static constexpr declaration declared{
+    .id = feature_table(96),
+    .name = "emoji_rank",
+    .key_columns = 5,
+    .owned_by = owner::channel,
+    .level = tenth_feature_level,
+    .goes_at = message_stage::purge,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({"message_seq"}, x.seq);
+    f({"rank"}, x.rank);
+    f({"emoji", content::user_text, 0, reaction_row::emoji_bytes_max}, x.emoji);
   }
 };
 

@@ -14,14 +14,6 @@ constexpr std::size_t buttons_max = 10;
 constexpr std::size_t button_entries_max = 100;
 constexpr std::ptrdiff_t button_label_characters_max = 80;
 
-bool is_button_label(std::string_view x) {
-  const auto begins_character
-    = [](unsigned char byte) { return (byte & 0xc0) != 0x80; };
-  return x.find_first_not_of(" \t\n\v\f\r") != std::string_view::npos
-         && std::ranges::count_if(x, begins_character)
-              <= button_label_characters_max;
-}
-
 using maybe_buttons = std::optional<std::vector<card_button>>;
 
 class card_listener final : public wire::text_reader<maybe_buttons> {
@@ -123,6 +115,14 @@ private:
 };
 
 } // namespace
+
+bool is_button_label(std::string_view x) {
+  const auto begins_character
+    = [](unsigned char byte) { return (byte & 0xc0) != 0x80; };
+  return x.find_first_not_of(" \t\n\v\f\r") != std::string_view::npos
+         && std::ranges::count_if(x, begins_character)
+              <= button_label_characters_max;
+}
 
 bool may_be_card(const command::append_message& x) {
   return x.is_from_back_end() && has_bytes(x.payload, R"("buttons")");

@@ -20,6 +20,9 @@ constexpr bool is_button_id(std::string_view x) {
   return !x.empty() && x.size() <= button_id_bytes_max;
 }
 
+/// True for 1 to 80 characters that are not all white space.
+bool is_button_label(std::string_view x);
+
 struct card_button {
   std::string id = {};
   std::string label = {};

@@ -20,7 +20,8 @@ bool is_routine(const record::head& head) {
   constexpr std::array all{
     append_message,    marks_put,          reaction_put,    conversation_put,
     conversation_read, conversations_open, contacts_charge, pending_put,
-    pending_drop,      control_put,        table_put,       reminders_put};
+    pending_drop,      control_put,        table_put,       reminders_put,
+    vote_put};
   return head.kind == record::kind::command
          && std::ranges::find(all, command::op{head.op}) != all.end();
 }

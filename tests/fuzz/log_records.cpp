@@ -137,6 +137,8 @@ std::vector<command::any> some_commands() {
     c::group_erase_end{made, 1},
     c::import_extend{group, 1, 2, {{1, 77}}},
     c::quote_put{group, 1, 2, 77},
+    c::vote_put{group, 1, "u1", 1, true},
+    c::poll_close{group, 1, false},
     c::quote_drop{group, 1, 2, 3, 4, 0, {}},
     c::log_trim{3},
     c::message_expire{1, 1, 2, 77, "n1"},

@@ -32,7 +32,27 @@ inline command::any random_drop(random_commands& random) {
   return command::control_drop{random.uid()};
 }
 
-/// Returns a reaction, a pin or an inbox mark at the end of a channel.
+/// Returns a new poll, a vote or a close.
+inline command::any random_poll(storage::state& in, random_commands& random,
+                                const channel_key& channel, message_seq seq) {
+  const auto kind = random.below(8);
+  if (kind == 0)
+    return command::poll_close{channel, seq};
+  const auto* of = *in.channels().find(channel.type, channel.id);
+  if (kind > 2 || of == nullptr)
+    return command::vote_put{channel, seq, random.uid(),
+                             static_cast<std::uint16_t>(random.below(4))};
+  command::append_message x;
+  x.message_id = in.mark().last_id + 1;
+  x.chan_no = of->row.chan_no;
+  x.channel_type = channel.type;
+  x.from_uid = "asker";
+  x.payload = R"({"type":1,"content":"?","poll":{"options":["a","b"],)"
+              R"("closes_at":4000000000}})";
+  return x;
+}
+
+/// Returns a reaction, a vote, a pin or an inbox mark at the end of a channel.
 inline command::any random_reaction(storage::state& in,
                                     random_commands& random) {
   const auto* of = *in.channels().find(
@@ -46,6 +66,8 @@ inline command::any random_reaction(storage::state& in,
   if (random.below(5) == 0)
     return command::inbox_marks_put{random.uid(), channel, seq,
                                     random.below(2) == 0, random.below(2) == 0};
+  if (random.below(4) == 0)
+    return random_poll(in, random, channel, seq);
   if (random.below(6) == 0)
     return command::reaction_drop{channel, seq, random.uid()};
   return command::reaction_put{channel, seq, seq, random.uid(),

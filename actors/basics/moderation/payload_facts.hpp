@@ -21,8 +21,9 @@ struct payload_facts {
   /// expect. The payload that a reply quotes counts too.
   bool has_bad_shape = false;
   bool mentions_all = false;
-  /// All strings in `content`. A payload that is UTF-8 but no JSON object
-  /// counts as its own content, because apps show it as text.
+  /// All strings in `content` and in the options of a poll. A payload that is
+  /// UTF-8 but no JSON object counts as its own content, because apps show it
+  /// as text.
   std::string content;
   /// The member `name`, which is the name of a file.
   std::string name;

@@ -7,26 +7,21 @@ namespace jindou::actors::http {
 std::span<const route> routes() {
   static const auto all = [] {
     std::vector<route> rows;
-    for (auto some : {block_routes(),          channel_routes(),
-                      chat_search_routes(),    command_routes(),
-                      connection_routes(),     conversation_routes(),
-                      edit_routes(),           erase_routes(),
-                      event_routes(),          export_routes(),
-                      feature_routes(),        file_routes(),
-                      import_routes(),         mark_routes(),
-                      message_routes(),        move_routes(),
-                      presence_routes(),       reaction_routes(),
-                      retention_routes(),      search_routes(),
-                      social_routes(),         state_routes(),
-                      system_account_routes(), text_search_routes(),
-                      token_routes(),          user_routes(),
-                      report_routes(),         group_control_routes(),
-                      push_routes(),           pin_routes(),
-                      flag_routes(),           observer_routes(),
-                      group_erase_routes(),    id_list_routes(),
-                      thread_routes(),         choice_routes(),
-                      stop_routes(),           notes_routes(),
-                      whole_group_routes(),    settle_routes()})
+    for (auto some :
+         {block_routes(),       channel_routes(),       chat_search_routes(),
+          command_routes(),     connection_routes(),    conversation_routes(),
+          edit_routes(),        erase_routes(),         event_routes(),
+          export_routes(),      feature_routes(),       file_routes(),
+          import_routes(),      mark_routes(),          message_routes(),
+          move_routes(),        presence_routes(),      reaction_routes(),
+          poll_routes(),        retention_routes(),     search_routes(),
+          social_routes(),      state_routes(),         system_account_routes(),
+          text_search_routes(), token_routes(),         user_routes(),
+          report_routes(),      group_control_routes(), push_routes(),
+          pin_routes(),         flag_routes(),          observer_routes(),
+          group_erase_routes(), id_list_routes(),       thread_routes(),
+          choice_routes(),      stop_routes(),          notes_routes(),
+          whole_group_routes(), settle_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

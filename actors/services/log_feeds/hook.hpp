@@ -34,8 +34,9 @@ enum class hook : std::uint8_t {
   push,
   /// The reminders of unread messages.
   unread,
+  poll_closed,
 };
-constexpr std::size_t hook_count = 12;
+constexpr std::size_t hook_count = 13;
 
 constexpr std::size_t index_of(hook x) {
   return static_cast<std::size_t>(x);
@@ -47,21 +48,23 @@ constexpr std::string_view name_of(hook x) {
   constexpr std::array<std::string_view, hook_count> names{
     "msg.notify", "agent.notify",  "msg.offline",     "user.onlinestatus",
     "msg.edited", "msg.deleted",   "channel.changed", "report.created",
-    "msg.veto",   "getSystemUIDs", "msg.push",        "msg.unread"};
+    "msg.veto",   "getSystemUIDs", "msg.push",        "msg.unread",
+    "poll.closed"};
   return names[index_of(x)];
 }
 
 /// True for the hooks that read their events by change number.
 constexpr bool reports_changes(hook x) {
   return x == hook::edited || x == hook::deleted || x == hook::channel_changed
-         || x == hook::report_created;
+         || x == hook::report_created || x == hook::poll_closed;
 }
 
 /// Returns the bit of a hook in `member_profile::webhooks`. It is 0 for the
 /// hooks that every member calls for itself. Peers exchange these bits, so
 /// never change them.
 constexpr std::uint8_t profile_bit_of(hook x) {
-  // The byte is full, except for the bit of a hook that needs none.
+  // The byte is full, except for the bit of a hook that needs none. So the
+  // members do not compare `poll_closed`.
   if (x == hook::unread)
     return 1U << index_of(hook::online_status);
   const auto by_leader = x < hook::veto && x != hook::online_status;

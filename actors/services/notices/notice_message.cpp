@@ -1,5 +1,6 @@
 #include "actors/services/notices/notice_message.hpp"
 
+#include "messages/polls/poll.hpp"
 #include "messages/reactions/emoji.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/strict_payload.hpp"
@@ -77,6 +78,8 @@ std::string notice_payload(const channel_key& shown,
   wire::json_object feed;
   feed.number("after_seq", x.after).number("seq", x.latest);
   feed.array("reactions", x.rows, reaction_json);
+  if (!x.polls.empty())
+    feed.array("polls", x.polls, listed_poll_json);
   return wire::json_object{}
     .number("type", wire::command_payload_type)
     .text("cmd", command_name_of(chat_change::kind::reactions))

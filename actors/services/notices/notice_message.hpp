@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/log/changes/chat_change.hpp"
+#include "messages/polls/poll_tables.hpp"
 #include "messages/pools/push.hpp"
 #include "messages/tables/reaction_tables.hpp"
 
@@ -25,6 +26,7 @@ struct carried_reactions {
   std::uint32_t after = 0;
   std::uint32_t latest = 0;
   std::span<const keyed::reaction_row> rows;
+  std::span<const keyed::poll_row> polls = {};
 };
 
 /// Returns the payload of a notice. `shown` is the channel as the receivers

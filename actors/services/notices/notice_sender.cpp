@@ -245,7 +245,7 @@ void push_reactions(const notice_ports& to, const fetch_reaction_news& query,
                     reaction_news& found) {
   const auto online = std::min(found.members, to.sessions->session_count());
   for (auto& x : found.audiences) {
-    const carried_reactions carried{query.after, found.latest, x.rows};
+    const carried_reactions carried{query.after, found.latest, x.rows, x.polls};
     if (!has_two_ends(query.channel))
       push_to_users(to, std::move(x.uids),
                     notice_payload(query.channel, carried), online);

@@ -2,6 +2,7 @@
 
 #include "actors/node_api/history/quote_removal.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/services/expiry/poll_sweep.hpp"
 #include "actors/services/expiry/report_sweep.hpp"
 #include "actors/services/expiry/revocation_sweep.hpp"
 #include "apps/node/retention/erasure_runner.hpp"
@@ -138,6 +139,7 @@ actors::waiting<void> retention_runner::sweep_tables(clock::time_point now) {
     options_.health->open_reports = open.reports;
     options_.health->report_waited_s = open.oldest_waited_s;
   }
+  co_await actors::sweep_polls(context_, ages.confirmed());
   co_await old_registrations_.step(ages.confirmed());
 }
 

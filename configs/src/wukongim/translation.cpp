@@ -188,7 +188,8 @@ private:
     auto unknown = [](const std::string& x) {
       return x != "msg.notify" && x != "msg.offline" && x != "user.onlinestatus"
              && x != "msg.stream" && x != "msg.edited" && x != "msg.deleted"
-             && x != "channel.changed" && x != "report.created";
+             && x != "channel.changed" && x != "report.created"
+             && x != "poll.closed";
     };
     if (std::erase_if(events, unknown) > 0)
       warn(*focus, "has an item that is not an event and has no effect. Write "

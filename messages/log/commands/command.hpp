@@ -25,6 +25,7 @@
 #include "messages/log/commands/upload_command.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/marks/marks_put.hpp"
+#include "messages/polls/poll_commands.hpp"
 #include "messages/reactions/reaction_commands.hpp"
 #include "messages/reminders/reminders_put.hpp"
 #include "messages/tables/table_commands.hpp"
@@ -132,6 +133,8 @@ enum class op : std::uint8_t {
   invite_join = 86,
   join_request_put = 87,
   join_request_end = 88,
+  vote_put = 89,
+  poll_close = 90,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -317,7 +320,7 @@ struct any
         group_erase, group_erase_end, staff_put, alerts_put, members_assign,
         group_put, announcements_put, finality_put, flags_put, quote_put,
         quote_drop, import_extend, invite_put, invite_drop, invite_join,
-        join_request_put, join_request_end> {
+        join_request_put, join_request_end, vote_put, poll_close> {
   using variant::variant;
 
   any() = default;

@@ -135,6 +135,8 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::invite_join, 10, notifies::channel, erased::never},
   {op::join_request_put, 10, notifies::nobody, erased::never},
   {op::join_request_end, 10, notifies::channel, erased::never},
+  {op::vote_put, 10, notifies::nobody, erased::if_rejected},
+  {op::poll_close, 10, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.

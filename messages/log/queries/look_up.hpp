@@ -23,6 +23,7 @@
 #include "messages/log/state/retention.hpp"
 #include "messages/log/state/revision.hpp"
 #include "messages/marks/mark_queries.hpp"
+#include "messages/polls/fetch_polls.hpp"
 #include "messages/pools/reads.hpp"
 #include "messages/raft/raft_host.hpp"
 #include "messages/reactions/reaction_queries.hpp"
@@ -363,7 +364,8 @@ struct look_up {
     fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids,
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,
     fetch_thread, fetch_reply_receivers, fetch_reaction_news,
-    fetch_listed_chats, fetch_group, fetch_invites, fetch_stale_quotes>
+    fetch_listed_chats, fetch_group, fetch_invites, fetch_stale_quotes,
+    fetch_changed_totals, fetch_polls>
     what;
 };
 

@@ -22,7 +22,7 @@ namespace {
 
 using changed_reactions = std::vector<keyed::reaction_row>;
 
-/// Has one bit for each of the changed reactions.
+/// Has one bit for each of the changed reactions, and then for each poll.
 using reaction_mask = std::uint32_t;
 static_assert(fetch_reaction_news::rows_max <= 32);
 
@@ -30,6 +30,7 @@ static_assert(fetch_reaction_news::rows_max <= 32);
 struct unfiltered_news {
   reaction_news news = {};
   changed_reactions rows = {};
+  std::vector<keyed::poll_row> polls = {};
   std::vector<std::string> readers = {};
 };
 
@@ -70,12 +71,13 @@ result<unfiltered_news> unfiltered_news_of(const fetch_reaction_news& what,
   auto page = view_of(feed, of, lifetimes);
   if (!page)
     return page.error();
-  // After the row of an erasure, a client must read the message anyway.
+  // The row of an erasure or of a tallied message says too little.
   const auto is_erasure = [](const auto& x) { return x.uid.empty(); };
   if (page->passed < page->latest || what.after > page->latest
       || std::ranges::any_of(page->rows, is_erasure))
     return unfiltered_news{};
-  unfiltered_news res{{.latest = page->latest}, std::move(page->rows)};
+  unfiltered_news res{
+    {.latest = page->latest}, std::move(page->rows), std::move(page->polls)};
   if (what.channel.type == channel_type::group) {
     if (auto done = add_group_readers(what, of, res); !done)
       return done.error();
@@ -113,7 +115,7 @@ result<reaction_mask> blocked_reactions(state& of, const std::string& uid,
 /// Errors: `errc::not_subscribed` if the user may not read the channel.
 jindou::result<reaction_mask> hidden_reactions(const fetch_reaction_news& what,
                                                const std::string& uid,
-                                               const changed_reactions& all,
+                                               const unfiltered_news& all,
                                                served_replicas& replicas) {
   const fetch_reader_ranges query{uid, {what.channel}, what.since_join, {}};
   const auto ranges = reader_ranges_of(query, replicas);
@@ -123,17 +125,32 @@ jindou::result<reaction_mask> hidden_reactions(const fetch_reaction_news& what,
   if (range.access != errc::none)
     return range.access;
   reaction_mask res = 0;
-  for (std::size_t i = 0; i < all.size(); ++i)
-    if (all[i].seq <= std::max(range.deleted_at, range.joined_after))
-      res |= 1U << i;
+  reaction_mask bit = 1;
+  const auto hide_old = [&](const auto& changes) {
+    for (const auto& x : changes) {
+      res |= x.seq <= std::max(range.deleted_at, range.joined_after) ? bit : 0;
+      bit <<= 1U;
+    }
+  };
+  hide_old(all.rows);
+  hide_old(all.polls);
   if (!what.with_blocks)
     return res;
-  const auto blocked
-    = replicas.read(data_owner::channel(channel_type::person, uid),
-                    [&](state& of) { return blocked_reactions(of, uid, all); });
+  const auto blocked = replicas.read(
+    data_owner::channel(channel_type::person, uid),
+    [&](state& of) { return blocked_reactions(of, uid, all.rows); });
   if (!blocked)
     return blocked.error();
   return res | *blocked;
+}
+
+template <class Row>
+std::vector<Row> not_hidden(const std::vector<Row>& all, reaction_mask hidden) {
+  std::vector<Row> res;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if ((hidden & (1U << i)) == 0)
+      res.push_back(all[i]);
+  return res;
 }
 
 } // namespace
@@ -154,7 +171,7 @@ jindou::result<reaction_news> reaction_news_of(const fetch_reaction_news& what,
     found->readers, [&](const auto& uid) -> jindou::result<reaction_mask> {
       if (!what.is_online(uid))
         return errc::not_subscribed;
-      return hidden_reactions(what, uid, found->rows, replicas);
+      return hidden_reactions(what, uid, *found, replicas);
     });
   for (std::size_t i = 0; i < masks.size(); ++i)
     if (masks[i])
@@ -164,9 +181,8 @@ jindou::result<reaction_news> reaction_news_of(const fetch_reaction_news& what,
   for (auto& [hidden, uids] : by_hidden) {
     auto& to = found->news.audiences.emplace_back();
     to.uids = std::move(uids);
-    for (std::size_t i = 0; i < found->rows.size(); ++i)
-      if ((hidden & (1U << i)) == 0)
-        to.rows.push_back(found->rows[i]);
+    to.rows = not_hidden(found->rows, hidden);
+    to.polls = not_hidden(found->polls, hidden >> found->rows.size());
   }
   return std::move(found->news);
 }

@@ -1,7 +1,9 @@
 #include "storage/state/reads/reaction_reads.hpp"
 
+#include "messages/reactions/reaction_totals.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/rules/history/reaction_tally.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -111,20 +113,134 @@ newest_mentions(const fetch_mentions& what, state& of, readable_seqs& readable,
   return newest_mentions(what, of, readable, passed_rows_max);
 }
 
-/// Adds the reaction to which a row of the feed points, if it may be shown.
-result<void> add_to_page(state& of, const keyed::reaction_feed_row& x,
-                         readable_seqs& readable, reaction_page& to) {
-  const auto shown = readable.contains(x.seq);
-  if (!shown || !*shown)
-    return shown ? result<void>{} : shown.error();
-  auto found
-    = of.rows().find<keyed::reaction_row>(x.channel, x.seq, x.removed, x.uid);
-  if (!found)
-    return found.error();
-  if (auto& row = *found)
-    to.rows.push_back(*std::move(row));
-  return {};
+/// Adds the rows or the totals of the message `seq`. Returns the next sequence
+/// number that can have any. `tallied` remembers the next tallied message.
+result<message_seq> add_rows_or_totals(const fetch_reactions& what, state& of,
+                                       message_seq seq, message_seq& tallied,
+                                       message_reactions& to) {
+  const reaction_tally tally{of, what.channel, seq};
+  const auto next = tallied < seq ? tally.next_tallied() : tallied;
+  if (!next)
+    return next.error();
+  tallied = *next;
+  if (tallied != seq)
+    return add_reactions_of(of, what.channel, seq, to.rows);
+  auto totals = tally.totals(what.reader);
+  if (!totals)
+    return totals.error();
+  to.totals.push_back(*std::move(totals));
+  return seq + 1;
 }
+
+/// Fills one page from the rows of the feed.
+class feed_reader {
+public:
+  feed_reader(state& of, const channel_key& channel, std::string reader)
+      : state_(of), channel_(channel), reader_(std::move(reader)) {
+    // nop
+  }
+
+  /// Calls `add` for the readable ones of the next `most` rows, until `is_full`
+  /// is true.
+  result<reaction_page> read(std::uint32_t after, std::size_t most,
+                             message_lifetimes* lifetimes, auto is_full,
+                             auto add) {
+    const auto numbers = reaction_state_of(state_, channel_);
+    const auto found = state_.channels().find(channel_.type, channel_.id);
+    if (!numbers || !found)
+      return numbers ? found.error() : numbers.error();
+    page.passed = page.latest = numbers->number;
+    if (*found == nullptr || after == page.latest)
+      return page;
+    const auto all
+      = state_.rows().list(rows_with<keyed::reaction_feed_row>(channel_).after(
+                             after > page.latest ? 0 : after),
+                           most + 1);
+    if (!all)
+      return all.error();
+    readable_seqs readable{state_, **found, lifetimes};
+    for (std::size_t i = 0; i < all->size(); ++i) {
+      const auto& x = (*all)[i];
+      if (i == most || is_full()) {
+        page.passed = x.number - 1;
+        break;
+      }
+      const auto shown = readable.contains(x.seq);
+      if (!shown)
+        return shown.error();
+      if (auto done = *shown ? add(x) : result<void>{}; !done)
+        return done.error();
+    }
+    return std::move(page);
+  }
+
+  /// Adds the reaction or the poll to which a row points.
+  result<void> add_change(const keyed::reaction_feed_row& x) {
+    if (is_poll(x))
+      return add_found(page.polls, x.seq);
+    auto done = add_found(page.rows, x.seq, x.removed, x.uid);
+    if (!done || !x.uid.empty())
+      return done;
+    const auto tallied = add_stored_totals(x.seq);
+    return tallied ? result<void>{} : tallied.error();
+  }
+
+  /// The same, but with the totals of its message instead of a reaction.
+  result<void> add_totals(const keyed::reaction_feed_row& x) {
+    if (is_poll(x))
+      return add_found(page.polls, x.seq);
+    if (std::ranges::count(page.totals, x.seq, &reaction_totals::seq) != 0)
+      return {};
+    const auto tallied = add_stored_totals(x.seq);
+    if (!tallied || *tallied)
+      return tallied ? result<void>{} : tallied.error();
+    std::vector<keyed::reaction_row> rows;
+    if (auto next = add_reactions_of(state_, channel_, x.seq, rows); !next)
+      return next.error();
+    counted_rows += rows.size();
+    std::ranges::sort(rows, {}, &keyed::reaction_row::number);
+    auto& totals = page.totals.emplace_back(totals_of(rows, reader_));
+    totals.seq = x.seq;
+    totals.number = page.latest;
+    return {};
+  }
+
+  reaction_page page;
+  /// The reactions that `add_totals` had to read.
+  std::size_t counted_rows = 0;
+
+private:
+  static bool is_poll(const keyed::reaction_feed_row& x) {
+    return x.uid.empty() && !x.removed;
+  }
+
+  template <class Row>
+  result<void> add_found(std::vector<Row>& to, const auto&... key) {
+    auto found = state_.rows().find<Row>(channel_, key...);
+    if (!found)
+      return found.error();
+    if (auto& row = *found)
+      to.push_back(*std::move(row));
+    return {};
+  }
+
+  /// Returns false if the message is not tallied.
+  result<bool> add_stored_totals(message_seq seq) {
+    const reaction_tally tally{state_, channel_, seq};
+    auto tallied = tally.is_tallied();
+    if (!tallied || !*tallied)
+      return tallied;
+    auto totals = tally.totals(reader_);
+    if (!totals)
+      return totals.error();
+    page.totals.push_back(*std::move(totals));
+    return true;
+  }
+
+  state& state_;
+  const channel_key& channel_;
+  std::string reader_;
+};
 
 } // namespace
 
@@ -142,12 +258,15 @@ result<message_reactions> view_of(const fetch_reactions& what, state& of) {
   // A scan takes about as long as reading this many further rows.
   constexpr std::size_t rows_per_scan = 4;
   message_reactions res;
+  message_seq tallied = 0;
   auto wanted = what.seqs.begin();
   for (std::size_t scans = 0;
        wanted != what.seqs.end()
-       && res.rows.size() + (scans * rows_per_scan) < reaction_rows_enough;
+       && res.rows.size() + (scans * rows_per_scan)
+              + (res.totals.size() * reaction_totals::top_max)
+            < reaction_rows_enough;
        ++scans) {
-    const auto next = add_reactions_of(of, what.channel, *wanted, res.rows);
+    const auto next = add_rows_or_totals(what, of, *wanted, tallied, res);
     if (!next)
       return next.error();
     wanted = std::lower_bound(wanted + 1, what.seqs.end(), *next);
@@ -158,35 +277,30 @@ result<message_reactions> view_of(const fetch_reactions& what, state& of) {
 
 result<reaction_page> view_of(const fetch_reaction_feed& what, state& of,
                               message_lifetimes* lifetimes) {
-  const auto numbers = reaction_state_of(of, what.channel);
-  if (!numbers)
-    return numbers.error();
-  reaction_page res{{}, numbers->number, numbers->number};
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || what.after == res.latest)
-    return res;
-  const auto most = what.limit + passed_rows_max;
-  const auto all
-    = of.rows().list(rows_with<keyed::reaction_feed_row>(what.channel)
-                       .after(what.after > res.latest ? 0 : what.after),
-                     most + 1);
-  if (!all)
-    return all.error();
-  readable_seqs readable{of, **found, lifetimes};
-  for (std::size_t i = 0; i < all->size(); ++i) {
-    const auto& x = (*all)[i];
-    if (i == most || res.rows.size() == what.limit) {
-      res.passed = x.number - 1;
-      break;
-    }
-    if (x.seq <= what.hidden_to)
-      continue;
-    if (auto done = add_to_page(of, x, readable, res); !done)
-      return done.error();
-  }
-  return res;
+  feed_reader feed{of, what.channel, what.reader};
+  const auto is_full = [&] {
+    return feed.page.rows.size() + feed.page.polls.size() == what.limit;
+  };
+  return feed.read(what.after, what.limit + passed_rows_max, lifetimes, is_full,
+                   [&](const keyed::reaction_feed_row& x) {
+                     return x.seq > what.hidden_to ? feed.add_change(x)
+                                                   : result<void>{};
+                   });
+}
+
+result<reaction_page> view_of(const fetch_changed_totals& what, state& of,
+                              message_lifetimes* lifetimes) {
+  // These limit the size of an event, and the work to a few milliseconds.
+  constexpr std::size_t messages_max = 50;
+  constexpr auto rows_max = 3 * reaction_rows_enough;
+  feed_reader feed{of, what.channel, {}};
+  const auto is_full = [&] {
+    return feed.page.totals.size() + feed.page.polls.size() == messages_max
+           || feed.counted_rows >= rows_max;
+  };
+  return feed.read(
+    what.after, rows_max, lifetimes, is_full,
+    [&](const keyed::reaction_feed_row& x) { return feed.add_totals(x); });
 }
 
 result<std::vector<keyed::mention_row>>

@@ -17,6 +17,8 @@ result<keyed::reaction_state_row> reaction_state_of(state& in,
 result<message_reactions> view_of(const fetch_reactions& what, state& of);
 result<reaction_page> view_of(const fetch_reaction_feed& what, state& of,
                               message_lifetimes* lifetimes);
+result<reaction_page> view_of(const fetch_changed_totals& what, state& of,
+                              message_lifetimes* lifetimes);
 result<std::vector<keyed::mention_row>>
 view_of(const fetch_mentions& what, state& of, message_lifetimes* lifetimes);
 

@@ -7,6 +7,7 @@
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
+#include "storage/state/polls/poll_rules.hpp"
 #include "storage/state/reads/imported_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
@@ -104,7 +105,7 @@ struct rule_list {
 using plain_rules
   = rule_list<retention_rules, revision_rules, mark_rules, reaction_rules,
               pin_rules, inbox_rules, report_rules, push_rules, reminder_rules,
-              file_rules, quote_rules, table_rules>;
+              file_rules, quote_rules, poll_rules, table_rules>;
 
 /// The rules that also change records and lists through `applying`.
 using list_rules = rule_list<observer_rules, group_erasure_rules,

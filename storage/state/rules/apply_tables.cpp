@@ -3,6 +3,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/tables/staff_row.hpp"
+#include "storage/state/polls/poll_rules.hpp"
 #include "storage/state/rules/files/file_holds.hpp"
 #include "storage/state/rules/history/apply_pins.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
@@ -145,6 +146,8 @@ result<void> table_rules::after_drop(const keyed::description& in,
   // The erasure of a user removes that user's pins.
   if (in.id == keyed::pin_row::declared.id)
     return note_changed_pins(state_, head_.index, keyed::channel_in(row, 1));
+  if (in.id == keyed::vote_row::declared.id)
+    return poll_rules{state_, head_, res_}.on_erased(row);
   // It also takes the user out of the staff of a ticket.
   if (in.id == keyed::staff_row::declared.id
       || in.id == keyed::role_row::declared.id)

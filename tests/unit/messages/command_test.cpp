@@ -170,6 +170,8 @@ std::vector<golden> goldens() {
     {import_extend{g1, 1, 2, {{2, 3}}},
      "01020200673101000000000000000200000000000000"
      "010002000000000000000300000000000000"},
+    {vote_put{g1, 9, "u", 5, true}, "0102020067310900000000000000010075050001"},
+    {poll_close{g1, 9, true}, "010202006731090000000000000001"},
     {labels_put{g1, "a b"}, "0102020067310300612062"},
     {group_erase{g1}, "010202006731"},
     {group_erase_end{g1, 3}, "0102020067310300000000000000"},
@@ -272,7 +274,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 88U);
+  EXPECT_EQ(command::op_count, 90U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

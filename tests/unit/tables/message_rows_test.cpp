@@ -60,6 +60,8 @@ struct message_rows_test : testing::Test, revision_world {
     accept(*edit_of(a, at(seq), {"new", 0, "edit", mentions_of_all, files}));
     accept(command::reaction_put{a, seq, 70 + seq, "ann", "x"});
     accept(command::pin_put{a, seq, 70 + seq, "ann", true});
+    node.replica().rows().put(keyed::poll_row{a, seq});
+    accept(command::poll_close{a, seq});
   }
 
   void add_rows_of_streams(message_seq seq) {

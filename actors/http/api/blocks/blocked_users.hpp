@@ -3,6 +3,7 @@
 #include "actors/http/api/http_call.hpp"
 #include "messages/reactions/reaction_queries.hpp"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -14,9 +15,20 @@ namespace jindou::actors::http {
 /// Shape: `uid` is the same throughout a call.
 waiting<result<blocked_uids>> read_blocked(http_call& call, std::string uid);
 
-/// Removes the reactions of those whom the caller has blocked. The manager gets
-/// all reactions.
-waiting<result<void>>
-omit_blocked_reactions(http_call& call, std::vector<keyed::reaction_row>& rows);
+/// Removes the reactions or votes of those whom the caller has blocked. The
+/// manager gets all.
+template <class Row>
+waiting<result<void>> omit_blocked(http_call& call, std::vector<Row>& rows) {
+  if (rows.empty() || !call.caller.is_user())
+    co_return result<void>{};
+  const auto found = co_await read_blocked(call, call.caller.user().uid);
+  if (!found)
+    co_return found.error();
+  if (const auto& uids = *found)
+    std::erase_if(rows, [&uids](const Row& x) {
+      return std::ranges::binary_search(*uids, x.uid);
+    });
+  co_return result<void>{};
+}
 
 } // namespace jindou::actors::http

@@ -4,6 +4,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/state/revision.hpp"
+#include "messages/polls/poll.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -36,7 +37,7 @@ std::size_t edited_payload_bytes_max(const channel_key& channel,
 
 api_error not_updatable() {
   return {422, "message_not_updatable",
-          "commands and streamed messages cannot be edited"};
+          "commands, polls and streamed messages cannot be edited"};
 }
 
 edit_request parse_edit(json_fields& x) {
@@ -60,7 +61,8 @@ std::optional<api_error> objection_to_edit(const edit_request& request,
                                            const stored_message& x) {
   if (!request.from_uid.empty() && request.from_uid != x.body.from_uid)
     return message_error_of(errc::not_found);
-  if (!is_editable(x.body))
+  // An edit of a poll could change the meaning of its votes.
+  if (!is_editable(x.body) || (x.version == 0 && poll_terms_of(x.body)))
     return not_updatable();
   if (request.payload.size()
       > edited_payload_bytes_max(request.channel, x.body))

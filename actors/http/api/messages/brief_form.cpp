@@ -1,14 +1,10 @@
 #include "actors/http/api/messages/brief_form.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/reactions/emoji.hpp"
 #include "messages/search/search_payload.hpp"
 
 #include <algorithm>
-#include <functional>
-#include <map>
 #include <utility>
-#include <vector>
 
 namespace jindou::actors::http {
 
@@ -18,18 +14,6 @@ namespace {
 constexpr std::int64_t preview_bytes_min = 64;
 constexpr std::int64_t preview_bytes_max = 64 << 10;
 
-/// No message has more reactions.
-constexpr std::int64_t listed_reactions_max = 1'000;
-
-/// The counts have so many emoji, and the reader's own.
-constexpr std::size_t counted_emoji_max = 20;
-
-struct emoji_count {
-  std::string_view emoji;
-  std::size_t count = 0;
-  bool own = false;
-};
-
 /// Cuts between two characters of UTF-8.
 std::string_view first_characters(std::string_view text, std::size_t bytes) {
   while (bytes > 0 && bytes < text.size()
@@ -38,19 +22,12 @@ std::string_view first_characters(std::string_view text, std::size_t bytes) {
   return text.substr(0, bytes);
 }
 
-std::string emoji_count_json(const emoji_count& x) {
-  return json_object{}
-    .text("emoji", shown_emoji(std::string{x.emoji}))
-    .number("count", x.count)
-    .number("own", x.own ? 1 : 0)
-    .end();
-}
-
 } // namespace
 
 brief_form read_reactions_form(json_fields& x, std::string reader) {
   brief_form res{.reader = std::move(reader)};
-  const auto most = x.number("reactions_max", 0, listed_reactions_max);
+  const auto most
+    = x.number("reactions_max", 0, keyed::reaction_count_row::listed_max);
   const auto given = x.json("reactions_max", SIZE_MAX);
   if (!given.empty() && given != "null")
     res.reactions_max = static_cast<std::size_t>(most);
@@ -85,29 +62,6 @@ std::string preview_of(std::string_view payload, std::size_t bytes_max) {
       = (res.size() - bytes_max + escaped_bytes_max - 1) / escaped_bytes_max;
     text = first_characters(text, text.size() - std::min(excess, text.size()));
   }
-}
-
-std::string reaction_counts_json(std::span<const keyed::reaction_row> all,
-                                 std::string_view reader) {
-  std::vector<emoji_count> counts;
-  std::map<std::string_view, std::size_t> places;
-  for (const auto& x : all) {
-    const auto [place, is_new] = places.try_emplace(x.emoji, counts.size());
-    if (is_new)
-      counts.push_back({x.emoji});
-    auto& to = counts[place->second];
-    ++to.count;
-    to.own = to.own || x.uid == reader;
-  }
-  std::ranges::stable_sort(counts, std::greater{}, &emoji_count::count);
-  std::vector<emoji_count> shown;
-  for (const auto& x : counts)
-    if (shown.size() < counted_emoji_max || x.own)
-      shown.push_back(x);
-  return json_object{}
-    .array("reaction_counts", shown, emoji_count_json)
-    .number("reaction_total", all.size())
-    .end();
 }
 
 } // namespace jindou::actors::http

@@ -5,7 +5,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <span>
 #include <string>
 #include <string_view>
 
@@ -31,10 +30,5 @@ brief_form read_preview_form(json_fields& x, std::string reader);
 /// Returns a JSON object with the `type` of `payload` and the beginning of its
 /// `content`. Shape: it has at most `bytes_max` bytes, which is at least 64.
 std::string preview_of(std::string_view payload, std::size_t bytes_max);
-
-/// Returns a JSON object with the members `reaction_counts` and
-/// `reaction_total`. `all` has the reactions to one message, oldest first.
-std::string reaction_counts_json(std::span<const keyed::reaction_row> all,
-                                 std::string_view reader);
 
 } // namespace jindou::actors::http

@@ -1,6 +1,7 @@
 #include "actors/http/api/messages/message_details.hpp"
 
 #include "actors/http/api/conversations/short_recents.hpp"
+#include "actors/http/api/polls/shown_polls.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
@@ -48,6 +49,8 @@ prepare_messages(http_call& call, const channel_key& channel,
   if (wanted.reactions)
     done
       = co_await add_reactions(call, channel, messages, *members, wanted.brief);
+  if (done)
+    done = co_await add_polls(call, channel, messages, *members);
   if (done && wanted.replies)
     done = co_await add_thread_roles(call, channel, messages, *members);
   if (done && call.caller.is_user())

@@ -2,6 +2,7 @@
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/reactions/feedback_calls.hpp"
 #include "actors/http/api/reactions/reaction_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -9,13 +10,15 @@
 #include "actors/services/notices/notice_message.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/polls/poll.hpp"
 #include "messages/reactions/emoji.hpp"
+#include "messages/reactions/reaction_totals.hpp"
 
 #include <string>
 #include <utility>
 #include <vector>
 
-// The endpoints that set a reaction and that read the feed of reactions.
+// The endpoints that set a reaction, and that read reactions and their feed.
 
 namespace jindou::actors::http {
 
@@ -23,25 +26,16 @@ namespace {
 
 prepared<command::reaction_put> find_reacted(http_call& call,
                                              command::reaction_put x) {
-  if (is_foreign_chat(x.channel))
-    co_return not_accessible();
   if (auto ready = need_level_of(call, command::op::reaction_put, "a reaction");
       !ready)
     co_return ready.error();
-  // For a user, the rule of the row has checked this. The back end can remove
-  // the reaction of a user who has lost all rights.
-  const auto back_end_adds = call.caller.is_manager() && !x.emoji.empty();
-  if (back_end_adds)
-    if (auto access = co_await need_read_access(call, x.uid, x.channel);
-        !access)
-      co_return message_error_of(access.error());
-  const message_query wanted{.channel = x.channel, .ids = {x.message_id}};
-  const auto found = co_await find_visible(call, wanted);
-  if (!found || found->empty())
-    co_return message_error_of(found ? errc::not_found : found.error());
-  x.seq = found->front().seq;
-  if (back_end_adds)
-    call.attempt(policy::action::react, x.uid, x.channel);
+  // The back end can remove the reaction of a user who has lost all rights.
+  auto for_uid = x.emoji.empty() ? std::string{} : x.uid;
+  const feedback_target wanted{x.channel, x.message_id};
+  const auto found = co_await find_feedback_target(call, wanted, for_uid);
+  if (!found)
+    co_return found.error();
+  x.seq = found->seq;
   if (call.caller.is_manager())
     co_return x;
   if (x.uid != call.caller.user().uid)
@@ -55,7 +49,9 @@ prepared<command::reaction_put> find_reacted(http_call& call,
 api_error reaction_failure(http_call& call, errc e) {
   if (e == errc::too_large) {
     call.options.counters->add(counter::reactions_rejected);
-    return {409, "limit_reached", "at most 1000 users can react to a message"};
+    return {409, "limit_reached",
+            "the message takes no more reactions. Until `upgrade finalize`, "
+            "the limit is 1000"};
   }
   return has_node_detail(e) ? error_of(e, call.options.node)
                             : message_error_of(e);
@@ -100,21 +96,36 @@ json_response sync_reactions(http_call& call, reaction_sync_request request) {
   if (!hidden)
     co_return message_error_of(hidden.error());
   fetch_reaction_feed query{
-    request.channel, request.after, request.limit, *hidden, {}};
+    request.channel,  request.after, request.limit, *hidden, {},
+    request.login_uid};
   auto page = co_await call.read(std::move(query));
   if (!page)
     co_return message_error_of(page.error());
-  auto done = co_await omit_blocked_reactions(call, page->rows);
+  auto done = co_await omit_blocked(call, page->rows);
   if (done && !request.login_uid.empty())
     done = co_await need_read_access(call, request.login_uid, request.channel);
   if (!done)
     co_return message_error_of(done.error());
-  co_return json_object{}
-    .json("reactions", reaction_feed_json(request, page->rows))
-    .number("seq", page->passed)
+  json_object res;
+  res.json("reactions", reaction_feed_json(request, page->rows));
+  if (!page->totals.empty())
+    res.array("counts", page->totals, listed_totals_json);
+  if (!page->polls.empty())
+    res.array("polls", page->polls, listed_poll_json);
+  co_return res.number("seq", page->passed)
     .number("more", page->passed < page->latest ? 1 : 0)
     .number("reset", request.after > page->latest ? 1 : 0)
     .end();
+}
+
+json_response list_reactions(http_call& call, feedback_list_request request) {
+  const auto message = co_await find_feedback_target(call, request.target);
+  if (!message)
+    co_return message.error();
+  auto all = keyed::rows_with<keyed::reaction_row>(request.target.channel,
+                                                   message->seq, false);
+  co_return co_await list_feedback(call, std::move(request), std::move(all),
+                                   "reactions", reaction_json);
 }
 
 } // namespace
@@ -136,6 +147,9 @@ std::span<const route> reaction_routes() {
       .coded()
       .with_epoch()
       .for_users(policy::action::read, reaction_feed_fields),
+    route::read("/reaction/list", steps<parse_feedback_list, list_reactions>)
+      .coded()
+      .for_users(policy::action::read, feedback_list_fields),
   };
   return rows;
 }

@@ -6,11 +6,17 @@
 #include "messages/reactions/emoji.hpp"
 #include "messages/tables/reaction_tables.hpp"
 
+#include <utility>
+
 namespace jindou::actors::http {
 
 namespace {
 
-constexpr std::int64_t reactions_per_page_max = 100;
+std::size_t read_feedback_limit(json_fields& x) {
+  constexpr auto most = feedback_list_request::limit_max;
+  const auto limit = x.number("limit", 0, most);
+  return static_cast<std::size_t>(limit == 0 ? most : limit);
+}
 
 channel_key read_channel_of_reactions(json_fields& x) {
   auto res = read_channel_of_user(x);
@@ -20,13 +26,24 @@ channel_key read_channel_of_reactions(json_fields& x) {
 
 } // namespace
 
+feedback_target read_feedback_target(json_fields& x) {
+  feedback_target res{read_channel_of_reactions(x),
+                      static_cast<message_id>(x.id("message_id"))};
+  x.refuse_if(res.id == 0, "message_id must not be 0");
+  return res;
+}
+
+feedback_list_request parse_feedback_list(json_fields& x) {
+  return {read_feedback_target(x), x.name("after_uid"), read_feedback_limit(x)};
+}
+
 command::reaction_put parse_reaction(json_fields& x) {
   command::reaction_put res;
   const auto member = x.name("member_uid");
   res.uid = member.empty() ? needed_user(x, "login_uid") : member;
-  res.channel = read_channel_of_reactions(x);
-  res.message_id = static_cast<message_id>(x.id("message_id"));
-  x.refuse_if(res.message_id == 0, "message_id must not be 0");
+  auto target = read_feedback_target(x);
+  res.channel = std::move(target.channel);
+  res.message_id = target.id;
   const auto emoji = x.optional_text("emoji", longest_emoji_bytes);
   x.refuse_if(!emoji, "emoji must be given. An empty one removes the reaction");
   res.emoji = stored_emoji(emoji.value_or(""));
@@ -43,9 +60,7 @@ reaction_sync_request parse_reaction_sync(json_fields& x) {
   reaction_sync_request res{x.user("login_uid"), read_channel_of_reactions(x)};
   res.after = static_cast<std::uint32_t>(
     x.number("seq", 0, keyed::reaction_state_row::number_max));
-  const auto limit = x.number("limit", 0, reactions_per_page_max);
-  res.limit
-    = static_cast<std::size_t>(limit == 0 ? reactions_per_page_max : limit);
+  res.limit = read_feedback_limit(x);
   return res;
 }
 

@@ -10,6 +10,26 @@
 /// Parses the requests for reactions. Pure.
 namespace jindou::actors::http {
 
+/// Names the message that gets feedback.
+struct feedback_target {
+  /// The stored id, or a foreign chat.
+  channel_key channel;
+  message_id id = 0;
+};
+
+feedback_target read_feedback_target(json_fields& x);
+
+/// Asks for a page of the users who have given feedback, by their uids.
+struct feedback_list_request {
+  static constexpr std::int64_t limit_max = 100;
+
+  feedback_target target;
+  std::string after_uid;
+  std::size_t limit = 0;
+};
+
+feedback_list_request parse_feedback_list(json_fields& x);
+
 /// Parses the body of POST /reaction/set. The result lacks the message's `seq`.
 /// Its `uid` is `member_uid` if the request has that field.
 command::reaction_put parse_reaction(json_fields& x);

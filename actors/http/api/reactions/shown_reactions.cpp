@@ -3,6 +3,7 @@
 #include "actors/http/api/blocks/blocked_users.hpp"
 #include "actors/node_api/attention/unread.hpp"
 #include "actors/services/notices/notice_message.hpp"
+#include "messages/reactions/reaction_totals.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -29,7 +30,7 @@ std::size_t add_reaction_members(std::vector<keyed::reaction_row>& rows,
     const std::span all{first, last};
     auto members
       = all.size() > form.reactions_max
-          ? reaction_counts_json(all, form.reader)
+          ? totals_json(totals_of(all, form.reader))
           : json_object{}.array("reactions", all, reaction_json).end();
     add_shown_members(to, seq, std::move(members));
     bytes += to[seq].size();
@@ -57,14 +58,16 @@ waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
   std::ranges::sort(left);
   left.erase(std::ranges::unique(left).begin(), left.end());
   for (std::size_t bytes = 0; !left.empty();) {
-    fetch_reactions query{channel, left, {}};
+    fetch_reactions query{channel, left, {}, form.reader};
     auto found = co_await call.read(std::move(query));
     if (!found)
       co_return found.error();
     call.work.rows_read += found->rows.size() / reactions_per_row;
-    if (auto done = co_await omit_blocked_reactions(call, found->rows); !done)
+    if (auto done = co_await omit_blocked(call, found->rows); !done)
       co_return done;
     bytes += add_reaction_members(found->rows, to, form);
+    for (const auto& x : found->totals)
+      add_shown_members(to, x.seq, totals_json(x));
     if (bytes > limits::history_bytes_max)
       co_return errc::too_large;
     left.erase(left.begin(),

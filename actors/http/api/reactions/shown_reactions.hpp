@@ -11,8 +11,8 @@
 namespace jindou::actors::http {
 
 /// Adds the member `reactions` to `to`, for each message that has any. Beyond
-/// the limit of `form`, it adds their counts instead.
-/// Errors: `errc::too_large` beyond `limits::history_bytes_max`.
+/// the limit of `form`, and for a tallied message, it adds their counts
+/// instead. Errors: `errc::too_large` beyond `limits::history_bytes_max`.
 waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
                                     std::span<const stored_message> messages,
                                     shown_streams& to, const brief_form& form);

@@ -5,6 +5,7 @@
 #include "actors/http/api/reports/report_json.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/polls/poll.hpp"
 #include "messages/tables/change_author_row.hpp"
 #include "messages/users/notes_json.hpp"
 
@@ -104,6 +105,34 @@ waiting<result<change_event_page>> read_report_events(node_call& call,
   co_return res;
 }
 
+change_event event_of_poll(const keyed::poll_row& x) {
+  http::json_object out;
+  out.text("channel_id", x.channel.id)
+    .number("channel_type", x.channel.type)
+    .text("message_idstr", std::to_string(x.message_id))
+    .number("message_seq", x.seq)
+    .json("counts", votes_json(x))
+    .number("voters", x.voters)
+    .number("closed_at_ms", x.closed_at);
+  add_notes_of(out, x.channel.type, x.channel.id);
+  return {x.close_event, x.closed_at, out.end(),
+          fmt::format("poll {}", x.message_id)};
+}
+
+waiting<result<change_event_page>> read_poll_events(node_call& call,
+                                                    change_range range) {
+  fetch_polls query{range.group, true, range.after, range.limit};
+  const auto page = co_await call.read_local(std::move(query));
+  if (!page)
+    co_return page.error();
+  const auto latest = last_change_of(page->applied);
+  change_event_page res{
+    {}, page->full_at != 0 ? page->full_at : latest, latest};
+  for (const auto& x : page->polls)
+    res.events.push_back(event_of_poll(x));
+  co_return res;
+}
+
 } // namespace
 
 waiting<result<change_event_page>>
@@ -112,6 +141,8 @@ read_change_events(node_call call, hook which, change_range range) {
     co_return co_await read_channel_events(call, range);
   if (which == hook::report_created)
     co_return co_await read_report_events(call, range);
+  if (which == hook::poll_closed)
+    co_return co_await read_poll_events(call, range);
   fetch_revisions query{{}, range.after, range.limit, {}, range.group};
   const auto page = co_await call.read_local(std::move(query));
   if (!page)

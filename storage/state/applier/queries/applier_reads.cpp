@@ -14,6 +14,7 @@
 #include "storage/state/applier/queries/reader_ranges.hpp"
 #include "storage/state/applier/reaction_news.hpp"
 #include "storage/state/formats/stream_origins.hpp"
+#include "storage/state/polls/poll_rules.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
 #include "storage/state/reads/file_reads.hpp"
 #include "storage/state/reads/group_reads.hpp"

@@ -7,6 +7,7 @@
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/own_messages.hpp"
 #include "storage/state/formats/stream_holders.hpp"
+#include "storage/state/polls/poll_rules.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/files/file_holds.hpp"
@@ -118,7 +119,7 @@ result<void> note_lifetime(state& in, raft::log_index index, channel& to,
 }
 
 /// Stores the mentions, the thread and the files of the channel's last message,
-/// notes a system line or a card, and begins the message's streams.
+/// notes a system line, a card or a poll, and begins the message's streams.
 result<void> add_rows_of_message(state& in, const record::head& head,
                                  channel& to, const command::append_message& x,
                                  command::applied& res) {
@@ -134,6 +135,7 @@ result<void> add_rows_of_message(state& in, const record::head& head,
     if (auto done = add_to_thread(in, to, x); !done)
       return done;
   add_card(in, to, x);
+  add_poll(in, to, x);
   if (!x.file_keys.empty())
     if (auto done = file_holds{in, head}.replace_uses(to.row, seq, x); !done)
       return done;

@@ -6,6 +6,7 @@
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
+#include "storage/state/rules/history/reaction_tally.hpp"
 
 #include <utility>
 #include <vector>
@@ -17,6 +18,12 @@ namespace {
 void drop_reaction(keyed_tables& rows, const keyed::reaction_row& x) {
   rows.drop<keyed::reaction_row>(x.channel, x.seq, x.removed, x.uid);
   rows.drop<keyed::reaction_feed_row>(x.channel, x.number);
+}
+
+void put_reaction(keyed_tables& rows, const keyed::reaction_row& x) {
+  rows.put(x);
+  rows.put(
+    keyed::reaction_feed_row{x.channel, x.number, x.seq, x.removed, x.uid});
 }
 
 result<void> raise_last_mention(state& in, const channel_key& channel,
@@ -47,26 +54,66 @@ result<void> drop_mentions(keyed_tables& rows, const channel_key& channel,
   return {};
 }
 
-result<void> drop_reactions(keyed_tables& rows, const channel_key& channel,
-                            message_seq first, message_seq last) {
+result<void> drop_reactions_of(state& in, const channel_key& channel,
+                               message_seq seq) {
   using keyed::reaction_row;
-  const auto all = rows_up_to(
-    rows, rows_with<reaction_row>(channel).from(first, false, std::string{}),
-    last);
-  if (!all)
-    return all.error();
-  message_seq previous = 0;
-  for (const auto& x : *all) {
+  auto& rows = in.rows();
+  const auto tallied = reaction_tally{in, channel, seq}.is_tallied();
+  if (!tallied)
+    return tallied.error();
+  const auto in_feed
+    = *tallied ? rows.list(rows_with<reaction_row>(channel, seq, true))
+               : rows.list(rows_with<reaction_row>(channel, seq));
+  if (!in_feed)
+    return in_feed.error();
+  for (const auto& x : *in_feed)
     rows.drop<keyed::reaction_feed_row>(channel, x.number);
-    if (std::exchange(previous, x.seq) == x.seq)
-      continue;
-    rows.drop<reaction_row>(channel, x.seq);
-    rows.drop<keyed::reaction_count_row>(channel, x.seq);
+  rows.drop<reaction_row>(channel, seq);
+  rows.drop<keyed::reaction_count_row>(channel, seq);
+  return {};
+}
+
+result<void> drop_reactions(state& in, const channel_key& channel,
+                            message_seq first, message_seq last) {
+  for (auto seq = first; seq <= last; ++seq) {
+    const auto next = in.rows().list(
+      rows_with<keyed::reaction_row>(channel).from(seq, false, std::string{}),
+      1);
+    if (!next || next->empty() || next->front().seq > last)
+      return next ? result<void>{} : next.error();
+    seq = next->front().seq;
+    if (auto done = drop_reactions_of(in, channel, seq); !done)
+      return done;
   }
   return {};
 }
 
 } // namespace
+
+result<errc> objection_to_feedback(state& in, const channel_key& channel,
+                                   message_seq seq, bool by_user) {
+  auto why = by_user ? check_not_frozen(in, channel) : result<errc>{errc::none};
+  if (!why || *why != errc::none)
+    return why;
+  const auto exists = has_message(in, channel, seq);
+  if (!exists)
+    return exists.error();
+  return *exists ? errc::none : errc::not_found;
+}
+
+result<std::uint32_t> take_reaction_number(state& in, raft::log_index index,
+                                           const channel_key& channel) {
+  auto row = reaction_state_of(in, channel);
+  if (!row)
+    return row.error();
+  if (row->number >= keyed::reaction_state_row::number_max)
+    return 0U;
+  ++row->number;
+  row->position = index;
+  in.rows().put(*row);
+  change_marks{in, index}.reactions(channel, row->number);
+  return row->number;
+}
 
 // -- reactions ----------------------------------------------------------------
 
@@ -79,66 +126,96 @@ reaction_rules::find(const channel_key& channel, message_seq seq,
   return state_.rows().find<reaction>(channel, seq, true, uid);
 }
 
-/// Adds -1, 0 or 1 to the count of a message. Returns false at the limit.
-result<bool> reaction_rules::count(const reaction& of, int more) {
+result<std::uint32_t> reaction_rules::users_of(const reaction& x) {
+  using keyed::reaction_count_row;
+  const auto row = state_.rows().find<reaction_count_row>(x.channel, x.seq);
+  if (!row)
+    return row.error();
+  return row->value_or(reaction_count_row{}).users;
+}
+
+/// Adds -1, 0 or 1 to the users of the message of `x`.
+result<void> reaction_rules::count(const reaction& x, int more) {
   using keyed::reaction_count_row;
   if (more == 0)
-    return true;
-  auto found = state_.rows().find<reaction_count_row>(of.channel, of.seq);
-  if (!found)
-    return found.error();
-  auto row = found->value_or(reaction_count_row{of.channel, of.seq});
-  if (more > 0 && row.users >= reaction_count_row::users_max)
-    return false;
-  if (more < 0 && row.users <= 1) {
-    state_.rows().drop<reaction_count_row>(of.channel, of.seq);
-    return true;
+    return {};
+  const auto users = users_of(x);
+  if (!users)
+    return users.error();
+  if (more < 0 && *users <= 1)
+    state_.rows().drop<reaction_count_row>(x.channel, x.seq);
+  else
+    state_.rows().put(
+      reaction_count_row{x.channel, x.seq, more > 0 ? *users + 1 : *users - 1});
+  return {};
+}
+
+/// Replaces the row that says "read this message again". `change` has its time
+/// and its number.
+result<void> reaction_rules::note_without_user(const reaction& change) {
+  const auto earlier = find(change.channel, change.seq, {});
+  if (!earlier)
+    return earlier.error();
+  if (const auto& x = *earlier)
+    drop_reaction(state_.rows(), *x);
+  put_reaction(state_.rows(), {.channel = change.channel,
+                               .seq = change.seq,
+                               .removed = true,
+                               .message_id = change.message_id,
+                               .number = change.number,
+                               .time = change.time});
+  return {};
+}
+
+/// Stores the change `x` of a message that is tallied, or must become so.
+result<void> reaction_rules::tally(const maybe_reaction& old, const reaction& x,
+                                   bool is_tallied) {
+  reaction_tally totals{state_, x.channel, x.seq};
+  if (!x.removed)
+    state_.rows().put(x);
+  if (!is_tallied) {
+    auto done = totals.begin();
+    return done ? note_without_user(x) : done;
   }
-  row.users = more > 0 ? row.users + 1 : row.users - 1;
-  state_.rows().put(row);
-  return true;
+  auto done = x.removed ? result<void>{} : totals.add(x.emoji, 1);
+  if (done && old && !old->removed)
+    done = totals.add(old->emoji, -1);
+  return done ? note_without_user(x) : done;
 }
 
 /// Stores `x` with the next reaction number.
 result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
-  auto numbers = reaction_state_of(state_, x.channel);
-  if (!numbers)
-    return numbers.error();
-  if (numbers->number >= keyed::reaction_state_row::number_max)
+  const reaction_tally totals{state_, x.channel, x.seq};
+  const auto more = (x.removed ? 0 : 1) - (old && !old->removed ? 1 : 0);
+  const auto users = users_of(x);
+  const auto tallied = users ? totals.is_tallied() : users.error();
+  if (!tallied)
+    return tallied.error();
+  const auto overflows
+    = more > 0 && *users >= keyed::reaction_count_row::listed_max;
+  if (overflows && !totals.is_possible())
     return refuse(errc::too_large);
-  const auto fits
-    = count(x, (x.removed ? 0 : 1) - (old && !old->removed ? 1 : 0));
-  if (!fits)
-    return fits.error();
-  if (!*fits)
-    return refuse(errc::too_large);
-  auto& rows = state_.rows();
+  const auto number = take_reaction_number(state_, head_.index, x.channel);
+  if (!number || *number == 0)
+    return number ? refuse(errc::too_large) : number.error();
+  if (auto done = count(x, more); !done)
+    return done;
   if (old)
-    drop_reaction(rows, *old);
-  x.number = ++numbers->number;
+    drop_reaction(state_.rows(), *old);
+  x.number = res_.changed = *number;
   x.time = head_.time;
-  numbers->position = head_.index;
-  rows.put(*numbers);
-  rows.put(x);
-  rows.put(
-    keyed::reaction_feed_row{x.channel, x.number, x.seq, x.removed, x.uid});
-  res_.changed = x.number;
-  marks_.reactions(x.channel, x.number);
+  if (*tallied || overflows)
+    return tally(old, x, *tallied);
+  put_reaction(state_.rows(), x);
   return {};
 }
 
 result<void> reaction_rules::on(const command::reaction_put& x) {
   if (x.uid.empty() || x.emoji.size() > reaction::emoji_bytes_max)
     return refuse(errc::invalid_argument);
-  const auto why = x.by_user ? check_not_frozen(state_, x.channel)
-                             : result<errc>{errc::none};
+  const auto why = objection_to_feedback(state_, x.channel, x.seq, x.by_user);
   if (!why || *why != errc::none)
     return why ? refuse(*why) : why.error();
-  const auto exists = has_message(state_, x.channel, x.seq);
-  if (!exists)
-    return exists.error();
-  if (!*exists)
-    return refuse(errc::not_found);
   const auto found = find(x.channel, x.seq, x.uid);
   if (!found)
     return found.error();
@@ -152,29 +229,40 @@ result<void> reaction_rules::on(const command::reaction_put& x) {
     old, {x.channel, x.seq, x.emoji.empty(), x.uid, x.message_id, x.emoji});
 }
 
+/// Deletes `x`, and corrects the counts.
+result<void> reaction_rules::remove(const reaction& x) {
+  drop_reaction(state_.rows(), x);
+  if (x.removed)
+    return {};
+  reaction_tally totals{state_, x.channel, x.seq};
+  const auto tallied = totals.is_tallied();
+  if (!tallied)
+    return tallied.error();
+  auto done = *tallied ? totals.add(x.emoji, -1) : result<void>{};
+  return done ? count(x, -1) : done;
+}
+
 result<void> reaction_rules::on(const command::reaction_drop& x) {
-  const auto found = find(x.channel, x.seq, x.uid);
+  auto found = find(x.channel, x.seq, x.uid);
   if (!found)
     return found.error();
-  const auto& old = *found;
+  auto& old = *found;
   if (!old)
     return {};
-  drop_reaction(state_.rows(), *old);
   res_.changed = 1;
-  if (auto done = count(*old, old->removed ? 0 : -1); !done)
-    return done.error();
+  if (auto done = remove(*old); !done)
+    return done;
   // A new row of a chat of two users would name the erased one.
   if (has_two_ends(x.channel) || x.uid.empty())
     return {};
-  // A device that was away can also show a reaction that is removed by now.
-  const auto earlier = find(x.channel, x.seq, {});
-  if (!earlier)
-    return earlier.error();
-  auto done = replace(*earlier, {x.channel, x.seq, true, {}, old->message_id});
   // The erasure succeeds even if no reaction number is left.
-  res_.error = errc::none;
-  res_.changed = 1;
-  return done;
+  const auto number = take_reaction_number(state_, head_.index, x.channel);
+  if (!number || *number == 0)
+    return number ? result<void>{} : number.error();
+  old->number = *number;
+  old->time = head_.time;
+  // A device that was away can also show a reaction that is removed by now.
+  return note_without_user(*old);
 }
 
 // -- mentions -----------------------------------------------------------------
@@ -218,7 +306,7 @@ result<void> drop_message_rows(table_tag<keyed::reaction_row>,
   if (!now || !*now)
     return now ? result<void>{} : now.error();
   if (x.stage != message_stage::purge)
-    return (*now)->number != 0 ? drop_reactions(rows, channel, x.first, x.last)
+    return (*now)->number != 0 ? drop_reactions(x.in, channel, x.first, x.last)
                                : result<void>{};
   rows.drop<keyed::reaction_row>(channel);
   rows.drop<keyed::reaction_feed_row>(channel);

@@ -22,9 +22,24 @@ private:
 
   result<maybe_reaction> find(const channel_key& channel, message_seq seq,
                               const std::string& uid);
-  result<bool> count(const reaction& of, int more);
+  result<std::uint32_t> users_of(const reaction& x);
+  result<void> count(const reaction& x, int more);
+  result<void> remove(const reaction& x);
   result<void> replace(const maybe_reaction& old, reaction x);
+  result<void> tally(const maybe_reaction& old, const reaction& x,
+                     bool is_tallied);
+  result<void> note_without_user(const reaction& change);
 };
+
+/// Checks whether a message takes a reaction or a vote.
+/// Returns `errc::frozen`, `errc::not_found` or `errc::none`.
+result<errc> objection_to_feedback(state& in, const channel_key& channel,
+                                   message_seq seq, bool by_user);
+
+/// Returns the channel's next reaction number, or 0 if none is left. It reports
+/// the change of the entry `index` for the notices and the catch-up.
+result<std::uint32_t> take_reaction_number(state& in, raft::log_index index,
+                                           const channel_key& channel);
 
 // These functions find no channel, so a pointer to one stays valid.
 

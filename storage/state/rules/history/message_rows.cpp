@@ -90,7 +90,7 @@ result<void> drop_by_key(const keyed::description& from,
       return false;
     if (seqs.empty() || seqs.back() != seq)
       seqs.push_back(seq);
-    return true;
+    return seq != number(x.last); // A poll can have 100,000 rows.
   };
   if (auto done = rows.scan(from_message(all, x.first), add); !done)
     return done;

@@ -1,4 +1,5 @@
 #include "actors/http/api/messages/brief_form.hpp"
+#include "messages/reactions/reaction_totals.hpp"
 
 #include <gtest/gtest.h>
 
@@ -35,7 +36,7 @@ TEST(brief_form_test, counts_the_most_frequent_emoji_and_the_own_one) {
     all[i].emoji = "e" + std::to_string(i);
   }
   all[30].emoji = "e5";
-  const auto json = reaction_counts_json(all, "u29");
+  const auto json = totals_json(totals_of(all, "u29"));
   EXPECT_TRUE(json.starts_with(
     R"({"reaction_counts":[{"emoji":"e5","count":2,"own":0},{"emoji":"e0",)"))
     << json;

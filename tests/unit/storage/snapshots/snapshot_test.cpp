@@ -113,6 +113,9 @@ protected:
         card_clue_row{group, n}, promotion_row{group, "ben", 1},
         card_terms_row{group, n}, card_edit_row{group, n},
         change_author_row{group, n, "ben"}, quote_row{group, n, n});
+    put(poll_row{group, n}, vote_row{group, n, "ben"},
+        emoji_total_row{group, n}, emoji_rank_row{group, n});
+    source.run(source.make(command::poll_close{group, n}));
     source.run(source.make(command::members_assign{group, {"eve"}}));
     put(due_alert_row{group, "eve"}, stale_quotes_row{group, n});
     put(imported_reading_row{group, "eve"});
