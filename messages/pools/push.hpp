@@ -108,6 +108,8 @@ struct push_batch {
   std::shared_ptr<const watcher_round> round;
   /// Everything of one lane stays in order: hash(channel) + part.
   std::uint64_t lane = 0;
+  /// Only this connection of the receivers, unless it is 0.
+  connection_id only = 0;
 };
 
 /// Names what the shell shows of a part that waits. Messages of a chat of two

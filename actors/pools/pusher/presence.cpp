@@ -10,10 +10,12 @@ namespace jindou::actors {
 namespace {
 
 /// Returns how many messages of `x` the user `uid` misses by being offline. The
-/// user's own messages do not count. The result is 0 if the channel is an agent
-/// channel, or if the messages were sent on another node.
+/// user's own messages do not count. The result is 0 if the push is only for
+/// one connection, if the channel is an agent channel, or if the messages were
+/// sent on another node.
 std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
-  if (x.content->foreign || x.content->channel.type == channel_type::agent)
+  if (x.only != 0 || x.content->foreign
+      || x.content->channel.type == channel_type::agent)
     return 0;
   auto foreign = [uid](auto& item) { return item.stored.body.from_uid != uid; };
   return static_cast<std::uint64_t>(
@@ -45,7 +47,8 @@ void presence::look(const session_table& logins, const push_batch& x) {
     for (auto& one : found_) {
       auto to = std::move(one);
       auto who = to->identity();
-      if (!who || !can_read(*to, *who, *x.content))
+      if (!who || (x.only != 0 && x.only != to->id())
+          || !can_read(*to, *who, *x.content))
         continue;
       master
         = master || who->level == device_level::master || who->without_level;

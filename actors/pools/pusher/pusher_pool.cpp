@@ -56,7 +56,8 @@ void pusher_pool::push(const push_delivery_ptr& x) {
     stats_->add(counter::pusher_queue_full);
     return x->answer(errc::busy);
   }
-  const auto& [content, receivers, round, lane] = x->content;
+  const auto& receivers = x->content.receivers;
+  const auto& round = x->content.round;
   const auto large = round
                        ? round->watchers->size() > local_receivers_max
                        : receivers && receivers->size() > local_receivers_max;

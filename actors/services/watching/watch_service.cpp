@@ -197,9 +197,8 @@ void watch_service::push(std::span<allowed_notice> of_one_connection) {
   const auto& to = *of_one_connection.front().first;
   push_batch batch{
     std::move(content),
-    std::make_shared<const std::vector<std::string>>(1, to.watcher),
-    std::make_shared<const std::vector<connection_id>>(1, to.connection),
-    hash_of_user(to.watcher)};
+    std::make_shared<const std::vector<std::string>>(1, to.watcher), nullptr,
+    hash_of_user(to.watcher), to.connection};
   ports_.stats->add(counter::presence_notices, sent.size());
   // No catch-up repairs a lost state, so a full queue only delays the notices.
   auto retry = [this, gate = context_.gate(),

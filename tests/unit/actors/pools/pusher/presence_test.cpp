@@ -52,6 +52,14 @@ TEST_F(presence_test, own_messages_do_not_count_as_missed) {
   EXPECT_EQ(aut.offline, 1u);
 }
 
+TEST_F(presence_test, finds_the_only_connection_and_counts_none_as_offline) {
+  push.only = 2;
+  aut.look(logins, push);
+  ASSERT_EQ(aut.online.size(), 1u);
+  EXPECT_EQ(aut.online[0].who->uid, "bob");
+  EXPECT_EQ(aut.offline, 0u);
+}
+
 TEST_F(presence_test, mobile_sdk_gets_events_only_after_an_opt_in) {
   auto phone = std::make_shared<test::recording_session>(3, io);
   session_identity who;
