@@ -3,6 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/state/revision.hpp"
 #include "messages/polls/poll.hpp"
+#include "messages/users/read_rule.hpp"
 #include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/history/apply_reactions.hpp"
 #include "storage/state/rules/history/message_rows.hpp"
