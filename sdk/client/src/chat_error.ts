@@ -19,12 +19,13 @@ export class ChatError extends Error {
     this.name = 'ChatError';
   }
 
-  /** Is true if the same call can succeed later. */
+  /** Is true if the client should repeat the same call later. */
   get temporary(): boolean {
     const { code, status } = this;
     return (
       code !== 'closed' &&
       code !== 'files_full' &&
+      code !== 'slow_mode' &&
       (status === 0 || status === 429 || status >= 500)
     );
   }

@@ -28,6 +28,7 @@ import type {
   UploadOptions,
   Watch,
 } from './types.js';
+import type { GroupWatch } from './watch_types.js';
 
 const searchRows = 20;
 
@@ -55,6 +56,10 @@ export class Client extends InboxClient implements Chat {
 
   watch(users: readonly Watch[]): void {
     this.session.watcher.watch(users);
+  }
+
+  watchGroup(group: ChatId): GroupWatch {
+    return this.session.crowds.watch(group);
   }
 
   async search(text: string, { chat, page = 1, labels }: SearchOptions = {}) {
@@ -235,7 +240,8 @@ export class Client extends InboxClient implements Chat {
 
   sendTyping(chat: ChatId): void {
     const { observed, typing } = this.stateOf(chat);
-    const isRejected = observed || this.session.directory.knownProfile(chat).frozen;
+    const { crowds, directory } = this.session;
+    const isRejected = observed || crowds.has(chat) || directory.knownProfile(chat).frozen;
     if (this.status !== 'online' || isRejected || !typing.announces(Date.now())) return;
     const param = { ...named(chat), from_uid: this.uid };
     this.session.sender.send(

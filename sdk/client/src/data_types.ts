@@ -126,14 +126,18 @@ export interface ChatMessage {
   readonly clientMsgNo: string;
   /** The uid of the sender. It is empty for the system account. */
   readonly from: string;
+  /** In a public or very large group, the name that came with the message. `profile` has it too. */
+  readonly senderName?: string;
+  /** In a public group, the role that the sender had, unless that was `member`. */
+  readonly senderRole?: Role;
   readonly mine: boolean;
   /** Milliseconds since 1970 on the node's clock. Compare it only with `nodeTime()`. */
   readonly time: number;
   readonly state: 'sending' | 'sent' | 'failed';
   /** The reason code of a failed message. With 0, the message may have been sent. */
   readonly reason?: number;
-  /** Is `frozen` if the message has failed because the back end has frozen its group. */
-  readonly cause?: 'frozen';
+  /** The message has failed because its group is `frozen`, or it came before `sendableAt`. */
+  readonly cause?: 'frozen' | 'slow_mode';
   /** With the reason -1, the file is the cause. This is then the code of its `ChatError`. */
   readonly fileError?: string;
   /** Is true if the message has failed only because it is older than `Options.confirmAfterMs`. */
@@ -215,6 +219,12 @@ export interface Profile {
   readonly frozen: boolean;
   /** Is true if no user can edit or remove a message in the group. */
   readonly finalMessages: boolean;
+  /** Is true if users who are no members can watch the group. */
+  readonly publicRead: boolean;
+  /** Is true if they can also write and react. */
+  readonly publicWrite: boolean;
+  /** The pause between two messages of a user who has no role, or 0. */
+  readonly slowSeconds: number;
 }
 
 export type ProfileChanges = Partial<Pick<Profile, 'name' | 'logo' | 'extra' | 'hidePresence'>>;

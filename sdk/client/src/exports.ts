@@ -14,3 +14,4 @@ export { clearStorage } from './storage/clear.js';
 export { indexedDbStorage } from './storage/indexed_db.js';
 export type * from './types.js';
 export { fetchUnread } from './unread.js';
+export type * from './watch_types.js';

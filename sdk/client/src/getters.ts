@@ -2,6 +2,7 @@ import type { ChatCount, ChatFilter, ChatSelection, LabelOptions } from './inbox
 import { roleIn } from './logic/access.js';
 import { unaskedBytesMax } from './logic/attachments.js';
 import { passes, silenceOf } from './logic/attention.js';
+import { isGuest } from './logic/identity.js';
 import { chatKey, person, personType } from './logic/ids.js';
 import {
   type Selection,
@@ -40,6 +41,10 @@ export class Getters extends ModerationClient {
     const { uid, confirmed } = this.session.api.identity;
     // No uid has these characters, so the guess is wrong.
     return confirmed || !/[@#&]/.test(uid) ? uid : '';
+  }
+
+  get isGuest(): boolean {
+    return isGuest(this.uid);
   }
 
   get status(): Status {
@@ -114,19 +119,25 @@ export class Getters extends ModerationClient {
   }
 
   message(chat: ChatId, seq: number): ChatMessage | null | undefined {
-    return this.cached(`message ${seq} ${chatKey(chat)}`, () => {
-      const message = this.session.list.of(chat).single(seq);
+    const loader = this.session.list.of(chat);
+    const find = () => {
+      const message = loader.single(seq);
       return message && this.shown(message);
-    });
+    };
+    // The cache would keep each quoted message of a chat that never ends.
+    return loader.state.isOnlyWatched
+      ? find()
+      : this.cached(`message ${seq} ${chatKey(chat)}`, find);
   }
 
   profile(uid: string, via?: ChatId): Profile {
     // In a one-to-one chat only a message counts, and `marked` notes those.
     if (via && via.type !== personType) this.session.directory.met(uid, via);
-    return this.session.directory.profile(person(uid));
+    return this.session.directory.carried(uid) ?? this.session.directory.profile(person(uid));
   }
 
   isProfileLoading(chat: ChatId): boolean {
+    if (chat.type === personType && this.session.directory.carried(chat.id)) return false;
     this.session.directory.profile(chat);
     return this.session.directory.awaited.has(chatKey(chat));
   }
@@ -152,6 +163,10 @@ export class Getters extends ModerationClient {
     return time + account.editAgeMs - api.clockOffsetMs;
   }
 
+  sendableAt(chat: ChatId): number {
+    return this.session.slowMode.endOf(chat);
+  }
+
   nodeTime(deviceTime?: number): number {
     return this.session.api.nodeTime(deviceTime);
   }
@@ -169,7 +184,7 @@ export class Getters extends ModerationClient {
   }
 
   receipt({ chat, seq, mine }: ChatMessage): Receipt | undefined {
-    if (!mine || seq === 0) return undefined;
+    if (!mine || seq === 0 || this.stateOf(chat).isOnlyWatched) return undefined;
     const {
       state: { receipts },
       feedback,
@@ -238,7 +253,7 @@ export class Getters extends ModerationClient {
   }
 
   protected marked(message: ChatMessage): ChatMessage {
-    this.session.directory.met(message.from, message.chat);
+    this.session.directory.met(message.from, message.chat, message);
     return this.session.account.blocks.mark(message);
   }
 

@@ -79,11 +79,12 @@ export class ModerationClient implements Moderation {
     this.session.list.request(group);
   }
 
-  async changeGroup(group: ChatId, { readOnly, open }: GroupChanges): Promise<void> {
+  async changeGroup(group: ChatId, { readOnly, open, slowSeconds }: GroupChanges): Promise<void> {
     await this.session.api.call('/channel/settings', {
       ...named(group),
       read_only: flag(readOnly),
       open: flag(open),
+      ...{ slow_seconds: slowSeconds },
     });
     this.session.directory.profileChanged(group);
   }
@@ -92,6 +93,13 @@ export class ModerationClient implements Moderation {
     return this.changeMembers('/channel/silence', group, {
       member_uid: uid,
       silenced: flag(silenced),
+    });
+  }
+
+  bar(group: ChatId, uid: string, barred: boolean): Promise<void> {
+    return this.changeMembers('/channel/bar' as '/channel/join', group, {
+      member_uid: uid,
+      barred: flag(barred),
     });
   }
 

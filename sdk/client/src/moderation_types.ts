@@ -57,7 +57,7 @@ export interface Privacy {
   readonly onlyContactsAdd: boolean;
 }
 
-export type GroupChanges = Partial<Pick<Profile, 'readOnly' | 'open'>>;
+export type GroupChanges = Partial<Pick<Profile, 'readOnly' | 'open' | 'slowSeconds'>>;
 
 /** What a user can do against others, and what the owner of a group can do. */
 export interface Moderation {
@@ -84,6 +84,8 @@ export interface Moderation {
   join(group: ChatId): Promise<void>;
   changeGroup(group: ChatId, changes: GroupChanges): Promise<void>;
   silence(group: ChatId, uid: string, silenced: boolean): Promise<void>;
+  /** Keeps a user from watching or joining a public group, or ends that. A member is removed. */
+  bar(group: ChatId, uid: string, barred: boolean): Promise<void>;
   /** Removes the reaction of another member. */
   removeReaction(message: ChatMessage, uid: string): Promise<void>;
   /** Ends a group for all members. */

@@ -42,6 +42,8 @@ export interface Options {
   readonly confirmAfterMs?: number;
   /** Also keeps the chats in the storage. To show them without a token, pass `uid` too. */
   readonly keepChats?: boolean;
+  /** Loads no list of chats, and takes only the messages of `watchGroup`. A guest always has it. */
+  readonly watchOnly?: boolean;
   /** Loads the list of chats in pages. It is on in `@jindou/client`, and off in the adapter. */
   readonly paging?: boolean;
   /**

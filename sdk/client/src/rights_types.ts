@@ -36,6 +36,7 @@ export interface ChatRights {
   readonly mentionAll: Verdict;
   /** The profile of the group. */
   readonly changeProfile: Verdict;
+  /** Also for slow mode. */
   readonly setReadOnly: Verdict;
   readonly setOpen: Verdict;
   /** An administrator can silence only plain members. */

@@ -6,19 +6,20 @@ import { Listeners } from './listeners.js';
 import { groupFactsOf } from './logic/chat_inputs.js';
 import type { ChatState } from './logic/chat_state.js';
 import { GetterCache } from './logic/getter_cache.js';
-import { chatKey, chatOf, groupType, type Named, person, personType } from './logic/ids.js';
-import type { ReceiptRow } from './logic/marks.js';
+import { isGuest } from './logic/identity.js';
+import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
 import { type Envelope, hasStatus, messageOf } from './logic/messages.js';
-import { commandOf, type Notice } from './logic/notices.js';
+import { commandOf } from './logic/notices.js';
+import { success } from './logic/outbox.js';
 import { textOr } from './logic/payloads.js';
-import { takeReactions } from './logic/reaction_notices.js';
-import { knowsReading, takeReading } from './logic/reading_notices.js';
-import { typingMs } from './logic/typing.js';
+import { SlowMode } from './logic/slow_mode.js';
 import { soon } from './soon.js';
 import { Persistence } from './storage/persistence.js';
 import { Account } from './sync/account.js';
 import { ChatList } from './sync/chat_list.js';
 import type { ChatLoader } from './sync/chat_loader.js';
+import { takeTransient } from './sync/commands.js';
+import { Crowds } from './sync/crowds.js';
 import { Directory, type ProfileRow } from './sync/directory.js';
 import { Files } from './sync/files.js';
 import { type Host, Job } from './sync/job.js';
@@ -43,7 +44,10 @@ export class Session implements Host {
   readonly connection: Link['connection'];
   readonly sender: Link['sender'];
   readonly mirror: Link['mirror'];
+  readonly watching: Link['watching'];
   readonly cache = new GetterCache();
+  readonly crowds: Crowds = new Crowds(this);
+  readonly slowMode = new SlowMode((chat) => this.directory.pauseMs(chat));
   /** The keys of the groups for which `leave` runs. A notice can overtake its response. */
   readonly leaving = new Set<string>();
   private readonly link: Link;
@@ -68,6 +72,8 @@ export class Session implements Host {
       {
         beforeSync: () => this.persistence.beforeSync().then(() => this.account.refresh()),
         beforeRows: (chats) => this.persistence.drafts.beforeRows(chats),
+        hasList: () => this.hasList,
+        isWatched: (chat) => this.crowds.isWatched(chat),
         draft: (chat) => this.persistence.drafts.of(chat),
         keepsUnsent: !!options.storage,
         uid: () => api.uid,
@@ -92,6 +98,8 @@ export class Session implements Host {
     );
     this.directory = new Directory(api, this, {
       isClosed: () => this.account.features.closed,
+      isCrowd: (chat) => this.crowds.has(chat),
+      isOnlyWatched: (chat) => !!this.list.find(chat)?.state.isOnlyWatched,
       onProfile: (chat) => guard(() => this.mirror?.showProfile(chat)),
       onGroup: (row) => this.onGroup(row),
       onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),
@@ -116,13 +124,18 @@ export class Session implements Host {
       },
     });
     api.isConnected = () => this.connected();
-    api.onNewEpoch = () => this.list.request();
+    api.onNewEpoch = () => (this.hasList ? this.list.request() : this.list.forgetMessages());
     api.onIdentity = () => this.persistence.identify();
     api.onOtherUser = () => this.connection.stop('other_user');
     this.link = linkOf(this);
     this.connection = this.link.connection;
     this.sender = this.link.sender;
     this.mirror = this.link.mirror;
+    this.watching = this.link.watching;
+  }
+
+  private get hasList(): boolean {
+    return !this.options.watchOnly && !isGuest(this.api.uid);
   }
 
   connected(): boolean {
@@ -140,6 +153,7 @@ export class Session implements Host {
       if (this.mustCheck) {
         this.mustCheck = false;
         this.marks.check();
+        this.crowds.check();
         this.persistence.check();
       }
       if (this.status !== 'closed') this.listeners.guard(() => this.mirror?.showConversations());
@@ -164,6 +178,7 @@ export class Session implements Host {
 
   markRead(chat: ChatId, seq?: number): void {
     const { state, feedback } = this.list.find(chat) ?? {};
+    if (state?.isOnlyWatched) return;
     if (state?.markRead(seq)) this.changed();
     else if (state?.marks.due) this.marks.check();
     if (state?.inbox.endIsDue) feedback?.check();
@@ -184,6 +199,7 @@ export class Session implements Host {
     this.directory.stop();
     this.files.stop();
     this.watcher.stop();
+    this.crowds.stop();
     this.sender.stop();
     this.persistence.stop();
     this.link.close?.();
@@ -218,6 +234,7 @@ export class Session implements Host {
     this.directory.loggedIn((chat) => this.list.find(chat)?.state.listed ?? false);
     this.files.loggedIn();
     this.watcher.repeat();
+    this.crowds.loggedIn();
   }
 
   private onRemoved(chat: ChatId, left: boolean, observer: boolean): void {
@@ -242,10 +259,10 @@ export class Session implements Host {
   /** Changes a chat, and starts the calls that it needs then. */
   touch(chat: ChatId, change: (loader: ChatLoader) => void): void {
     const loader = this.list.of(chat);
-    const { listed } = loader.state;
+    const { listed, isOnlyWatched } = loader.state;
     this.cache.clear();
     change(loader);
-    if (!listed) this.list.request(chat);
+    if (!listed && !isOnlyWatched) this.list.request(chat);
     loader.check();
     this.changed();
   }
@@ -253,7 +270,7 @@ export class Session implements Host {
   private onReleased(message: ChatMessage, sentHere: boolean): void {
     this.changed();
     this.watcher.onMessage(message.from, message.chat);
-    this.directory.met(message.from, message.chat);
+    this.directory.met(message.from, message.chat, message);
     // Only the node knows whether this is a line of the back end, which need not be unread.
     if (hasStatus(message) && message.from && !this.account.features.lines) this.list.request();
     // The SENDACK does not say whether a press is quiet, which leaves its chat in the archive.
@@ -269,54 +286,15 @@ export class Session implements Host {
   /** Takes a RECV. Without `bytes`, the message is read from the history. */
   onPush(envelope: Envelope, bytes?: Uint8Array): void {
     const { chat, seq, noPersist, syncOnce } = envelope;
-    const message = bytes && messageOf(envelope, bytes, this.api.uid);
+    // In a crowd, only a sender who has no name comes without one.
+    const name = this.watching && this.crowds.has(chat) && { senderName: envelope.from };
+    const message = bytes && messageOf({ ...name, ...envelope }, bytes, this.api.uid);
+    const isStored = seq > 0 && !noPersist && !syncOnce;
+    if (isStored && !this.hasList && !this.crowds.isWatched(chat)) return;
     // A chat with the system account has an empty id, and a command channel has its own numbers.
-    if (seq > 0 && !noPersist && !syncOnce && chat.id !== '')
+    if (isStored && chat.id !== '')
       this.touch(chat, ({ state: x }) => (message ? x.receive(message) : x.sequencer.expect(seq)));
-    else if (message) this.onTransient(message);
-  }
-
-  private onTransient(message: ChatMessage): void {
-    const command = commandOf(message);
-    if (command.kind === 'forged') return;
-    if (command.kind === 'notice') this.onNotice(command);
-    if (command.kind === 'typing' && !message.mine && !this.account.blocks.has(message.from))
-      this.onTyping(message);
-    this.listeners.guard(() => this.mirror?.announce(message));
-  }
-
-  /** Most notices are only hints, and the row of their chat says what has changed. */
-  private onNotice({ name, chat, param, feed }: Notice): void {
-    const state = chat && this.list.find(chat)?.state;
-    const isDraft = name === 'syncConversationExtra' && chat?.type === personType && !state?.listed;
-    if (name === 'blocksUpdate' || isDraft) {
-      this.account.outdate(isDraft ? 'drafts' : 'blocks');
-      this.list.request();
-    } else if (name === 'onlineStatus') {
-      this.watcher.onNotice(param);
-    } else if (chat && name === 'channelUpdate') {
-      if (chat.type === personType && chat.id === this.api.uid) this.directory.outdateRights();
-      if (chat.type === groupType && this.list.labels.inUse) this.list.request(chat);
-      this.directory.profileChanged(chat);
-      this.watcher.onChatChanged(chat);
-    } else if (state?.listed && name === 'syncReceipts') {
-      this.touch(state.chat, () => state.receipts.raise(param.receipts as ReceiptRow[]));
-    } else if (state?.listed && name === 'syncMessageReaction') {
-      // As the rows of the feed, those of a notice keep their order with the reads of the history.
-      void this.list
-        .of(state.chat)
-        .inOrder(() => this.touch(state.chat, () => takeReactions(state, feed)));
-    } else if (state?.listed && name === 'unreadClear' && takeReading(state, param)) {
-      this.changed();
-    } else if (name !== 'unreadClear' || !state || !knowsReading(state, param)) {
-      this.list.request(chat, name === 'memberUpdate' ? ['members'] : []);
-    }
-  }
-
-  private onTyping({ chat, from }: ChatMessage): void {
-    this.list.find(chat)?.state.typing.start(from, Date.now());
-    this.changed();
-    setTimeout(() => this.changed(), typingMs + 10);
+    else if (message) takeTransient(this, message);
   }
 
   private onRow(chat: ChatId, changes: readonly string[]): void {
@@ -335,6 +313,7 @@ export class Session implements Host {
     const { labels = [], generation, notes_group: notes, notes_of: ticket } = row;
     const { list, persistence } = this;
     const { state } = list.of(chat);
+    this.crowds.onGroup(row);
     if (state.listed) {
       if (labels.join(' ') !== state.labels.join(' ')) list.request(chat);
     } else if (persistence.generations.accepts({ chat, generation })) {
@@ -348,6 +327,7 @@ export class Session implements Host {
   }
 
   onEvent(type: string, event: Payload): void {
+    if (this.crowds.onEvent(type, event)) return;
     const named = chatOf(event as unknown as Named);
     // In a one-to-one chat, `channel_id` is the receiver of the message.
     const toMe = named.type === personType && named.id === this.api.uid;
@@ -383,6 +363,7 @@ export class Session implements Host {
     state.pending.set(clientMsgNo, { ...message, key: clientMsgNo, state: 'sending' });
     this.persistence.files.change(clientMsgNo);
     state.typing.sent();
+    this.slowMode.sent(chat, Date.now());
     this.changed();
   }
 
@@ -391,6 +372,8 @@ export class Session implements Host {
   }
 
   onResult(message: Pick<Outgoing, 'chat' | 'clientMsgNo'>, ack: Ack): void {
+    if (ack.reason === success) this.slowMode.sent(message.chat, Date.now());
+    else this.slowMode.rejected(message.chat, Date.now(), ack.retryAfterMs);
     this.persistence.waiting.finish(message, ack);
   }
 }

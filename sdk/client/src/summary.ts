@@ -11,7 +11,7 @@ export function summaryOf(session: Session, chat: ChatId): ChatSummary {
   const last = state.last && blocks.mark(state.last);
   // For the node, a recalled message is no activity.
   const { newest, shown } = state.preview;
-  if (last) directory.met(last.from, chat);
+  if (last) directory.met(last.from, chat, last);
   return {
     ...directory.knownProfile(chat),
     ...state.settings,

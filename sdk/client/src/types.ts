@@ -26,6 +26,7 @@ import type { ChatLists, PinnedMessages } from './inbox_types.js';
 import type { Moderation } from './moderation_types.js';
 import type { RightGetters } from './rights_types.js';
 import type { Searches } from './search_types.js';
+import type { LiveChats } from './watch_types.js';
 
 export type * from './data_types.js';
 export type * from './file_types.js';
@@ -72,7 +73,7 @@ export interface Events {
  * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
  */
 export interface Chat
-  extends ChatLists, Moderation, RightGetters, Searches, FileGetters, PinnedMessages {
+  extends ChatLists, Moderation, RightGetters, Searches, FileGetters, PinnedMessages, LiveChats {
   /** Is empty until the first token has arrived, and can change once when the node names it. */
   readonly uid: string;
   readonly status: Status;

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
+import { afterLeaving } from '../build/logic/after_leaving.js';
 import { messageOfRow } from '../build/logic/messages.js';
 import { Sequencer } from '../build/logic/sequencer.js';
 import { chatState, conversation, message, row, seqs } from './chats.mjs';
@@ -189,7 +190,7 @@ it('does not list a chat again for a push that arrives after the user has left',
   const { state: before, heard } = chatState(2);
   before.report(conversation(0), true);
   before.receive(message(1));
-  const state = before.afterLeaving();
+  const state = afterLeaving(before);
   [1, 2].forEach((seq) => state.receive(message(seq)));
   state.sequencer.start(state.sequencer.newest);
   state.release();

@@ -1,7 +1,7 @@
 // Writes and reads the frames of the node's JSON-RPC protocol.
-import type { Envelope, Judged } from '../logic/messages.js';
+import { type Envelope, type Judged, senderOf } from '../logic/messages.js';
 import { fromBase64, objectIn, toBase64 } from '../logic/payloads.js';
-import type { Payload } from '../types.js';
+import type { ChatId, Payload } from '../types.js';
 import type { Ack, Outgoing } from './outgoing.js';
 import { failure, payloadDecodeError } from './sender.js';
 
@@ -26,6 +26,9 @@ interface Fields {
   channelId: string;
   channelType: number;
   fromUid: string;
+  fromName?: string;
+  fromRole?: number;
+  retryAfterMs?: number;
   pressVerdict?: string;
   pressOtherText?: boolean;
   payload: string;
@@ -63,6 +66,15 @@ export const sendText = ({ chat, clientMsgNo, clientSeq, bytes, stored }: Outgoi
     String(clientSeq),
   );
 
+export const enableEventsText = textOf('event', {
+  type: 'message_updates.enable',
+  data: '{"enabled":true}',
+});
+
+/** `frameOf` takes the response for a SENDACK, which also has an id and a reason code. */
+export const subscriptionText = (method: string, chat: ChatId, id: number): string =>
+  textOf(method, { subNo: String(id), channelId: chat.id, channelType: chat.type }, String(id));
+
 export const recvackText = ({ id, seq, noPersist, redDot, syncOnce }: Envelope): string =>
   textOf('recvack', { header: { noPersist, redDot, syncOnce }, messageId: id, messageSeq: seq });
 
@@ -81,6 +93,7 @@ const envelopeOf = (x: Fields): Envelope => ({
   seq: x.messageSeq,
   clientMsgNo: x.clientMsgNo ?? '',
   from: x.fromUid,
+  ...senderOf(x.fromName, x.fromRole),
   time: x.timestamp * 1000,
   setting: Object.entries(settingBits).reduce(
     (bits, [name, bit]) => (x.setting?.[name] ? bits | bit : bits),
@@ -114,6 +127,7 @@ export function frameOf(text: string): Frame | undefined {
             id: result.messageId,
             seq: result.messageSeq,
             ...judgedOf(result),
+            ...(!!result.retryAfterMs && { cause: 'slow_mode', retryAfterMs: result.retryAfterMs }),
           }
         : failure(payloadDecodeError),
     };

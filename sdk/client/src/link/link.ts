@@ -11,7 +11,16 @@ export interface Link {
   readonly connection: Connection;
   readonly sender: Sender;
   readonly mirror?: Mirror;
+  readonly watching?: Watching;
   close?(): void;
+}
+
+/** Each of these lasts as long as the connection. */
+export interface Watching {
+  /** Asks for the events that take the place of notices in a crowd. */
+  enableEvents(): void;
+  subscribe(group: ChatId): Promise<Ack>;
+  unsubscribe(group: ChatId): Promise<Ack>;
 }
 
 /** Keeps a second view of the chats current. The adapter fills the SDK with it. */

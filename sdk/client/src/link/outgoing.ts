@@ -1,5 +1,5 @@
 import type { Judged } from '../logic/messages.js';
-import type { ChatId } from '../types.js';
+import type { ChatId, ChatMessage } from '../types.js';
 
 /** A message on its way to the node. */
 export interface Outgoing {
@@ -22,5 +22,7 @@ export interface Ack extends Judged {
   readonly held?: boolean;
   /** The client has not sent the message because of its file. This is the code of the error. */
   readonly fileError?: string;
-  readonly cause?: 'frozen';
+  readonly cause?: ChatMessage['cause'];
+  /** The wait that slow mode has named. */
+  readonly retryAfterMs?: number;
 }

@@ -54,7 +54,16 @@ export class Sender {
   /** Sends a command to the node itself, and returns its result. */
   command(cmd: string, param: object): Promise<Ack> {
     const bytes = utf8(JSON.stringify({ type: commandType, cmd, param }));
-    const { clientSeq } = this.send(person('____system'), bytes, false);
+    return this.resultOf(this.send(person('____system'), bytes, false).clientSeq);
+  }
+
+  /** Returns the result of another request. `write` must send it with the given id. */
+  request(write: (id: number) => void): Promise<Ack> {
+    write((this.lastSeq += 1));
+    return this.resultOf(this.lastSeq);
+  }
+
+  private resultOf(clientSeq: number): Promise<Ack> {
     return new Promise((resolve) => {
       const done = (ack: Ack) => {
         clearTimeout(timer);

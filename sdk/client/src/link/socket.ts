@@ -1,14 +1,23 @@
 import { ChatError } from '../api.js';
 import { randomId } from '../logic/ids.js';
 import type { Envelope } from '../logic/messages.js';
-import { success } from '../logic/outbox.js';
+import { success, systemError } from '../logic/outbox.js';
 import type { Session } from '../session.js';
-import type { SocketClass } from '../types.js';
+import type { ChatId, SocketClass } from '../types.js';
 import { Connection } from './connection.js';
-import { connectText, type Frame, frameOf, pingText, recvackText, sendText } from './json_rpc.js';
-import type { Link } from './link.js';
-import type { Outgoing } from './outgoing.js';
-import { Sender } from './sender.js';
+import {
+  connectText,
+  enableEventsText,
+  subscriptionText,
+  type Frame,
+  frameOf,
+  pingText,
+  recvackText,
+  sendText,
+} from './json_rpc.js';
+import type { Link, Watching } from './link.js';
+import type { Ack, Outgoing } from './outgoing.js';
+import { failure, Sender } from './sender.js';
 
 /**
  * A PING goes out this long after the last PING or SENDACK. The connection is dead if nothing has
@@ -23,12 +32,13 @@ const ackWaitMs = 2000;
 const waitingAcksMax = 16;
 
 /** The connection of `@jindou/client`: JSON-RPC over a WebSocket. */
-class SocketConnection extends Connection {
+class SocketConnection extends Connection implements Watching {
   /** The node ends an older connection with the same id, so a dead one does not linger. */
   private readonly deviceId = randomId();
   private socket?: WebSocket;
   private heartbeat?: ReturnType<typeof setInterval>;
   private silent = false;
+  private hasEvents = false;
   private readonly acks: string[] = [];
   private ackTimer?: ReturnType<typeof setTimeout>;
 
@@ -41,6 +51,26 @@ class SocketConnection extends Connection {
 
   transmit(message: Outgoing): void {
     this.write(sendText(message));
+  }
+
+  enableEvents(): void {
+    if (!this.up || this.hasEvents) return;
+    this.hasEvents = true;
+    this.write(enableEventsText);
+  }
+
+  subscribe(group: ChatId): Promise<Ack> {
+    this.enableEvents();
+    return this.ask('subscribe', group);
+  }
+
+  unsubscribe(group: ChatId): Promise<Ack> {
+    return this.ask('unsubscribe', group);
+  }
+
+  private ask(method: string, group: ChatId): Promise<Ack> {
+    if (!this.up) return Promise.resolve(failure(systemError));
+    return this.session.sender.request((id) => this.write(subscriptionText(method, group, id)));
   }
 
   protected open(url: string, token: string): void {
@@ -75,6 +105,7 @@ class SocketConnection extends Connection {
     this.write();
     this.socket?.close();
     this.socket = undefined;
+    this.hasEvents = false;
   }
 
   protected ping(): void {
@@ -90,7 +121,7 @@ class SocketConnection extends Connection {
 
   /** The node repeats only stored messages. The RECVACK of a command marks it as read. */
   private acknowledge(x: Envelope): void {
-    if (x.noPersist) return;
+    if (x.noPersist || this.session.crowds.isOutside(x.chat)) return;
     const count = this.acks.push(recvackText(x));
     if (x.syncOnce || count === waitingAcksMax) this.write();
     else if (count === 1) this.ackTimer = setTimeout(() => this.write(), ackWaitMs);
@@ -133,5 +164,5 @@ class SocketConnection extends Connection {
 
 export function socketLink(session: Session, Socket: SocketClass): Link {
   const connection = new SocketConnection(session, Socket);
-  return { connection, sender: new Sender(connection, session) };
+  return { connection, sender: new Sender(connection, session), watching: connection };
 }

@@ -3,7 +3,7 @@ import type { CallResponse } from '../calls.js';
 import type { ChatRights, Verdict } from '../rights_types.js';
 import type { Role } from '../types.js';
 
-type Row = CallResponse<'/channel/get'>['channels'][number];
+type Row = CallResponse<'/channel/get'>['channels'][number] & { watcher?: number };
 
 /** The roles, at the positions of their numbers in the client API. */
 export const roles: readonly Role[] = ['member', 'owner', 'admin'];
@@ -12,6 +12,8 @@ export const roles: readonly Role[] = ['member', 'owner', 'admin'];
 export interface Access {
   readonly rights: ChatRights;
   readonly role: Role;
+  /** Is true in a public group of which the user is not a member. */
+  readonly watcher?: true;
   readonly owner?: string;
   readonly admins?: readonly string[];
 }
@@ -48,6 +50,7 @@ export function accessOf(row: Row): Access {
   return {
     rights: { ...unknownAccess.rights, ...(Object.fromEntries(named) as object) },
     role,
+    ...(!!row.watcher && { watcher: true }),
     ...(row.admin_uids && { owner: row.owner_uid, admins: row.admin_uids }),
   };
 }

@@ -9,6 +9,7 @@ export type ConversationRow = CallResponse<'/conversation/page'>['conversations'
 export interface ChatObserver {
   uid(): string;
   features(): Features;
+  isWatched?(chat: ChatId): boolean;
   /** `sentHere` is true for a message that this connection has sent. */
   onMessage(message: ChatMessage, sentHere: boolean): void;
   onUpdate(message: ChatMessage): void;

@@ -98,6 +98,11 @@ export class ChatState {
     return this.observed && !this.alerted;
   }
 
+  /** Such a group is not listed, and has no unread messages and no marks. */
+  get isOnlyWatched(): boolean {
+    return !this.listed && !!this.observer.isWatched?.(this.chat);
+  }
+
   get isSilent(): boolean {
     return this.settings.mute || this.onlyObserved;
   }
@@ -286,19 +291,6 @@ export class ChatState {
     if (this.window.loaded) this.window.replace([], false, this.droppedTo);
   }
 
-  /** Returns the state for a chat that the user has left. It starts again at the next join. */
-  afterLeaving(): ChatState {
-    const next = new ChatState(this.chat, this.observer);
-    next.sequencer.floor = this.sequencer.released ?? this.sequencer.floor;
-    next.labels = this.labels;
-    next.undoneAt = this.undoneAt;
-    next.links.ticket = this.links.ticket;
-    next.isLost = true;
-    next.generation = this.generation;
-    next.unlist();
-    return next;
-  }
-
   /** Announces the messages that are next in order. */
   release(): void {
     const after = this.sequencer.released;
@@ -308,11 +300,7 @@ export class ChatState {
     for (const message of messages) {
       const sentHere = this.pending.delete(message.key);
       this.singles.update(message);
-      // A late push must not bring a removed chat back. The node says when it has returned.
-      this.listed ||= sentHere || this.droppedTo === undefined;
-      this.count(message);
-      // The node counts an answer as reading, but stores no receipt for it.
-      if (sentHere && !message.keepsUnread) this.marks.read(message.seq);
+      if (!this.isOnlyWatched) this.count(message, sentHere);
       if (!message.recalled) this.observer.onMessage(message, sentHere);
     }
     this.settlePending();
@@ -354,7 +342,11 @@ export class ChatState {
     this.singles.update(message);
   }
 
-  private count(message: ChatMessage): void {
+  private count(message: ChatMessage, sentHere: boolean): void {
+    // A late push must not bring a removed chat back. The node says when it has returned.
+    this.listed ||= sentHere || this.droppedTo === undefined;
+    // The node counts an answer as reading, but stores no receipt for it.
+    if (sentHere && !message.keepsUnread) this.marks.read(message.seq);
     const features = this.observer.features();
     // The node counts every other message as unread, also without `red_dot`.
     const isQuiet = message.quiet ?? (isLine(message, features) && !message.flags.redDot);

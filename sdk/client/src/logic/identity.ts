@@ -3,6 +3,8 @@ import { fromBase64, objectIn, textIn } from './payloads.js';
 /** The claims of a JWT that can be a uid, each as a text. */
 export type Claims = Readonly<Record<string, string>>;
 
+export const isGuest = (uid = ''): boolean => uid.startsWith('guest#');
+
 const times = ['exp', 'iat', 'nbf'];
 
 /** Returns nothing for another kind of token. */
@@ -41,6 +43,11 @@ export class Identity {
 
   /** Takes a new token. After `unknown`, the node must name its uid. */
   take(claims: Claims): 'same' | 'other' | 'unknown' {
+    // Each token of a guest has a new uid. A guest owns nothing, so all count as one user.
+    if (isGuest(claims.sub) && isGuest(this.uid || this.first?.sub || claims.sub)) {
+      Object.assign(this, { uid: claims.sub, confirmed: true, first: claims, names: ['sub'] });
+      return 'same';
+    }
     if (!this.first && this.confirmed) this.names = this.namesIn(claims, this.uid);
     const { sub } = (this.first ??= claims);
     if (this.given === undefined && this.confirmed)
@@ -72,6 +79,7 @@ export class Identity {
 
   /** Returns true if it is certainly one of another user. */
   contradicts(claims: Claims): boolean {
+    if (isGuest(claims.sub) && isGuest(this.uid)) return false;
     return this.names.length > 0 && this.names.every((x) => (claims[x] ?? this.uid) !== this.uid);
   }
 

@@ -2,6 +2,7 @@
 import type { CallResponse } from '../calls.js';
 import type { Features } from '../moderation_types.js';
 import type { ChatId, ChatMessage, Payload, PressState, StreamState } from '../types.js';
+import { roles } from './access.js';
 import { commandType, contentOf, fromBase64, textIn } from './payloads.js';
 
 const streamBit = 0x02;
@@ -12,11 +13,22 @@ type FullRow = CallResponse<'/messages'>['messages'][number];
 
 /** A message as the client API returns it. A result of a search has only some of the fields. */
 export type MessageRow = Partial<FullRow> &
-  Pick<FullRow, 'message_idstr' | 'message_seq' | 'from_uid' | 'timestamp'>;
+  Pick<FullRow, 'message_idstr' | 'message_seq' | 'from_uid' | 'timestamp'> & {
+    from_name?: string;
+    from_role?: number;
+  };
 
 export type Judged = Pick<ChatMessage, 'pressState' | 'pressLate' | 'pressOtherText'>;
 
-export interface Envelope extends Judged {
+type Sender = Pick<ChatMessage, 'senderName' | 'senderRole'>;
+
+/** In a crowd, the name and the role travel with the message. */
+export const senderOf = (name?: string, role?: number): Sender => ({
+  ...(name && { senderName: name }),
+  ...(!!role && { senderRole: roles[role] }),
+});
+
+export interface Envelope extends Judged, Sender {
   chat: ChatId;
   id: string;
   seq: number;
@@ -72,6 +84,7 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
       seq: row.message_seq,
       clientMsgNo: row.client_msg_no ?? '',
       from: row.from_uid,
+      ...senderOf(row.from_name, row.from_role),
       time: row.timestamp * 1000,
       setting: row.setting ?? 0,
       redDot: row.header?.red_dot === 1,

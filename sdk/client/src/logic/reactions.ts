@@ -56,7 +56,12 @@ export class Reactions {
     this.byMessage.delete(messageSeq);
   }
 
+  /** Drops all that belongs to other messages. */
+  retain(isKept: (messageSeq: number) => boolean): void {
+    [...this.byMessage.keys()].filter((x) => !isKept(x)).forEach((x) => this.drop(x));
+  }
+
   dropThrough(messageSeq: number): void {
-    [...this.byMessage.keys()].filter((x) => x <= messageSeq).forEach((x) => this.drop(x));
+    this.retain((x) => x > messageSeq);
   }
 }

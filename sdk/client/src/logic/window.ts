@@ -3,7 +3,7 @@ import { later } from './messages.js';
 import { quoteTextOf } from './payloads.js';
 
 /** New messages push the oldest ones out of a window of this size. */
-const messagesMax = 5000;
+export const messagesMax = 5000;
 
 /** A range of the history of one chat that has no gaps. */
 export class MessageWindow {
@@ -11,6 +11,9 @@ export class MessageWindow {
   hasOlder = false;
   /** The window has every message from its first one up to this sequence number. */
   end = 0;
+  limit = messagesMax;
+  /** While this is true, it takes no newer messages. */
+  frozen = false;
   private readonly bySeq = new Map<number, ChatMessage>();
 
   /** Replaces the range. Messages that stay keep their keys. */
@@ -28,11 +31,11 @@ export class MessageWindow {
 
   /** Adds all messages after `after` up to `through`, unless that would leave a gap. */
   addNewer(messages: readonly ChatMessage[], after: number, through: number): void {
-    if (!this.loaded || after > this.end) return;
+    if (!this.loaded || this.frozen || after > this.end) return;
     this.add(messages);
     this.end = Math.max(this.end, through);
-    if (messages.length === 0 || this.bySeq.size <= messagesMax) return;
-    for (const x of this.messages().slice(0, -messagesMax)) this.bySeq.delete(x.seq);
+    if (messages.length === 0 || this.bySeq.size <= this.limit) return;
+    for (const x of this.messages().slice(0, -this.limit)) this.bySeq.delete(x.seq);
     this.hasOlder = true;
   }
 

@@ -2,6 +2,7 @@ import type { ClientApi } from '../api.js';
 import type { Link } from '../link/link.js';
 import type { Ack, Outgoing } from '../link/outgoing.js';
 import type { Listeners } from '../listeners.js';
+import type { GetterCache } from '../logic/getter_cache.js';
 import type { Account } from '../sync/account.js';
 import type { ChatList } from '../sync/chat_list.js';
 import type { ChatLoader } from '../sync/chat_loader.js';
@@ -17,6 +18,7 @@ export interface StorageHost<Parts = unknown> extends Host, Pick<Link, 'sender' 
   readonly status: Status;
   readonly stopped: boolean;
   readonly listeners: Listeners;
+  readonly cache: GetterCache;
   readonly account: Account;
   readonly list: ChatList;
   readonly directory: Directory;

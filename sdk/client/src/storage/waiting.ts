@@ -61,7 +61,8 @@ export class Waiting {
   finish(message: Sent, ack: Ack): void {
     const { directory } = this.session;
     const { chat } = message;
-    if (ack.reason !== notAllowSend || chat.type !== groupType) return this.settle(message, ack);
+    if (ack.reason !== notAllowSend || ack.cause || chat.type !== groupType)
+      return this.settle(message, ack);
     // All waiting messages of a frozen group share one call, and fail in their order.
     const earlier = this.unexplained.get(chat.id) ?? [];
     this.unexplained.set(chat.id, [...earlier, message]);

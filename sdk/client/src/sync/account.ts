@@ -1,6 +1,7 @@
 import { type ClientApi, isFinal } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import { Blocks } from '../logic/blocks.js';
+import { isGuest } from '../logic/identity.js';
 import { chatOf } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
 import { logoUrlIn } from '../logic/logo_links.js';
@@ -146,14 +147,15 @@ export class Account {
   }
 
   private async askBlocks(): Promise<BlockedUser[]> {
-    const rows = this.features.blocks
-      ? await allPages(
-          this.api,
-          '/user/blocks',
-          (page) => page.blocks,
-          (x) => x.uid,
-        )
-      : [];
+    const rows =
+      this.features.blocks && !isGuest(this.api.uid)
+        ? await allPages(
+            this.api,
+            '/user/blocks',
+            (page) => page.blocks,
+            (x) => x.uid,
+          )
+        : [];
     return rows.map((row) => {
       const { uid, name, logo } = row;
       const logoUrl = logoUrlIn(row);
@@ -162,6 +164,7 @@ export class Account {
   }
 
   private async askDrafts() {
+    if (isGuest(this.api.uid) || this.api.options.watchOnly) return [];
     const rows = await allPages(
       this.api,
       '/conversation/drafts',

@@ -1,4 +1,5 @@
 import type { ClientApi } from '../api.js';
+import { afterLeaving } from '../logic/after_leaving.js';
 import { takeAssignment } from '../logic/assignment.js';
 import type { ConversationRow } from '../logic/chat_inputs.js';
 import { ChatState } from '../logic/chat_state.js';
@@ -79,7 +80,7 @@ export class ChatList {
       .filter(
         (x) =>
           x.listed ||
-          x.pending.size > 0 ||
+          (x.pending.size > 0 && !x.isOnlyWatched) ||
           this.drafted.has(chatKey(x.chat)) ||
           (x.chat.type === personType && this.observer.draft(x.chat)),
       )
@@ -138,6 +139,7 @@ export class ChatList {
 
   /** Asks the node for the row of `chat`, or for all changes. */
   request(chat?: ChatId, changes?: readonly string[]): void {
+    if (chat && !this.observer.hasList()) return;
     if (chat) this.sync.lookups.want(chat, changes);
     else this.sync.job.request();
   }
@@ -219,7 +221,7 @@ export class ChatList {
     if (why !== 'deleted') {
       loader.stop();
       delete this.notes.find(links.ticket)?.links.notes;
-      const { state } = this.put(loader.state.afterLeaving());
+      const { state } = this.put(afterLeaving(loader.state));
       this.asked.add(this.of(chat));
       if (why === 'erased') Object.assign(state, { labels: [], generation: undefined });
       else if (this.observer.keepsUnsent)

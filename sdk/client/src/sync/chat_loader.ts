@@ -48,8 +48,8 @@ export class ChatLoader {
   check(): void {
     const { sequencer, streams, extraVersion, newestExtraVersion } = this.state;
     const stale = this.staleReplies().length + streams.staleIds.length;
-    if (sequencer.hasGap || extraVersion < newestExtraVersion || stale > 0)
-      this.repairing.request();
+    const hasGap = sequencer.hasGap && !this.state.isOnlyWatched; // `Watch` repairs that.
+    if (hasGap || extraVersion < newestExtraVersion || stale > 0) this.repairing.request();
     this.feedback.check();
     if (this.state.mustReopen) this.reopening.request();
     if (this.state.singles.due) this.fetching.request();
@@ -67,6 +67,8 @@ export class ChatLoader {
     const { window, singles, hiddenTo } = this.state;
     // The number can come from another user, and an invalid one would fail the call for all.
     if (!Number.isSafeInteger(seq) || seq <= hiddenTo) return null;
+    // All viewers would ask for the message that a reply quotes.
+    if (this.state.isOnlyWatched) return this.state.loaded(seq) ?? null;
     const message = window.find(seq) ?? singles.ask(seq);
     if (message === undefined) this.fetching.request();
     return message?.flags.command ? null : message;
@@ -90,6 +92,27 @@ export class ChatLoader {
       window.replace(messages, more || mayHaveOlder, end);
       messages.forEach((x) => sequencer.offer(x));
     });
+  }
+
+  /** Replaces the window by the newest page. Returns its start, if messages before it are skipped. */
+  async readNewest(): Promise<number | undefined> {
+    const { state } = this;
+    let skip: number | undefined;
+    await this.load(async () => {
+      const { released } = state.sequencer;
+      const rows = released === undefined ? screenRows : pageRowsMax;
+      const { messages, more } = await this.page(0, towardOlder, rows);
+      const [first, last] = [messages[0]?.seq ?? 0, lastOf(messages)?.seq ?? 0];
+      state.start(last);
+      // A member misses no message, so the history fills the gap.
+      if (state.isOnlyWatched) {
+        state.sequencer.settle(messages, last);
+        if (more && first > (released ?? first) + 1) skip = first;
+      }
+      messages.forEach((x) => state.pins.update(x));
+      state.window.replace(messages, more, Math.max(last, state.sequencer.released ?? 0));
+    });
+    return skip;
   }
 
   loadOlder(): Promise<void> {
@@ -118,7 +141,7 @@ export class ChatLoader {
   }
 
   /** Reads a message again that this user has changed. The notice can take a second. */
-  async refresh({ seq }: ChatMessage): Promise<ChatMessage | undefined> {
+  async refresh({ seq }: Pick<ChatMessage, 'seq'>): Promise<ChatMessage | undefined> {
     const found = await this.inOrder(() => this.reread({ message_seqs: [seq] })).catch(
       (error: unknown) => this.host.failed(error),
     );
@@ -225,7 +248,7 @@ export class ChatLoader {
 
   private staleReplies(): number[] {
     const seqs = this.state.replies.settle();
-    return seqs.slice(0, screenRows);
+    return this.state.isOnlyWatched ? [] : seqs.slice(0, screenRows);
   }
 
   private async rereadReplies(): Promise<void> {

@@ -1,19 +1,22 @@
 import { ChatError, type ClientApi } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import { type Access, accessOf, noAccess, roles, unknownAccess } from '../logic/access.js';
+import { CarriedNames } from '../logic/carried_names.js';
+import { accessAfter, type GroupState, profileAfter } from '../logic/group_state.js';
 import { chatKey, chatOf, groupType, named, person, personType } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
 import { LogoLinks } from '../logic/logo_links.js';
 import { Meetings } from '../logic/meetings.js';
 import { reuse } from '../logic/reuse.js';
-import type { ChatId, Member, Profile } from '../types.js';
+import type { ChatId, ChatMessage, Member, Profile } from '../types.js';
 import { pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
 
 /** Of a larger group, only this many members are loaded. */
 const membersMax = 10_000;
 
-export type ProfileRow = CallResponse<'/channel/get'>['channels'][number];
+export type ProfileRow = CallResponse<'/channel/get'>['channels'][number] &
+  Partial<Record<'watcher' | 'crowd' | 'public_read' | 'public_write' | 'slow_seconds', number>>;
 
 type MemberRow = CallResponse<'/channel/members'>['members'][number];
 
@@ -26,6 +29,8 @@ export interface KnownChat {
 export interface DirectoryObserver {
   /** Says whether the node needs `via` for the profile of a user. */
   isClosed(): boolean;
+  isCrowd(chat: ChatId): boolean;
+  isOnlyWatched(chat: ChatId): boolean;
   onProfile(chat: ChatId): void;
   /** Is called before the profile is taken from the row. */
   onGroup(row: ProfileRow): void;
@@ -43,6 +48,9 @@ const unnamed = (chat: ChatId): Profile => ({
   disbanded: false,
   frozen: false,
   finalMessages: false,
+  publicRead: false,
+  publicWrite: false,
+  slowSeconds: 0,
 });
 
 const profileOf = (row: ProfileRow): Profile => ({
@@ -57,6 +65,9 @@ const profileOf = (row: ProfileRow): Profile => ({
   disbanded: !!row.disband,
   frozen: !!row.frozen,
   finalMessages: !!row.final_messages,
+  publicRead: !!row.public_read,
+  publicWrite: !!row.public_write,
+  slowSeconds: row.slow_seconds ?? 0,
 });
 
 const isEmpty = (row: ProfileRow): boolean =>
@@ -69,6 +80,7 @@ export class Directory {
   private outdatedRights = new Set<string>();
   private readonly groups = new Map<string, { chat: ChatId; members: readonly Member[] }>();
   private readonly logos = new LogoLinks();
+  private readonly names = new CarriedNames();
   private readonly meetings = new Meetings();
   private readonly wantedProfiles = new Map<string, ChatId>();
   /** The chats whose profile was asked for the first time, and has not arrived. */
@@ -116,6 +128,28 @@ export class Directory {
     return profile;
   }
 
+  /** Returns the name that came with a message of a crowd, unless the profile is known. */
+  carried(uid: string): Profile | undefined {
+    return this.profiles.has(chatKey(person(uid))) ? undefined : this.names.of(uid);
+  }
+
+  /** The pause that slow mode demands of this user. */
+  pauseMs(chat: ChatId): number {
+    const { profile, access } = this.profiles.get(chatKey(chat)) ?? {};
+    return access?.role === 'member' ? (profile?.slowSeconds ?? 0) * 1000 : 0;
+  }
+
+  /** Only the few users with a role ask the node for their new rights. */
+  takeState(group: ChatId, state: GroupState): void {
+    const { profile: known, access } = this.profiles.get(chatKey(group)) ?? {};
+    if (!known || !access) return;
+    const profile = profileAfter(known, state);
+    const isPlain = access.role === 'member';
+    this.remember(group, profile, isPlain ? accessAfter(access, known, state) : access);
+    const rules = (x: Profile) => [x.frozen, x.disbanded, x.finalMessages].join();
+    if (!isPlain && rules(known) !== rules(profile)) this.profileChanged(group);
+  }
+
   /** Returns what is known. Outdated rights are loaded only when they are wanted. */
   access(chat: ChatId): Access {
     this.profile(chat);
@@ -137,7 +171,13 @@ export class Directory {
   }
 
   /** Notes that a user has written in a chat, or is a member. That can reveal the profile. */
-  met(uid: string, chat: ChatId): void {
+  met(uid: string, chat: ChatId, message?: ChatMessage): void {
+    const name = message?.senderName?.trim();
+    if (uid !== this.api.uid && (name || this.observer.isOnlyWatched(chat))) {
+      const make = () => ({ ...unnamed(person(uid)), name: name || uid });
+      return this.names.note(uid, name || uid, name ? (message?.time ?? 0) : -1, make);
+    }
+    if (!this.observer.isCrowd(chat)) this.names.forget(uid); // Other chats show the picture too.
     if (this.observer.isClosed() && this.meetings.note(uid, chat)) this.profileChanged(person(uid));
   }
 

@@ -31,6 +31,10 @@ export class Job {
     private readonly work: () => Promise<void>,
   ) {}
 
+  get isStopped(): boolean {
+    return this.stopped;
+  }
+
   request(): void {
     this.wanted = true;
     if (this.stopped || !this.host.connected()) return;

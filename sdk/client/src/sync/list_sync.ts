@@ -95,6 +95,11 @@ export class ListSync {
     clearTimeout(this.nextSync);
     if (!this.stopped) this.nextSync = setTimeout(() => this.job.request(), syncPauseMs());
     await (this.prepared = observer.beforeSync());
+    if (!observer.hasList()) {
+      this.first = this.missedErasures = this.missedNotices = false;
+      this.wake();
+      return observer.onSynced();
+    }
     if (this.wantsFullList) this.cursor = '';
     this.wantsFullList = false;
     const finish = this.begin();
@@ -118,7 +123,7 @@ export class ListSync {
   /** Call this before the node is asked for `chats`, or for all. Call the result afterwards. */
   private begin(chats?: ChatId[]): () => void {
     const loaders = () => chats?.flatMap((x) => this.list.find(x) ?? []) ?? this.list.all();
-    const pushedBefore = loaders().filter((x) => x.state.sequencer.newest > 0);
+    const pushedBefore = loaders().filter(({ state: x }) => x.sequencer.newest && !x.isOnlyWatched);
     const afterRows = this.observer.beforeRows(chats);
     return () => {
       // Some channels, such as data channels, have messages but no conversation.

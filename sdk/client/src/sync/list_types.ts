@@ -21,6 +21,8 @@ export interface ListObserver extends ChatObserver {
   beforeSync(): Promise<void>;
   /** Is called before the node is asked for some chats, or for all. Its result is called after. */
   beforeRows(chats?: readonly ChatId[]): () => void;
+  /** Is false for a guest, and with the option `watchOnly`. */
+  hasList(): boolean;
   /** Unread messages that the client will not announce again have begun to alert the user. */
   onAssigned(chat: ChatId): void;
   /** The node has named a chat. `changes` says what has changed in it. */
