@@ -15,7 +15,7 @@ it('ignores unknown types and fields', () => {
     assert.equal(read({ type }), undefined);
   assert.deepEqual(read({ type: 'start', uid: 'ann', server: 'x', token: 'x', group: null, lang: 1,
     texts: { send: 'Go', back: {} }, colours: ['red'] }),
-  { type: 'start', uid: 'ann', deviceFlag: 0, person: '', group: '', labels: '', lang: '', theme: '', without: '', formatting: false,
+  { type: 'start', uid: 'ann', deviceFlag: 0, person: '', group: '', live: '', labels: '', lang: '', theme: '', without: '', formatting: false,
     exclusive: false, texts: { send: 'Go' }, colours: {} });
 });
 
@@ -24,6 +24,7 @@ it('names what is wrong with a message', () => {
     assert.match(messageIn(x).why, /JSON object/);
   for (const [field, x] of [['uid', { type: 'start', uid: 7 }],
     ['group', { type: 'start', uid: 'a', group: 7 }],
+    ['live', { type: 'start', uid: 'a', live: 7 }],
     ...[7, {}, ['a b'], 'a b c d e', 'x'.repeat(65)].map((labels) => ['labels', { type: 'start', uid: 'a', labels }]),
     ['deviceFlag', { type: 'start', uid: 'a', deviceFlag: '1' }], ['id', { type: 'token', token: 't' }],
     ['active', { type: 'active', active: 'false' }], ['body', { type: 'push', body: { provider: 'fcm' } }],

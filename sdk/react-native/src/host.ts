@@ -25,6 +25,11 @@ export interface Phone {
   render: (screen: Screen) => void;
 }
 
+function onlyChatOf({ live, person, group }: ChatOptions): ChatId | undefined {
+  const id = live || person || group;
+  return id ? { id, type: person && !live ? 1 : 2 } : undefined;
+}
+
 export class ChatHost implements JindouChatRef {
   readonly address: Address;
   readonly loader = new Loader({
@@ -155,8 +160,9 @@ export class ChatHost implements JindouChatRef {
   }
 
   private reportUnread(count: number): void {
-    const { uid, person, group, labels = [], onUnread } = this.options;
-    if (!person && !group) this.device.observers.forEach((x) => x.onUnread?.(uid, labels, count));
+    const { uid, labels = [], onUnread } = this.options;
+    if (!onlyChatOf(this.options))
+      this.device.observers.forEach((x) => x.onUnread?.(uid, labels, count));
     onUnread?.(count);
   }
 
@@ -184,12 +190,11 @@ export class ChatHost implements JindouChatRef {
   private leaveUser(): Promise<void> {
     this.chat = this.wanted = undefined;
     const preparation = this.prepare();
-    const { person, group, onStatus, onUnread, onOpen } = this.options;
-    // The only chat stays open for the next user, so the page does not report it again.
-    const id = person || group;
+    const { onStatus, onUnread, onOpen } = this.options;
     onStatus?.('closed');
     onUnread?.(0);
-    onOpen?.(id ? { id, type: person ? 1 : 2 } : undefined, { canGoBack: false });
+    // The only chat stays open for the next user, so the page does not report it again.
+    onOpen?.(onlyChatOf(this.options), { canGoBack: false });
     return preparation;
   }
 
@@ -243,14 +248,14 @@ export class ChatHost implements JindouChatRef {
   }
 
   private takeNotification(): void {
-    const { notification, uid, person, group } = this.options;
+    const { notification, uid } = this.options;
     const chat = chatOfNotification(notification, uid);
     // A native map has no fixed order of its keys.
     const key = chat && JSON.stringify(notification, Object.keys(notification as object).sort());
     if (key === this.notification || (notification && !chat)) return;
     this.notification = key;
     // A component with only one chat leaves the notification to the one with the list.
-    if (person || group || key === this.device.openedNotification) return;
+    if (onlyChatOf(this.options) || key === this.device.openedNotification) return;
     this.device.openedNotification = key;
     if (chat) this.wanted = { chat };
   }

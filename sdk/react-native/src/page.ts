@@ -38,7 +38,7 @@ export class Page {
   }
 
   start(options: ChatOptions): void {
-    const { uid, deviceFlag = 0, person, group, labels, tabs, without, push } = options;
+    const { uid, deviceFlag = 0, person, group, live, labels, tabs, without, push } = options;
     const { lang, theme, colours, texts, formatting } = options;
     const looks = { lang, theme, colours, texts, formatting, without: [without].flat().join(' ') };
     this.uid = uid;
@@ -49,6 +49,7 @@ export class Page {
       deviceFlag,
       person,
       group,
+      live,
       labels,
       tabs,
       ...looks,

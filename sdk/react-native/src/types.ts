@@ -83,6 +83,8 @@ export interface ChatOptions extends Login {
   person?: string;
   /** Shows only this group. */
   group?: string;
+  /** Watches this public group, in the layout of a live chat. */
+  live?: string;
   /** Shows only the chats with these labels. */
   labels?: readonly string[];
   /** Up to eight tabs above the list. Each shows the chats that also have its labels. */

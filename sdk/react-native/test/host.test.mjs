@@ -127,6 +127,14 @@ it('leaves a notification to the component that has the list', async (t) => {
   assert.deepEqual(take().at(-1), { type: 'open', channel_id: 'ben', channel_type: 1 });
 });
 
+it('watches a live chat, and leaves a notification to the list', async (t) => {
+  const notification = { uid: 'ann', channel_id: 'ben', channel_type: '1', message_seq: '1' };
+  const { post, take } = mount(t, { notification, live: 'spin' });
+  await post({ type: 'ready' });
+  const sent = take();
+  assert.deepEqual([sent.find((x) => x.type === 'start').live, sent.some((x) => x.type === 'open')], ['spin', false]);
+});
+
 it('keeps a notification that the app clears before the page has loaded', async (t) => {
   const { host, options, post, take } =
     mount(t, { notification: { uid: 'ann', channel_id: 'ben', channel_type: '1', message_seq: '1' } });

@@ -34,7 +34,7 @@ export interface Rights {
   onThread?: (x: ChatMessage) => void;
 }
 
-interface Action extends Choice {
+export interface Action extends Choice {
   keys: string[];
   inMenu?: boolean;
 }
@@ -62,6 +62,10 @@ function silencingActionsOf(session: Session, { chat: id, from }: ChatMessage): 
   }));
 }
 
+/** An open group remembers a removal even if the user has left before it. */
+const bar = ({ chat }: Session, { chat: id, from }: ChatMessage) =>
+  chat.summary(id).publicRead ? chat.bar(id, from, true) : chat.removeMembers(id, [from]);
+
 /** The actions that also a message has that cannot be shown. */
 export function removingActionsOf(session: Session, rights: Rights): Action[] {
   const { message, mayRecall, mayReport, mayBar, mayDiscard } = rights;
@@ -88,7 +92,6 @@ export function removingActionsOf(session: Session, rights: Rights): Action[] {
       run: () => report(session, message),
     },
     ...(rights.maySilence ? silencingActionsOf(session, message) : []),
-    // An open group remembers a removal even if the user has left before it.
     mayBar && {
       label: 'bar',
       icon: 'block',
@@ -96,7 +99,7 @@ export function removingActionsOf(session: Session, rights: Rights): Action[] {
       inMenu: true,
       run: () =>
         confirm(t('bar'), t('barQuestion', nameOf(session, message.from)), () =>
-          chat.removeMembers(message.chat, [message.from]).then(() => showSuccess('barred')),
+          bar(session, message).then(() => showSuccess('barred')),
         ),
     },
   ];

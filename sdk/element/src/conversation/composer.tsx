@@ -27,6 +27,7 @@ import {
 } from './files/uploads';
 import { canRecord, RecorderBar } from './files/voice';
 import { mayChange, writingBarrier } from './rights';
+import { SlowNote, useSlowWait } from './slow_mode';
 import { useSuggestions } from './suggestions';
 import type { Target } from './target';
 import { useWriting } from './writing';
@@ -79,7 +80,8 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
   const { text, edited: editing, quoted } = writing;
   // The user may not have seen the messages outside of the thread.
   const reply = { replyTo: quoted ?? view?.replyTo, keepUnread: !!thread };
-  const canSend = !thread || !!reply.replyTo;
+  const wait = useSlowWait(id);
+  const canSend = (!thread || !!reply.replyTo) && (wait === 0 || !!editing);
   const [savesEdit, setSaving] = useState(false);
   const [records, setRecords] = useState(false);
   // The browser keeps a text under the uid of its author. Without one, it would be lost.
@@ -267,6 +269,7 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
           {t('notesHint')}
         </p>
       )}
+      <SlowNote seconds={wait} />
       {shown && <TargetBar target={shown} onCancel={endTarget} />}
       <UploadList uploads={uploads} />
       {records && <RecorderBar onRecorded={onRecorded} onClose={() => setRecords(false)} />}

@@ -19,6 +19,7 @@ import { membersText } from '../text/previews';
 import { Members } from './members';
 import { Observers } from './observers';
 import { may } from './rights';
+import { SlowSetting } from './slow_mode';
 import { onlyObserves } from './source';
 
 const item = (icon: IconName, text: string, run: () => void, kind = 'danger') => (
@@ -52,6 +53,7 @@ function GroupSettings({ id }: { id: ChatId }) {
           {t('openGroup')}
         </Switch>
       )}
+      {may(chat, id, 'setReadOnly') && <SlowSetting id={id} />}
     </>
   );
 }

@@ -70,7 +70,7 @@ function Marks(props: Props & Pick<Extras, 'stream'>) {
 }
 
 /** A user can copy a name and a picture, so the system account has a badge in place of both. */
-function Sender({ message: x, name, t }: Props) {
+export function Sender({ message: x, name, t }: Pick<Props, 'message' | 'name' | 't'>) {
   const { has } = useSession();
   if (x.from)
     return (

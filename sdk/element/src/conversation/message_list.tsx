@@ -11,11 +11,11 @@ import { isHiddenLine, isSystemLine } from '../text/system_lines';
 import { dateText, dayOf, dayText } from '../text/times';
 import { useFocusKeeping } from './focus';
 import { BrokenMessage, Message } from './message';
-import { mayPin, pinsOf } from './pins';
+import { rightsIn } from './message_rights';
 import { usePresses } from './press_lines';
 import { PrintContext } from './printing';
 import { countsOf } from './receipts';
-import { may, mayBar, mayChange, maySilenceSender, useTimeLimits, writingBarrier } from './rights';
+import { may, useTimeLimits } from './rights';
 import type { useScrolling } from './scrolling';
 import { HiddenLine } from './system_line';
 import { useTaps } from './taps';
@@ -69,23 +69,7 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
 
   useTimeLimits(chat, rendered);
   const isManager = may(chat, id, 'recallAny');
-  const { reports } = chat.features();
-  const hasEdits = can.edit && has('edits');
-  const pins = pinsOf(session, id);
-  const rightsInChat = { mayReply: !writingBarrier(chat, id), mayReact: may(chat, id, 'react') };
-  const isPinned = (x: ChatMessage) => pins.some((pin) => pin.message.seq === x.seq);
-  const rightsFor = (x: ChatMessage) => ({
-    ...rightsInChat,
-    message: x,
-    mayEdit: hasEdits && mayChange(chat, x, 'edit'),
-    // A recalled press still counts as the user's answer, but the back end may never get it.
-    mayRecall: hasEdits && !(x.mine && x.choice) && (isManager || mayChange(chat, x, 'recall')),
-    mayPin: mayPin(session, x, isPinned(x)),
-    pinned: isPinned(x),
-    mayReport: reports && has('reports') && !x.mine && !!x.from,
-    mayBar: mayBar(chat, x),
-    maySilence: maySilenceSender(chat, x),
-  });
+  const rightsFor = rightsIn(session, id);
   const rowOf = (x: ChatMessage, i: number, press = pressOf(x), before = messages[i - 1]) => (
     <>
       {dayOf(x.time) !== dayOf(before?.time ?? 0) && (

@@ -51,21 +51,24 @@ export const mayChange = (chat: Chat, x: ChatMessage, right: 'edit' | 'recall') 
   Date.now() < chat.changeableUntil(x) &&
   !isHeldByBackEnd(chat, x);
 
-/** Returns true if the user can keep the sender out of an open group, member or not. */
+/** Returns true if the user can keep the sender out of an open or public group, member or not. */
 export const mayBar = (chat: Chat, { chat: id, from, mine }: ChatMessage) =>
   !!from &&
   !mine &&
-  chat.summary(id).open &&
-  may(chat, id, 'removeMembers') &&
+  (chat.summary(id).publicRead
+    ? may(chat, id, 'silence')
+    : chat.summary(id).open && may(chat, id, 'removeMembers')) &&
   chat.roleOf(id, from) === 'member';
 
 /** Returns true if the user can silence a member, which needs a higher role. */
 export const maySilence = (chat: Chat, id: ChatId, role: Role) =>
   may(chat, id, 'silence') && ranks[chat.roleOf(id, chat.uid)] < ranks[role];
 
-/** If the members are hidden, only a message leads to its sender. */
+/** If the members are hidden, or the sender can be none of them, only a message leads to it. */
 export const maySilenceSender = (chat: Chat, { chat: id, from }: ChatMessage) =>
-  !!from && !chat.features().memberLists && maySilence(chat, id, chat.roleOf(id, from));
+  !!from &&
+  (!chat.features().memberLists || chat.summary(id).publicRead) &&
+  maySilence(chat, id, chat.roleOf(id, from));
 
 /** Renders the component again when one of these messages becomes too old for a change. */
 export function useTimeLimits(chat: Chat, messages: readonly ChatMessage[]) {

@@ -21,7 +21,7 @@ export async function discard({ chat, toast }: Session, message: ChatMessage): P
 export function noteOf({ chat, t }: Session, x: ChatMessage): string {
   if (x.held) return t('heldQuestion');
   if (x.state === 'sending') return t(x.upload?.memoryOnly ? 'keepOpen' : 'waiting');
-  if (x.cause === 'frozen') return `${t('notSent')} ${t('frozen')}`;
+  if (x.cause) return `${t('notSent')} ${t(x.cause === 'frozen' ? 'frozen' : 'tooFast')}`;
   if (x.fileError) return `${t('notSent')} ${fileErrorText(t, x.fileError)}`;
   // Reason 11 has many causes, and its usual text would blame a word.
   if (x.reason === 11 && chat.features().channelTypes?.includes(x.chat.type) === false)

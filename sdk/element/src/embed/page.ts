@@ -1,7 +1,7 @@
 // Carries out the messages of the app, and reports the events of the element to it.
 import { type Chat, ChatError, type ChatId, clearStorage, type Status } from '@jindou/client';
 
-import { connect, isFinal } from '../frame/connection';
+import { connect, isFinal, liveOptions } from '../frame/connection';
 import type { ChatElement } from '../frame/element';
 import { labelsOf } from '../frame/settings';
 import { tabsOf } from '../frame/tabs';
@@ -92,10 +92,12 @@ export class EmbedPage {
     const { uid, deviceFlag, person, group, labels, lang, theme, without, formatting, texts } =
       start;
     const { element, login } = this;
+    const keepsMode = !element.live === !start.live;
     paint(start);
     Object.assign(element, {
       person,
       group,
+      live: start.live,
       labels,
       tabs: start.tabs,
       theme,
@@ -109,12 +111,14 @@ export class EmbedPage {
     if (mistake) this.reject(mistake);
     element.lang = lang || navigator.language;
     translatePage(element.lang, texts);
-    if (login?.uid === uid && login.deviceFlag === deviceFlag && !isFinal(login.chat)) return;
+    const isSame = login?.uid === uid && login.deviceFlag === deviceFlag;
+    if (isSame && keepsMode && !isFinal(login.chat)) return;
     element.connector = () => {
       const connection = connect([this.api], ({ rejected }) => this.tokens.ask(uid, rejected), {
         uid,
         deviceFlag,
         keepChats: true,
+        ...(start.live && liveOptions),
       });
       const { chat } = connection;
       this.login = { uid, deviceFlag, chat, push: new DevicePush(chat, (x) => this.failed(x)) };

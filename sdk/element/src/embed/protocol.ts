@@ -32,6 +32,7 @@ export interface Start {
   exclusive: boolean;
   person: string;
   group: string;
+  live: string;
   labels: string;
   /** An array, or its JSON. The element checks it. */
   tabs?: unknown;
@@ -81,8 +82,8 @@ function startIn(x: Fields): FromApp {
   if (!textOf(x.uid)) return invalid('"start" needs "uid" as a string');
   if (!isByte(deviceFlag)) return invalid('"deviceFlag" must be a number from 0 to 255');
   // Otherwise the user would get the whole inbox in place of one chat.
-  if ([x.person, x.group].some((id) => typeof (id ?? '') !== 'string'))
-    return invalid('"person" and "group" must be strings');
+  if ([x.person, x.group, x.live].some((id) => typeof (id ?? '') !== 'string'))
+    return invalid('"person", "group" and "live" must be strings');
   const given = x.labels ?? [];
   const labels = (typeof given === 'string' ? (given.match(/\S+/g) ?? []) : given) as string[];
   const mistake = labelMistake(labels);
@@ -94,6 +95,7 @@ function startIn(x: Fields): FromApp {
     exclusive: x.exclusive === true,
     person: textOf(x.person),
     group: textOf(x.group),
+    live: textOf(x.live),
     labels: labels.join(' '),
     ...(x.tabs !== undefined && { tabs: x.tabs }),
     lang: textOf(x.lang),

@@ -1,11 +1,12 @@
-import { chatKey } from '@jindou/client';
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { chatKey, group } from '@jindou/client';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 
 import { Conversation } from '../conversation/conversation';
 import { useRemovalNotice } from '../conversation/removal';
 import { partChanges, usePart } from '../lazy';
 import { SingleSearch } from '../list/search_field';
 import { Sidebar } from '../list/sidebar';
+import { LiveChat } from '../live/live_chat';
 import { Boundary, Broken } from '../parts/boundary';
 import { DialogHost } from '../parts/dialog';
 import { Icon } from '../parts/icon';
@@ -146,6 +147,13 @@ function Messenger() {
   );
 }
 
+/** It renders only for a new status, because `LiveChat` paces the other changes. */
+function Live() {
+  const { chat, live } = useSession();
+  useChanges(useMemo(() => ({ subscribe: (x) => chat.on('status', x) }), [chat]));
+  return hasEnded(chat) ? <Ended /> : <LiveChat key={live} id={group(live)} />;
+}
+
 function useMedia(condition: string): boolean {
   const [query] = useState(() => matchMedia(condition));
   const [matches, setMatches] = useState(query.matches);
@@ -202,7 +210,9 @@ export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
             onKeyDown={keepTyping}
             onKeyUp={keepTyping}
             onKeyPress={keepTyping}>
-            {session ? (
+            {session?.live ? (
+              <Live />
+            ) : session ? (
               <Messenger />
             ) : (
               popup && (
@@ -215,7 +225,7 @@ export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
         )}
         <slot name={endSlots[1]} />
       </div>
-      {session && <Sound isOn={sound} />}
+      {session && !session.live && <Sound isOn={sound} />}
     </SessionContext.Provider>
   );
 }

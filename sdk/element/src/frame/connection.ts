@@ -9,7 +9,7 @@ import {
 } from '@jindou/client';
 
 import { Store } from '../store';
-import type { GetToken } from './host';
+import type { Attributes, Properties } from './host';
 import { mistakePrinter } from './mistakes';
 import { fetchToken, type TokenFailure } from './token_url';
 
@@ -33,6 +33,9 @@ const previewBytes = 1024;
 
 /** The user is asked before a message goes out that has waited longer. */
 export const confirmAfterMs = 86_400_000;
+
+/** A message that is sent hours later does not belong into a live chat, so nothing is stored. */
+export const liveOptions: Options = { watchOnly: true, storage: false };
 
 export function connect(urls: string[], getToken: TokenSource, options?: Options): Connection {
   const chat = connectChat(urls, getToken, { previewBytes, confirmAfterMs, ...options });
@@ -58,12 +61,9 @@ export const hasEnded = (chat: Chat) => isFinal(chat) || !!chat.sessionEnd;
 /** `getToken` returns null for a visitor, which is no mistake. */
 const nobody = 'nobody is logged in';
 
-/** Gets each token from the function that `current` returns, or else from `tokenUrl`. */
-export function connectHost(
-  urls: string[],
-  tokenUrl: string,
-  current: () => GetToken | undefined,
-): Connection {
+/** Gets each token from the current `getToken` of the element, or else from its `tokenUrl`. */
+export function connectHost(urls: string[], host: Attributes & Properties): Connection {
+  const { tokenUrl } = host;
   const isGuest = new Store(false);
   const print = mistakePrinter();
   let failure = '';
@@ -80,12 +80,14 @@ export function connectHost(
     }
   }
 
-  const connection = connect(urls, async (why) => {
-    const token = await (current() ?? fromUrl)(why);
+  const getToken: TokenSource = async (why) => {
+    const token = await (host.getToken ?? fromUrl)(why);
     isGuest.set(!token);
     if (token === null) throw new Error(nobody);
     return token;
-  });
+  };
+
+  const connection = connect(urls, getToken, host.live ? liveOptions : {});
   connection.chat.on('error', (error) => {
     if (!(error instanceof ChatError) || !error.setup || error.message.endsWith(nobody)) return;
     // `fromUrl` has named its own failures.

@@ -1,5 +1,5 @@
 // The custom element. It turns attributes and properties into a connection and a rendered view.
-import { type Chat, type ChatId, chatKey, clearStorage, group, person } from '@jindou/client';
+import { type Chat, type ChatId, chatKey, clearStorage } from '@jindou/client';
 import { endPush } from '@jindou/client/push';
 import styles from 'jindou-styles';
 import { render } from 'preact';
@@ -24,7 +24,7 @@ import { adaptToDialogs } from './page_dialogs';
 import { PopupMemory } from './popup_memory';
 import { ElementWithProperties } from './properties';
 import type { Place, Session, State } from './session';
-import { labelMistake, labelsOf, trimming, unreadOf } from './settings';
+import { labelMistake, labelsOf, onlyChatOf, trimming, unreadOf } from './settings';
 import { stateOf } from './state';
 import { tabsOf } from './tabs';
 
@@ -235,9 +235,9 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
 
   /** A new `getToken` is no new source, because React makes a new function at each render. */
   #wantedSource(): unknown {
-    const { connector, getToken, tokenUrl } = this;
-    const server = this.server.trim();
-    return connector ?? (server && (getToken || tokenUrl) && JSON.stringify([server, tokenUrl]));
+    const { connector, getToken, tokenUrl, live } = this;
+    const parts = [this.server.trim(), tokenUrl, !!live];
+    return connector ?? (parts[0] && (getToken || tokenUrl) && JSON.stringify(parts));
   }
 
   #followSource(): void {
@@ -254,9 +254,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       this.#navigation.open(undefined);
     }
     const urls = urlsIn(this.server.trim());
-    const connection =
-      !!source &&
-      (this.connector?.() ?? (urls && connectHost(urls, this.tokenUrl, () => this.getToken)));
+    const connection = !!source && (this.connector?.() ?? (urls && connectHost(urls, this)));
     if (!connection) return;
     const state = (this.#state = stateOf(connection));
     state.push = startPush(
@@ -265,7 +263,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
         worker: this.pushWorker,
         text: async () => (await awaitedTranslator(this.#language(), this.texts))('pushText'),
         page: this.pushPage || undefined,
-        oneChat: !!this.#wantedChat(),
+        oneChat: !!onlyChatOf(this),
         leavesTo: connection.leavesPushTo,
       },
       (x) => this.#show(x),
@@ -290,12 +288,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     if (mistake) this.#setupTimer = setTimeout(() => this.#printMistake(mistake), setupWaitMs);
   }
 
-  #wantedChat(): ChatId | undefined {
-    return this.person ? person(this.person) : this.group ? group(this.group) : undefined;
-  }
-
   #followChat(): void {
-    const only = this.#wantedChat();
+    const only = onlyChatOf(this);
     if (keyOf(only) === keyOf(this.#navigation.only)) return;
     this.#navigation.only = only;
     this.#uncover();
@@ -306,7 +300,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   /** Opens a chat for the host page or a notification, unless the element cannot show it. */
   #show(chat?: ChatId, at?: number): void {
     const shown = this.#navigation.routeTo(chat).chat;
-    if (keyOf(this.#wantedChat() ?? shown) === keyOf(shown)) {
+    if (keyOf(onlyChatOf(this) ?? shown) === keyOf(shown)) {
       if (this.popup && chat) this.expanded = true;
       this.#uncover();
       const client = this.#state?.chat;

@@ -134,6 +134,8 @@ export interface Attributes {
   person: string;
   /** Shows only this group. */
   group: string;
+  /** Watches this public group in a compact layout. It takes the place of `person` and `group`. */
+  live: string;
   /** Lists, searches and counts only the groups that have all these labels, separated by spaces. */
   labels: string;
   /** Up to eight tabs, with their numbers of chats. The attribute has them as JSON. */

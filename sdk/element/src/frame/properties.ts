@@ -29,6 +29,7 @@ const texts = [
   'tokenUrl',
   'person',
   'group',
+  'live',
   'labels',
   'tabs',
   'theme',

@@ -29,6 +29,8 @@ export interface Settings extends Omit<Hooks, 'chatTitle' | 'chatFilter' | 'mess
   formats: boolean;
   /** Is true if the element shows one chat and no list. */
   single: boolean;
+  /** The id of the group that the element watches, or empty. */
+  live: string;
   /** While it is false, nothing is marked as read. If it is undefined, the focus decides. */
   active: boolean | undefined;
   /** Is false if the host page has turned the feature off. */

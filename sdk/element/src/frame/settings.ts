@@ -1,5 +1,11 @@
 // Turns the choices of the host page into the settings of a session.
-import { type ChatId, type ChatMessage, type ChatSummary, checkedLabels } from '@jindou/client';
+import {
+  type ChatId,
+  type ChatMessage,
+  type ChatSummary,
+  checkedLabels,
+  group,
+} from '@jindou/client';
 
 import { onlyObserves } from '../conversation/source';
 import type { Translate } from '../text/language';
@@ -9,15 +15,21 @@ import { wordsIn } from './mistakes';
 import type { Session, State } from './session';
 import { tabsOf } from './tabs';
 
-type LabelChoices = Pick<Attributes, 'labels' | 'person' | 'group'>;
+type LabelChoices = Pick<Attributes, 'labels' | 'person' | 'group' | 'live'>;
 
 type Choices = Hooks & LabelChoices & Pick<Attributes, 'without' | 'formatting' | 'tabs'>;
 
 type Asked = 'chatTitle' | 'chatFilter' | 'messageText';
 
+/** Returns the chat of an element that has no list. */
+export function onlyChatOf({ live, person, group: id }: LabelChoices): ChatId | undefined {
+  if (person && !live) return { id: person, type: 1 };
+  return live || id ? group(live || id) : undefined;
+}
+
 /** An element for one chat has no list to limit. */
-export const labelsOf = ({ labels, person, group }: LabelChoices): string[] =>
-  person || group ? [] : labels.split(/\s+/).filter((x) => x);
+export const labelsOf = (host: LabelChoices): string[] =>
+  onlyChatOf(host) ? [] : host.labels.split(/\s+/).filter((x) => x);
 
 /** Says why no node would take these labels. */
 export function labelMistake(labels: readonly string[]): string | undefined {
@@ -47,6 +59,7 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
   return {
     has,
     labels,
+    live: host.live,
     tabs: tabsOf(host.tabs, labels).tabs,
     hasOwnTitles: !!host.chatTitle,
     hasOwnFilter: !!host.chatFilter,

@@ -12,6 +12,7 @@ const ofCodes = new Map<string, Label>([
   ['version_conflict', 'conflict'],
   ['limit_reached', 'limitReached'],
   ['resource_exhausted', 'tooFast'],
+  ['slow_mode', 'tooFast'],
   ['invalid_uid', 'invalidUid'],
   ['no_members', 'noMembers'],
   ['invalid_picture', 'invalidPicture'],

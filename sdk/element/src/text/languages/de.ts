@@ -367,6 +367,14 @@ export default {
   deleteStayMember: 'Du bleibst in der Gruppe und erhältst ihre neuen Nachrichten.',
   deleteArchiveHint: 'Um die Nachrichten zu behalten, archiviere den Chat stattdessen.',
 
+  watchers: 'Zuschauer: {0}',
+  skipped: 'Einige Nachrichten wurden übersprungen',
+  watchEnded: 'Dieser Chat ist für Zuschauer nicht geöffnet.',
+  onlyWatching: 'In diesem Chat ist nur Zuschauen möglich.',
+  slowMode: 'Langsamer Modus',
+  slowOff: 'Aus',
+  slowWait: 'Langsamer Modus: wieder schreiben in {0}',
+
   readOnly: 'Nur Admins können schreiben',
   readOnlyNote: 'In dieser Gruppe können nur der Inhaber und die Admins schreiben.',
   readOnlyGroup: 'Diese Gruppe ist nur zum Lesen.',

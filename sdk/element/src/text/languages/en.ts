@@ -396,6 +396,15 @@ export default {
   deleteStayMember: 'You stay in the group, and get its new messages.',
   deleteArchiveHint: 'To keep the messages, archive the chat instead.',
 
+  // Live chats, and slow mode. In `slowWait`, {0} is a time such as "8 sec".
+  watchers: '{0} watching',
+  skipped: 'Some messages were skipped',
+  watchEnded: 'This chat is not open to viewers.',
+  onlyWatching: 'You can only watch this chat.',
+  slowMode: 'Slow mode',
+  slowOff: 'Off',
+  slowWait: 'Slow mode: you can write again in {0}',
+
   // What the owner of a group can do
   readOnly: 'Only admins can write',
   readOnlyNote: 'Only the owner and the admins can write in this group.',

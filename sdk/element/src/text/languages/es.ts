@@ -364,6 +364,14 @@ export default {
   deleteStayMember: 'Seguirás en el grupo y recibirás sus mensajes nuevos.',
   deleteArchiveHint: 'Para conservar los mensajes, archiva el chat.',
 
+  watchers: '{0} viendo',
+  skipped: 'Se han omitido algunos mensajes',
+  watchEnded: 'Este chat no está abierto a espectadores.',
+  onlyWatching: 'Solo puedes ver este chat.',
+  slowMode: 'Modo lento',
+  slowOff: 'Desactivado',
+  slowWait: 'Modo lento: podrás escribir de nuevo en {0}',
+
   readOnly: 'Solo los administradores pueden escribir',
   readOnlyNote: 'Solo el propietario y los administradores pueden escribir en este grupo.',
   readOnlyGroup: 'Este grupo es de solo lectura.',

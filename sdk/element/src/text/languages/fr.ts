@@ -366,6 +366,14 @@ export default {
   deleteStayMember: 'Vous restez dans le groupe et recevrez ses nouveaux messages.',
   deleteArchiveHint: 'Pour garder les messages, archivez plutôt la discussion.',
 
+  watchers: 'Spectateurs : {0}',
+  skipped: 'Des messages ont été ignorés',
+  watchEnded: 'Cette discussion n’est pas ouverte aux spectateurs.',
+  onlyWatching: 'Vous pouvez seulement suivre cette discussion.',
+  slowMode: 'Mode lent',
+  slowOff: 'Désactivé',
+  slowWait: 'Mode lent : prochain message dans {0}',
+
   readOnly: 'Seuls les admins peuvent écrire',
   readOnlyNote: 'Seuls le propriétaire et les admins peuvent écrire dans ce groupe.',
   readOnlyGroup: 'Ce groupe est en lecture seule.',

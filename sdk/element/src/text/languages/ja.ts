@@ -359,6 +359,14 @@ export default {
   deleteStayMember: 'グループには残り、新しいメッセージは引き続き届きます。',
   deleteArchiveHint: 'メッセージを残すには、チャットをアーカイブしてください。',
 
+  watchers: '{0} 人が視聴中',
+  skipped: '一部のメッセージをスキップしました',
+  watchEnded: 'このチャットは視聴者に公開されていません。',
+  onlyWatching: 'このチャットは閲覧のみ可能です。',
+  slowMode: '低速モード',
+  slowOff: 'オフ',
+  slowWait: '低速モード：あと {0} で投稿できます',
+
   readOnly: '管理者のみ投稿可能',
   readOnlyNote: 'このグループに投稿できるのはオーナーと管理者だけです。',
   readOnlyGroup: 'このグループは閲覧専用です。',

@@ -357,6 +357,14 @@ export default {
   deleteStayMember: '그룹에는 그대로 남아 새 메시지를 받습니다.',
   deleteArchiveHint: '메시지를 남겨 두려면 채팅을 보관하세요.',
 
+  watchers: '{0}명 시청 중',
+  skipped: '일부 메시지를 건너뛰었습니다',
+  watchEnded: '이 채팅은 시청자에게 공개되지 않습니다.',
+  onlyWatching: '이 채팅은 보기만 할 수 있습니다.',
+  slowMode: '저속 모드',
+  slowOff: '끔',
+  slowWait: '저속 모드: {0} 후에 다시 보낼 수 있습니다',
+
   readOnly: '관리자만 작성 가능',
   readOnlyNote: '이 그룹에서는 소유자와 관리자만 메시지를 보낼 수 있습니다.',
   readOnlyGroup: '이 그룹은 읽기 전용입니다.',

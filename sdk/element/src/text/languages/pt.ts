@@ -361,6 +361,14 @@ export default {
   deleteStayMember: 'Você continua no grupo e recebe as novas mensagens.',
   deleteArchiveHint: 'Para manter as mensagens, arquive a conversa.',
 
+  watchers: '{0} assistindo',
+  skipped: 'Algumas mensagens foram puladas',
+  watchEnded: 'Esta conversa não está aberta a espectadores.',
+  onlyWatching: 'Você só pode assistir a esta conversa.',
+  slowMode: 'Modo lento',
+  slowOff: 'Desativado',
+  slowWait: 'Modo lento: você pode escrever de novo em {0}',
+
   readOnly: 'Só admins podem escrever',
   readOnlyNote: 'Só o proprietário e os admins podem escrever neste grupo.',
   readOnlyGroup: 'Este grupo é somente leitura.',

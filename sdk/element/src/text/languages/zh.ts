@@ -366,6 +366,14 @@ export default {
   deleteStayMember: '你仍在群内，并会收到新消息。',
   deleteArchiveHint: '如需保留消息，请改为归档此聊天。',
 
+  watchers: '{0} 人在看',
+  skipped: '已跳过部分消息',
+  watchEnded: '此聊天未向观众开放。',
+  onlyWatching: '你只能观看此聊天。',
+  slowMode: '慢速模式',
+  slowOff: '关闭',
+  slowWait: '慢速模式：{0}后可再次发言',
+
   // What the owner of a group can do
   readOnly: '全员禁言',
   readOnlyNote: '只有群主和管理员可以在此群聊中发言。',

@@ -352,6 +352,14 @@ export default {
   deleteStayMember: '你仍會留在群組中，並收到新訊息。',
   deleteArchiveHint: '若要保留訊息，請改為封存聊天。',
 
+  watchers: '{0} 人正在觀看',
+  skipped: '已略過部分訊息',
+  watchEnded: '此聊天未開放給觀眾。',
+  onlyWatching: '你只能觀看此聊天。',
+  slowMode: '慢速模式',
+  slowOff: '關閉',
+  slowWait: '慢速模式：{0}後可再次發言',
+
   readOnly: '僅管理員可發言',
   readOnlyNote: '只有擁有者和管理員可以在此群組發言。',
   readOnlyGroup: '此群組僅供檢視，無法發言。',

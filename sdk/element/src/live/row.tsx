@@ -1,0 +1,126 @@
+// One message of a live chat. Showing it makes no call, because thousands of viewers show it.
+import type { ChatMessage } from '@jindou/client';
+import { useMemo, useState } from 'preact/hooks';
+
+import { type Action, ActionButtons, actionsOf, keysOf } from '../conversation/actions';
+import { Content } from '../conversation/content';
+import { focusMessage } from '../conversation/focus';
+import { Sender } from '../conversation/message';
+import { rightsIn } from '../conversation/message_rights';
+import { EmojiPicker, Reactions } from '../conversation/reactions';
+import { LineWords } from '../conversation/system_line';
+import type { Target } from '../conversation/target';
+import { Unsent } from '../conversation/unsent';
+import { askToBlock } from '../dialogs/blocks';
+import { type Session, useSession } from '../frame/session';
+import { useCustomContent } from '../parts/custom_content';
+import { nameOf } from '../text/names';
+import { previewOf } from '../text/previews';
+import { quoteOf } from '../text/quotes';
+
+interface Props {
+  message: ChatMessage;
+  /** Names the row. A pinned message can have two. */
+  place: string;
+  /** Only the chosen row has the buttons of its actions. */
+  isChosen: boolean;
+  tabStop: boolean;
+  onTarget: (x: Target) => void;
+}
+
+/** A live page has no other place for a block, or for its end. */
+function blockingActionsOf(session: Session, { from, mine, blocked }: ChatMessage): Action[] {
+  const { chat, has, attempt } = session;
+  if (mine || !from || !has('blocks') || !chat.features().blocks) return [];
+  const run = () => (blocked ? attempt(chat.unblock(from)) : askToBlock(session, from));
+  return [{ label: blocked ? 'unblock' : 'block', icon: 'block', keys: [], inMenu: true, run }];
+}
+
+/** The names of mentioned users and the address of a file need calls. A file waits for a click. */
+function Body({ message: x }: { message: ChatMessage }) {
+  const { chat, t } = useSession();
+  const [unfolded, unfold] = useState(false);
+  const plain = useMemo(() => ({ ...x, blocked: false, mention: undefined }), [x]);
+  if (chat.isLine(x)) return <LineWords message={x} />;
+  if (unfolded || !(x.blocked || x.file))
+    return <Content message={plain} url={x.file && chat.previewUrl(x)} />;
+  function show({ currentTarget }: { currentTarget: HTMLElement }) {
+    focusMessage(currentTarget); // The button is about to disappear.
+    unfold(true);
+  }
+  return (
+    <span class="text absent">
+      {previewOf(t, x)}{' '}
+      <button class="link" onClick={show}>
+        {t('show')}
+      </button>
+    </span>
+  );
+}
+
+function Row({ message: x, place, isChosen, tabStop, onTarget }: Props) {
+  const session = useSession();
+  const { chat, t, has, renderMessage } = session;
+  const [picking, pick] = useState(false);
+  const custom = useCustomContent(
+    place === x.key ? 'message' : 'thread',
+    renderMessage,
+    x.blocked ? undefined : x,
+  );
+  const name = x.blocked ? t('blockedUser') : nameOf(session, x.from);
+  const role =
+    x.from && has('admin-badges') ? (x.senderRole ?? chat.roleOf(x.chat, x.from)) : 'member';
+  const quote = x.reply && !x.blocked && quoteOf(session, x);
+  const rights = isChosen && {
+    ...rightsIn(session, x.chat)(x),
+    ...{ mayReply: false, mayEdit: false, mayDiscard: false },
+  };
+  const actions = rights
+    ? [...actionsOf(session, rights, onTarget, () => pick(true)), ...blockingActionsOf(session, x)]
+    : [];
+  return (
+    <article
+      class={x.mentionsMe ? 'message for-me' : 'message'}
+      part={x.mine ? 'message own' : 'message'}
+      data-seq={x.seq}
+      data-state={x.state}
+      data-key={place}
+      tabIndex={tabStop ? 0 : -1}
+      aria-label={name}
+      onKeyDown={keysOf(session, actions)}>
+      {quote && quote.author && (
+        <p class="subtitle" dir="auto">
+          <bdi>{quote.author.name}</bdi>
+          {t('colon') + quote.text}
+        </p>
+      )}
+      <div class="said">
+        {role !== 'member' && (
+          <span class="role-badge" part="role">
+            {t(role)}
+          </span>
+        )}
+        {!x.blocked && !chat.isLine(x) && <Sender message={x} name={name} t={t} />}
+        {custom?.box ? <slot name={custom.box.slot} /> : <Body message={x} />}
+        {x.edited && <span class="hint"> ({t('edited')})</span>}
+      </div>
+      {chat.reactions(x).length > 0 && <Reactions message={x} mayRemove={false} />}
+      {x.state !== 'sent' && <Unsent message={x} onTarget={onTarget} />}
+      {picking && <EmojiPicker message={x} onClose={() => pick(false)} />}
+      {isChosen && !picking && <ActionButtons message={x} actions={actions} />}
+    </article>
+  );
+}
+
+/** Renders a row again only if it has changed. The chosen one and a file follow every change. */
+export function LiveRow(props: Props) {
+  const { chat } = useSession();
+  const { message: x, isChosen, tabStop } = props;
+  const { name } = chat.profile(x.from);
+  const [role, reactions] = [chat.roleOf(x.chat, x.from), chat.reactions(x)];
+  return useMemo(
+    () => <Row {...props} />,
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- These name all that the row shows.
+    [x, tabStop, name, role, reactions, isChosen || x.file ? {} : undefined],
+  );
+}
