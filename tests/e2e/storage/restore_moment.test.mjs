@@ -167,7 +167,8 @@ test('the check compares digests, and notices a damaged entry', async (t) => {
   assert.match(newest.err, /the store is restored, but it lacks the changes after the gap/);
 });
 
-for (const [name, archive] of [['backup-log-v1', 'backups'], ['backups-0.10.0', 'backups'], ['backups-0.10.0', 'offsite']]) {
+for (const [name, archive] of [['backup-log-v1', 'backups'], ['backups-0.10.0', 'backups'], ['backups-0.10.0', 'offsite'],
+  ['backups-level-4-to-9', 'backups']]) {
   test(`restores each moment of the golden ${name}/${archive}`, async () => {
     const golden = fileURLToPath(new URL(`../../golden/${name}`, import.meta.url));
     const dir = mkdtempSync(join(top, 'golden-'));
