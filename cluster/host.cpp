@@ -150,7 +150,10 @@ errc host::check_level(const propose& what) const {
     return errc::none;
   auto needed = level_needed_by(what);
   JINDOU_MUTANT_POINT("command-before-finalize",
-                      needed = std::min(needed, second_feature_level));
+                      needed = std::min(needed, oldest_served_level));
+  // Handlers fill commands with fields that a group below that level misreads.
+  if (member_ && to->level < oldest_served_level)
+    return errc::unavailable;
   if (needed <= to->level)
     return errc::none;
   if (needed > (member_ ? member_->target_level() : replicas_->limits().level))

@@ -61,7 +61,7 @@ struct host_limits {
   /// one to the log.
   std::optional<duplicate_window> window;
   /// The feature level to which a single node raises its groups. A cluster
-  /// member follows the target level of its cluster instead.
+  /// member has 0, and follows the target level of its cluster.
   feature_level level = first_feature_level;
   /// A new replica replays a log of at most this many entries. It receives a
   /// longer one as a snapshot, which takes less time per entry.

@@ -261,6 +261,11 @@ public:
     return static_cast<bool>(port_.slots().barrier);
   }
 
+  /// See `cache_validity::is_upgraded`.
+  bool is_upgraded() const {
+    return port_.slots().is_upgraded();
+  }
+
   group_id group_of(data_owner owner) const {
     return port_.slots().group_of_owner(owner);
   }

@@ -15,47 +15,12 @@ namespace {
 /// milliseconds; where nothing goes on any more, the channel says so.
 constexpr std::chrono::milliseconds time_per_command{250};
 
-/// Each further round of `replace_flags` needs another simultaneous change.
-constexpr int flag_rounds_max = 16;
-
-/// Returns the flags that a back end can set.
-constexpr std::uint32_t settings_in(std::uint32_t flags) {
-  namespace bits = command::channel_flags;
-  return flags & ~(bits::exists | bits::lost_conversations);
-}
-
 template <class Command>
 void count_members(call_work& to, const command::any& x) {
   if (const auto* change = std::get_if<Command>(&x))
     for (const auto& uid : change->uids)
       to.bytes_written
         += call_work::bytes_per_member + (call_work::uid_copies * uid.size());
-}
-
-/// Below feature level 4, the only command replaces all flags. It can overwrite
-/// a change that any node has made since the read. Its result shows the flags
-/// that it has replaced. If they are unexpected, the next round restores them.
-waiting<result<void>> replace_flags(node_call& call, channel_key channel,
-                                    std::uint32_t seen, std::uint32_t flag,
-                                    bool on) {
-  const auto changed = [flag, on](std::uint32_t flags) {
-    return on ? flags | flag : flags & ~flag;
-  };
-  auto expected = settings_in(seen);
-  auto wanted = changed(expected);
-  for (int round = 0; round < flag_rounds_max; ++round) {
-    channel_order order{channel, event_type::channel_update, {}, {}};
-    order.commands.emplace_back(command::channel_put{channel, wanted, false});
-    call.renew_deadline();
-    const auto done = co_await call.ask_channel(std::move(order));
-    if (auto good = first_error(done); !good)
-      co_return good;
-    const auto replaced = settings_in(done->at(0).replaced_flags);
-    if (replaced == expected || changed(replaced) == wanted)
-      co_return result<void>{};
-    expected = std::exchange(wanted, changed(replaced));
-  }
-  co_return errc::busy;
 }
 
 } // namespace
@@ -133,15 +98,11 @@ waiting<result<applied_list>> carry_out_for_results(node_call& call,
 }
 
 waiting<result<void>> change_flag(node_call& call, channel_key channel,
-                                  std::uint32_t seen, std::uint32_t flag,
-                                  bool on) {
+                                  std::uint32_t flag, bool on) {
   call.note_change(data_owner::channel(channel));
   channel_order order{channel, event_type::channel_update, {}, {}};
   order.commands.emplace_back(command::flag_put{channel, flag, on});
-  const auto done = first_error(co_await call.ask_channel(std::move(order)));
-  if (done || done.error() != errc::needs_upgrade)
-    co_return done;
-  co_return co_await replace_flags(call, std::move(channel), seen, flag, on);
+  co_return first_error(co_await call.ask_channel(std::move(order)));
 }
 
 waiting<void> announce_event(node_call& call, channel_key channel,

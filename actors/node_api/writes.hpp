@@ -35,12 +35,10 @@ waiting<result<void>> carry_out(node_call& call, channel_order order);
 waiting<result<applied_list>> carry_out_for_results(node_call& call,
                                                     channel_order order);
 
-/// Sets or clears one flag of a channel, and keeps the others. `seen` has the
-/// flags that the caller has read. It calls `node_call::note_change`.
-/// Errors: `errc::busy` if other calls keep changing the flags.
+/// Sets or clears one flag of a channel, and keeps the others. It calls
+/// `node_call::note_change`.
 waiting<result<void>> change_flag(node_call& call, channel_key channel,
-                                  std::uint32_t seen, std::uint32_t flag,
-                                  bool on);
+                                  std::uint32_t flag, bool on);
 
 /// Call this before proposing a stream event. In a cluster, the channel actor
 /// then keeps the event in order with the noPersist messages of `from_uid`.

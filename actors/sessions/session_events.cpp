@@ -84,7 +84,7 @@ std::string_view cause_of_jwt(jwt::rejection why) {
   using enum jwt::rejection;
   if (why == banned || why == busy || why == store_unavailable)
     return cause_of_error(jwt::errc_of(why));
-  if (why == too_many_failures || why == needs_upgrade)
+  if (why == too_many_failures)
     return jwt::name_of(why);
   static const auto names = [] {
     std::array<std::string, jwt::rejection_count> res;

@@ -32,17 +32,15 @@ std::string protocol_mismatch(const handshake& a, const handshake& b) {
     return {};
   const auto& older = a.level_max < b.level_max ? a : b;
   const auto& newer = a.level_max < b.level_max ? b : a;
-  auto text = "the protocol differs: " + name_of(older.node) + " has "
-              + std::to_string(older.level_max) + ", and " + name_of(newer.node)
-              + " needs " + std::to_string(newer.level_min)
-              + ". Upgrade jindou on " + name_of(older.node);
-  if (older.knows_member_lists() || newer.list)
-    return text;
-  return text + ". If " + name_of(newer.node)
-         + " is on a new disk, upgrade all other members, then run `upgrade "
-           "finalize --without "
-         + std::to_string(newer.node) + "` and `member replace "
-         + std::to_string(newer.node) + "`";
+  if (older.level_max < oldest_served_level)
+    return name_of(older.node) + " runs a release before "
+           + oldest_served_release
+           + ". Stop all members, and then start all of them with the new "
+             "release";
+  return "the protocol differs: " + name_of(older.node) + " has "
+         + std::to_string(older.level_max) + ", and " + name_of(newer.node)
+         + " needs " + std::to_string(newer.level_min) + ". Upgrade jindou on "
+         + name_of(older.node);
 }
 
 std::string settings_mismatch(const handshake& a, const handshake& b) {
@@ -183,14 +181,6 @@ bool share_history(const handshake& own, const handshake& other) {
          || (listed != nullptr && listed->data_uuid == own.data_uuid);
 }
 
-/// True if `list` is the one that a single node creates when it starts to grow,
-/// and `node` has not joined it.
-bool awaits_first_join(const member_list& list, node_id node) {
-  const auto* listed = list.find(node);
-  return list.version == 1 && listed != nullptr
-         && listed->state == member_state::awaited;
-}
-
 /// True if `own` runs as a cluster of one node, although `other` has dialled it
 /// as a member that had another directory. This happens when a node that has
 /// only itself in `cluster.members` loses its disk.
@@ -288,10 +278,6 @@ bool is_rolled_back(const handshake& own, const handshake& other) {
     return is_bootstrap_node(own) && in_any_group(own, other, has_grown);
   if (!share_history(own, other))
     return false;
-  // Release 0.2.0 does not report the index of its membership.
-  if (!other.knows_member_lists())
-    return own.list && awaits_first_join(*own.list, other.node)
-           && in_any_group(own, other, has_grown);
   // The number of voters proves nothing here. A cluster can shrink to one node,
   // and a removed member still counts the voters of its last membership.
   return in_any_group(own, other, [](auto& here, auto& there) {

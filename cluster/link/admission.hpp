@@ -6,7 +6,7 @@
 
 /// The rules that decide whether two nodes may be linked. If one of them has a
 /// member list, the newer list decides. Otherwise both must have the same
-/// `cluster.members`, and the rules are those of release 0.2.0.
+/// `cluster.members`.
 namespace jindou::cluster::link {
 
 /// Returns the reason why the two nodes must not be linked, or "" if they may

@@ -26,8 +26,6 @@ void describe_membership(handshake::group& said,
   said.applied_members_at = group.applied_members_at;
 }
 
-/// Appends the fields of protocol 2. They follow all fields of protocol 1,
-/// because release 0.2.0 ignores trailing bytes.
 void put_membership_fields(byte_vector& out, const handshake& x) {
   const auto list = x.list ? encode(*x.list) : byte_vector{};
   append_le(out, static_cast<std::uint16_t>(list.size()));
@@ -57,7 +55,8 @@ void take_membership_fields(le_reader& in, handshake& x) {
 } // namespace
 
 bool have_common_protocol(const handshake& a, const handshake& b) {
-  return a.level_min <= b.level_max && b.level_min <= a.level_max;
+  return std::max({a.level_min, b.level_min, oldest_served_level})
+         <= std::min(a.level_max, b.level_max);
 }
 
 member_list_ptr newer_list(const member_list_ptr& known,
@@ -108,8 +107,7 @@ byte_vector encode(const handshake& x) {
     for (auto n : {group.replica, group.yours, group.last, group.your_applied})
       append_le(out, n);
   }
-  if (x.knows_member_lists())
-    put_membership_fields(out, x);
+  put_membership_fields(out, x);
   return out;
 }
 
@@ -140,8 +138,7 @@ std::optional<handshake> decode_handshake(byte_span bytes) {
     for (auto* n : {&g.replica, &g.yours, &g.last, &g.your_applied})
       *n = in.number<std::uint64_t>();
   }
-  if (x.knows_member_lists())
-    take_membership_fields(in, x);
+  take_membership_fields(in, x);
   // Trailing bytes are ignored, because a later protocol version may add
   // fields.
   if (!in.good())

@@ -71,13 +71,9 @@ struct handshake {
   /// The newest member list that the sender knows, or null. It exists since
   /// protocol 2.
   member_list_ptr list;
-
-  /// True if the sender's program is newer than release 0.2.0.
-  bool knows_member_lists() const {
-    return level_max >= second_feature_level;
-  }
 };
 
+/// False also if one of the programs is older than the last release.
 bool have_common_protocol(const handshake& a, const handshake& b);
 
 /// Returns `other` if it supersedes `known`, and otherwise `known`.

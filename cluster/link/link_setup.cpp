@@ -65,7 +65,7 @@ void peer_transport::apply_list() {
 void peer_transport::dismiss(member& x, const std::string& why) {
   if (!x.out->ready().empty())
     write_records(x);
-  if (list_ && x.last_handshake->knows_member_lists())
+  if (list_)
     options_.write(x.on, encode_frame(frame_kind::list, encode(*list_)));
   refuse(x.on, why);
 }

@@ -18,7 +18,7 @@ enum class distance : std::uint8_t {
   far,
   /// The member keeps its leaderships, but gets none back.
   medium,
-  /// The member reports no time, for example because it runs release 0.2.0.
+  /// The member reports no time yet.
   unknown,
   near,
 };

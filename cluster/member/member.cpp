@@ -2,6 +2,7 @@
 
 #include "cluster/member/changes/bootstrap.hpp"
 #include "cluster/member/changes/group_keeper.hpp"
+#include "cluster/member/changes/served_level.hpp"
 #include "cluster/member/lead_choice.hpp"
 #include "cluster/snapshot.hpp"
 #include "messages/basics/assert.hpp"
@@ -23,6 +24,7 @@ member::member(replica_set& replicas, const member_options& options,
       receiver_(roster_),
       groups_(options.groups, {digest_table{roster_.place}}) {
   options.cache_validity->serve(false);
+  options.cache_validity->set_upgraded(false);
   replicas.observe(*this);
   for (auto& x : groups)
     add_replica(std::move(x));
@@ -190,13 +192,15 @@ void member::judge() {
        .sole_voter = x->core.shared().sole_voter(),
        .has_leader = x->core.leader_id() != 0
                      || std::ranges::any_of(roster_.peers, follows),
-       .has_read_lease = views_.has_read_lease(g) && !spared,
+       .has_read_lease
+       = views_.has_read_lease(g) && !spared && x->level >= oldest_served_level,
        .commit = leader != nullptr ? leader->last.rows[g].raft.commit
                                    : x->core.shared().commit(),
        .applied = x->core.applied_index()},
       now);
   }
   readiness_.judge(now);
+  note_upgrade(roster_);
   roster_.options.cache_validity->serve(readiness_.serves()
                                         && !roster_.leaving() && !removed_);
 }
@@ -292,6 +296,8 @@ raft_snapshot member::snapshot() const {
     x.profile = p == roster_.peers.end() ? roster_.profile : p->profile;
   }
   res.not_ready = bootstrap_obstacle(roster_);
+  if (res.not_ready.empty())
+    res.not_ready = old_level_obstacle(roster_);
   if (roster_.leaving() || removed_)
     res.not_ready = "this node is being removed from the cluster";
   if (res.not_ready.empty())

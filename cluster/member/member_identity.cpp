@@ -190,14 +190,13 @@ void member::learn_target(feature_level level) {
 // -- the status ---------------------------------------------------------------
 
 void member::send_status(peer_node& to) {
-  if (!to.stream.link().up || to.level < second_feature_level)
+  if (!to.stream.link().up)
     return;
   member_status status{roster_.list, false, roster_.majority_rtt_ms,
                        receiver_.progress()};
   status.rows.resize(groups_.size());
   status.target_level = roster_.target_level;
-  if (to.level >= third_feature_level)
-    status.profile = roster_.profile;
+  status.profile = roster_.profile;
   for (auto x : roster_.replicas.all()) {
     status.votes = status.votes || !is_learner(*x);
     status.rows[x->group()] = {.replica = x->core.shared().id(),

@@ -31,7 +31,6 @@ bool member::on_record(peer_node& from, const peer::record& x) {
     return on_heartbeat(from, x.body.span());
   case raft_record::messages:
     return on_messages(from, x.body.span());
-  case raft_record::proposals:
   case raft_record::timed_proposals:
     proposals_.receive(from.node, x);
     return true;
@@ -61,8 +60,6 @@ bool member::on_messages(const peer_node& from, byte_span bytes) {
       return false;
     auto x = roster_.replicas.find(item.group);
     if (x == nullptr || !takes_part(*x) || from.replicas[item.group] == 0)
-      continue;
-    if (receiver_.replaces_replay(from, *x, item.message))
       continue;
     item.message.from = from.replicas[item.group];
     item.message.to = x->core.shared().id();

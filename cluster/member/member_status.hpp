@@ -37,9 +37,8 @@ struct member_status {
   raft_snapshot::copy copy = {};
   /// One row for each group, indexed by group id.
   std::vector<row> rows = {};
-  /// See `roster::target_level`. Release 0.3.0 does not send it.
+  /// See `roster::target_level`.
   feature_level target_level = first_feature_level;
-  /// It is sent only to peers that know feature level 3.
   member_profile_ptr profile = {};
 };
 

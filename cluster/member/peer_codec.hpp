@@ -13,18 +13,16 @@
 /// that nodes exchange. All numbers are little-endian.
 namespace jindou::cluster {
 
-/// The record types, with their values on the wire. A `messages` or `proposals`
-/// record holds any number of items, which can belong to different groups.
+/// The record types, with their values on the wire. Old releases used 3. A
+/// record of `messages` or `timed_proposals` holds any number of items, which
+/// can belong to different groups.
 enum class raft_record : std::uint8_t {
   heartbeat = 1,
   messages = 2,
-  proposals = 3,
-  // Release 0.2.0 skips the following types.
   status = 4,
   chunk_request = 5,
   chunk_response = 6,
-  /// Like `proposals`, with a `forwarded_deadline` in front of each item. Only
-  /// for peers of feature level 4.
+  /// Forwarded proposals, with a `forwarded_deadline` in front of each item.
   timed_proposals = 7,
 };
 

@@ -40,8 +40,7 @@ void peer_stream::send(group_id group, const raft::message& x) {
 void peer_stream::send(group_id group, std::span<const byte_span> proposals,
                        forwarded_deadline deadline) {
   auto& out = buffer_of(peer::lane::request);
-  if (knows_deadlines())
-    encode(deadline, out);
+  encode(deadline, out);
   encode(group, proposals, out);
 }
 
@@ -75,8 +74,7 @@ void peer_stream::close(peer::lane lane) {
   x.last_size = x.open.size();
   x.sent += x.open.size();
   auto kind = lane != peer::lane::request ? raft_record::messages
-              : knows_deadlines()         ? raft_record::timed_proposals
-                                          : raft_record::proposals;
+                                          : raft_record::timed_proposals;
   records_.push_back({static_cast<std::uint8_t>(kind), lane,
                       shared_bytes{std::exchange(x.open, {})}});
 }

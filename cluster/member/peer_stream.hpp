@@ -39,7 +39,6 @@ public:
 
   void send(group_id group, const raft::message& x);
 
-  /// A leader of an earlier release does not get the deadline.
   void send(group_id group, std::span<const byte_span> proposals,
             forwarded_deadline deadline = {});
 
@@ -76,10 +75,6 @@ private:
 
   of_lane& at(peer::lane lane) {
     return lanes_[static_cast<std::size_t>(lane)];
-  }
-
-  bool knows_deadlines() const {
-    return link_.level >= fourth_feature_level;
   }
 
   byte_vector& buffer_of(peer::lane lane);

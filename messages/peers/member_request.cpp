@@ -86,6 +86,9 @@ std::string why_no_return(const raft_snapshot& cluster, node_id node) {
 } // namespace
 
 std::string why_not_stop(const raft_snapshot& cluster, node_id node) {
+  // Such a cluster cannot roll, because the upgraded members serve no clients.
+  if (cluster.target_level < oldest_served_level && !cluster.not_ready.empty())
+    return cluster.not_ready;
   if (cluster.groups.size() < cluster.group_count)
     return "this node has no working replica of some Raft groups, so ask "
            "another member";

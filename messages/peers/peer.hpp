@@ -79,9 +79,13 @@ struct link_state {
   std::array<bool, lane_count> open = {};
   /// The UUID of the peer's data directory.
   std::string data_uuid = {};
-  /// The highest feature level that the peer's program knows. A service sends a
-  /// record type only to peers that have the level which added it.
-  feature_level level = first_feature_level;
+  /// The highest feature level that the peer's program knows.
+  feature_level level = oldest_served_level;
+
+  /// False for a peer of the last release, which gets no new record types.
+  bool is_upgraded() const {
+    return level >= newest_feature_level;
+  }
 };
 
 /// Passes batches to the peer transport. It can be called from any thread and

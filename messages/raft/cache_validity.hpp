@@ -57,6 +57,14 @@ public:
     return serves_.load(std::memory_order_acquire);
   }
 
+  /// True if all Raft groups of this node have the newest feature level. This
+  /// is the only gate for new features. A new command needs none, because the
+  /// Raft host rejects it with `errc::needs_upgrade`. A new field of a command
+  /// does.
+  bool is_upgraded() const {
+    return is_upgraded_.load(std::memory_order_acquire);
+  }
+
   /// Invalidates all cached data of one hash partition (`slot`) by increasing
   /// its version. The applier calls this *before* it reports a change of a
   /// channel record, list or device in that partition as applied.
@@ -78,6 +86,11 @@ public:
     serves_.store(clients, std::memory_order_release);
   }
 
+  /// The raft host calls this.
+  void set_upgraded(bool x) {
+    is_upgraded_.store(x, std::memory_order_release);
+  }
+
 private:
   struct of_group {
     std::atomic<std::int64_t> until{for_ever};
@@ -88,6 +101,7 @@ private:
   std::array<of_group, limits::slots + 1> groups_;
   std::array<std::atomic<std::uint64_t>, limits::slots> versions_{};
   std::atomic<bool> serves_{true};
+  std::atomic<bool> is_upgraded_{true};
 };
 
 } // namespace jindou

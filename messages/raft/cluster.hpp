@@ -29,6 +29,11 @@ struct slot_map {
   /// The way to the RAFT HOST. Empty on a node alone, which is never behind.
   std::function<void(barrier_ptr)> barrier;
 
+  /// See `cache_validity::is_upgraded`.
+  bool is_upgraded() const {
+    return cache_validity->is_upgraded();
+  }
+
   group_id group_of_hash(std::uint64_t hash) const {
     return group_of[slot_of(hash)];
   }

@@ -57,6 +57,14 @@ constexpr feature_level tenth_feature_level = 10;
 /// and never for this one, which rises after each release.
 constexpr feature_level newest_feature_level = tenth_feature_level;
 
+/// The lowest level at which a node serves, which is that of the last release.
+/// So only the rules of `apply` and the readers of stored data know lower ones.
+/// Raise it after each release, and delete the checks that `tests/tidy` names.
+constexpr feature_level oldest_served_level = ninth_feature_level;
+
+/// The release that has `oldest_served_level`.
+constexpr const char* oldest_served_release = "0.10.0";
+
 /// Returns the sentences that tell an operator why the node stops at `level`,
 /// which is above `newest_feature_level`. There is no final full stop.
 std::string unknown_level_text(feature_level level);

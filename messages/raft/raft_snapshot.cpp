@@ -20,17 +20,6 @@ bool raft_snapshot::group::is_current(node_id node) const {
          && std::ranges::count(members, raft::member{replica, node}) > 0;
 }
 
-bool raft_snapshot::has_level(feature_level level) const {
-  auto is_raised
-    = [level](const group& x) { return x.level >= level || x.role == "aside"; };
-  // A single node appends its level entries before it serves.
-  return members.empty() || std::ranges::all_of(groups, is_raised);
-}
-
-bool raft_snapshot::awaits_level(feature_level level) const {
-  return target_level >= level && !has_level(level);
-}
-
 bool raft_snapshot::awaits_finalize() const {
   return list ? target_level < newest_feature_level : members.size() > 1;
 }

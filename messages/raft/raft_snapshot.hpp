@@ -105,6 +105,11 @@ struct raft_snapshot {
     /// True if it responds, and its store rejects new messages.
     bool disk_full = false;
 
+    /// See `peer::link_state::is_upgraded`.
+    bool is_upgraded() const {
+      return level >= newest_feature_level;
+    }
+
     /// True if `upgrade finalize` waits for the member while it is down. The
     /// cluster does not expect members in other states to run.
     bool is_expected() const {
@@ -164,14 +169,6 @@ struct raft_snapshot {
   /// A text that names the configured members that do not respond, are not yet
   /// voters or have a quarantined replica. It is empty if there are none.
   std::string missing;
-
-  /// True if all replicas of this node have reached `level`. A quarantined
-  /// replica applies nothing, so it does not count.
-  bool has_level(feature_level level) const;
-
-  /// True if the cluster has chosen `level`, but a replica of this node has not
-  /// applied it yet. Other nodes can have used that level for long.
-  bool awaits_level(feature_level level) const;
 
   /// True if the groups reach the newest level only after `upgrade finalize`.
   bool awaits_finalize() const;

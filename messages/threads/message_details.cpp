@@ -2,34 +2,16 @@
 
 #include "messages/basics/has_bytes.hpp"
 #include "messages/search/search_payload.hpp"
-#include "messages/system/numbers.hpp"
 #include "messages/users/group_line_type.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <array>
-#include <optional>
 #include <string>
 #include <string_view>
-#include <system_error>
 
 namespace jindou {
 
 namespace {
-
-/// The client of 0.8.0 names the version only in the client message number,
-/// which is `<id of the card>-<version>-<hash>`.
-std::optional<std::uint32_t> version_in_number(std::string_view number,
-                                               message_id card) {
-  const auto prefix = std::to_string(card) + '-';
-  if (!number.starts_with(prefix))
-    return std::nullopt;
-  constexpr std::size_t hash_bytes = 14;
-  number.remove_prefix(prefix.size());
-  const auto res = take_leading_number<std::uint32_t>(number);
-  if (number.size() != 1 + hash_bytes || !number.starts_with('-'))
-    return std::nullopt;
-  return res;
-}
 
 /// A back end must never ignore a press that the replicas take as the first.
 bool reads_alike_everywhere(std::string_view payload,
@@ -61,9 +43,7 @@ command::message_details details_of_press(const command::append_message& x,
                                           const reply_claim& claim,
                                           bool since_join) {
   using namespace command::detail_flags;
-  const auto numbered
-    = version_in_number(x.client_msg_no, claim.link.parent_id);
-  const auto version = claim.card_version ? claim.card_version : numbered;
+  const auto version = claim.card_version;
   command::message_details res{0, version.value_or(0), claim.label,
                                claim.quote};
   if (version)
@@ -71,8 +51,6 @@ command::message_details details_of_press(const command::append_message& x,
   if (version && claim.card_time != 0) {
     res.flags |= names_edit_time;
     res.quote = static_cast<std::uint32_t>(claim.card_time);
-  } else if (numbered && (x.flags & command::append_flags::replaced) == 0) {
-    res.flags |= quotes_exactly;
   }
   if (since_join)
     res.flags |= history_since_join;

@@ -61,9 +61,8 @@ public:
     } else if (kind == raft_record::messages) {
       cluster::encode(0, next_message(), res);
     } else {
-      if (kind == raft_record::timed_proposals)
-        encode(cluster::forwarded_deadline{pick(2) * near(1ULL << 44), pick(2)},
-               res);
+      encode(cluster::forwarded_deadline{pick(2) * near(1ULL << 44), pick(2)},
+             res);
       auto rec = record_with(
         {.proposal = proposal_number{from, pick(2), 1 + pick(2)}.packed()});
       cluster::encode(0, std::vector{rec.span()}, res);
@@ -74,6 +73,7 @@ public:
 private:
   static cluster::host host_of(unsigned voters) {
     auto state = test::first_mark(0, 1);
+    state.level = oldest_served_level;
     state.first_members.all.assign(three.begin(), three.begin() + voters);
     return {{},
             {{state, {}}},
@@ -115,7 +115,7 @@ private:
         host_.flushed(writer_.execute(x));
     } else {
       auto kind = static_cast<std::uint8_t>(what < 10 ? 1 + what % 3 : 2);
-      if (kind == 3 && pick(2) == 1)
+      if (kind == 3)
         kind = static_cast<std::uint8_t>(raft_record::timed_proposals);
       shared_bytes body{record_of(raft_record{kind}, from)};
       host_.receive(

@@ -96,12 +96,6 @@ private:
     x.port = &*port;
     x.node.online = online_;
     x.node.sessions = sessions_;
-    x.node.has_level = [host = replicas_->host()](feature_level level) {
-      return host->snapshot()->has_level(level);
-    };
-    x.node.awaits_level = [host = replicas_->host()](feature_level level) {
-      return host->snapshot()->awaits_level(level);
-    };
     x.node.data_holders = [this] {
       return app::data_holders(replicas_->host().get(), replicas_->node());
     };

@@ -135,20 +135,16 @@ api_error unavailable(std::string text, std::string detail) {
 
 api_error unavailable_for(errc e) {
   if (e == errc::needs_upgrade)
-    return needs_finalize("this call");
+    return error_of(e);
   auto res = unavailable(std::string{to_string(e)});
   res.is_temporary = is_temporary_errc(e);
   return res;
 }
 
-api_error needs_finalize(std::string_view action) {
-  auto text = std::string{action} + " needs `upgrade finalize` in jindou-shell";
-  return {503, needs_upgrade_code, std::move(text)};
-}
-
 api_error error_of(errc e) {
   if (e == errc::needs_upgrade)
-    return needs_finalize("this call");
+    return {503, needs_upgrade_code,
+            "this call needs `upgrade finalize` in jindou-shell"};
   if (e == errc::frozen)
     return channel_frozen();
   if (e == errc::final_messages)

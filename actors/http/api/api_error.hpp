@@ -93,10 +93,6 @@ api_error unavailable(std::string text, std::string detail = {});
 /// Returns status 503 for any `e`, for calls that have no other status for it.
 api_error unavailable_for(errc e);
 
-/// Returns the error for `action`, such as "deleting a message", in a cluster
-/// whose upgrade is not finalized.
-api_error needs_finalize(std::string_view action);
-
 /// Returns status 503 if the same request can succeed later, and otherwise 400.
 api_error error_of(errc e);
 

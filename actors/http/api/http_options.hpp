@@ -84,11 +84,6 @@ struct node_functions {
   std::function<std::string()> lacks = [] { return std::string{}; };
   /// Returns which other members are away, and why; empty: none.
   std::function<std::string()> missing = [] { return std::string{}; };
-  /// True if all Raft groups have this feature level.
-  std::function<bool(feature_level)> has_level = [](auto) { return true; };
-  /// See `raft_snapshot::awaits_level`. Ask it before `has_level`, or the level
-  /// can arrive in between.
-  std::function<bool(feature_level)> awaits_level = [](auto) { return false; };
   /// Returns the nodes that must confirm the erasure of a user.
   std::function<std::vector<node_id>()> data_holders;
   /// Looks at the disk or the bucket. It blocks, so call it on the side thread.

@@ -31,14 +31,6 @@ waiting<api_result> parse_aside(http_call& call,
   co_return co_await (*rest)(call);
 }
 
-result<void, api_error> need_level_of(const http_call& call,
-                                      command::op command,
-                                      std::string_view action) {
-  if (call.options.node.has_level(command::traits_of(command).level))
-    return {};
-  return needs_finalize(action);
-}
-
 std::string ok_json() {
   return R"({"status":200})";
 }

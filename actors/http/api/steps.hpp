@@ -128,13 +128,6 @@ template <auto Parse, auto Prepare, auto Action>
 constexpr checked_handler prepared_steps{
   parse_and_run<Parse, Prepare, Action, nullptr>};
 
-/// Rejects `action`, such as "deleting a message", in a cluster whose upgrade
-/// is not finalized to the level of `command`. The Raft host rejects such a
-/// command anyway, so only a call that does other work first needs this check.
-result<void, api_error> need_level_of(const http_call& call,
-                                      command::op command,
-                                      std::string_view action);
-
 // -- writers that many calls share --------------------------------------------
 
 /// Returns `{"status":200}`.

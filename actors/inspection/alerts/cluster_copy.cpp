@@ -33,8 +33,7 @@ cluster_copy cluster_copy_of(const raft_snapshot& x) {
   auto has_uploader = false;
   for (const auto& member : x.members) {
     // An older release does not say whether it uploads.
-    has_uploader
-      = has_uploader || (member.alive && member.level < tenth_feature_level);
+    has_uploader = has_uploader || (member.alive && !member.is_upgraded());
     if (!is_current_claim(x, member))
       continue;
     const auto& said = *member.profile;

@@ -19,7 +19,7 @@ feature_level lowest_level(const raft_snapshot& x) {
 }
 
 bool runs_old_program(const member& x) {
-  return x.alive && x.level < newest_feature_level;
+  return x.alive && !x.is_upgraded();
 }
 
 bool is_missing(const member& x) {

@@ -24,8 +24,7 @@ table status_table(const raft_snapshot& cluster) {
   res.rows.reserve(cluster.members.size());
   for (const auto& x : cluster.members)
     res.rows.push_back({std::to_string(x.listed.node()),
-                        yes_or_no(x.level >= newest_feature_level),
-                        yes_or_no(x.alive)});
+                        yes_or_no(x.is_upgraded()), yes_or_no(x.alive)});
   return res;
 }
 

@@ -27,7 +27,7 @@ using spread_fun
 
 node_lines list_lines(const request& asked, const std::vector<node_id>& nodes) {
   auto lines = same_line(nodes, relayed_line(asked));
-  // Without `--node`, a member of release 0.2.0 would query all members too.
+  // With `--node`, a member names itself in its rows.
   for (auto& [node, line] : lines)
     line.insert(asked.command.size(), " --node " + std::to_string(node));
   return lines;
@@ -62,8 +62,7 @@ void spread_actor(const node_parts& of, const request& asked,
                   const std::vector<node_id>& nodes,
                   const reply_ptr<table>& answer) {
   auto& name = asked.arguments[0];
-  // Release 0.2.0 rejects `--node` for these commands. The rows are sorted and
-  // limited after the merge.
+  // The rows are sorted and limited after the merge.
   auto line = asked.command + " " + quoted_word(name) + " --limit "
               + std::to_string(rows_max);
   if (auto head = asked.number("head", 0); head != 0)
@@ -98,19 +97,6 @@ reply_ptr<table> with_node(node_id node, const reply_ptr<table>& answer) {
   });
 }
 
-/// Rewrites a channel in the request as `ID/TYPE` with its stored id, which is
-/// the only form that members of release 0.2.0 accept.
-request with_stored_channel(request x) {
-  if (x.command == "why") {
-    if (auto key = read_channel_name(x.arguments[0], read_uid(x.arguments[2])))
-      x.arguments[0] = spell(actor_name{*key});
-  } else if (!x.arguments.empty()) {
-    if (auto name = read_actor_name(x.arguments[0]))
-      x.arguments[0] = spell(*name);
-  }
-  return x;
-}
-
 void spread(shell_command& x, const node_parts& of, spread_fun f) {
   x.options.push_back(node_option);
   x.run = [here = std::move(x.run), of, f](const request& asked,
@@ -125,7 +111,7 @@ void spread(shell_command& x, const node_parts& of, spread_fun f) {
       return here(asked, answer);
     if (one == of.node && f == spread_list)
       return here(asked, with_node(one, answer));
-    f(of, with_stored_channel(asked), members, answer);
+    f(of, asked, members, answer);
   };
 }
 
@@ -141,9 +127,7 @@ void name_other_actors(shell_command& x, const node_parts& of) {
     here(asked, make_reply<table>([of, asked, answer](result<table> local) {
            if (!local || local->end == outcome::usage)
              return answer->answer(std::move(local));
-           auto line = "queue "
-                       + quoted_word(with_stored_channel(asked).arguments[0])
-                       + " --head 1";
+           auto line = "queue " + quoted_word(asked.arguments[0]) + " --head 1";
            survey(of, asked.later, same_line(current_members(of), line),
                   [self = of.node, local, answer](const answers& all) {
                     answer->answer(with_other_actors(*local, all, self));

@@ -14,30 +14,17 @@ cause cause_in(const node_answer& x) {
   return cause_named(fact_in(x.said, "answer"));
 }
 
-/// Releases up to 0.3.0 lack the fact `about`.
-bool is_of_old_release(const node_answer& x) {
-  return !has_failed(x) && fact_in(x.said, "about").empty();
-}
-
-/// True for the answers that older releases give without evidence.
-bool is_guessed(const node_answer& x) {
-  const auto why = cause_in(x);
-  return is_of_old_release(x)
-         && (why == cause::not_a_member_then || why == cause::removed_since
-             || fact_in(x.said, "reason") == "unknown");
-}
-
 /// A stored message counts more than an attempt that has failed on another
 /// node.
 auto rank_of_why(const node_answer& x) {
   return std::tuple{!has_failed(x), !fact_in(x.said, "seq").empty(),
-                    cause_in(x), !is_of_old_release(x)};
+                    cause_in(x)};
 }
 
 /// Returns why `x` cannot confirm that it has not delivered the message, or "".
 std::string doubt_of(const node_answer& x, cause best) {
   if (has_failed(x))
-    return x.said.end == outcome::usage ? "old_release" : "silent";
+    return "silent";
   if (cause_in(x) > cause::outcome_unknown || cause_in(x) == best)
     return "";
   const auto because = fact_in(x.said, "unknown_because");
@@ -55,9 +42,6 @@ std::string first_doubt(const std::vector<node_answer>& all, cause best) {
 
 table merged_why(std::vector<node_answer> all, const request& asked,
                  bool whole) {
-  for (auto& x : all)
-    if (is_guessed(x))
-      withdraw_answer(x.said, "old_release");
   auto& best = *std::ranges::max_element(all, {}, rank_of_why);
   const auto why = cause_in(best);
   if (why == cause::no_such_message

@@ -28,12 +28,9 @@ std::uint64_t shell_relay::ask(node_id node, const std::string& line,
     x.answer = encode_failure(not_linked);
   else if (!admin)
     send({node, links_[node].epoch, last_}, line_kind, line);
-  else if (links_[node].upgraded)
+  else
     send({node, links_[node].epoch, last_}, admin_kind,
          static_cast<char>(name.size()) + name + line);
-  else
-    x.answer = encode_failure("that node runs an older release, which takes "
-                              "admin commands only from its own shell");
   return last_;
 }
 
@@ -51,8 +48,7 @@ void shell_relay::on_link(const peer::link_state& x) {
   std::lock_guard guard{mutex_};
   auto open = x.open[static_cast<std::size_t>(peer::lane::bulk)];
   if (x.up)
-    links_[x.node] = {x.epoch, open, open ? 0 : links_[x.node].queued,
-                      x.level >= second_feature_level};
+    links_[x.node] = {x.epoch, open, open ? 0 : links_[x.node].queued};
   else
     links_.erase(x.node);
 }

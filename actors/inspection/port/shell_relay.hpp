@@ -60,7 +60,7 @@ public:
 private:
   /// The record types on the wire. Each body is the request number (u64),
   /// followed by a string. In `admin_kind`, that string is the length of the
-  /// caller's name (u8), the name and the line. Release 0.2.0 lacks this type.
+  /// caller's name (u8), the name and the line.
   enum record_kind : std::uint8_t { line_kind = 1, table_kind, admin_kind };
 
   struct asked {
@@ -77,7 +77,6 @@ private:
     std::uint64_t epoch = 0;
     bool open = false;
     std::size_t queued = 0;
-    bool upgraded = false;
   };
 
   // The caller of these four functions must hold `mutex_`.

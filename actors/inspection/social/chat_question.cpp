@@ -62,8 +62,4 @@ table table_of_chat(const chat_question& x, std::string_view obstacle) {
   return res;
 }
 
-bool lacks_social_level(const node_parts& of) {
-  return !of.raft()->has_level(third_feature_level);
-}
-
 } // namespace jindou::actors::inspection

@@ -32,7 +32,4 @@ shell_command chat_command(const node_parts& of, std::string_view name,
 /// `not_member`, or else the argument, which may be empty.
 table table_of_chat(const chat_question& x, std::string_view obstacle);
 
-/// True until `upgrade finalize` has allowed reactions and receipts.
-bool lacks_social_level(const node_parts& of);
-
 } // namespace jindou::actors::inspection

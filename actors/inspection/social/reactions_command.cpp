@@ -31,10 +31,7 @@ constexpr std::uint32_t searched_tombstones_max = 100;
 class reaction_search {
 public:
   reaction_search(shell_call& call, const chat_question& asked)
-      : call_(call),
-        asked_(asked),
-        res_(table_of_chat(asked, lacks_social_level(call.of) ? "needs_upgrade"
-                                                              : "")) {
+      : call_(call), asked_(asked), res_(table_of_chat(asked, "")) {
     res_.columns = {{"time", kind::time},
                     {"uid"},
                     {"seq", kind::number},

@@ -29,8 +29,6 @@ waiting<result<message_seq>> read_ticked_seq(shell_call& call,
 waiting<result<std::string_view>>
 read_tick_obstacle(shell_call& call, const chat_question& x, bool too_large) {
   using namespace std::string_view_literals;
-  if (lacks_social_level(call.of))
-    co_return "needs_upgrade"sv;
   if (too_large)
     co_return "too_many_members"sv;
   if (call.of.config->client_api.member_lists_on || has_two_ends(x.channel))

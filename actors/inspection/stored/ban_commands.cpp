@@ -81,7 +81,7 @@ waiting<result<bool>> store_as_operator(shell_call& call,
   if (!lifted || (!*lifted && now == (what.on ? what.flag : 0)))
     co_return lifted;
   const auto done
-    = co_await change_flag(call, std::move(record), flags, what.flag, what.on);
+    = co_await change_flag(call, std::move(record), what.flag, what.on);
   if (!done)
     co_return done.error();
   co_return true;
@@ -104,8 +104,7 @@ waiting<result<bool>> lift_as_moderator(shell_call& call,
   if ((flags & marked) == 0)
     co_return false;
   // With the mark, the command leaves a flag that was taken over meanwhile.
-  if (auto done = co_await change_flag(call, record, flags, marked, false);
-      !done)
+  if (auto done = co_await change_flag(call, record, marked, false); !done)
     co_return done.error();
   const auto after = co_await fetch_view(call, record);
   if (!after || (after->flags & marked) == what.flag)

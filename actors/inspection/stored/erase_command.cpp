@@ -43,19 +43,13 @@ erasure_asked(const std::vector<std::string>& words) {
 
 erasure_setting erasure_setting_of(const node_parts& of,
                                    const std::string& uid) {
-  erasure_setting res{newest_feature_level, of.port->cluster_ms()};
-  const auto groups = of.raft();
-  while (res.level > first_feature_level && !groups->has_level(res.level))
-    --res.level;
+  erasure_setting res{of.port->cluster_ms()};
   res.revocation.push_back(
     jwt_revocation_of(*of.port, uid, of.config->jwt.life_max));
   return res;
 }
 
 table unfinished_erasure(errc why) {
-  if (why == errc::needs_upgrade)
-    return ended(outcome::failed, "this erasure needs a higher feature level. "
-                                  "Run `upgrade finalize` first.");
   if (why == errc::too_large)
     return ended(outcome::failed,
                  std::to_string(running_erasures_max)
@@ -98,8 +92,6 @@ waiting<table> run_erase_group(shell_call& call) {
   if (call.of.receives_move())
     co_return ended(outcome::failed,
                     "this node only receives a move from WuKongIM v2");
-  if (!call.of.raft()->has_level(seventh_feature_level))
-    co_return unfinished_erasure(errc::needs_upgrade);
   auto strict = call.next_call(call.writes_until());
   // A mistyped id, or one in the form `g1/2`, must not look like a success.
   browse query{.what = browse::subject::channel,

@@ -145,11 +145,8 @@ waiting<table> run_resolve(shell_call& call) {
                            call.asked.as == role::operate};
   for (const auto& word : std::span{words}.subspan(1))
     add_resolved_id(wanted, word);
-  const auto has_level = [groups = call.of.raft()](feature_level x) {
-    return groups->has_level(x);
-  };
-  const auto done = co_await resolve_reports(call, call.of.stats,
-                                             std::move(wanted), has_level);
+  const auto done
+    = co_await resolve_reports(call, call.of.stats, std::move(wanted));
   co_return done ? resolved_table(*done) : rejected_resolution(done.error());
 }
 

@@ -20,7 +20,6 @@ constexpr std::pair<std::string_view, std::string_view> missing_evidence[]{
   {"not_found", "The message was not found. Its name may be wrong, or it was "
                 "rejected, deleted or not stored and has left no record."},
   {"one_node", "Other nodes may know more. Repeat the command without --node."},
-  {"old_release", "A node runs an older release, whose answer is not certain."},
 };
 
 struct cause_row {

@@ -89,7 +89,7 @@ read_with_options(node_call& call, std::vector<std::string> uids) {
   co_return res;
 }
 
-/// A Raft group below feature level 5 knows only `push_put`.
+/// Most registrations have no options, and need no row for them.
 command::any put_command_of(const push_registration& x) {
   const keyed::push_registration_row& row = x;
   if (x.options == keyed::push_options{})

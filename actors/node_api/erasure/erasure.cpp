@@ -13,8 +13,7 @@ namespace {
 
 /// Stores the user's bans under a hash, before the job clears the flags.
 /// Returns false for a user who has none.
-waiting<result<bool>> keep_bans(node_call& call, std::string uid,
-                                feature_level level) {
+waiting<result<bool>> keep_bans(node_call& call, std::string uid) {
   namespace bits = command::channel_flags;
   fetch_user query;
   query.uid = uid;
@@ -22,9 +21,7 @@ waiting<result<bool>> keep_bans(node_call& call, std::string uid,
   if (!view)
     co_return view.error();
   auto flags = view->channel_flags;
-  if ((flags & bits::ban) != 0 && level < fourth_feature_level)
-    co_return errc::needs_upgrade;
-  if (level < tenth_feature_level)
+  if (!call.is_upgraded())
     flags &= bits::ban;
   std::vector<command::any> put;
   for (const auto flag : kept_ban_flags)
@@ -79,19 +76,14 @@ command::any jwt_revocation_of(const node_port& node, const std::string& uid,
 waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
                                     erasure_setting node) {
   const auto& uid = request.uid;
-  const auto has_exceptions = node.level >= fifth_feature_level;
-  if (node.level < second_feature_level
-      || (request.keeps_reports && !has_exceptions))
-    co_return errc::needs_upgrade;
-  const erasure_exceptions kept{request.keeps_reports,
-                                request.keeps_ban && has_exceptions};
+  const erasure_exceptions kept{request.keeps_reports, request.keeps_ban};
   auto commands = co_await commands_of_erasure(call, uid, kept, node.now_ms);
   if (!commands)
     co_return commands.error();
   // The limit comes first, so that a rejected call has changed nothing.
   result<bool> kept_ban = false;
   if (request.keeps_ban)
-    kept_ban = co_await keep_bans(call, uid, node.level);
+    kept_ban = co_await keep_bans(call, uid);
   if (!kept_ban)
     co_return kept_ban;
   commands->insert(commands->end(), node.revocation.begin(),

@@ -23,8 +23,6 @@ struct erasure_request {
 
 /// What an erasure needs to know of the node.
 struct erasure_setting {
-  /// The highest feature level that all Raft groups have.
-  feature_level level = first_feature_level;
   /// `node_port::cluster_ms`.
   std::int64_t now_ms = 0;
   /// The command that revokes the user's JWTs, if JWT login is on.
@@ -38,7 +36,7 @@ command::any jwt_revocation_of(const node_port& node, const std::string& uid,
 /// Stores the job, deletes the user's tokens and closes the connections. A call
 /// for a user whose job is still hiding joins that job. Returns true if it has
 /// kept a ban.
-/// Errors: `needs_upgrade`, and `too_large` if too many jobs are running.
+/// Errors: `too_large` if too many jobs are running.
 waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
                                     erasure_setting node);
 

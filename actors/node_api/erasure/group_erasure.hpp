@@ -13,7 +13,6 @@ namespace jindou::actors {
 
 /// Hides the group's data and stores the job. A call for a group whose job is
 /// still hiding joins that job. It calls `node_call::note_change`.
-/// Shape: all Raft groups have feature level 7.
 /// Errors: `too_large` if too many jobs are running.
 waiting<result<void>> start_group_erasure(node_call& call, std::string id);
 

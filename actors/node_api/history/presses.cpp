@@ -2,8 +2,9 @@
 
 #include "actors/node_api/history/message_search.hpp"
 #include "messages/log/queries/access_queries.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/threads/message_details.hpp"
+#include "messages/threads/reply_claim.hpp"
 
 #include <algorithm>
 #include <array>
@@ -80,6 +81,21 @@ read_card_state(node_call& call, const keyed::card_row& of,
   co_return std::optional{std::move(res)};
 }
 
+/// A stored press of release 0.8.0 has the version only in its client message
+/// number, which is `<id of the card>-<version>-<hash>`.
+std::optional<std::uint32_t> version_in_number(std::string_view number,
+                                               message_id card) {
+  const auto prefix = std::to_string(card) + '-';
+  if (!number.starts_with(prefix))
+    return std::nullopt;
+  constexpr std::size_t hash_bytes = 14;
+  number.remove_prefix(prefix.size());
+  const auto res = take_leading_number<std::uint32_t>(number);
+  if (number.size() != 1 + hash_bytes || !number.starts_with('-'))
+    return std::nullopt;
+  return res;
+}
+
 /// True if a press from before level 8 was made on the card's present text.
 /// Only the stored press says that of a card which was edited at that time.
 waiting<result<bool>> has_seen_text(node_call& call, const press_row& x,
@@ -97,10 +113,13 @@ waiting<result<bool>> has_seen_text(node_call& call, const press_row& x,
   if (found->empty())
     co_return false;
   const auto& press = found->front().body;
-  const auto seen = details_of_press(press, reply_in(press.payload), false);
-  if ((seen.flags & command::detail_flags::names_version) != 0)
-    co_return seen.card_version >= button->since_version;
-  co_return seen.quote == card.quote;
+  const auto claim = reply_in(press.payload);
+  const auto version
+    = claim.card_version
+        ? claim.card_version
+        : version_in_number(press.client_msg_no, claim.link.parent_id);
+  co_return version ? *version >= button->since_version
+                    : claim.quote == card.quote;
 }
 
 /// Derives the row of a press from before level 8. `own` is the user's first

@@ -31,8 +31,7 @@ waiting<result<std::size_t>> message_removal::run(node_call& call,
   for (const auto& [chat, messages] : messages_) {
     call.note_change(data_owner::channel(chat));
     command::messages_delete part{chat, {}};
-    if (is_named_)
-      part.by = command::change_author{command::changer::moderator};
+    part.by = command::change_author{command::changer::moderator};
     for (const auto& x : messages) {
       part.messages.push_back(x);
       if (part.messages.size() == command::messages_delete::messages_max

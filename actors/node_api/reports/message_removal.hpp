@@ -17,9 +17,7 @@ namespace jindou::actors {
 /// takes those files from their chats that the sender has brought there.
 class message_removal {
 public:
-  /// `is_named` is true if the log can take `messages_delete::by`.
-  message_removal(std::string sender, bool is_named)
-      : sender_(std::move(sender)), is_named_(is_named) {
+  explicit message_removal(std::string sender) : sender_(std::move(sender)) {
     // nop
   }
 
@@ -44,7 +42,6 @@ private:
   waiting<result<void>> keep_shared_streams(node_call& call);
 
   std::string sender_;
-  bool is_named_;
   std::map<channel_key, std::vector<command::deleted_message>> messages_;
   std::vector<hold_place> files_;
   std::size_t size_ = 0;

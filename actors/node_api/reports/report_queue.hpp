@@ -88,8 +88,7 @@ struct resolved_report {
 ///         `errc::version_conflict`, without any change, if a report has newer
 ///         evidence than `read_filings` says.
 waiting<result<std::vector<resolved_report>>>
-resolve_reports(node_call& call, metrics_ptr stats, report_resolution x,
-                std::function<bool(feature_level)> has_level);
+resolve_reports(node_call& call, metrics_ptr stats, report_resolution x);
 
 struct dismissed_reports {
   std::size_t count = 0;

@@ -51,12 +51,8 @@ report_actions actions_that_fit(const report& x) {
 /// Runs the actions for the reports of one call, each once for its target.
 class action_runner {
 public:
-  action_runner(node_call& call, metrics& stats, bool marks_flags,
-                bool names_moderator)
-      : call_(call),
-        stats_(stats),
-        marks_flags_(marks_flags),
-        names_moderator_(names_moderator) {
+  action_runner(node_call& call, metrics& stats, bool marks_flags)
+      : call_(call), stats_(stats), marks_flags_(marks_flags) {
     // nop
   }
 
@@ -95,8 +91,7 @@ private:
     const auto found = co_await find_messages(call_, wanted);
     if (!found || found->empty())
       co_return found ? result<void>{} : found.error();
-    message_removal removal{std::string{found->front().body.from_uid},
-                            names_moderator_};
+    message_removal removal{std::string{found->front().body.from_uid}};
     removal.add(x.channel, found->front());
     const auto done = co_await removal.run(call_, stats_);
     co_return done ? result<void>{} : done.error();
@@ -105,8 +100,7 @@ private:
   waiting<result<void>> purge_target(const report& x, resolved_report& to) {
     if (!purged_.contains(x.target)) {
       call_.renew_deadline();
-      const auto done
-        = co_await purge_user(call_, stats_, x, budget_, names_moderator_);
+      const auto done = co_await purge_user(call_, stats_, x, budget_);
       if (!done)
         co_return done.error();
       to.purged = done->messages;
@@ -127,7 +121,7 @@ private:
     const auto marked
       = flag | (marks_flags_ ? command::channel_flags::marks_of(flag) : 0);
     if ((before->flags & flag) == 0)
-      done = co_await change_flag(call_, channel, before->flags, marked, true);
+      done = co_await change_flag(call_, channel, marked, true);
     if (done && flag == command::channel_flags::ban
         && channel.type == channel_type::person)
       done = co_await end_banned_sessions(call_, channel.id);
@@ -137,7 +131,6 @@ private:
   node_call& call_;
   metrics& stats_;
   bool marks_flags_;
-  bool names_moderator_;
   std::set<std::pair<channel_key, std::uint32_t>> raised_;
   purge_budget budget_;
   /// Says for each purged user whether more messages can be left.
@@ -182,8 +175,7 @@ waiting<result<void>> close_reports(node_call& call, metrics& stats,
 } // namespace
 
 waiting<result<std::vector<resolved_report>>>
-resolve_reports(node_call& call, metrics_ptr stats, report_resolution x,
-                std::function<bool(feature_level)> has_level) {
+resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
   if (!is_within_limits(x))
     co_return errc::invalid_argument;
   const auto found
@@ -195,9 +187,7 @@ resolve_reports(node_call& call, metrics_ptr stats, report_resolution x,
   if (has_unread_evidence(*found, x))
     co_return errc::version_conflict;
   std::vector<resolved_report> res;
-  action_runner runner{call, *stats,
-                       !x.by_operator && has_level(fifth_feature_level),
-                       has_level(ninth_feature_level)};
+  action_runner runner{call, *stats, !x.by_operator};
   for (const auto& one : *found) {
     const report_actions chosen = x.actions & actions_that_fit(one);
     auto done = co_await runner.run(one, chosen);

@@ -134,14 +134,6 @@ std::optional<group_id> group_in_report_id(std::string_view id) {
   return parse_number<group_id>(id.substr(0, group_digits), 16).value_or(0);
 }
 
-command::report_put filing_of(const report& x) {
-  auto res = filing_without_evidence(x);
-  for (const keyed::report_part_row& row :
-       rows_of_copy(x.evidence.value_or(report_evidence{}), x.target))
-    res.parts.push_back(row);
-  return res;
-}
-
 command::report_file added_filing_of(const report& x) {
   const auto seen = x.evidence.value_or(report_evidence{});
   command::report_file res{filing_without_evidence(x), seen.filing,

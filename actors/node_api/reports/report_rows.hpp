@@ -30,10 +30,8 @@ std::string report_id_of(const report& x, group_id group);
 std::optional<group_id> group_in_report_id(std::string_view id);
 
 /// Returns the command that files a report.
-/// Shape: `x` has evidence within the limits above.
-command::report_put filing_of(const report& x);
-
-/// The same from feature level 5 on. `x.evidence` has the number of its filing.
+/// Shape: `x` has evidence within the limits above, with the number of its
+/// filing.
 command::report_file added_filing_of(const report& x);
 
 /// Returns the oldest copy and the additions.

@@ -193,15 +193,14 @@ waiting<result<void>> clear_name_and_picture(node_call& call,
 } // namespace
 
 waiting<result<purged_user>> purge_user(node_call& call, metrics& stats,
-                                        const report& x, purge_budget& budget,
-                                        bool names_moderator) {
+                                        const report& x, purge_budget& budget) {
   if (budget.is_used())
     co_return purged_user{0, true};
   const auto is_first = budget.reads == purge_budget{}.reads;
   const auto chats = co_await chats_to_purge(call, x);
   if (!chats)
     co_return chats.error();
-  message_removal removal{x.target.id, names_moderator};
+  message_removal removal{x.target.id};
   purge_search finder{call, x, budget, removal};
   auto done = co_await add_profile_picture(call, x.target, removal);
   for (std::span rest{*chats}; done && !rest.empty() && !budget.is_used();) {

@@ -34,7 +34,6 @@ struct purged_user {
 /// user's name and picture. The claims of the last JWT stay stored, so that the
 /// same claims do not set them again.
 waiting<result<purged_user>> purge_user(node_call& call, metrics& stats,
-                                        const report& x, purge_budget& budget,
-                                        bool names_moderator);
+                                        const report& x, purge_budget& budget);
 
 } // namespace jindou::actors

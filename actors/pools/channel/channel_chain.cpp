@@ -246,8 +246,7 @@ step channel_state::build_records(distribution& x) {
   }
   to.deadline = to.ends.empty() ? deadline : std::min(to.deadline, deadline);
   const auto& of = self.follower_;
-  const auto has_version = !of.owns_lists() && !has_two_ends(of.key())
-                           && self.services_->takes_list_versions();
+  const auto has_version = !of.owns_lists() && !has_two_ends(of.key());
   drop_lifetimes(x.batch(), of);
   x.is_final = has_final_messages(of);
   x.build(*self.services_, of.chan_no(),

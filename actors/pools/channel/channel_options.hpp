@@ -38,23 +38,6 @@ struct channel_services {
   std::function<std::int64_t()> steady_ms;
   /// Says whether a uid is a system account.
   std::function<bool(std::string_view)> is_system;
-  /// True if the log can take the mentions of a message. It is empty if the
-  /// client API is off, so that a SEND does not search its payload.
-  std::function<bool()> takes_mentions;
-  /// True if the log can take the `list_version` of a command.
-  std::function<bool()> takes_list_versions = [] { return false; };
-  /// True if the log can take the file keys of a message.
-  std::function<bool()> takes_file_keys = [] { return false; };
-  /// True if the log can take the parent of a reply.
-  std::function<bool()> takes_replies = [] { return false; };
-  /// True if the log can take `message_details`.
-  std::function<bool()> takes_details = [] { return false; };
-  /// True if the log can take `flags_put`.
-  std::function<bool()> takes_switches = [] { return false; };
-  /// True if a new message gets `detail_flags::expires`.
-  std::function<bool()> ends_lifetimes = [] { return false; };
-  /// True if the log can take `contacts_charge`.
-  std::function<bool()> takes_contacts = [] { return false; };
   /// Hands a part of a fan-out to the pusher pool.
   std::function<void(const push_delivery_ptr&)> push;
   /// Those of this node. May be null.

@@ -63,8 +63,7 @@ errc encode_with_mentions(const channel_services& services,
   const auto found = (x.flags & (no_persist | sync_once | no_fan_out)) == 0
                        ? mentions_of(item)
                        : payload_mentions{};
-  if (!found.list.empty() && !is_command_channel(channel.id)
-      && services.takes_mentions()) {
+  if (!found.list.empty() && !is_command_channel(channel.id)) {
     x.flags |= mentions;
     x.mentions = found.list;
     services.stats->add(counter::mentions_shortened,
@@ -80,14 +79,13 @@ void add_reply_link(const channel_services& services,
   if (item.flags.no_persist || item.flags.sync_once)
     return;
   const auto claim = item.reading ? item.reading->reply : reply_in(to.payload);
-  if (claim.link.parent_seq == 0 || is_command_channel(channel.id)
-      || !services.takes_replies())
+  if (claim.link.parent_seq == 0 || is_command_channel(channel.id))
     return;
   to.flags |= command::append_flags::has_reply;
   to.reply = claim.link;
   if (claim.keeps_unread)
     to.flags |= command::append_flags::keeps_unread;
-  if (claim.link.choice == 0 || !services.takes_details())
+  if (claim.link.choice == 0)
     return;
   if (!to.is_from_back_end())
     to.expire = 0; // A lifetime would let a user recall the press.
@@ -96,11 +94,10 @@ void add_reply_link(const channel_services& services,
   to.put_details(details);
 }
 
-void add_line_flags(const channel_services& services,
-                    command::append_message& to) {
+void add_line_flags(command::append_message& to) {
   auto details = to.details;
   details.flags |= line_flags_of(to);
-  if (details != to.details && services.takes_details())
+  if (details != to.details)
     to.put_details(details);
 }
 
@@ -113,19 +110,21 @@ errc encode_message(const channel_services& services,
   if (!keys)
     return errc::payload_too_large; // Clients repeat a message after too_large.
   if (!keys->empty()) {
-    // Without its list, the message would lose its files. Another node can have
-    // learned of the level earlier.
-    if (!services.takes_file_keys())
-      return errc::unavailable;
     x.flags |= command::append_flags::file_keys;
     x.file_keys = *keys;
   }
   add_reply_link(services, channel, item, x);
   if (!item.flags.no_persist)
-    add_line_flags(services, x);
-  return services.takes_mentions
-           ? encode_with_mentions(services, channel, x, item, out)
-           : command::encode(x, out);
+    add_line_flags(x);
+  // Only the client API shows mentions, so a SEND is not searched without it.
+  return services.config->client_api.addr.empty()
+           ? command::encode(x, out)
+           : encode_with_mentions(services, channel, x, item, out);
+}
+
+/// True if a new message gets `detail_flags::expires`.
+bool ends_lifetimes(const channel_services& services) {
+  return !services.config->node.v2_rules && services.slots->is_upgraded();
 }
 
 /// The id as it was sent; empty if the stored one tells it.
@@ -197,7 +196,7 @@ void distribution::build(const channel_services& services,
       record.flags |= command::append_flags::list_version;
       record.list_version = list_version;
     }
-    if (stored && item.expire != 0 && !is_final && services.ends_lifetimes())
+    if (stored && item.expire != 0 && !is_final && ends_lifetimes(services))
       record.put_details({command::detail_flags::expires});
     item.verdict = encode_message(services, b.channel, record, item, *to);
     if (item.verdict != errc::none)

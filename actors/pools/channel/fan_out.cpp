@@ -127,7 +127,7 @@ void fan_out::flush(channel_lists& to) {
 void fan_out::push_gathered(channel_lists& to) {
   const auto content = std::exchange(gathered_, {});
   gathered_bytes_ = 0;
-  if (to.has_listeners() && services_->takes_switches())
+  if (to.has_listeners() && services_->slots->is_upgraded())
     to.obey_public_read();
   if (auto* watchers = to.listeners(); watchers && !content->is_notice)
     watchers->gather(content);

@@ -27,7 +27,7 @@ step channel_state::count_contact(distribution& x) {
     return step::next();
   const auto most = services.config->rates.new_contacts_per_day;
   if (most == 0 || !x.batch().from || !x.has_stored_items()
-      || !services.takes_contacts() || is_exempt(*services.config, x.from_uid))
+      || is_exempt(*services.config, x.from_uid))
     return step::next();
   const std::string peer{policy::peer_of(key, x.from_uid)};
   if (peer.empty() || peer == x.from_uid || services.is_system(peer)

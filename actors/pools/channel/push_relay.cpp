@@ -16,7 +16,7 @@ namespace jindou::actors {
 namespace {
 
 /// The record types of this service. The values are part of the protocol
-/// between nodes. Release 0.2.0 knows only the first.
+/// between nodes.
 constexpr std::uint8_t push_record_kind = 1;
 constexpr std::uint8_t confirm_request_kind = 2;
 constexpr std::uint8_t confirmation_kind = 3;
@@ -72,7 +72,6 @@ push_relay::update_link(const peer::link_state& x) {
   auto& to = links_[x.node];
   to.epoch = x.epoch;
   to.open = x.open[static_cast<std::size_t>(peer::lane::request)];
-  to.upgraded = x.level >= second_feature_level;
   auto down = down_since_ms_.extract(x.node);
   if (!down)
     return {};
@@ -113,7 +112,7 @@ void push_relay::confirm(const channel_key& channel,
   const shared_bytes body{encode_confirm_request({id, channel})};
   for (auto& [node, to] : links_) {
     to.pause_if_late(now);
-    if (!to.open || !to.upgraded || now < to.paused_until_ms
+    if (!to.open || now < to.paused_until_ms
         || std::ranges::find(nodes, node) == nodes.end())
       continue;
     to.requests[id] = {now, done};

@@ -64,7 +64,7 @@ public:
 
   /// Asks the other nodes to confirm that they have pushed everything that was
   /// sent for `channel`. The relay releases `done` when they all have. Nodes
-  /// that are slow, have no link or run release 0.2.0 are not asked. The caller
+  /// that are slow or have no link are not asked. The caller
   /// must limit its own wait to `order_wait_max`.
   void confirm(const channel_key& channel, const reply_ptr<void>& done);
 
@@ -80,7 +80,6 @@ private:
   struct link {
     std::uint64_t epoch = 0;
     bool open = false;
-    bool upgraded = false;
     std::int64_t paused_until_ms = INT64_MIN;
     /// The unconfirmed requests by id. None is added while the oldest is late.
     std::map<std::uint64_t, open_request> requests;

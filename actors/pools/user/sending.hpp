@@ -69,8 +69,7 @@ struct sending {
 
 /// Gives `item` another payload. Call `own_payloads` while that still exists,
 /// and then `check_limits`.
-void replace_payload(const user_services& services, submit_item& item,
-                     std::string_view payload);
+void replace_payload(submit_item& item, std::string_view payload);
 
 /// Copies all payloads into a new `x.plain`, which the batches keep alive.
 void own_payloads(sending& x);

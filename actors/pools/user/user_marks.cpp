@@ -85,8 +85,6 @@ step mark_handler::run(sending& x) {
     x.remove(i);
     if (!marks)
       answer->answer(marks.error());
-    else if (!services.has_level(third_feature_level))
-      answer->answer(errc::needs_upgrade);
     else
       services.marks->take({from->id(), x.who->uid, *std::move(marks),
                             std::move(answer),

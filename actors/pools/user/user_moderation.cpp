@@ -43,7 +43,7 @@ bool drop_listed_quotes(const user_services& services, sending& x) {
       if (auto text = moderation::without_listed_quotes(
             services.config->moderation, words.get(), item.payload,
             known_facts(item)))
-        replace_payload(services, item, cleaned.emplace_back(*std::move(text)));
+        replace_payload(item, cleaned.emplace_back(*std::move(text)));
   if (!cleaned.empty())
     own_payloads(x);
   return !cleaned.empty();

@@ -86,8 +86,6 @@ struct user_services {
   std::function<void(const channel_delivery_ptr&)> submit;
   /// Asks the back end before that. Empty: OnSend has no such handler.
   veto_fun veto;
-  /// True if all Raft groups have reached a feature level.
-  std::function<bool(feature_level)> has_level = [](auto) { return true; };
   /// Sends a query to the applier.
   std::function<void(look_up_ptr)> look_up;
   std::function<void(history_request)> read_history;

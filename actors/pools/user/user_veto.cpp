@@ -27,8 +27,7 @@ std::vector<veto_question> questions_of(const sending& x,
 /// Assigns the results from the back end, in order, to the messages that were
 /// not rejected earlier. A message without a result is rejected with
 /// `errc::unavailable`. Returns true if a payload was replaced.
-bool pass_verdicts(const user_services& services, sending& x,
-                   const veto_verdicts& verdicts) {
+bool pass_verdicts(sending& x, const veto_verdicts& verdicts) {
   auto next = verdicts.begin();
   auto replaced = false;
   for (auto& item : x.items) {
@@ -42,7 +41,7 @@ bool pass_verdicts(const user_services& services, sending& x,
     item.verdict = said.error;
     item.veto_reason = said.reason;
     if (said.payload && *said.payload != item.payload) {
-      replace_payload(services, item, *said.payload);
+      replace_payload(item, *said.payload);
       replaced = true;
     }
   }
@@ -53,12 +52,8 @@ bool pass_verdicts(const user_services& services, sending& x,
 
 } // namespace
 
-/// Below feature level 3, the log cannot hold the checksum. A retry is then a
-/// duplicate only if the back end gives it the same payload again.
-void replace_payload(const user_services& services, submit_item& item,
-                     std::string_view payload) {
-  if (!item.flags.no_persist && !item.replaced
-      && services.has_level(third_feature_level)) {
+void replace_payload(submit_item& item, std::string_view payload) {
+  if (!item.flags.no_persist && !item.replaced) {
     item.replaced = true;
     item.sent_checksum = command::payload_checksum(item.payload);
   }
@@ -88,7 +83,7 @@ step user_state::ask_back_end(sending& x) {
   if (x.verdicts) {
     // The back end may have banned the user in the meantime. If the check has
     // to fetch the user's flags, it sets `asked` and this handler runs again.
-    if (!x.asked && pass_verdicts(*self.services_, x, *x.verdicts))
+    if (!x.asked && pass_verdicts(x, *x.verdicts))
       check_limits(x);
     return check_send_ban(x);
   }
@@ -98,7 +93,7 @@ step user_state::ask_back_end(sending& x) {
   // would let a high-rate sender bypass the back end's check.
   std::chrono::nanoseconds waited{steady_ns() - x.from->arrived_ns()};
   if (questions.empty() || waited > limits::request_deadline) {
-    pass_verdicts(*self.services_, x, {});
+    pass_verdicts(x, {});
     return step::next();
   }
   x.asked = false;

@@ -37,8 +37,6 @@ struct file_sweeper_options {
   file_store_access files;
   /// Returns the time in ms since 1970, or 0 while the clock may be wrong.
   std::function<std::uint64_t()> confirmed_ms;
-  /// True if all Raft groups have this feature level.
-  std::function<bool(feature_level)> has_level;
   /// True from the start of the shutdown, which waits for a running deletion.
   std::function<bool()> node_stops;
 };

@@ -154,8 +154,6 @@ void file_sweeper::report_waiting(const holds& dead) const {
 // -- the sweep ----------------------------------------------------------------
 
 waiting<void> file_sweeper::recount_uses() {
-  if (!options_.has_level(sixth_feature_level))
-    co_return;
   const auto end = context_.now() + recount_time_per_turn;
   while (!recount_.ended() && context_.now() < end) {
     auto call = context_.call();

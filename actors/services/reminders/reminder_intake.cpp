@@ -186,14 +186,14 @@ void reminder_intake::apply(chat_push& x, const push_facts& facts,
   services_.note_skipped(x.uid, skipped);
 }
 
-/// Before `upgrade finalize`, and for an erased user, there is no reminder.
+/// For an erased user, there is no reminder.
 void reminder_intake::finish(chat_push x, errc outcome) {
   --open_chats_;
   const auto now_ms = services_.feeds.steady_ms();
   if (outcome == errc::version_conflict)
     return pacer_.finish(std::move(x), now_ms);
-  if (outcome != errc::none && outcome != errc::needs_upgrade
-      && outcome != errc::not_allowed && outcome != errc::too_large) {
+  if (outcome != errc::none && outcome != errc::not_allowed
+      && outcome != errc::too_large) {
     if (lag_ms() == 0)
       first_failure_ms_ = now_ms - 1;
     last_failure_ms_ = now_ms;

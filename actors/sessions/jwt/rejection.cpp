@@ -37,8 +37,6 @@ constexpr auto rejection_rows = std::to_array<rejection_row>({
   {"too_many_failures", "too many logins from this address have failed",
    errc::rate_limited},
   {"busy", "too many tokens wait for their verification", errc::busy},
-  {"needs_upgrade", "JWT login begins with `upgrade finalize`",
-   errc::unavailable},
   {"store_unavailable", "the node cannot read the user's data now",
    errc::unavailable},
 });

@@ -32,7 +32,6 @@ enum class rejection : std::uint8_t {
   keys_unavailable,
   too_many_failures,
   busy,
-  needs_upgrade,
   store_unavailable,
 };
 

@@ -38,15 +38,11 @@ verifier::verifier(verifier_parts parts)
 /// nothing and cannot be a guess, and other users may share the address.
 std::optional<verdict> verifier::recall(std::string_view token,
                                         std::string_view ip) {
-  if (!upgraded_)
-    upgraded_ = parts_.is_upgraded();
   std::optional<verdict> res;
   if (token.size() > parts_.config->jwt.token_bytes_max) {
     res = rejection::too_large;
   } else if (!looks_like_jwt(token)) {
     res = rejection::malformed;
-  } else if (!upgraded_) {
-    res = rejection::needs_upgrade;
   } else {
     const auto digest = wire::sha256(as_bytes(token));
     std::unique_lock guard{mx_};

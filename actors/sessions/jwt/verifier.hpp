@@ -24,9 +24,6 @@ struct verifier_parts {
   std::function<std::int64_t()> now_ms;
   std::function<std::int64_t()> steady_ms;
   std::function<bool(std::string_view uid)> is_system;
-  /// True if no node of an earlier release can be in the cluster. Such a node
-  /// would confirm a logout without storing its time.
-  std::function<bool()> is_upgraded;
   /// Runs a task on the worker thread, which serves no sockets of clients.
   std::function<void(std::function<void()>)> run;
   /// Starts to fetch the key set. `verifier::on_fetched` must follow. It is
@@ -130,7 +127,6 @@ private:
   void use_fetched(key_list set, bool failed_before);
 
   const verifier_parts parts_;
-  std::atomic<bool> upgraded_{false};
   std::atomic<std::size_t> waiting_{0};
   std::atomic<std::uint32_t> failed_fetches_{0};
   std::array<std::atomic<std::uint64_t>, rejection_count> rejections_{};

@@ -157,12 +157,6 @@ byte_vector encode_presence(const presence_update& x) {
   return out;
 }
 
-void drop_silent_times(presence_update& x) {
-  for (auto& change : x.changes)
-    if (auto* gone = std::get_if<presence_gone>(&change))
-      gone->silent_s = 0;
-}
-
 void name_all_levels(presence_update& x) {
   for (auto& change : x.changes)
     if (auto* row = std::get_if<presence_row>(&change))

@@ -49,7 +49,7 @@ struct presence_row {
 struct presence_gone {
   std::string uid;
   connection_id connection = 0;
-  /// See `session::silent_s`. Peers below feature level 4 can decode only 0.
+  /// See `session::silent_s`.
   std::uint32_t silent_s = 0;
 
   auto state() const {
@@ -108,9 +108,6 @@ std::size_t encoded_size_of(const presence_change& x);
 /// `limits::name_bytes_max` bytes. The delay before a kicked connection is
 /// closed is limited to about 65 s.
 byte_vector encode_presence(const presence_update& x);
-
-/// Removes what peers below feature level 4 cannot decode.
-void drop_silent_times(presence_update& x);
 
 /// Makes each device `without_level` a slave, for peers below feature level 10.
 void name_all_levels(presence_update& x);

@@ -215,12 +215,6 @@ result<void, start_error> node::impl::open_jwt_login() {
   x.is_system = [this](std::string_view uid) {
     return channel_services_->is_system(uid);
   };
-  x.is_upgraded = [] { return true; };
-  if (peers_) {
-    x.is_upgraded = [host = replicas_->host()] {
-      return host->snapshot()->has_level(third_feature_level);
-    };
-  }
   auto res = jwt_.open(std::move(x));
   add_jwt_gauges(*stats_, jwt_.verifier());
   watch_->add_rules([of = std::weak_ptr{jwt_.verifier()}] {

@@ -24,7 +24,7 @@ void join_cluster(cluster::raft_host_options& host, slot_map& slots,
   host.cluster.groups = static_cast<std::uint32_t>(found.replicas.size());
   host.cluster.cache_validity = slots.cache_validity;
   // A member raises the level only to the target level of its cluster.
-  host.limits.level = first_feature_level;
+  host.limits.level = 0;
   host.snapshot_rate = [config] { return config->cluster.snapshot_rate; };
   host.send = peers.sender();
   host.diverged = [to = host.writer, appliers = host.appliers](group_id group) {

@@ -80,7 +80,7 @@ bool secret_transfer::is_listed_as(member_state state,
 
 void secret_transfer::on_link(const peer::link_state& x,
                               const member_list* list) {
-  if (!x.up || x.level < second_feature_level) {
+  if (!x.up) {
     links_.erase(x.node);
     return;
   }

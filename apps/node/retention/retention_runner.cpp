@@ -61,8 +61,7 @@ raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
     auto other = peer_in(*x, member.node);
     const auto* live = live_member(cluster, member.node);
     auto absent_ms = other.age_ms < 0 ? whole_ms(uptime) : other.age_ms;
-    if (live == nullptr && x->level > first_feature_level
-        && absent_ms > whole_ms(wait))
+    if (live == nullptr && absent_ms > whole_ms(wait))
       continue;
     if (live == nullptr || live->copy.groups_left > 0)
       return 0;

@@ -214,14 +214,8 @@ user_eraser::read_values(std::string_view prefix, group_id group) {
 actors::waiting<result<actors::applied_list>>
 user_eraser::propose(group_id group,
                      const std::vector<command::any>& commands) {
-  auto res
-    = co_await context_.call().propose(data_owner::group(group), commands);
-  // A group that is still at the first feature level rejects the commands of an
-  // erasure with this error. The job must not pass over that group.
-  auto rejected = [](const auto& x) { return x.error == errc::corrupt; };
-  if (res && std::ranges::any_of(*res, rejected))
-    co_return errc::unavailable;
-  co_return res;
+  co_return co_await context_.call().propose(data_owner::group(group),
+                                             commands);
 }
 
 user_eraser::stepped user_eraser::write(const erasure_job& job,

@@ -69,9 +69,6 @@ void node_core::add_file_sweeper(actors::service_host& to,
     actors::file_sweeper_options{
       config_, stats_, file_status_, std::move(files),
       [ages = replicas_->ages()] { return ages->confirmed(); },
-      [host = replicas_->host()](feature_level level) {
-        return host->snapshot()->has_level(level);
-      },
       std::move(node_stops)});
 }
 

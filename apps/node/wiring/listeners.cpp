@@ -218,13 +218,6 @@ actors::http::node_functions node::impl::node_functions_of() {
     auto words = replicas_->health().lacks.load();
     return words ? *words : std::string{};
   };
-  if (member_) // A single node raises its level before it serves.
-    x.has_level = [this](feature_level level) {
-      return replicas_->host()->snapshot()->has_level(level);
-    };
-  x.awaits_level = [this](feature_level level) {
-    return replicas_->host()->snapshot()->awaits_level(level);
-  };
   x.look_for_file = std::bind_front(&node_files::look_for, user_files_);
   x.note_new_upload
     = std::bind_front(&node_files::note_new_upload, user_files_);

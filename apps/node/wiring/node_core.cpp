@@ -31,19 +31,6 @@ actors::channel_services node_core::channel_services_of() {
   x.traces = traces_;
   x.is_system
     = [of = accounts_](std::string_view uid) { return of->contains(uid); };
-  const auto has_level = [host = replicas_->host()](std::uint32_t level) {
-    return [host, level] { return host->snapshot()->has_level(level); };
-  };
-  if (!config_->client_api.addr.empty())
-    x.takes_mentions = has_level(third_feature_level);
-  x.takes_list_versions = has_level(fourth_feature_level);
-  x.takes_contacts = has_level(fourth_feature_level);
-  x.takes_file_keys = has_level(fifth_feature_level);
-  x.takes_replies = has_level(seventh_feature_level);
-  x.takes_details = has_level(eighth_feature_level);
-  x.takes_switches = has_level(tenth_feature_level);
-  if (!config_->node.v2_rules)
-    x.ends_lifetimes = has_level(tenth_feature_level);
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;
   if (peers_)
@@ -72,9 +59,6 @@ actors::user_services node_core::user_services_of() {
   x.manager_token = token_;
   x.traces = traces_;
   x.user_events = user_events_;
-  x.has_level = [host = replicas_->host()](feature_level level) {
-    return host->snapshot()->has_level(level);
-  };
   x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
   x.look_up = [to = replicas_->appliers()](look_up_ptr query) {
     to.ask(std::move(query));

@@ -54,7 +54,8 @@ void list_keeper::carry_out(const std::function<raft_snapshot()>& status) {
     respond(next.error());
   else if (!finalizes() && next->version == roster_.list->version)
     respond(std::string{});
-  else if (auto e = propose(*next, finalizes()); e == errc::none)
+  else if (auto e = propose(*next, finalizes() ? newest_feature_level : 0);
+           e == errc::none)
     request_->proposed = *std::move(next);
   else if (e == errc::disk_full)
     respond(std::string{"the disk of this node is full. Run the command on "
@@ -76,9 +77,9 @@ void list_keeper::abandon() {
     respond(errc::stopping);
 }
 
-/// Proposes the list `x` if it is new, and then the newest level as the target
-/// level if `raises_target` is true.
-errc list_keeper::propose(const member_list& x, bool raises_target) {
+/// Proposes the list `x` if it is new, and then `target` as the target level,
+/// unless it is 0.
+errc list_keeper::propose(const member_list& x, feature_level target) {
   auto what = std::make_shared<jindou::propose>();
   what->request = own_request;
   what->block = std::make_shared<byte_vector>();
@@ -88,8 +89,8 @@ errc list_keeper::propose(const member_list& x, bool raises_target) {
   };
   if (!roster_.list || x.version != roster_.list->version)
     add(record_of(x));
-  if (raises_target)
-    add(target_level_record(newest_feature_level));
+  if (target != 0)
+    add(target_level_record(target));
   return proposals_.add(what);
 }
 
@@ -102,13 +103,26 @@ void list_keeper::settle(const std::function<raft_snapshot()>& status) {
   if (roster_.now.steady < next_advance_ || control == nullptr
       || control->quarantined || !control->core.read_index())
     return;
-  // At the first level, group 0 does not reject a list with an old version.
-  if (roster_.list && control->level < second_feature_level)
-    return;
-  auto next = roster_.list ? advanced_list() : list_of_sole_voter();
-  // Like any single node, a sole voter takes the newest level at its start.
-  if (next && propose(*next, !roster_.list) == errc::none)
+  if (advance_cluster(*control, status))
     next_advance_ = roster_.now.steady + request_deadline_ms;
+}
+
+/// Returns true if it has proposed a change that no operator has requested.
+bool list_keeper::advance_cluster(
+  const hosted_replica& control, const std::function<raft_snapshot()>& status) {
+  // At the first level, group 0 does not reject a list with an old version.
+  if (roster_.list && control.level < second_feature_level)
+    return false;
+  // Like any single node, a sole voter takes the newest level at its start.
+  if (auto first = roster_.list ? std::nullopt : list_of_sole_voter())
+    return propose(*first, newest_feature_level) == errc::none;
+  // An old cluster cannot serve, so it raises itself when finalizing is safe.
+  if (!roster_.list || roster_.target_level < oldest_served_level)
+    if (auto same = edited_list(status(), {member_request::what::finalize}))
+      return propose(*same, std::max(roster_.target_level, oldest_served_level))
+             == errc::none;
+  auto next = roster_.list ? advanced_list() : std::nullopt;
+  return next && propose(*next, 0) == errc::none;
 }
 
 /// Returns the first list of a single node that has been restarted with a

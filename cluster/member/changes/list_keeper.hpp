@@ -48,7 +48,9 @@ private:
   void carry_out(const std::function<raft_snapshot()>& status);
   void respond(result<std::string> text);
   bool finalizes() const;
-  errc propose(const member_list& x, bool raises_target);
+  errc propose(const member_list& x, feature_level target);
+  bool advance_cluster(const hosted_replica& control,
+                       const std::function<raft_snapshot()>& status);
   std::optional<member_list> list_of_sole_voter() const;
   std::optional<member_list> advanced_list();
   bool advance(listed_member& x);

@@ -64,13 +64,8 @@ errc proposal_router::check_space(const hosted_replica& x,
                                   const propose& what) const {
   if (auto why = roster_.replicas.obstacle_to(what); why != errc::none)
     return why;
-  if (roster_.out_of_space(x)) {
-    // A full leader of an earlier release drops even essential proposals.
-    const auto* leader = roster_.peer_of(x, x.core.leader_id());
-    const auto is_dropped = leader != nullptr && leader->last.full
-                            && leader->level < fifth_feature_level;
-    return is_essential(what) && !is_dropped ? errc::none : errc::disk_full;
-  }
+  if (roster_.out_of_space(x))
+    return is_essential(what) ? errc::none : errc::disk_full;
   // While a majority has space, a full node gets no entries. So it would never
   // learn the result.
   return roster_.replicas.store_full() && !x.core.shared().sole_voter()
@@ -176,10 +171,9 @@ void proposal_router::committed(apply_order& request) {
 /// Records that cannot be appended are dropped. Their sender sees this in the
 /// heartbeats. It sends them again, or no-ops if their deadline has passed.
 void proposal_router::append_received(peer_node& from, const peer::record& x) {
-  const auto timed = raft_record{x.kind} == raft_record::timed_proposals;
   for (le_reader in{x.body.span()}; in.left() > 0;) {
     forwarded_deadline deadline;
-    if ((timed && !decode(in, deadline)) || !decode(in, from.node, scratch_))
+    if (!decode(in, deadline) || !decode(in, from.node, scratch_))
       return roster_.blame(from);
     if (auto to = roster_.replicas.find(scratch_.group);
         to != nullptr

@@ -149,12 +149,17 @@ void view_guard::settle(const hosted_replica& x) {
   auto until = x.quarantined ? long_ago : of.read_lease.until();
   if (commit && x.core.shared().sole_voter())
     until = cache_validity::for_ever;
-  if (until != of.until || commit.has_value() != of.leads) {
+  // Below that level, nothing reads the group and no service works for it.
+  const auto is_served = x.level >= oldest_served_level;
+  if (until != of.until || commit.has_value() != of.leads
+      || is_served != of.is_served) {
     of.until = until;
     of.leads = commit.has_value();
-    roster_.options.cache_validity->publish(x.group(), until, of.leads);
+    of.is_served = is_served;
+    roster_.options.cache_validity->publish(
+      x.group(), is_served ? until : long_ago, is_served && of.leads);
   }
-  if (!barriers_.empty() && !x.quarantined)
+  if (!barriers_.empty() && !x.quarantined && is_served)
     advance_barriers(x);
 }
 

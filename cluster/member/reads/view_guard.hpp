@@ -67,6 +67,8 @@ private:
     // True if this node leads the group, as last published to other threads
     // through `cache_validity`.
     bool leads = false;
+    // If it is false, other threads get neither of the two values above.
+    bool is_served = false;
     bool has_leader_lease = false;
   };
 

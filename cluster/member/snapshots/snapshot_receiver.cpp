@@ -33,24 +33,13 @@ bool is_healthy(const hosted_replica* x) {
 
 bool snapshot_receiver::needs_snapshot(group_id group) const {
   const auto* x = roster_.replicas.find(group);
-  if (!is_healthy(x) || (groups_[group].replay_rejected && is_blank(*x)))
+  if (!is_healthy(x))
     return true;
   return std::ranges::any_of(roster_.peers, [&](const peer_node& p) {
     return p.heartbeats.alive()
            && p.status.rows[group].unavailable_entry
                 > x->core.shared().commit();
   });
-}
-
-bool snapshot_receiver::replaces_replay(const peer_node& from,
-                                        const hosted_replica& x,
-                                        const raft::message& what) {
-  if (from.level >= fourth_feature_level || !is_blank(x) || what.entries.empty()
-      || what.index != 1 || !roster_.list
-      || roster_.entry_of(roster_.options.self).state != member_state::joining)
-    return false;
-  groups_[x.group()].replay_rejected = true;
-  return true;
 }
 
 const peer_node* snapshot_receiver::leader_of(group_id group) const {
@@ -82,8 +71,6 @@ void snapshot_receiver::tick() {
 
 void snapshot_receiver::start(group_id group, const peer_node& source) {
   auto& x = transfers_[group] = {source.node, {group, ++last_transfer_}};
-  if (groups_[group].replay_rejected)
-    x.missing = 2; // The first entry of every log.
   for (const auto& p : roster_.peers)
     x.missing = std::max(x.missing, p.status.rows[group].unavailable_entry);
   roster_.replicas.out().alarms.push_back(

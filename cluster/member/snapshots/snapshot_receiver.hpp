@@ -34,12 +34,6 @@ public:
   /// Call this after the output of the Raft cores was collected.
   void settle();
 
-  /// True if `x` must ignore the message `what`, and gets a snapshot instead. A
-  /// leader of release 0.4.0 or earlier sends trimmed entries from its memory,
-  /// so a joining member does not replay the log of such a leader.
-  bool replaces_replay(const peer_node& from, const hosted_replica& x,
-                       const raft::message& what);
-
   /// Handles a chunk from a peer by passing it to the store.
   void on_response(const peer_node& from, chunk_response x);
 
@@ -88,7 +82,6 @@ private:
 
   struct of_group {
     bool needed = false;
-    bool replay_rejected = false;
     std::int64_t retry_at = long_ago;
     std::int64_t installed_at = long_ago;
   };

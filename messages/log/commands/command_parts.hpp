@@ -267,11 +267,8 @@ struct applied {
   bool changes_notes = false;
   /// For a stream delta, the bytes of text that come before it.
   std::uint32_t text_offset = 0;
-  /// For a `channel_put`, the flags that it has replaced. They are not part of
-  /// the digest, so they need no feature level.
-  std::uint32_t replaced_flags = 0;
   /// For a quiet press, that of its `press_run_row`. It is not part of the
-  /// digest either.
+  /// digest.
   std::uint64_t card_sender = 0;
   /// Nor is this.
   judged_press press = {};

@@ -29,8 +29,7 @@ struct group_state {
   std::vector<std::string> observers = {};
   std::vector<std::string> staff = {};
   /// That of the `group_version_row`, or 0. Notes have that of their ticket.
-  /// It has no value below feature level 9.
-  std::optional<std::uint64_t> stored_version = {};
+  std::uint64_t stored_version = 0;
   /// True if the group has a `due_alert_row`.
   bool has_due_alerts = false;
 };

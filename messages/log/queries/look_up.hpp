@@ -85,9 +85,6 @@ struct stream_owner {
   /// True if the channel has hidden, removed or expired messages. A removed
   /// message leaves no record, so any of them may have been the owner.
   bool may_be_removed = false;
-  /// True if the group's feature level allows `owner_seq` and `offset` in an
-  /// `event_put` command.
-  bool checks_events = false;
 };
 
 /// Searches a channel for the message that owns the streams of `client_msg_no`,

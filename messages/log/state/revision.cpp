@@ -17,8 +17,6 @@ bool is_streamed_message(const command::append_message& x) {
 command::message_details details_of_edit(const command::append_message& edited,
                                          const edit_wish& wish) {
   using namespace command::detail_flags;
-  if (!wish.takes_details)
-    return {};
   command::message_details res{line_flags_of(edited)};
   res.flags |= edited.details.flags & expires;
   if (wish.keeps_presses)

@@ -44,8 +44,6 @@ struct edit_wish {
   std::string_view file_keys = {};
   /// The back end can bring back each released file of the chat.
   bool is_from_back_end = false;
-  /// True if the log can take `message_details`.
-  bool takes_details = false;
   /// Says whether the presses of a card stay. By default, its changes decide.
   std::optional<bool> keeps_presses = {};
 };

@@ -158,7 +158,6 @@ result<number_candidates> view_of(const fetch_candidates& what,
 result<stream_owner> view_of(const fetch_stream_owner& what, replica_store& of,
                              message_lifetimes* lifetimes) {
   stream_owner res;
-  res.checks_events = of.mark().feature_level > first_feature_level;
   auto some = view_of(
     fetch_candidates{what.channel, {what.client_msg_no}, what.up_to, {}}, of);
   if (!some)

@@ -73,13 +73,13 @@ result<void> applying::on(const command::channel_put& x) {
     return {};
   if (!exists)
     row.created = head_.time;
-  res_.replaced_flags = row.flags;
+  const auto replaced = row.flags;
   row.flags = command::channel_flags::after_put(row.flags, x.flags);
   row.updated = head_.time;
   res_.changed = 1;
   state_.channels().touch(**to);
   channel_changed(x.channel);
-  return note_status(state_, head_.index, row, res_.replaced_flags);
+  return note_status(state_, head_.index, row, replaced);
 }
 
 result<void> applying::on(const command::channel_disband& x) {

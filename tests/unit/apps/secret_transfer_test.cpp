@@ -20,11 +20,7 @@ protected:
   }
 
   static peer::link_state link_to(node_id node, std::string uuid) {
-    return {.node = node,
-            .epoch = 7,
-            .up = true,
-            .data_uuid = std::move(uuid),
-            .level = second_feature_level};
+    return {.node = node, .epoch = 7, .up = true, .data_uuid = std::move(uuid)};
   }
 
   void link(std::string uuid_of_joiner = "three") {

@@ -270,20 +270,6 @@ TEST_F(member_test, rejects_proposals_if_no_majority_has_disk_space) {
   EXPECT_EQ(*read, errc::none);
 }
 
-TEST_F(member_test, forwards_no_removal_to_a_full_leader_of_an_old_release) {
-  test::member_world mixed{3, {}, test::first_data::none};
-  for (const node_id node : {2, 3})
-    mixed[node].program_level = fourth_feature_level;
-  mixed.form_cluster();
-  for (const node_id node : {1, 2, 3})
-    mixed[node].host->disk_space(disk_state::low);
-  mixed.run(500);
-  ASSERT_NE(mixed.leaders().at(2), '1');
-  auto rejected = mixed.propose(1, 2, {"a"}, command::op::messages_remove);
-  mixed.settle();
-  EXPECT_EQ(*rejected, errc::disk_full);
-}
-
 TEST_F(member_test, commits_a_removal_if_no_majority_has_disk_space) {
   constexpr auto removal = command::op::messages_remove;
   world[1].host->disk_space(disk_state::low);

@@ -8,8 +8,7 @@ namespace jindou::cluster {
 
 namespace {
 
-/// A cluster at the level of release 0.3.0, which has a member list. Node 3
-/// still runs that release.
+/// A cluster at the level of the last release. Node 3 still runs that release.
 class target_level_test : public ::testing::Test {
 protected:
   static constexpr auto finalize = member_request::what::finalize;
@@ -23,7 +22,7 @@ protected:
   }
 
   target_level_test() {
-    world[3].program_level = second_feature_level;
+    world[3].program_level = oldest_served_level;
     world.form_cluster();
   }
 
@@ -58,7 +57,8 @@ protected:
     ASSERT_EQ(world.members(id, 1), "123");
   }
 
-  /// What `levels` returns after an upgrade.
+  /// What `levels` returns before and after an upgrade.
+  const std::string last_released = "999";
   const std::string one_newest = std::to_string(newest_feature_level);
   const std::string newest = one_newest + one_newest + one_newest;
   test::member_world world{3, without_replay(), test::first_data::none};
@@ -66,26 +66,22 @@ protected:
 
 } // namespace
 
-TEST_F(target_level_test, stays_at_level_2_until_the_upgrade_is_finalized) {
+TEST_F(target_level_test, keeps_its_level_until_the_upgrade_is_finalized) {
   restart(3, newest_feature_level);
   restart(1, newest_feature_level);
   world.run(10'000);
-  EXPECT_EQ(levels(1) + levels(3), "222222");
-  EXPECT_TRUE(world[1].host->snapshot().has_level(second_feature_level));
-  EXPECT_FALSE(world[1].host->snapshot().has_level(third_feature_level));
-  auto behind = world[1].host->snapshot();
-  EXPECT_FALSE(behind.awaits_level(third_feature_level));
-  behind.target_level = third_feature_level;
-  EXPECT_TRUE(behind.awaits_level(third_feature_level));
-  EXPECT_FALSE(behind.awaits_level(second_feature_level));
+  EXPECT_EQ(levels(1) + levels(3), last_released + last_released);
+  EXPECT_TRUE(world[1].cache_validity->serves());
+  EXPECT_FALSE(world[1].cache_validity->is_upgraded());
   EXPECT_EQ(world.change(2, {finalize}), "");
   world.run(200);
   EXPECT_EQ(levels(1) + levels(3), newest + newest);
+  EXPECT_TRUE(world[1].cache_validity->is_upgraded());
   EXPECT_EQ(world[1].host->snapshot().list->version, 1U);
   EXPECT_EQ(world.change(3, {finalize}), "");
 }
 
-TEST_F(target_level_test, proposes_no_command_of_level_3_before_finalizing) {
+TEST_F(target_level_test, proposes_no_new_command_before_finalizing) {
   restart(3, newest_feature_level);
   auto last = world[2].host->core_of(1)->last();
   for (node_id at : {1U, 2U})
@@ -105,7 +101,7 @@ TEST_F(target_level_test, does_not_finalize_while_a_member_is_old_or_silent) {
   world.run(3'000);
   EXPECT_NE(world.change(1, {finalize}).find("--without 3"), std::string::npos);
   EXPECT_EQ(world.change(1, {finalize, 4}).substr(0, 6), "node 3");
-  EXPECT_EQ(levels(1), "222");
+  EXPECT_EQ(levels(1), last_released);
 }
 
 TEST_F(target_level_test, takes_back_a_left_out_member_only_when_upgraded) {
@@ -131,7 +127,7 @@ TEST_F(target_level_test, does_not_wait_for_a_member_that_is_being_added) {
 TEST_F(target_level_test, continues_after_all_nodes_have_restarted) {
   restart(3, newest_feature_level);
   ASSERT_EQ(world.change(1, {finalize}), "");
-  ASSERT_EQ(levels(1), "222");
+  ASSERT_EQ(levels(1), last_released);
   for (node_id id : {1U, 2U, 3U})
     world.kill(id);
   world.form_cluster();
@@ -140,7 +136,7 @@ TEST_F(target_level_test, continues_after_all_nodes_have_restarted) {
 
 TEST_F(target_level_test, migrates_for_a_snapshot_only_to_the_target_level) {
   replace(2);
-  EXPECT_EQ(world[2].chunk_level, second_feature_level);
+  EXPECT_EQ(world[2].chunk_level, oldest_served_level);
   restart(3, newest_feature_level);
   ASSERT_EQ(world.change(1, {finalize}), "");
   replace(2);
@@ -155,7 +151,7 @@ TEST_F(target_level_test, stops_at_a_target_level_that_it_does_not_know) {
                 peer::lane::control, shared_bytes{encode(status)}});
   world.run(200);
   EXPECT_EQ(world[1].unknown_level, newest_feature_level + 1);
-  EXPECT_EQ(levels(1), "222");
+  EXPECT_EQ(levels(1), last_released);
 }
 
 } // namespace jindou::cluster

@@ -12,8 +12,7 @@ namespace {
 /// The leaders have the whole log in memory.
 class trimmed_entries_test : public ::testing::Test {
 protected:
-  void start(feature_level program) {
-    world[1].program_level = world[2].program_level = program;
+  void start() {
     world.form_cluster();
     world.propose(1, 1, {"a"});
     world.settle();
@@ -53,20 +52,20 @@ protected:
 } // namespace
 
 TEST_F(trimmed_entries_test, a_new_member_replays_a_short_log_without_trims) {
-  start(newest_feature_level);
+  start();
   replace_node_3();
   EXPECT_FALSE(has_snapshot_of_group_1());
 }
 
 TEST_F(trimmed_entries_test, reached_a_new_member_from_the_leaders_memory) {
-  start(newest_feature_level);
+  start();
   trim();
   replace_node_3();
   EXPECT_TRUE(has_snapshot_of_group_1());
 }
 
 TEST_F(trimmed_entries_test, reached_a_member_that_was_absent) {
-  start(newest_feature_level);
+  start();
   world.kill(3);
   world.run(3'000);
   world.propose(1, 1, {"b"});
@@ -75,13 +74,6 @@ TEST_F(trimmed_entries_test, reached_a_member_that_was_absent) {
   world.start(3);
   world.run(5'000);
   EXPECT_TRUE(has_snapshot_of_group_1());
-}
-
-TEST_F(trimmed_entries_test, a_new_member_replays_no_log_of_an_older_leader) {
-  start(third_feature_level);
-  replace_node_3();
-  EXPECT_TRUE(has_snapshot_of_group_1());
-  EXPECT_EQ(world.history(3, 1), "a");
 }
 
 } // namespace jindou::cluster

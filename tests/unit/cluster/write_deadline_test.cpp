@@ -73,15 +73,6 @@ TEST_F(write_deadline_test, does_not_depend_on_wall_clocks) {
   EXPECT_EQ(*done, errc::none);
 }
 
-TEST_F(write_deadline_test, forwards_to_a_leader_of_an_earlier_release) {
-  world[1].program_level = third_feature_level;
-  world.form_cluster();
-  const auto done = write(2, "a", 500);
-  world.settle();
-  EXPECT_EQ(*done, errc::none);
-  EXPECT_EQ(world.history(3, 0), "a");
-}
-
 TEST(forwarded_deadline_test, is_never_later_than_that_of_the_follower) {
   heartbeat_exchange leader;
   heartbeat_exchange follower;

@@ -109,16 +109,6 @@ TEST_F(push_registrations_test, gives_no_options_to_the_next_user_of_a_token) {
   EXPECT_EQ(stored<keyed::push_options_row>(), 0U);
 }
 
-TEST_F(push_registrations_test, stores_only_plain_ones_at_feature_level_4) {
-  node.reset(fourth_feature_level);
-  auto x = device_of("ann");
-  ASSERT_TRUE(write(x));
-  x.options.page = "https://ann.example/";
-  EXPECT_FALSE(write(x));
-  EXPECT_EQ(receivers(), "ann");
-  EXPECT_TRUE(*remove(x));
-}
-
 TEST_F(push_registrations_test, ends_a_registration_after_270_days) {
   ASSERT_TRUE(write(device_of("ann")));
   now += hour_ms * 24 * 270 - 1;
@@ -140,12 +130,6 @@ TEST_F(push_registrations_test, releases_the_token_of_a_replaced_registration) {
   for (int i = 0; i < 12; ++i, ++now)
     ASSERT_TRUE(write(device_of("ann", std::to_string(i))));
   EXPECT_EQ(stored<keyed::push_owner_row>(), 10U);
-}
-
-TEST_F(push_registrations_test, stores_nothing_below_feature_level_4) {
-  node.reset(third_feature_level);
-  EXPECT_FALSE(write(device_of("ann")));
-  EXPECT_EQ(receivers(), "");
 }
 
 } // namespace

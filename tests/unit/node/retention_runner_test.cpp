@@ -57,12 +57,6 @@ TEST_F(retention_runner_test, waits_for_an_absent_member_for_a_limited_time) {
   EXPECT_EQ(held(11), 70U);
 }
 
-TEST_F(retention_runner_test, waits_without_a_limit_at_the_first_level) {
-  group.level = first_feature_level;
-  lose_node_3(99'000);
-  EXPECT_EQ(held(), 0U);
-}
-
 TEST_F(retention_runner_test, waits_while_a_member_receives_a_snapshot) {
   now.members[2].copy.groups_left = 1;
   EXPECT_EQ(held(), 0U);

@@ -474,7 +474,7 @@ TEST_F(two_step_test, an_interrupted_ban_overwrote_another_flag) {
     node.stop_after(1);
     auto call = loop.call();
     // The caller has read the flags before the other change.
-    EXPECT_TRUE(loop.run(actors::change_flag(call, user, 0, bits::ban, on)));
+    EXPECT_TRUE(loop.run(actors::change_flag(call, user, bits::ban, on)));
     EXPECT_EQ(storage::member_facts_of(node.replica(), user, "")->flags,
               bits::exists | bits::send_ban | (on ? bits::ban : 0));
     evicted.on_applied(command::flag_put{user, bits::ban, on});

@@ -120,11 +120,9 @@ TEST_F(stream_events_test, finds_no_owner_whose_lifetime_has_ended) {
   EXPECT_FALSE(owner("other", &lifetimes).may_be_removed);
 }
 
-TEST_F(stream_events_test, keeps_origins_and_checks_events_from_level_2) {
+TEST_F(stream_events_test, keeps_origins_from_level_2) {
   send(from_http);
-  EXPECT_FALSE(owner("n").checks_events);
   raise_level();
-  EXPECT_TRUE(owner("n").checks_events);
   send(0);
   EXPECT_FALSE(stream_origin_of(node.replica(), "n")->has_value());
   send(from_http);

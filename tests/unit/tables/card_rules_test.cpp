@@ -63,8 +63,8 @@ struct card_world : revision_world {
     const auto x = at(1);
     const auto payload = to.json();
     const auto id = std::to_string(x.version);
-    const edit_wish wish{payload, x.version, id,          {},
-                         {},      true,      has_level(), keep};
+    const edit_wish wish{
+      payload, x.version, id, {}, {}, true, has_level() ? keep : std::nullopt};
     EXPECT_EQ(run(*edit_of(a, x, wish)).error, errc::none);
   }
 
@@ -75,12 +75,14 @@ struct card_world : revision_world {
                          + R"(","reply":{"message_id":101,"message_seq":1)"
                          + more + '}';
     auto x = message(uid, payload);
-    x.client_msg_no = number;
     const auto claim = reply_in(payload);
     x.flags = command::append_flags::has_reply;
     x.reply = claim.link;
+    auto details = details_of_press(x, claim, since_join);
+    details.flags |= old_flags;
+    details.card_version = old_flags != 0 ? 1 : details.card_version;
     if (has_level())
-      x.put_details(details_of_press(x, claim, since_join));
+      x.put_details(details);
     const auto seq = run(x).seq;
     if (!has_level())
       return {};
@@ -178,7 +180,8 @@ struct card_world : revision_world {
   message_id last_id = 100;
   bool since_join = false;
   /// The client message number of the next presses.
-  std::string number;
+  /// Makes a press one on version 1, as release 0.9.0 has logged it.
+  std::uint16_t old_flags = 0;
 };
 
 struct card_rules_test : testing::Test, card_world {
@@ -407,8 +410,9 @@ TEST_F(card_terms_test, rejects_a_press_on_an_edit_that_a_restore_has_undone) {
   };
   EXPECT_EQ(press_at(time + 1), card_changed);
   EXPECT_EQ(press_at(time + (std::uint64_t{1} << 32)), first);
-  // The clients of 0.8.0 and 0.9.0 name no time.
-  number = "101-1-0abcdef1234567";
+  // Old entries have presses that name no time.
+  old_flags = command::detail_flags::quotes_exactly
+              | command::detail_flags::names_version;
   EXPECT_EQ(press_quoting("y", "For 20?"), card_changed);
   EXPECT_EQ(press_quoting("y", "For 200?"), late);
 }

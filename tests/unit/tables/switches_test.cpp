@@ -62,9 +62,8 @@ TEST_F(switches_test, only_a_marked_message_expires_also_after_an_edit) {
   const auto plain = send_brief(0);
   const auto marked = send_brief(command::detail_flags::expires);
   run(command::channel_put{a, 0});
-  EXPECT_EQ(
-    run(*edit_of(a, at(marked), {"new", 0, "r", {}, {}, true, true})).error,
-    errc::none);
+  EXPECT_EQ(run(*edit_of(a, at(marked), {"new", 0, "r", {}, {}, true})).error,
+            errc::none);
   EXPECT_TRUE(is_readable_later(plain));
   EXPECT_FALSE(is_readable_later(marked));
 }

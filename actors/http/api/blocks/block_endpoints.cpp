@@ -25,7 +25,7 @@ namespace {
 result<void, api_error> need_blocks(const http_call& call) {
   if (!call.options.config->moderation.on)
     return moderation_off();
-  return need_level_of(call, command::op::block_put, "blocking");
+  return {};
 }
 
 /// A deny list does not apply to a system account.
@@ -169,8 +169,6 @@ waiting<result<void>> store_privacy(http_call& call, const privacy_request& x) {
 }
 
 json_response put_privacy(http_call& call, privacy_request x) {
-  if (x.only_contacts_add && !call.options.node.has_level(fifth_feature_level))
-    co_return social_failure(call, errc::needs_upgrade);
   const auto marks = co_await read_own_row<keyed::privacy_row>(call, x.uid);
   if (!marks)
     co_return social_failure(call, marks.error());

@@ -119,8 +119,6 @@ invitation_check need_consent(http_call& call, const channel_key& group,
                               const std::vector<std::string>& uids) {
   if (auto open = co_await need_unblocked_group(call, group, uids); !open)
     co_return open;
-  if (!call.options.node.has_level(fifth_feature_level))
-    co_return result<void, api_error>{};
   const auto guarded = co_await find_guarded(call, uids);
   if (!guarded)
     co_return social_failure(call, guarded.error());
@@ -140,8 +138,7 @@ invitation_check need_consent(http_call& call, const channel_key& group,
 invitation_check charge_strangers(http_call& call, const channel_key& group,
                                   const std::vector<std::string>& uids) {
   constexpr auto most = rate_limits::stranger_groups.amount;
-  if (!call.options.config->moderation.on
-      || !call.options.node.has_level(fifth_feature_level))
+  if (!call.options.config->moderation.on)
     co_return result<void, api_error>{};
   auto strangers = co_await find_strangers(call, group, uids);
   if (!strangers)
@@ -169,8 +166,7 @@ invitation_check charge_strangers(http_call& call, const channel_key& group,
 waiting<result<void, api_error>>
 admit_invitation(http_call& call, channel_key group,
                  std::vector<std::string> uids) {
-  if (call.caller.is_manager()
-      || !call.options.node.has_level(fourth_feature_level))
+  if (call.caller.is_manager())
     co_return result<void, api_error>{};
   std::erase(uids, call.caller.user().uid);
   if (auto agreed = co_await need_consent(call, group, uids); !agreed)

@@ -339,7 +339,7 @@ json_response read_with_access(Read read) {
 
 /// Returns why the request is rejected, if it is.
 std::optional<api_error>
-objection_to_catch_up(const http_call& call, const conversation_sync_request& x,
+objection_to_catch_up(const conversation_sync_request& x,
                       const std::optional<given_cursor>& given) {
   if (x.only_unread || x.page > 1)
     return invalid_request("cursor cannot be used with only_unread or page");
@@ -347,8 +347,6 @@ objection_to_catch_up(const http_call& call, const conversation_sync_request& x,
     return api_error{400, "invalid_cursor", "cursor is malformed"};
   if (given && given->visible.user != hash_of_user(x.uid))
     return api_error{400, "invalid_cursor", "cursor belongs to another user"};
-  if (!call.options.node.has_level(third_feature_level))
-    return needs_finalize("cursor");
   return std::nullopt;
 }
 
@@ -358,7 +356,7 @@ json_response answer_catch_up(http_call& call,
                               conversation_sync_request request) {
   call.errors = error_form::coded; // WuKongIM v2 has no cursor.
   auto given = given_cursor::parse(request.cursor.value_or(""));
-  if (auto why = objection_to_catch_up(call, request, given))
+  if (auto why = objection_to_catch_up(request, given))
     co_return *std::move(why);
   const catch_up x{std::move(request)};
   co_return co_await read_with_access(
@@ -366,8 +364,6 @@ json_response answer_catch_up(http_call& call,
 }
 
 json_response answer_chat_page(http_call& call, chat_page_request request) {
-  if (!call.options.node.has_level(third_feature_level))
-    co_return needs_finalize("/conversation/page");
   co_return co_await read_with_access(
     [&] { return read_ranked_page(call, request); });
 }

@@ -27,7 +27,7 @@ waiting<result<cursor_keys>> need_cursor_keys(http_call& call, data_owner home,
   for (const auto& x : *stored)
     if (auto key = cursor_key::stored_as(x))
       res.push_back(*std::move(key));
-  if (!res.empty() || !call.options.node.has_level(fourth_feature_level))
+  if (!res.empty())
     co_return res;
   auto key = cursor_key_of_process();
   if (!key)

@@ -13,7 +13,7 @@ namespace jindou::actors::http {
 
 using cursor_keys = std::vector<cursor_key>;
 
-/// Returns the keys for the user `home`. From feature level 4, it stores the
+/// Returns the keys for the user `home`. It stores the
 /// first one with the positions `reached`. Without a key, cursors are not
 /// encrypted. Shape: the call has passed the read barrier of `home`.
 waiting<result<cursor_keys>> need_cursor_keys(http_call& call, data_owner home,

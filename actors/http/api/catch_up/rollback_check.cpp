@@ -46,10 +46,6 @@ waiting<result<bool>> is_rolled_back(http_call& call, data_owner home,
 
 waiting<result<void>> mark_cursor(http_call& call, data_owner home,
                                   sync_cursor& x) {
-  if (!call.options.node.has_level(fourth_feature_level)) {
-    x.terms.clear();
-    co_return result<void>{};
-  }
   auto terms = co_await read_cursor_terms(call, x);
   if (!terms)
     co_return terms.error();

@@ -13,8 +13,7 @@ namespace jindou::actors::http {
 waiting<result<bool>> is_rolled_back(http_call& call, data_owner home,
                                      const sync_cursor& x);
 
-/// Adds what `is_rolled_back` needs to a cursor whose round has begun. It does
-/// nothing below feature level 4, where other nodes could not read the cursor.
+/// Adds what `is_rolled_back` needs to a cursor whose round has begun.
 waiting<result<void>> mark_cursor(http_call& call, data_owner home,
                                   sync_cursor& x);
 

@@ -21,8 +21,7 @@ waiting<result<void>> put_channel(http_call& call, channel_request x) {
   if (x.order.channel.id.empty())
     co_return errc::invalid_argument; // as apply would, without an entry
   auto put = std::get<command::channel_put>(x.order.commands.front());
-  if (call.options.config->node.v2_rules
-      || !call.options.node.has_level(fourth_feature_level))
+  if (call.options.config->node.v2_rules)
     x.omitted_bans = 0;
   auto order = keeping_omitted_bans(std::move(x));
   auto done = co_await carry_out_with_roles(call, std::move(order));
@@ -44,11 +43,8 @@ waiting<result<void, api_error>> add_subscribers(http_call& call,
                                                  channel_order order) {
   result<void> done;
   if (const auto* x
-      = std::get_if<command::members_assign>(&order.commands.back())) {
-    if (!call.options.node.has_level(eighth_feature_level))
-      co_return social_failure(call, errc::needs_upgrade);
+      = std::get_if<command::members_assign>(&order.commands.back()))
     done = co_await open_unread(call, *x);
-  }
   if (done)
     done = co_await carry_out_with_roles(call, std::move(order));
   if (!done)

@@ -56,10 +56,6 @@ waiting<result<std::string>> group_erasure_json(http_call& call,
 /// It does not wait for the job, so that the jobs of many calls share one scan.
 json_response erase_group(http_call& call, std::string id) {
   call.order = "erase the group " + id;
-  if (auto allowed
-      = need_level_of(call, command::op::group_erase, "erasing a group");
-      !allowed)
-    co_return allowed.error();
   const auto done = co_await start_group_erasure(call, id);
   if (!done && done.error() == errc::too_large)
     co_return api_error{429, "resource_exhausted",

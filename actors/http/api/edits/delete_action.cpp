@@ -144,13 +144,11 @@ prepare_deletion(http_call& call, const delete_request& request) {
 }
 
 /// The replicas find out which of the messages are a user's own.
-std::optional<command::change_author> deleting_party(const http_call& call) {
+command::change_author deleting_party(const http_call& call) {
   using enum command::changer;
-  if (!call.options.node.has_level(ninth_feature_level))
-    return std::nullopt;
   if (call.caller.is_user())
-    return command::change_author{administrator, call.caller.user().uid};
-  return command::change_author{back_end};
+    return {administrator, call.caller.user().uid};
+  return {back_end};
 }
 
 std::string deleted_json(const std::vector<command::deleted_message>& all,
@@ -170,10 +168,6 @@ json_response delete_messages(http_call& call, delete_request request) {
     if (auto allowed = co_await restrict_to_user(call, request); !allowed)
       co_return allowed.error();
   const auto& channel = request.wanted.channel;
-  if (auto ready
-      = need_level_of(call, command::op::messages_delete, "deleting a message");
-      !ready)
-    co_return ready.error();
   call.order_is_routine = true;
   call.order = fmt::format("delete messages of channel {} (type {})",
                            channel.id, channel.type);
@@ -182,8 +176,7 @@ json_response delete_messages(http_call& call, delete_request request) {
     co_return commands.error();
   proposal_list all;
   for (auto& x : *commands) {
-    x.by_user = call.caller.is_user()
-                && call.options.node.has_level(seventh_feature_level);
+    x.by_user = call.caller.is_user();
     x.by = deleting_party(call);
     all.add(channel, x);
   }

@@ -28,16 +28,8 @@ waiting<result<void, api_error>> admit_edit(http_call& call,
     co_return not_accessible();
   if (is_command_channel(request.channel.id))
     co_return not_updatable();
-  if (auto ready
-      = need_level_of(call, command::op::message_edit, "editing a message");
-      !ready)
-    co_return ready.error();
-  // Below that level, every edit keeps the presses.
-  if (!request.keep_presses.value_or(true)
-      && !call.options.node.has_level(eighth_feature_level))
-    co_return needs_finalize("ending the presses of a card");
   if (call.caller.is_manager())
-    if (auto ok = check_pressers(call, request.payload); !ok)
+    if (auto ok = check_pressers(request.payload); !ok)
       co_return ok;
   auto epoch = co_await read_epoch(call);
   if (!epoch)
@@ -50,8 +42,7 @@ waiting<result<void, api_error>> admit_edit(http_call& call,
 
 /// Returns the mention list of a new payload, under the conditions of a SEND.
 std::string mentions_of_edit(const http_call& call, std::string_view payload) {
-  if (call.options.config->client_api.addr.empty()
-      || !call.options.node.has_level(third_feature_level))
+  if (call.options.config->client_api.addr.empty())
     return {};
   auto found = mentions_in(payload);
   call.options.counters->add(counter::mentions_shortened,
@@ -59,15 +50,10 @@ std::string mentions_of_edit(const http_call& call, std::string_view payload) {
   return std::move(found.list);
 }
 
-result<std::string, api_error> file_keys_of_edit(const http_call& call,
-                                                 std::string_view payload) {
+result<std::string, api_error> file_keys_of_edit(std::string_view payload) {
   auto res = managed_key_list_of(payload);
   if (!res)
     return invalid_request("field payload names more than 100 files");
-  if (!res->empty())
-    if (auto ready = need_level_of(call, command::op::hold_put, "a file");
-        !ready)
-      return ready.error();
   return *std::move(res);
 }
 
@@ -107,37 +93,19 @@ result<command::message_edit, api_error> command_of_edit(const http_call& call,
                                                          const found_edit& x) {
   const auto& request = x.request;
   const auto mentions = mentions_of_edit(call, request.payload);
-  const auto keys = file_keys_of_edit(call, request.payload);
+  const auto keys = file_keys_of_edit(request.payload);
   if (!keys)
     return keys.error();
-  auto edit = edit_of(
-    request.channel, x.original,
-    {request.payload, request.expected_version, request.request_id, mentions,
-     *keys, call.caller.is_manager(),
-     call.options.node.has_level(eighth_feature_level), request.keep_presses});
+  auto edit = edit_of(request.channel, x.original,
+                      {request.payload, request.expected_version,
+                       request.request_id, mentions, *keys,
+                       call.caller.is_manager(), request.keep_presses});
   if (!edit || proposal_of_edit(*edit).error() != errc::none)
     return invalid_request("field payload is too long");
+  // A retry can spell the payload differently.
+  edit->payload_digest
+    = digest_of_edit(request.request_id, sorted_json(request.payload));
   return *std::move(edit);
-}
-
-/// From feature level 8 on, the digest is that of the sorted payload, so that a
-/// retry can spell it differently. A first attempt from before that level has
-/// the digest of its bytes.
-waiting<result<applied_list>> propose_edit(http_call& call,
-                                           const edit_request& request,
-                                           command::message_edit edit) {
-  const auto of_bytes = edit.payload_digest;
-  const auto& node = call.options.node;
-  if (node.awaits_level(eighth_feature_level)
-      || node.has_level(eighth_feature_level))
-    edit.payload_digest
-      = digest_of_edit(request.request_id, sorted_json(request.payload));
-  auto done = co_await call.propose_all(proposal_of_edit(edit));
-  if (done || done.error() != errc::request_reused
-      || edit.payload_digest == of_bytes)
-    co_return done;
-  edit.payload_digest = of_bytes;
-  co_return co_await call.propose_all(proposal_of_edit(edit));
 }
 
 std::string edited_json(const command::applied& x) {
@@ -156,7 +124,7 @@ json_response edit_message(http_call& call, found_edit x) {
     co_return edit.error();
   // Each node checks its own replica before it retries a RECV.
   call.note_change(data_owner::channel(request.channel));
-  auto done = co_await propose_edit(call, request, *std::move(edit));
+  auto done = co_await call.propose_all(proposal_of_edit(*edit));
   if (!done)
     co_return has_node_detail(done.error())
       ? error_of(done.error(), call.options.node)

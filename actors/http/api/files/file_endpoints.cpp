@@ -78,7 +78,7 @@ file_check admit_upload(http_call& call, const upload_request& x) {
   co_return res;
 }
 
-/// Returns the key of the file. From feature level 5 on, its chat has a hold.
+/// Returns the key of the file, for which its chat gets a hold.
 waiting<result<std::string>> add_file(http_call& call,
                                       const upload_request& x) {
   if (!x.key.empty())
@@ -86,10 +86,6 @@ waiting<result<std::string>> add_file(http_call& call,
   const auto random = random_bytes(file_key_part_bytes);
   auto key = new_file_key(x.uid, x.channel, x.content_type, as_bytes(random));
   // Nothing ever deletes a file without a hold.
-  if (const auto& node = call.options.node;
-      !node.awaits_level(fifth_feature_level)
-      && !node.has_level(fifth_feature_level))
-    co_return key;
   const auto at = hold_place::in_chat(x.channel, as_managed_key(key));
   std::vector<command::any> one;
   one.emplace_back(
@@ -284,14 +280,13 @@ json_response delete_file(http_call& call, file_delete_request x) {
 
 http_answer describe_file_limits(const http_context& call) {
   const auto& files = call.options.config->files;
-  const auto tracks = call.options.node.has_level(fifth_feature_level);
   return {200,
           json_object{}
             .number("enabled", file_store_of(files) == file_store::none ? 0 : 1)
             .number("bytes_max", files.bytes_max)
             .number("daily_bytes_max", files.daily_bytes_max)
             .number("daily_uploads_max", files.daily_uploads_max)
-            .number("tracked", tracks ? 1 : 0)
+            .number("tracked", 1)
             .end()};
 }
 

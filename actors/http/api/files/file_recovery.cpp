@@ -21,7 +21,6 @@ constexpr std::uint64_t second_deletion_margin_ms = 600'000;
 /// the file of a foreign chat by its key.
 bool may_recover(const http_call& call, const file_forward_request& x) {
   return call.caller.is_manager() && is_managed_key(x.key)
-         && call.options.node.has_level(fifth_feature_level)
          && (x.uid == well_known::system_uid
              || was_uploaded_to(x.key, channel_hash_of(x.from)));
 }

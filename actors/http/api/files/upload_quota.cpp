@@ -47,7 +47,7 @@ waiting<result<void>> change_upload_count(http_call& call, std::string uid,
 /// makes the addresses invalid, also after a restart.
 waiting<bool> refund_abandoned_uploads(http_call& call, std::string uid) {
   auto* known = unfinished_uploads_of(call);
-  if (known == nullptr || !call.options.node.has_level(sixth_feature_level))
+  if (known == nullptr)
     co_return false;
   const auto all
     = known->abandoned(files_prefix_of(uid), call.options.port->external_ms());

@@ -59,7 +59,7 @@ public:
     const auto before = co_await read_for_request(call_, request_);
     if (!before)
       co_return failure(before.error());
-    if (auto why = objection_to_options(*before))
+    if (auto why = objection_to_options())
       co_return *std::move(why);
     const auto plan = plan_group(
       request_, *before, call_.options.config->client_api.group_lines_on);
@@ -74,34 +74,10 @@ public:
   }
 
 private:
-  std::optional<api_error> objection_to_options(const group_state& x) const {
-    if (!x.stored_version && request_.expected_version)
-      return needs_finalize("expected_version");
-    if (!x.stored_version && request_.alert_again)
-      return needs_finalize("alert_again");
-    if (request_.unread && !x.stored_version
-        && !call_.options.node.has_level(eighth_feature_level))
-      return needs_finalize("unread");
+  std::optional<api_error> objection_to_options() const {
     if ((request_.flags_on & command::channel_flags::open) != 0
         && call_.options.config->client_api.closed_on)
       return no_open_groups();
-    return std::nullopt;
-  }
-
-  /// Finds what would stop the steps after the first of them.
-  std::optional<api_error> objection_to_steps(const group_state& before,
-                                              const group_plan& plan) const {
-    if (request_.expected_version)
-      return counted(social_error_of(
-        errc::too_large,
-        "with expected_version, a call changes at most 1000 users and 20 "
-        "roles, whose uids have at most 900 KB"));
-    if (before.stored_version)
-      return std::nullopt;
-    for (const auto& x : plan.steps)
-      if (auto ready = need_level_of(call_, command::op_of(x), "this change");
-          !ready)
-        return ready.error();
     return std::nullopt;
   }
 
@@ -111,14 +87,17 @@ private:
       if (auto done = co_await announce_due_alerts(call_, request_.channel);
           !done)
         co_return failure(done.error());
-    co_return success(group, group.stored_version && !has_stepped_);
+    co_return success(group, !has_stepped_);
   }
 
   waiting<outcome> write(const group_state& before, const group_plan& plan) {
     const auto& group = request_.channel;
     auto entry = entry_for_plan(call_, group, before, plan);
-    if (auto why = entry ? std::nullopt : objection_to_steps(before, plan))
-      co_return *std::move(why);
+    if (!entry && request_.expected_version)
+      co_return counted(social_error_of(
+        errc::too_large,
+        "with expected_version, a call changes at most 1000 users and 20 "
+        "roles, whose uids have at most 900 KB"));
     has_stepped_ = has_stepped_ || !entry;
     if (request_.is_dry_run) {
       has_changed_ = true;
@@ -168,7 +147,7 @@ private:
       return std::optional<http_answer>{};
     if (e == errc::not_allowed)
       return notes_id_taken();
-    return group_failure(call_, request_.channel, e);
+    return social_failure(call_, e);
   }
 
   api_error counted(api_error x) const {

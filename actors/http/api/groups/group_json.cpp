@@ -39,11 +39,9 @@ void add_group_settings(json_object& to, const member_facts& x,
 
 } // namespace
 
-std::optional<std::uint64_t> version_of_group(const group_state& x) {
-  if (!x.stored_version)
-    return std::nullopt;
+std::uint64_t version_of_group(const group_state& x) {
   return (x.facts.flags & command::channel_flags::exists) != 0
-           ? std::max<std::uint64_t>(*x.stored_version, 1)
+           ? std::max<std::uint64_t>(x.stored_version, 1)
            : 0;
 }
 
@@ -53,10 +51,9 @@ std::string group_json(const channel_key& group, const group_state& x,
   json_object res;
   res.text("channel_id", group.id)
     .number("channel_type", group.type)
-    .number("exists", (x.facts.flags & flags::exists) != 0 ? 1 : 0);
-  if (const auto version = version_of_group(x))
-    res.number("version", *version);
-  res.text("name", x.profile.name)
+    .number("exists", (x.facts.flags & flags::exists) != 0 ? 1 : 0)
+    .number("version", version_of_group(x))
+    .text("name", x.profile.name)
     .text("logo", x.profile.logo)
     .json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra);
   add_member_page(res, x);

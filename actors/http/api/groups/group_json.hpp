@@ -11,8 +11,8 @@
 namespace jindou::actors::http {
 
 /// Returns the version that callers see. It is 0 only if the group does not
-/// exist, and it has no value before `upgrade finalize`.
-std::optional<std::uint64_t> version_of_group(const group_state& x);
+/// exist.
+std::uint64_t version_of_group(const group_state& x);
 
 /// Returns the group with at most one page of its members.
 std::string group_json(const channel_key& group, const group_state& x,

@@ -112,10 +112,10 @@ std::optional<command::group_put> entry_for_plan(const http_call& call,
                                                  const channel_key& group,
                                                  const group_state& before,
                                                  const group_plan& plan) {
-  if (!before.stored_version || !plan.fits_one_entry())
+  if (!plan.fits_one_entry())
     return std::nullopt;
   auto res = entry_of_steps(
-    call, {group, *before.stored_version, {}, plan.alerts_again}, plan.steps);
+    call, {group, before.stored_version, {}, plan.alerts_again}, plan.steps);
   return res ? std::optional{*std::move(res)} : std::nullopt;
 }
 
@@ -140,8 +140,8 @@ waiting<result<group_state>> write_at_once(http_call& call,
   if (!ok)
     co_return ok.error();
   auto after = plan.after;
-  after.stored_version = keyed::group_version_row::next(
-    before.stored_version.value_or(0), done->front().time);
+  after.stored_version
+    = keyed::group_version_row::next(before.stored_version, done->front().time);
   co_return co_await with_successor(call, group, std::move(after));
 }
 

@@ -10,8 +10,8 @@
 ///         that it needs a new plan. Otherwise those of the steps.
 namespace jindou::actors::http {
 
-/// Returns the entry with all steps. There is none before `upgrade finalize`,
-/// or for a plan that is too large.
+/// Returns the entry with all steps. There is none for a plan that is too
+/// large.
 std::optional<command::group_put> entry_for_plan(const http_call& call,
                                                  const channel_key& group,
                                                  const group_state& before,

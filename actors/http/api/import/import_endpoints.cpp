@@ -53,14 +53,10 @@ import_messages(http_call& call, std::vector<imported_history> all) {
     if (!fits)
       co_return fits.error();
   }
-  // Without their lists of keys, the messages would lose their files.
-  if (call.options.node.awaits_level(fifth_feature_level))
-    co_return error_of(errc::unavailable, call.options.node);
-  const auto has_holds = call.options.node.has_level(fifth_feature_level);
   proposal_list fresh;
   for (const auto& one : all)
     for (const auto& x : one.messages)
-      fresh.add(one.channel, x.command_for(one.channel, has_holds), x.time);
+      fresh.add(one.channel, x.command_for(one.channel), x.time);
   call.adds_only_messages();
   auto done = co_await call.propose_all(std::move(fresh));
   if (done)

@@ -94,8 +94,7 @@ imported_history read_imported_history(json_fields& x) {
 } // namespace
 
 command::append_message
-imported_message::command_for(const channel_key& channel,
-                              bool with_file_keys) const {
+imported_message::command_for(const channel_key& channel) const {
   auto out = numbers;
   out.channel_type = channel.type;
   out.channel_id = channel.id;
@@ -103,7 +102,7 @@ imported_message::command_for(const channel_key& channel,
   out.client_msg_no = client_msg_no;
   out.topic = topic;
   out.payload = payload;
-  if (with_file_keys && !file_keys.empty()) {
+  if (!file_keys.empty()) {
     out.flags |= command::append_flags::file_keys;
     out.file_keys = file_keys;
   }

@@ -25,9 +25,8 @@ struct imported_message {
   std::string file_keys;
 
   /// Returns the command that appends this message. Its string views point into
-  /// this object and into `channel`. `with_file_keys` needs feature level 5.
-  command::append_message command_for(const channel_key& channel,
-                                      bool with_file_keys = true) const;
+  /// this object and into `channel`.
+  command::append_message command_for(const channel_key& channel) const;
 };
 
 /// The messages to import into one channel.

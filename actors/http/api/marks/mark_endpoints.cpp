@@ -50,8 +50,6 @@ std::string named_channel_json(const channel_key& x) {
 }
 
 json_response put_marks(http_call& call, marks_request request) {
-  if (!call.options.node.has_level(third_feature_level))
-    co_return social_failure(call, errc::needs_upgrade);
   std::vector<channel_key> rejected;
   std::erase_if(request.marks, [&rejected](const asked_mark& x) {
     if (x.channel.id.empty())
@@ -96,8 +94,6 @@ waiting<result<receipt_list>> read_receipts(http_call& call,
 }
 
 json_response list_receipts(http_call& call, channel_key channel) {
-  if (!call.options.node.has_level(third_feature_level))
-    co_return social_failure(call, errc::needs_upgrade);
   result<receipt_list> found = receipt_list{};
   if (!is_foreign_chat(channel)) {
     const auto& config = *call.options.config;

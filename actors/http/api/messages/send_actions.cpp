@@ -46,28 +46,9 @@ std::optional<api_error> error_of_closed_channel(errc verdict) {
   return std::nullopt;
 }
 
-/// Nodes of release 0.6.0 would take a message with `keep_unread` for an
-/// answer.
-result<void, api_error> need_level_for(const http_call& call,
-                                       const send_request& request) {
-  const auto& node = call.options.node;
-  if (auto ok = check_pressers(call, request.payload);
-      !ok || !request.keep_unread)
-    return ok;
-  if (node.awaits_level(sixth_feature_level))
-    return error_of(errc::unavailable);
-  if (!node.has_level(sixth_feature_level))
-    return needs_finalize("keep_unread");
-  return {};
-}
-
-/// Lets a retry spell its payload differently. Nodes of release 0.8.0 would not
-/// recognize their retries of such a message.
-void add_sorted_checksum(const http_call& call, send_request& to) {
-  const auto& node = call.options.node;
-  if (!to.once
-      || (!node.awaits_level(eighth_feature_level)
-          && !node.has_level(eighth_feature_level)))
+/// Lets a retry spell its payload differently.
+void add_sorted_checksum(send_request& to) {
+  if (!to.once)
     return;
   if (const auto sorted = sorted_json(to.payload); sorted != to.payload)
     to.sorted_checksum = command::payload_checksum(sorted);
@@ -195,9 +176,9 @@ std::vector<submit_batch> wave_of(const send_request& request,
 } // namespace
 
 json_response send_message(http_call& call, send_request request) {
-  if (auto ready = need_level_for(call, request); !ready)
+  if (auto ready = check_pressers(request.payload); !ready)
     co_return ready.error();
-  add_sorted_checksum(call, request);
+  add_sorted_checksum(request);
   // As in v2, a message to a list has no number and no id for its sender.
   const auto is_anonymous = !request.subscribers.empty() && !request.once;
   if (request.client_msg_no.empty() || is_anonymous)
@@ -213,9 +194,9 @@ json_response send_message(http_call& call, send_request request) {
 }
 
 json_response send_to_each(http_call& call, send_request request) {
-  if (auto ready = need_level_for(call, request); !ready)
+  if (auto ready = check_pressers(request.payload); !ready)
     co_return ready.error();
-  add_sorted_checksum(call, request);
+  add_sorted_checksum(request);
   batch_report report{request, reports_refusals(call, request)};
   std::vector<std::string> uids;
   for (auto& uid : request.subscribers) {

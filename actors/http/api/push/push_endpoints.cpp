@@ -22,7 +22,7 @@ http_answer describe_push(const http_context& call) {
   const auto& setup = call.options.push;
   std::vector<std::string_view> names;
   std::string web_key;
-  if (setup && call.options.node.has_level(fourth_feature_level)) {
+  if (setup) {
     for (const auto x : setup->providers_on)
       names.push_back(to_string(x));
     web_key = setup->web_key;
@@ -46,20 +46,6 @@ result<void, api_error> need_provider(const http_call& call,
   if (!x.options.topic.empty()
       && std::ranges::count(setup->apns_topics, x.options.topic) == 0)
     return invalid_request("topic must be a bundle id from push.apns-topic");
-  return need_level_of(call, command::op::push_put, "a push registration");
-}
-
-/// Until the upgrade is finalized, a device gets its pushes without options,
-/// unless they would then be useless.
-result<void, api_error> fit_options_to_level(const http_call& call,
-                                             keyed::push_options& x) {
-  if (call.options.node.has_level(fifth_feature_level))
-    return {};
-  if (x.expo
-      || (!x.topic.empty()
-          && x.topic != call.options.push->apns_topics.front()))
-    return needs_finalize("a push registration with a format or another topic");
-  x = {};
   return {};
 }
 
@@ -84,8 +70,6 @@ json_response register_device(http_call& call, register_request request) {
   auto& x = request.row;
   if (auto ready = need_provider(call, x); !ready)
     co_return ready.error();
-  if (auto fitted = fit_options_to_level(call, x.options); !fitted)
-    co_return fitted.error();
   if (!request.has_device_flag && call.caller.is_user())
     x.device_flag = call.caller.user().device_flag;
   x.registered = static_cast<std::uint64_t>(call.options.port->cluster_ms());

@@ -26,9 +26,6 @@ namespace {
 
 prepared<command::reaction_put> find_reacted(http_call& call,
                                              command::reaction_put x) {
-  if (auto ready = need_level_of(call, command::op::reaction_put, "a reaction");
-      !ready)
-    co_return ready.error();
   // The back end can remove the reaction of a user who has lost all rights.
   auto for_uid = x.emoji.empty() ? std::string{} : x.uid;
   const feedback_target wanted{x.channel, x.message_id};
@@ -60,8 +57,7 @@ api_error reaction_failure(http_call& call, errc e) {
 json_response set_reaction(http_call& call, command::reaction_put x) {
   if (auto why = objection_to_words(call, x.emoji))
     co_return *std::move(why);
-  x.by_user = call.caller.is_user()
-              && call.options.node.has_level(seventh_feature_level);
+  x.by_user = call.caller.is_user();
   const auto owner = data_owner::channel(x.channel);
   std::vector<command::any> one;
   one.emplace_back(std::move(x));

@@ -150,8 +150,8 @@ std::string describe_resolution(const report_resolution& x) {
 
 json_response resolve_as_manager(http_call& call, report_resolution x) {
   call.order = describe_resolution(x);
-  const auto done = co_await resolve_reports(
-    call, call.options.counters, std::move(x), call.options.node.has_level);
+  const auto done
+    = co_await resolve_reports(call, call.options.counters, std::move(x));
   if (!done && done.error() == errc::too_large)
     co_return invalid_request(std::string{no_room_for_note});
   if (!done)

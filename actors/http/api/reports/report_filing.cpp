@@ -46,17 +46,14 @@ bool prepare_filing(evidence_copy& copy, const report* old) {
              && adds_evidence(copy, *old->evidence));
 }
 
-waiting<result<void>> propose_filing(http_call& call, report& x, bool adds) {
+waiting<result<void>> propose_filing(http_call& call, report& x) {
   auto ready = co_await need_daily_report(call, x);
   if (ready && x.evidence)
     ready = co_await hold_evidence(call, x, *x.evidence);
   if (!ready)
     co_return ready;
   std::vector<command::any> one;
-  if (adds)
-    one.emplace_back(added_filing_of(x));
-  else
-    one.emplace_back(filing_of(x));
+  one.emplace_back(added_filing_of(x));
   const auto done = co_await call.propose(data_owner::user(x.reporter), one);
   if (done)
     call.options.counters->add(counter::reports_filed, done->front().changed);
@@ -69,18 +66,15 @@ waiting<result<void>> store_report(http_call& call, report& x) {
   if (!view)
     co_return view.error();
   x.id = report_id_of(x, call.group_of(data_owner::user(x.reporter)));
-  const auto adds = call.options.node.has_level(fifth_feature_level);
   std::vector<std::string> ids{x.id};
-  const auto found = co_await find_reports(call, std::move(ids), adds);
+  const auto found = co_await find_reports(call, std::move(ids), true);
   if (!found)
     co_return found.error();
   const auto* old = found->empty() ? nullptr : &found->front();
   const auto is_open = old != nullptr && old->state == report_state::open;
-  if (is_open && !adds)
-    co_return result<void>{};
   auto done = co_await add_evidence(call, x, *view);
   if (done && x.evidence && prepare_filing(*x.evidence, old))
-    done = co_await propose_filing(call, x, adds);
+    done = co_await propose_filing(call, x);
   // A retry must succeed, even if it can add nothing.
   if (is_open && !done
       && (done.error() == errc::too_large || done.error() == errc::not_found))
@@ -91,9 +85,6 @@ waiting<result<void>> store_report(http_call& call, report& x) {
 } // namespace
 
 waiting<result<std::string, api_error>> file_report(http_call& call, report x) {
-  if (auto ready = need_level_of(call, command::op::report_put, "a report");
-      !ready)
-    co_return ready.error();
   const auto done = co_await store_report(call, x);
   if (done)
     co_return std::move(x.id);

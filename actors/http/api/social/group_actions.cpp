@@ -85,15 +85,6 @@ waiting<result<void>> finish_creation(http_call& call,
 
 } // namespace
 
-api_error group_failure(http_call& call, const channel_key& group, errc e,
-                        std::string_view limit) {
-  if (e == errc::unsupported && call.caller.is_manager()
-      && group.type == channel_type::group
-      && !call.options.node.has_level(sixth_feature_level))
-    e = errc::needs_upgrade;
-  return social_failure(call, e, limit);
-}
-
 std::string full_group_text(const member_facts& group) {
   return "a group has at most " + std::to_string(members_max_of(group))
          + " members";
@@ -149,8 +140,8 @@ json_response put_role(http_call& call, command::role_put x) {
   if (done)
     done = co_await call.wait_until_visible();
   if (!done)
-    co_return group_failure(call, x.channel, done.error(),
-                            "a group has at most 100 administrators");
+    co_return social_failure(call, done.error(),
+                             "a group has at most 100 administrators");
   co_return ok_json();
 }
 

@@ -12,11 +12,9 @@ namespace {
 json_response control_group(http_call& call, channel_key group,
                             event_type event, command::any x,
                             std::string_view limit = {}) {
-  if (!call.options.node.has_level(fourth_feature_level))
-    co_return social_failure(call, errc::needs_upgrade);
   const auto done = co_await change_group(call, group, event, std::move(x));
   if (!done)
-    co_return group_failure(call, group, done.error(), limit);
+    co_return social_failure(call, done.error(), limit);
   co_return ok_json();
 }
 
@@ -26,44 +24,34 @@ json_response silence_member(http_call& call, command::group_silence x) {
                                    x, "a group can silence at most 1000 users");
 }
 
-/// Until `upgrade finalize`, no group is frozen, so lifting it succeeds.
 json_response freeze_group(http_call& call, command::group_freeze x) {
   const auto done
     = co_await change_group(call, x.channel, event_type::channel_update, x);
-  if (done || (done.error() == errc::needs_upgrade && !x.frozen))
+  if (done)
     co_return ok_json();
   if (done.error() == errc::unsupported)
     co_return not_allowed("only a group that exists can be frozen");
   co_return social_failure(call, done.error());
 }
 
-/// Until `upgrade finalize`, no group has final messages, so ending that
-/// succeeds.
 json_response switch_finality(http_call& call, command::finality_put x) {
   const auto done
     = co_await change_group(call, x.channel, event_type::channel_update, x);
-  if (done || (done.error() == errc::needs_upgrade && !x.on))
+  if (done)
     co_return ok_json();
   if (done.error() == errc::unsupported)
     co_return not_allowed("only a group that exists can have final messages");
   co_return social_failure(call, done.error());
 }
 
-/// Until `upgrade finalize`, no group has labels, so removing them succeeds.
 json_response label_group(http_call& call, channel_key group,
                           std::string labels) {
-  if (labels.empty() && !call.options.node.has_level(seventh_feature_level))
-    co_return ok_json();
   command::any put = command::labels_put{group, std::move(labels)};
   co_return co_await propose_change(call, data_owner::channel(group),
                                     std::move(put));
 }
 
-/// Until `upgrade finalize`, no group alerts its observers, so ending that
-/// succeeds.
 json_response switch_alerts(http_call& call, command::alerts_put x) {
-  if (!x.on && !call.options.node.has_level(eighth_feature_level))
-    co_return ok_json();
   const auto owner = data_owner::channel(x.channel);
   co_return co_await propose_change(call, owner, std::move(x));
 }
@@ -82,7 +70,6 @@ json_response put_group_settings(http_call& call,
   if (x.open.value_or(false) && call.options.config->client_api.closed_on)
     co_return no_open_groups();
   const auto has_rules = request.rules != keyed::chosen_rules{};
-  // The newest settings are first, so that `needs_upgrade` changes nothing.
   result<std::string, api_error> done = ok_json();
   if (request.final_messages.has_value())
     done = co_await switch_finality(call, {x.channel, *request.final_messages});

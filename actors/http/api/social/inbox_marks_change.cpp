@@ -17,8 +17,6 @@ namespace {
 waiting<result<message_seq>> end_of_archive(http_call& call,
                                             const command::settings_put& x) {
   using keyed::inbox_mark_row;
-  if (!call.options.node.has_level(sixth_feature_level))
-    co_return message_seq{0};
   auto query
     = keyed::query_rows(keyed::row_with<inbox_mark_row>(x.uid, x.channel));
   auto found = co_await call.read(std::move(query));

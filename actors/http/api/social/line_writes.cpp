@@ -18,12 +18,6 @@ using group_lines = std::vector<group_line>;
 /// A line that lies further back no longer crowds the conversation.
 constexpr std::uint32_t messages_checked_for_repeats = 100;
 
-bool may_have_lines(const http_call& call, const channel_key& of) {
-  return of.type == channel_type::group
-         && (call.options.config->client_api.group_lines_on
-             || call.options.node.has_level(sixth_feature_level));
-}
-
 /// A line about members names them, so `client-api.member-lists-on` applies.
 waiting<result<bool>> gets_line(http_call& call, channel_key group,
                                 bool names_members) {
@@ -45,7 +39,7 @@ waiting<result<group_lines>> plan_member_lines(http_call& call,
     return std::holds_alternative<command::channel_put>(one)
            || std::holds_alternative<command::flag_put>(one);
   };
-  if (!may_have_lines(call, x.channel)
+  if (x.channel.type != channel_type::group
       || std::ranges::all_of(x.commands, sets_flags))
     co_return group_lines{};
   if (std::holds_alternative<command::group_create>(x.commands.front()))
@@ -69,7 +63,7 @@ waiting<result<group_lines>> plan_member_lines(http_call& call,
 
 waiting<result<group_lines>> plan_name_line(http_call& call,
                                             const command::profile_put& x) {
-  if (!may_have_lines(call, x.channel) || !x.change.name)
+  if (x.channel.type != channel_type::group || !x.change.name)
     co_return group_lines{};
   const auto wanted = co_await gets_line(call, x.channel, false);
   if (!wanted)
@@ -117,8 +111,7 @@ waiting<result<void>> write_lines(http_call& call, channel_key group,
   call.renew_deadline();
   co_await drop_repeats(call, group, lines);
   send_request request;
-  // Below this level the node counts a line as unread, and so must clients.
-  request.flags.red_dot = !call.options.node.has_level(sixth_feature_level);
+  request.flags.red_dot = false;
   request.from_uid = well_known::system_uid;
   request.channel_id = std::move(group.id);
   request.channel_type = group.type;

@@ -37,9 +37,6 @@ command::staff_put parse_staff(json_fields& x) {
 }
 
 json_response put_staff(http_call& call, command::staff_put x) {
-  if (auto allowed = need_level_of(call, command::op::staff_put, "this call");
-      !allowed)
-    co_return allowed.error();
   const auto done
     = co_await replace_staff(call, std::move(x.channel), std::move(x.uids));
   if (!done && done.error() == errc::not_allowed)

@@ -39,8 +39,6 @@ Command parse_observer_change(json_fields& x) {
 }
 
 json_response add_observers(http_call& call, command::observers_add x) {
-  if (!call.options.node.has_level(seventh_feature_level))
-    co_return social_failure(call, errc::needs_upgrade);
   if (const auto done = co_await open_unread(call, x); !done)
     co_return social_failure(call, done.error());
   channel_order order{x.channel, event_type::subscriber_add, {}, {}};

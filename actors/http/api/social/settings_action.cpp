@@ -87,11 +87,8 @@ find_left_channels(http_call& call, const std::string& uid) {
   co_return res;
 }
 
-/// Before the upgrade is finalized, a draft is stored without its quote.
-command::any settings_command(const http_call& call,
-                              const settings_request& x) {
-  if (x.draft_reply_seq != 0
-      && call.options.node.has_level(sixth_feature_level))
+command::any settings_command(const settings_request& x) {
+  if (x.draft_reply_seq != 0)
     return command::draft_put{x.put, x.draft_reply_seq};
   return x.put;
 }
@@ -101,7 +98,7 @@ waiting<result<void>> store_settings(http_call& call,
                                      const settings_request& request) {
   const auto& x = request.put;
   std::vector<command::any> all;
-  all.push_back(settings_command(call, request));
+  all.push_back(settings_command(request));
   const auto done = co_await propose_for(call, x.uid, all);
   if (done || done.error() != errc::too_large)
     co_return done;
@@ -111,7 +108,7 @@ waiting<result<void>> store_settings(http_call& call,
   all.clear();
   for (const auto& channel : *left)
     all.emplace_back(command::settings_put{x.uid, channel, false, false, ""});
-  all.push_back(settings_command(call, request));
+  all.push_back(settings_command(request));
   co_return co_await propose_for(call, x.uid, std::move(all));
 }
 

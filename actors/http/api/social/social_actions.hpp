@@ -47,11 +47,6 @@ waiting<result<void, api_error>>
 need_allowed_change(http_call& call, channel_key of,
                     const command::profile_change& x);
 
-/// Returns the error of a change of a group, as `social_failure` does. It tells
-/// the manager if the change only needs a finalized upgrade.
-api_error group_failure(http_call& call, const channel_key& group, errc e,
-                        std::string_view limit = {});
-
 /// Returns the sentence for a group that has `members_max_of` members.
 std::string full_group_text(const member_facts& group);
 

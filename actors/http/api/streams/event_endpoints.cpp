@@ -50,10 +50,7 @@ waiting<result<void, api_error>> attach_event(http_call& call,
       && plain_event_type(x.event.event_type).starts_with("stream.");
   if (owner->may_be_removed || chat_unknown)
     co_return event_refusal(call, errc::not_found);
-  if (x.offset && !owner->checks_events)
-    co_return needs_finalize("offset");
-  if (owner->checks_events)
-    x.owner_seq = static_cast<std::uint32_t>(owner->seq);
+  x.owner_seq = static_cast<std::uint32_t>(owner->seq);
   x.channel = origin->channel;
   if (x.from_uid.empty())
     x.from_uid = origin->from_uid;

@@ -96,8 +96,6 @@ struct found_stream {
 prepared<found_stream> find_stopped(http_call& call, message_query wanted) {
   if (is_foreign_chat(wanted.channel))
     co_return not_accessible();
-  if (!call.options.node.has_level(seventh_feature_level))
-    co_return needs_finalize("stopping a stream");
   const auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
     co_return message_error_of(found ? errc::not_found : found.error());

@@ -5,8 +5,7 @@
 
 namespace jindou::actors::http {
 
-result<void, api_error> check_pressers(const http_call& call,
-                                       std::string_view payload) {
+result<void, api_error> check_pressers(std::string_view payload) {
   const auto pressers = pressers_in(payload);
   command::append_message card;
   card.flags = command::append_flags::no_duplicate_check;
@@ -15,10 +14,6 @@ result<void, api_error> check_pressers(const http_call& call,
     return {};
   if (!pressers->is_well_formed)
     return invalid_request("pressable_by must be a list of at most 1000 uids");
-  if (call.options.node.awaits_level(ninth_feature_level))
-    return error_of(errc::unavailable);
-  if (!call.options.node.has_level(ninth_feature_level))
-    return needs_finalize("a card with pressable_by");
   return {};
 }
 

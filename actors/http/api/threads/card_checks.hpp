@@ -6,9 +6,7 @@
 
 namespace jindou::actors::http {
 
-/// Rejects a card of the back end if the node cannot enforce its
-/// `pressable_by`.
-result<void, api_error> check_pressers(const http_call& call,
-                                       std::string_view payload);
+/// Rejects a card of the back end whose `pressable_by` is malformed.
+result<void, api_error> check_pressers(std::string_view payload);
 
 } // namespace jindou::actors::http

@@ -58,8 +58,6 @@ std::string choice_json(const choice_request& request, const checked_press& x,
 json_response check_choice(http_call& call, choice_request request) {
   if (is_foreign_chat(request.press.channel))
     co_return not_accessible();
-  if (!call.options.node.has_level(seventh_feature_level))
-    co_return needs_finalize("a card");
   request.press.since_join = is_since_join(*call.options.config);
   const auto found = co_await check_press(call, request.press);
   if (!found)

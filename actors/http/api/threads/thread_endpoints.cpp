@@ -125,8 +125,6 @@ std::string thread_json(const thread_request& request, const visible_thread& x,
 json_response list_thread(http_call& call, thread_request request) {
   if (is_foreign_chat(request.query.channel))
     co_return not_accessible();
-  if (!call.options.node.has_level(seventh_feature_level))
-    co_return needs_finalize("a thread");
   auto found = co_await read_thread(call, request);
   if (!found)
     co_return message_error_of(found.error());

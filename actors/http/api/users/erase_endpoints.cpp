@@ -51,9 +51,8 @@ json_object erasure_json(std::string_view uid, unsigned status,
 /// Leaves `files_pending` out if this node cannot read a Raft group.
 waiting<std::string> with_pending_files(http_call& call, json_object json,
                                         std::string uid, bool is_hiding) {
-  result<pending_files> files = pending_files{};
-  if (call.options.node.has_level(fifth_feature_level))
-    files = co_await count_pending_files(call, files_prefix_of(uid), is_hiding);
+  const auto files
+    = co_await count_pending_files(call, files_prefix_of(uid), is_hiding);
   if (files)
     json.number("files_pending", files->count);
   if (files && files->recheck_ms != 0
@@ -100,10 +99,7 @@ waiting<result<std::string>> erasure_status(http_call& call, std::string uid) {
 }
 
 erasure_setting setting_of(const http_call& call, const std::string& uid) {
-  erasure_setting res{newest_feature_level, call.options.port->cluster_ms()};
-  while (res.level > first_feature_level
-         && !call.options.node.has_level(res.level))
-    --res.level;
+  erasure_setting res{call.options.port->cluster_ms()};
   add_jwt_revocation(call, uid, res.revocation);
   return res;
 }
@@ -123,22 +119,12 @@ waiting<api_result> erase_user(http_call& call, erasure_request request) {
   const auto& uid = request.uid;
   // The log outlasts the erasure, so it must not name the user.
   call.order = "erase the user with the hash " + erasure_key(uid);
-  if (auto allowed
-      = need_level_of(call, command::op::user_drop, "erasing a user");
-      !allowed)
-    co_return allowed.error();
   const auto done
     = co_await start_erasure(call, request, setting_of(call, uid));
   if (!done && done.error() == errc::too_large)
     co_return api_error{429, "resource_exhausted",
                         std::to_string(running_erasures_max)
                           + " users are being erased. Retry when one is done"};
-  if (!done && done.error() == errc::needs_upgrade)
-    if (auto why = need_level_of(call, command::op::report_erase,
-                                 request.keeps_reports ? "keeping reports"
-                                                       : "keeping a ban");
-        !why)
-      co_return why.error();
   if (!done)
     co_return error_of(done.error(), call.options.node);
   call.options.counters->add(counter::bans_kept, *done ? 1 : 0);

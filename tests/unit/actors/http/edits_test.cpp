@@ -206,16 +206,6 @@ TEST(update_feed_test, finds_the_name_directly_before_another) {
   EXPECT_EQ(actors::name_before("b\x01"), "b");
 }
 
-TEST_F(edit_endpoints_test, names_upgrade_finalize_below_the_second_level) {
-  options.node.has_level = [](auto level) { return level < 2; };
-  auto edit = post("/message/update", edit_body());
-  EXPECT_EQ(edit.status, 503U);
-  auto deletion = post("/message/delete", edit_body({{"message_seqs", {1}}}));
-  EXPECT_EQ(deletion.status, 400U);
-  for (const auto& x : {edit, deletion})
-    EXPECT_NE(x.body.find("`upgrade finalize`"), std::string::npos) << x.body;
-}
-
 TEST_F(edit_endpoints_test, reads_the_epoch_once_and_exposes_it_to_browsers) {
   node.control["content_epoch"] = "17";
   EXPECT_NE(read_history().head.find(

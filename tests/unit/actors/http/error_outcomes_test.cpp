@@ -99,19 +99,6 @@ TEST_F(error_outcomes_test, gives_each_failed_receiver_of_a_batch_an_outcome) {
   EXPECT_EQ(outcomes(errc::banned), R"(["final","final"])");
 }
 
-TEST_F(error_outcomes_test, takes_once_but_no_keep_unread_before_level_6) {
-  options.node.has_level
-    = [](feature_level x) { return x < sixth_feature_level; };
-  EXPECT_EQ(body_of("/features", "{}")["once"], 0);
-  auto send = nlohmann::json::parse(message);
-  send.update({{"once", 1}, {"client_msg_no", "n"}});
-  EXPECT_EQ(outcome("/message/send", send.dump()), "none");
-  EXPECT_TRUE(node.submitted_batch().once);
-  send["keep_unread"] = 1;
-  EXPECT_EQ(outcome("/message/send", send.dump()), "final");
-  EXPECT_EQ(node.channels.size(), 1U);
-}
-
 TEST(error_outcome_test, follows_the_cause_where_the_status_misleads) {
   using enum error_outcome;
   EXPECT_EQ(error_outcome_of(error_of(errc::rate_limited), false), not_done);

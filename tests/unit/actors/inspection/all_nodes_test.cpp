@@ -106,12 +106,7 @@ TEST_F(shell_relay_test, accepts_a_response_only_from_the_queried_node) {
   EXPECT_EQ(asking->take(asking->ask(3, "ps")), encode_failure("not linked"));
 }
 
-TEST_F(shell_relay_test, sends_admin_commands_only_to_upgraded_members) {
-  auto refusal = asking->take(asking->ask(2, "step user:a", "eve"));
-  EXPECT_EQ(decode_table(refusal.value())->end, outcome::failed);
-  EXPECT_TRUE(sent.empty());
-  asking->on_link(
-    {.node = 2, .epoch = 1, .up = true, .level = second_feature_level});
+TEST_F(shell_relay_test, names_the_caller_of_an_admin_command) {
   asking->ask(2, "step user:a", "eve");
   asking->ask(2, "step user:b");
   carry(1, *asked);

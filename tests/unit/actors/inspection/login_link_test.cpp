@@ -62,10 +62,10 @@ protected:
     res.config = shared_options{chosen};
     res.port = this;
     const auto now = [] { return now_s * 1'000; };
-    res.jwt = std::make_shared<jwt::verifier>(jwt::verifier_parts{
-      res.config, std::make_shared<metrics>(), now, now,
-      [](std::string_view uid) { return uid == "bot"; },
-      [this] { return upgraded; }, [](const auto& task) { task(); }});
+    res.jwt = std::make_shared<jwt::verifier>(
+      jwt::verifier_parts{res.config, std::make_shared<metrics>(), now, now,
+                          [](std::string_view uid) { return uid == "bot"; },
+                          [](const auto& task) { task(); }});
     res.jwt->use_secrets(keys);
     return res;
   }
@@ -109,7 +109,6 @@ protected:
   option_values chosen;
   jwt::key_list keys{{.material = std::string(32, 'a')},
                      {.material = std::string(32, 'b')}};
-  bool upgraded = true;
   user_view user;
   std::vector<named_value> erasures;
   std::vector<admin_action> recorded;
@@ -168,8 +167,6 @@ TEST_F(login_link_test, needs_the_right_to_read_payloads) {
 }
 
 TEST_F(login_link_test, names_what_the_node_lacks) {
-  upgraded = false;
-  EXPECT_TRUE(says(refusal("alice"), "upgrade finalize"));
   keys.clear();
   EXPECT_TRUE(says(refusal("alice"), "jwt.secret-file"));
   chosen.client_api.addr.clear();

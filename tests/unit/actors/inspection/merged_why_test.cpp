@@ -53,12 +53,5 @@ TEST_F(merged_why_test, keeps_what_one_node_can_prove) {
   EXPECT_EQ(merge(says("set aside", "sender", ""), silent), "set aside");
 }
 
-TEST_F(merged_why_test, does_not_repeat_the_guess_of_an_older_release) {
-  EXPECT_EQ(merge(says("not a member then", ""), says("not remembered")),
-            "not remembered");
-  EXPECT_EQ(merge(says("off line", ""), says("banned")), "banned");
-  EXPECT_EQ(merge(says("acknowledged", ""), says("off line")), "acknowledged");
-}
-
 } // namespace
 } // namespace jindou::actors::inspection

@@ -1,18 +1,14 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
-#include "messages/basics/channel_flags.hpp"
 #include "messages/log/commands/command.hpp"
 #include "tests/support/call_runner.hpp"
 
 #include <gtest/gtest.h>
 
-#include <deque>
 #include <vector>
 
 namespace jindou::actors {
 namespace {
-
-namespace flag_bits = command::channel_flags;
 
 template <class Query>
 concept names_its_owner = requires(const Query& x) { owner_of(x); };
@@ -26,7 +22,7 @@ struct query_without_owner {
 static_assert(names_its_owner<fetch_note>);
 static_assert(!names_its_owner<query_without_owner>);
 
-/// Plays a cluster member that stores the flags of one channel.
+/// Plays a cluster member.
 class node_call_test : public testing::Test, public node_port {
 protected:
   using group_lists = std::vector<std::vector<group_id>>;
@@ -74,34 +70,7 @@ protected:
   }
 
   void propose(propose_ptr, reply_ptr<applied_list> to) override {
-    EXPECT_TRUE(expects_proposals) << "flags go through the channel actor";
     to->answer(applied_list(1));
-  }
-
-  void deliver_channel(const channel_delivery_ptr& x) override {
-    const auto& order = std::get<channel_order>(x->content);
-    // It plays a group below feature level 4.
-    if (std::holds_alternative<command::flag_put>(order.commands.at(0))) {
-      order.answer->answer(errc::needs_upgrade);
-      return x->answer(errc::none);
-    }
-    if (!simultaneous.empty()) {
-      flags = flag_bits::after_put(flags, simultaneous.front());
-      simultaneous.pop_front();
-    }
-    const auto& put = std::get<command::channel_put>(order.commands.at(0));
-    applied_list done(1);
-    done[0].replaced_flags
-      = std::exchange(flags, flag_bits::after_put(flags, put.flags));
-    ++puts;
-    order.answer->answer(std::move(done));
-    x->answer(errc::none);
-  }
-
-  result<void> set_ban(bool on) {
-    auto call = loop.call();
-    return loop.run(change_flag(call, {channel_type::person, "ann"}, flags,
-                                flag_bits::ban, on));
   }
 
   group_id group_of(std::string_view name) const {
@@ -110,15 +79,10 @@ protected:
 
   jindou::test::call_runner loop{*this};
   group_lists barriers;
-  bool expects_proposals = false;
   bool barrier_hangs = false;
   bool applier_hangs = false;
   std::vector<std::shared_ptr<void>> unanswered;
   int reads = 0;
-  int puts = 0;
-  std::uint32_t flags = 0;
-  /// The flags that other callers put, one before each put of the test.
-  std::deque<std::uint32_t> simultaneous;
 };
 
 TEST_F(node_call_test, waits_once_for_the_group_of_each_owner) {
@@ -130,7 +94,6 @@ TEST_F(node_call_test, waits_once_for_the_group_of_each_owner) {
 }
 
 TEST_F(node_call_test, extends_the_write_deadline_only_for_messages) {
-  expects_proposals = true;
   const auto extends = [this](bool only_messages) {
     const auto first = boot_clock_ms() + 4'000;
     auto call = loop.call().next_call(first);
@@ -273,28 +236,6 @@ TEST_F(node_call_test, waits_once_until_a_change_is_visible) {
   for (int i = 0; i < 2; ++i)
     EXPECT_TRUE(loop.run(call.wait_until_visible()));
   EXPECT_EQ(barriers, group_lists{{group_of("a")}});
-}
-
-TEST_F(node_call_test, changes_one_flag_with_one_command) {
-  flags = flag_bits::exists | flag_bits::send_ban;
-  EXPECT_TRUE(set_ban(true));
-  EXPECT_EQ(flags, flag_bits::exists | flag_bits::send_ban | flag_bits::ban);
-  EXPECT_EQ(puts, 1);
-}
-
-TEST_F(node_call_test, a_ban_does_not_undo_a_simultaneous_change) {
-  simultaneous = {flag_bits::send_ban};
-  EXPECT_TRUE(set_ban(true));
-  EXPECT_EQ(flags, flag_bits::exists | flag_bits::send_ban | flag_bits::ban);
-  simultaneous = {flag_bits::ban | flag_bits::large, flag_bits::allow_stranger};
-  EXPECT_TRUE(set_ban(false));
-  EXPECT_EQ(flags, flag_bits::exists | flag_bits::allow_stranger);
-}
-
-TEST_F(node_call_test, a_ban_fails_if_the_flags_never_stop_changing) {
-  for (int i = 0; i < 100; ++i)
-    simultaneous.push_back(i % 2 == 0 ? flag_bits::large : flag_bits::send_ban);
-  EXPECT_EQ(set_ban(true).error(), errc::busy);
 }
 
 } // namespace

@@ -35,43 +35,24 @@ handshake golden_handshake() {
   return x;
 }
 
-TEST(link_handshake, reads_the_handshake_of_release_0_2_0) {
-  const auto bytes = from_hex("01000100" + std::string{released_fields});
-  auto x = decode_handshake(bytes);
+TEST(link_handshake, reads_only_the_node_of_a_release_that_is_too_old) {
+  const auto x
+    = decode_handshake(from_hex("01000100" + std::string{released_fields}));
   ASSERT_TRUE(x);
-  EXPECT_FALSE(x->knows_member_lists() || x->list);
-  x->level_max = newest_feature_level;
-  EXPECT_EQ(encode(*x), encode(golden_handshake()));
+  EXPECT_EQ(x->node, 2U);
+  EXPECT_FALSE(have_common_protocol(*x, golden_handshake()));
 }
 
-TEST(link_handshake, only_appends_to_the_handshake_of_release_0_2_0) {
+TEST(link_handshake, reads_and_writes_the_handshake_of_release_0_10_0) {
   auto x = golden_handshake();
-  x.level_max = second_feature_level;
+  x.level_max = ninth_feature_level;
   x.groups[0].role = handshake::role::voter;
   x.groups[0].members_at = 7;
   x.groups[0].applied_members_at = 6;
-  EXPECT_EQ(encode(x), from_hex("01000200" + std::string{released_fields}
-                                + "00000207000000000000000600000000000000"));
-}
-
-TEST(link_handshake, differs_from_release_0_3_0_only_in_the_highest_level) {
-  auto x = golden_handshake();
-  auto bytes = encode(x);
-  EXPECT_EQ(decode_handshake(bytes).value().level_max, newest_feature_level);
-  bytes[2] = std::byte{second_feature_level};
-  x.level_max = second_feature_level;
-  EXPECT_EQ(bytes, encode(x));
-}
-
-TEST(link_handshake, carries_a_list_and_rejects_every_truncation) {
-  auto x = golden_handshake();
-  x.list = std::make_shared<const member_list>(
-    member_list{4, "f", {{{1, "host", 5400}}}});
-  auto bytes = encode(x);
-  for (std::size_t size = 0; size < bytes.size(); ++size)
-    EXPECT_FALSE(decode_handshake(byte_span{bytes}.first(size))) << size;
-  bytes.emplace_back();
-  EXPECT_EQ(*decode_handshake(bytes).value().list, *x.list);
+  const auto bytes = from_hex("01000900" + std::string{released_fields}
+                              + "00000207000000000000000600000000000000");
+  EXPECT_EQ(encode(x), bytes);
+  EXPECT_EQ(encode(decode_handshake(bytes).value()), bytes);
 }
 
 TEST(link_handshake, counts_only_voters_and_follows_a_new_replica_id) {

@@ -221,44 +221,21 @@ TEST_F(member_links_test, never_turns_a_probe_into_a_link) {
   EXPECT_EQ(*a.learned.back(), list);
 }
 
-TEST_F(peer_transport_test,
-       links_with_the_old_release_until_the_store_changes) {
-  b.self.level_max = first_feature_level;
-  dial();
-  ASSERT_TRUE(a.up());
-  EXPECT_EQ(a.states.back().level, first_feature_level);
-  EXPECT_FALSE(a.it->may_probe());
-  a.self.level_min = second_feature_level;
-  pass(1);
-  EXPECT_FALSE(a.up());
-  expect_refusal("Upgrade jindou on node 2");
+TEST_F(peer_transport_test, names_the_step_for_a_release_that_is_too_old) {
+  b.self.level_max = oldest_served_level - 1;
+  expect_refusal("node 2 runs a release before 0.10.0. Stop all members, and "
+                 "then start all of them with the new release");
 }
 
-TEST_F(peer_transport_test, links_with_release_0_3_0_until_the_target_rises) {
-  a.self.level_min = b.self.level_min = b.self.level_max = second_feature_level;
+TEST_F(peer_transport_test, links_with_the_last_release_until_finalizing) {
+  a.self.level_min = b.self.level_min = b.self.level_max = oldest_served_level;
   dial();
   ASSERT_TRUE(a.up());
-  EXPECT_EQ(a.states.back().level, second_feature_level);
-  a.self.level_min = third_feature_level;
+  EXPECT_FALSE(a.states.back().is_upgraded());
+  a.self.level_min = newest_feature_level;
   pass(1);
   EXPECT_FALSE(a.up());
-  expect_refusal("node 2 has 2, and node 1 needs 3. Upgrade jindou on node 2");
-}
-
-TEST_F(member_links_test, is_not_ended_by_a_left_out_node_of_the_old_release) {
-  b.self.level_max = first_feature_level;
-  b.self.founder_uuid = a.self.data_uuid;
-  b.self.groups[1].voters = 3;
-  make_sole_voter(a, 20);
-  set_second(member_state::lost, "");
-  expect_refusal("the protocol differs");
-  EXPECT_EQ(a.notices.back().what, notice::kind::refused);
-  // A copy from before the cluster was formed creates a list of its own.
-  list.version = 0;
-  set_second(member_state::awaited, "");
-  a.start();
-  expect_refusal("node 1 was rolled back");
-  EXPECT_EQ(a.notices.back().what, notice::kind::rolled_back);
+  expect_refusal("node 2 has 9, and node 1 needs 10. Upgrade jindou on node 2");
 }
 
 } // namespace

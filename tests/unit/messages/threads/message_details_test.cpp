@@ -13,14 +13,12 @@ namespace {
 
 namespace detail_flags = command::detail_flags;
 
-command::message_details press_details(const std::string& more,
-                                       const std::string& number = "") {
+command::message_details press_details(const std::string& more) {
   const auto payload = R"({"type":1,"content":"L","choice":"a",)"
                        R"("reply":{"message_id":"7","message_seq":1)"
                        + more;
   command::append_message x;
   x.payload = payload;
-  x.client_msg_no = number;
   return details_of_press(x, reply_in(payload), false);
 }
 
@@ -50,15 +48,6 @@ TEST(message_details_test, reads_what_the_sender_of_a_press_saw) {
             (command::message_details{detail_flags::names_version, 3,
                                       quote_digest("L"), quote_digest("Q")}));
   EXPECT_EQ(press_details(R"(},"card_version":-1})").card_version, UINT32_MAX);
-}
-
-TEST(message_details_test, takes_the_version_from_the_number_of_an_old_client) {
-  EXPECT_EQ(press_details("}}", "7-12-0123456abcdefg"),
-            (command::message_details{detail_flags::names_version
-                                        | detail_flags::quotes_exactly,
-                                      12, quote_digest("L")}));
-  for (const auto* x : {"8-12-0123456abcdefg", "7-12-a", "7--0123456abcdefg"})
-    EXPECT_EQ(press_details("}}", x).flags, 0) << x;
 }
 
 TEST(message_details_test, marks_a_press_that_other_parsers_read_otherwise) {

@@ -145,36 +145,6 @@ TEST_F(file_endpoints_test, signs_no_upload_that_it_could_not_count) {
   EXPECT_NE(res.body.find(R"("code":"needs_upgrade")"), std::string::npos);
 }
 
-TEST_F(file_endpoints_test, makes_a_hold_although_a_replica_is_behind) {
-  jindou::test::edit(options.config)->files.bucket_url = "http://b.invalid";
-  const auto upload_makes_a_hold = [this] {
-    EXPECT_EQ(post("/file/upload", R"({"login_uid":"ann","channel_id":"g",)"
-                                   R"("channel_type":2,"size":9})")
-                .status,
-              200U);
-    return command::op_of(idle_node_.proposals.back().second)
-           == command::op::hold_put;
-  };
-  options.node.has_level = [](auto x) { return x < fifth_feature_level; };
-  listener = nullptr;
-  EXPECT_FALSE(upload_makes_a_hold());
-  options.node.awaits_level = [](auto) { return true; };
-  listener = nullptr;
-  EXPECT_TRUE(upload_makes_a_hold());
-}
-
-TEST_F(file_endpoints_test, imports_no_message_while_a_replica_is_behind) {
-  options.node.has_level = [](auto x) { return x < fifth_feature_level; };
-  options.node.awaits_level = [](auto) { return true; };
-  const auto res
-    = post("/import/messages",
-           R"({"channels":[{"channel_id":"g","channel_type":2,"messages":[)"
-           R"({"message_seq":1,"message_idstr":"7001","from_uid":"ann",)"
-           R"("timestamp":1700000000,"payload":"aGk="}]}]})");
-  EXPECT_NE(res.body.find("unavailable"), std::string::npos) << res.body;
-  EXPECT_TRUE(idle_node_.proposals.empty());
-}
-
 TEST_F(file_endpoints_test, counts_a_forwarded_file_as_an_empty_upload) {
   jindou::test::edit(options.config)->files.bucket_url = "http://b.invalid";
   const auto body = R"({"login_uid":"ann","channel_id":"g","channel_type":2,)"

@@ -28,11 +28,11 @@ protected:
   channel_fixture() {
     auto services = std::make_shared<channel_services>();
     services->slots = fake_slots(sys, script);
+    services->slots->cache_validity->set_upgraded(false);
     services->stats = stats;
     services->ids = std::make_shared<id_generator>(1, 0);
     services->now_ms = [this] { return now; };
     services->steady_ms = services->now_ms;
-    services->takes_switches = [this] { return takes_switches; };
     services->is_system
       = [](std::string_view uid) { return uid == well_known::system_uid; };
     services->push = [this](const push_delivery_ptr& x) {
@@ -204,7 +204,6 @@ protected:
   }
 
   std::int64_t now = 1'700'000'000'000;
-  bool takes_switches = false;
   metrics_ptr stats = std::make_shared<metrics>();
   script_ptr script = std::make_shared<replica_script>();
   slot_map_ptr slots;

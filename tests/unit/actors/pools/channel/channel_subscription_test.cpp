@@ -138,7 +138,7 @@ TEST_F(channel_subscription_test, lets_go_of_who_is_denied_later) {
 TEST_F(channel_subscription_test, lets_go_of_strangers_at_feature_level_10) {
   subscribe("a", 7, feed);
   settle();
-  takes_switches = true;
+  shared->slots->cache_validity->set_upgraded(true);
   settled(send("boss", feed, {message("1")}, true));
   EXPECT_EQ(pushed_uids(), uids{});
 }

@@ -15,9 +15,6 @@ namespace jindou::test {
 namespace {
 
 struct first_contact_test : channel_fixture {
-  first_contact_test() {
-    shared->takes_contacts = [] { return true; };
-  }
 
   errc write_to(std::string_view peer) {
     const channel_key chat{channel_type::person,

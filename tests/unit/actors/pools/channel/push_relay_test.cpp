@@ -47,10 +47,6 @@ protected:
     return res;
   }
 
-  void upgrade(node_id node) {
-    aut.on_link({node, 5, true, 1, {}, {true, true, true, true}, {}, 2});
-  }
-
   /// Asks for a confirmation. The result is true once the relay has replied.
   std::shared_ptr<bool> confirm() {
     auto res = std::make_shared<bool>(false);
@@ -171,13 +167,8 @@ TEST_F(push_relay_test, drops_a_push_that_is_truncated_at_any_byte) {
   EXPECT_EQ(dropped(), whole.size());
 }
 
-TEST_F(push_relay_test, asks_no_node_of_the_old_release_to_confirm) {
-  EXPECT_TRUE(*confirm());
-  EXPECT_TRUE(sent.empty());
-}
-
 TEST_F(push_relay_test, confirms_when_the_channel_actor_has_answered) {
-  upgrade(2);
+  aut.on_link({3, 5, false});
   auto done = confirm();
   aut.on_batch(peer::batch{sent.at(0)});
   EXPECT_EQ(got(0).channel, (channel_key{2, "g"}));
@@ -189,16 +180,16 @@ TEST_F(push_relay_test, confirms_when_the_channel_actor_has_answered) {
 }
 
 TEST_F(push_relay_test, stops_waiting_for_a_node_whose_link_is_down) {
-  upgrade(2);
+  aut.on_link({3, 5, false});
   auto done = confirm();
-  upgrade(2);
+  aut.on_link({2, 5, true, 1, {}, {true, true, true, true}});
   EXPECT_FALSE(*done);
   aut.on_link({2, 5, false});
   EXPECT_TRUE(*done);
 }
 
 TEST_F(push_relay_test, does_not_ask_a_slow_node_for_a_while) {
-  upgrade(2);
+  aut.on_link({3, 5, false});
   confirm();
   now += order_wait_max.count();
   EXPECT_TRUE(*confirm());

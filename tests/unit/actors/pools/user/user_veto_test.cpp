@@ -72,19 +72,15 @@ TEST_F(user_veto_test, checks_a_replacement_like_a_payload) {
   EXPECT_EQ(items[0].payload, R"({"type":2})");
 }
 
-TEST_F(user_veto_test, marks_a_replacement_only_from_feature_level_3) {
-  for (const auto level : {second_feature_level, third_feature_level}) {
-    services->has_level = [level](feature_level x) { return x <= level; };
-    deliver("u", line, {plain_send("a", "sent", 1)});
-    settle();
-    judge(veto_verdicts{{errc::none, 0, "new"}});
-    const auto& item
-      = std::get<submit_batch>(submitted_to.back()->content).items.at(0);
-    EXPECT_EQ(item.payload, "new");
-    EXPECT_EQ(item.replaced, level == third_feature_level);
-    EXPECT_EQ(item.sent_checksum,
-              item.replaced ? command::payload_checksum("sent") : 0);
-  }
+TEST_F(user_veto_test, marks_a_replacement_with_the_sent_checksum) {
+  deliver("u", line, {plain_send("a", "sent", 1)});
+  settle();
+  judge(veto_verdicts{{errc::none, 0, "new"}});
+  const auto& item
+    = std::get<submit_batch>(submitted_to.back()->content).items.at(0);
+  EXPECT_EQ(item.payload, "new");
+  EXPECT_TRUE(item.replaced);
+  EXPECT_EQ(item.sent_checksum, command::payload_checksum("sent"));
 }
 
 TEST_F(user_veto_test, made_api_calls_wait_for_the_back_end) {

@@ -222,8 +222,6 @@ TEST_F(watching_test, takes_the_time_of_the_last_frame_of_a_silent_client) {
   EXPECT_EQ(decode_presence(encode_presence(gone)), gone);
   model.sessions.apply_update(2, gone, now());
   EXPECT_EQ(until(99), lines{"30 ben left 5"});
-  drop_silent_times(gone);
-  EXPECT_EQ(encode_presence(gone).at(10), std::byte{1}); // the released tag
 }
 
 TEST_F(watching_test, repeats_a_failed_check) {

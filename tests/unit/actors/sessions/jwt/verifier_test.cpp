@@ -30,7 +30,6 @@ protected:
             [this] { return now; },
             [this] { return now; },
             [](std::string_view uid) { return uid == "bot"; },
-            [this] { return upgraded; },
             [this](std::function<void()> f) { tasks.push_back(std::move(f)); },
             [this] { ++fetches; }};
   }
@@ -81,7 +80,6 @@ protected:
   const std::string secret = std::string(32, 's');
   const std::string ann = sign_hs256(secret, payload_of("ann"));
   std::int64_t now = 1'000'000;
-  bool upgraded = true;
   int fetches = 0;
   metrics_ptr stats = std::make_shared<metrics>();
   std::deque<std::string> outcomes;
@@ -109,12 +107,8 @@ TEST_F(jwt_verifier_test, a_cached_token_expires_and_ends_with_its_key) {
   EXPECT_EQ(by.key_count(), 2U);
 }
 
-TEST_F(jwt_verifier_test, accepts_no_token_before_the_upgrade_is_final) {
-  upgraded = false;
-  EXPECT_EQ(log_in(ann), "needs_upgrade");
-  EXPECT_TRUE(retryable(errc_of(rejection::needs_upgrade)));
+TEST_F(jwt_verifier_test, rejects_a_stored_token_and_a_system_account) {
   EXPECT_EQ(log_in("a stored token"), "malformed");
-  upgraded = true;
   EXPECT_EQ(log_in(ann), "ann");
   EXPECT_EQ(log_in(sign_hs256(secret, payload_of("bot"))), "reserved_uid");
 }
