@@ -96,10 +96,10 @@ restore-campaign: ## Restore a load at random moments and after faults, and comp
 pauses-test: ## Run the end-to-end tests while the threads of the nodes pause. RUNS=3 ARGS=FILE
 	@scripts/checks/pauses-test.sh $(ARGS)
 
-upgrade-test: ## Upgrade a cluster of an earlier release under load. FROM=VERSION or OLD=FOLDER
+upgrade-test: ## Upgrade a cluster of the previous release under load. OLD=FOLDER
 	@scripts/checks/upgrade-test.sh
 
-compatibility-test: ## Run the end-to-end tests of an earlier release. FROM=VERSION ARGS=FILE
+compatibility-test: ## Run the end-to-end tests of the previous release. ARGS=FILE
 	@scripts/checks/compatibility-test.sh $(ARGS)
 
 move-live: ## Import from a real WuKongIM v2, and compare both. V2=PROGRAM ARGS=speed

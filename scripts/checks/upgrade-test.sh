@@ -1,21 +1,16 @@
 #!/bin/bash
-# Upgrades a cluster of an earlier release to this source tree, under load. The steps are
+# Upgrades a cluster of the previous release to this source tree, under load. The steps are
 # in tests/cluster/upgrade.test.mjs.
 # usage: scripts/checks/upgrade-test.sh
-#        FROM=version              the release to start from; by default the previous one
 #        OLD=directory             use these programs of a release instead of its package
 #        JINDOU_BIN_DIR=directory  use these programs instead of building them
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-if [ "${FROM:-}" = 0.1.0 ]; then
-  echo "Release 0.1.0 has no clusters" >&2
-  exit 2
-fi
 scripts/install.sh test
 scripts/build/npm-install.sh tests/e2e
 if [ -z "${OLD:-}" ]; then
-  package=$(scripts/release/release-package.sh "${FROM:-}")
+  package=$(scripts/release/release-package.sh)
   rm -rf build/upgrade-test
   mkdir -p build
   dpkg-deb --extract "$package" build/upgrade-test

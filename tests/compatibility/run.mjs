@@ -63,17 +63,8 @@ async function run(file, attempt) {
   return result;
 }
 
-/** The files that this source tree has in another place than the releases up to 0.7.0. */
-const moved = {
-  'apps/js-client/src/openapi.ts': 'sdk/client/src/openapi.ts',
-  'scripts/metrics-reference.mjs': 'scripts/docs/metrics-reference.mjs',
-};
-
 /** Returns what this source tree has for a file of the release. */
-function currentText(name) {
-  const text = readFileSync(new URL(`../../${moved[name] ?? name}`, import.meta.url), 'utf8');
-  return moved[name] ? text.replaceAll('scripts/docs/', 'scripts/').replaceAll('../../', '../') : text;
-}
+const currentText = (name) => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8');
 
 /** Makes the changes of the entries, and keeps the text of each changed file in `originals`. */
 function adapt(entries, originals) {

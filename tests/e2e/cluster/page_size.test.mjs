@@ -36,7 +36,7 @@ test('a new cluster and a member that joins it get small pages', async (t) => {
     assert.doesNotMatch(x.output, /\[store-pages-enlarged\]/);
 });
 
-test('a member that joins a cluster below feature level 7 gets large pages and all data', async (t) => {
+test('a member that joins an upgraded cluster with large pages gets small pages and all data', async (t) => {
   const golden = fileURLToPath(new URL('../../golden/data-v9', import.meta.url));
   const cluster = await Cluster.plan(options);
   t.after(() => cluster.discard());
@@ -45,7 +45,6 @@ test('a member that joins a cluster below feature level 7 gets large pages and a
   await cluster.run();
   const fresh = await replaceThird(cluster);
   await cluster.ready();
-  assert.equal(pageBytesOf(fresh), 8192);
-  await fresh.says(/\[store-pages-enlarged\]/);
+  assert.deepEqual(cluster.nodes.map(pageBytesOf), [8192, 8192, 2048]);
   assert.deepEqual(await readAll(fresh), JSON.parse(readFileSync(join(golden, 'read.json'))).read.cluster);
 });

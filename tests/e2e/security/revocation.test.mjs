@@ -93,12 +93,15 @@ test('a restore revokes all earlier JWTs of a single node', async (t) => {
 test('a cluster from a backup of an earlier format rejects earlier JWTs', async (t) => {
   const [old, cluster] = [await Cluster.plan(options), await Cluster.plan(options)];
   t.after(() => Promise.all([old.discard(), cluster.discard()]));
-  for (const x of old.nodes)
-    loadStore(fileURLToPath(new URL(`../../golden/data-v8/member-${x.id}`, import.meta.url)), x);
-  await old.run();
-  const backup = await backUp(old.node(1), 'member');
+  // A member that runs alone keeps its format, and warns that its backup can be behind.
+  const member = old.node(1);
+  loadStore(fileURLToPath(new URL('../../golden/data-v8/member-1', import.meta.url)), member);
+  await member.run();
+  const backup = join(folder, 'member');
+  const done = await verb(`--node.data-dir=${member.dataFolder}`, `--monitor.addr=${member.monitor}`, '--backup-to', backup);
+  assert.match(done.err, /may lack acknowledged messages/);
   assert.equal(formatOf({ dataFolder: backup }), 8);
-  await Promise.all(old.nodes.map((x) => x.kill()));
+  await member.kill();
 
   for (const x of cluster.nodes)
     x.clusterId = 'restored';

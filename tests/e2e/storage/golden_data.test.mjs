@@ -22,7 +22,7 @@ import { readTenant } from '../support/golden_tenants.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { ask } from '../support/shell.mjs';
 
-const newestFormat = 16;
+const [oldestServedFormat, newestFormat] = [15, 16];
 
 function goldenOf(format) {
   const golden = fileURLToPath(new URL(`../../golden/data-v${format}`, import.meta.url));
@@ -91,33 +91,53 @@ for (const format of [3, 6, 8, 9, 10, 11, 12, 13, 14, 15])
   for (const name of ['stopped', 'killed'])
     describeSingleNode(format, name);
 
-for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5], [12, 6], [13, 7], [14, 8], [15, 9]])
-  test(`a cluster keeps store format ${format} until it is finalized`, async (t) => {
-    const { golden, read, holds } = goldenOf(format);
-    const cluster = await Cluster.plan(['--cluster.groups=2', ...holds ? holdOptions : []]);
-    t.after(() => cluster.discard());
-    for (const x of cluster.nodes)
-      loadStore(join(golden, `member-${x.id}`), x);
-    await cluster.run();
-    const formats = () => cluster.nodes.map(formatOf);
+/** Returns a cluster with the golden stores of `format`, which is not started. */
+async function planCluster(t, format) {
+  const { golden, holds } = goldenOf(format);
+  const cluster = await Cluster.plan(['--cluster.groups=2', ...holds ? holdOptions : []]);
+  t.after(() => cluster.discard());
+  for (const x of cluster.nodes)
+    loadStore(join(golden, `member-${x.id}`), x);
+  return cluster;
+}
+
+/** On a slow machine, the command ends before the work does, or a member responds too late. */
+const finalize = (node, more = '') => eventually(() => ask(node, `upgrade finalize${more}`).then(() => true, (e) => {
+  assert.match(e.message, /continues in the background|does not respond|majority/);
+  return /continues in the background/.test(e.message);
+}), 'upgrade finalize');
+
+const formatReaches = (nodes, format) => eventually(() => nodes.every((x) => formatOf(x) === format), 'the migration');
+
+for (const format of [6, 8, 9, 10, 11, 12, 13, 14, 15])
+  test(`a cluster of store format ${format} serves at level 9 until it is finalized`, async (t) => {
+    const { read } = goldenOf(format);
+    const cluster = await (await planCluster(t, format)).run();
+    await formatReaches(cluster.nodes, oldestServedFormat);
     assert.deepEqual(await readAll(cluster.node(3)), read.cluster);
-    const status = await ask(cluster.node(1), 'upgrade status');
-    assert.equal(status.level, level);
-    assert.deepEqual(formats(), [format, format, format]);
-    if (format < newestFormat) {
-      // After a start, a member can count as missing for a moment.
-      await eventually(async () => (await ask(cluster.node(1), 'upgrade status')).step === 'finalize',
-        'the step finalize');
-      // On a slow machine, the command ends before the work does, or a member responds too late.
-      await eventually(() => ask(cluster.node(1), 'upgrade finalize').then(() => true, (e) => {
-        assert.match(e.message, /continues in the background|does not respond/);
-        return /continues in the background/.test(e.message);
-      }), 'upgrade finalize');
-      await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
-    }
+    assert.equal((await ask(cluster.node(1), 'upgrade status')).level, 9);
+    await finalize(cluster.node(1));
+    await formatReaches(cluster.nodes, newestFormat);
     assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
     await assertLaterData(cluster.node(2), format, 'cluster');
   });
+
+test('old members keep their format and serve nothing until the last one comes or is left out', async (t) => {
+  const cluster = await planCluster(t, 14);
+  const running = cluster.nodes.slice(0, 2);
+  const [one] = running;
+  await Promise.all(running.map((x) => x.run()));
+  await eventually(async () => /Start all members with the new release/.test((await one.readiness()).text), 'the step');
+  await assert.rejects(ask(one, 'member can-stop 3'), /Start all members with the new release/);
+  const [write, read] = await Promise.all([one.post('/user/token', { uid: 'new', token: 'secret' }),
+    one.post('/channel/messagesync', { login_uid: 'ann', channel_id: 'crew', channel_type: 2 })]);
+  assert.ok(write.status >= 400 && read.status >= 400, JSON.stringify([write, read]));
+  assert.deepEqual(running.map(formatOf), [14, 14]);
+  await finalize(one, ' --without 3');
+  await cluster.ready();
+  await formatReaches(running, newestFormat);
+  assert.deepEqual(await readAll(one), goldenOf(14).read.cluster);
+});
 
 test('a member exits at a target level that it does not know', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);

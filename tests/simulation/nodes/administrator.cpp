@@ -44,9 +44,7 @@ std::vector<raft::entry> first_entries(std::deque<machine>& machines,
   record::stamp(bytes, {});
   append_text(bytes, as_text(encode(members)));
   add(std::move(bytes), record::kind::membership);
-  if (of.old_level == first_feature_level)
-    return res;
-  add(level_record(of.old_level), record::kind::feature_level);
+  add(level_record(oldest_served_level), record::kind::feature_level);
   if (group == 0)
     add(record_of(list), record::kind::command);
   return res;
@@ -272,8 +270,6 @@ void administrator::finalize(machine& x) {
     if (std::exchange(x.old_release, false))
       x.kill(env_.time.now(), false);
     env_.time.mark("upgrade finalized");
-    env_.time.mark("upgrade from level 2 finalized",
-                   env_.time.plan.old_level == second_feature_level);
   });
 }
 

@@ -13,13 +13,14 @@ namespace jindou::sim::nodes {
 
 namespace {
 
-/// Removes the field of a peer's status that release 0.3.0 ignores.
+/// The real program of the last release exits at a later target level. This one
+/// stands for it, and must not follow that level.
 void hide_target_level(peer::batch& from) {
   for (auto& x : from.records) {
     if (x.kind != static_cast<std::uint8_t>(cluster::raft_record::status))
       continue;
     auto status = cluster::decode_status(x.body.span()).value();
-    status.target_level = first_feature_level;
+    status.target_level = std::min(status.target_level, oldest_served_level);
     x.body = shared_bytes{encode(status)};
   }
 }
@@ -72,8 +73,8 @@ bool machine::receives_snapshot() const {
 void machine::start() {
   if (off_)
     return;
-  const auto old_level = env_.time.plan.old_level;
-  threads_.old_program = old_release && threads_.store_level() <= old_level;
+  threads_.old_program
+    = old_release && threads_.store_level() <= oldest_served_level;
   env_.time.note(id_, "starts, old program #", {threads_.old_program});
   validity_
     = std::make_shared<jindou::cache_validity>([this] { return steady(); });
@@ -81,9 +82,7 @@ void machine::start() {
   if (!report)
     return;
   if (threads_.old_program)
-    report->target_level = first_feature_level;
-  if (threads_.old_program && old_level == first_feature_level)
-    report->members = nullptr;
+    report->target_level = std::min(report->target_level, oldest_served_level);
   threads_.has_list = report->members != nullptr;
   start_host(*report);
   if (env_.time.plan.nodes > 1)
@@ -134,7 +133,7 @@ machine::handshake_of(const storage::start_report& report) {
   res.list = report.members;
   res.level_min = threads_.store_level();
   if (threads_.old_program)
-    res.level_max = env_.time.plan.old_level;
+    res.level_max = oldest_served_level;
   res.groups.resize(report.replicas.size());
   for (const auto& x : report.replicas)
     res.groups[x.row.group] = {.replica = x.row.replica_id, .last = UINT64_MAX};
@@ -369,7 +368,7 @@ void machine::on_link(const peer::link_state& x) {
     dials_->linked(x.node);
   auto state = x;
   if (threads_.old_program)
-    state.level = env_.time.plan.old_level;
+    state.level = oldest_served_level;
   post([state](cluster::host& to) { to.link(state); });
 }
 

@@ -92,9 +92,9 @@ public:
   std::uint64_t wall_offset = 1'800'000'000'000;
   /// True if this node keeps its failure after the other nodes have recovered.
   bool broken = false;
-  /// True if the next start runs release 0.2.0, provided that it can open the
-  /// store. The current program stands for it, with a handshake that offers
-  /// only the first protocol and without a member list.
+  /// True if the next start runs the last release, provided that it can open
+  /// the store. The current program stands for it, with a handshake that offers
+  /// only `oldest_served_level`.
   bool old_release;
 
 private:

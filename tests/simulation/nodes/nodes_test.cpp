@@ -50,9 +50,8 @@ situations wanted_in(tier stores) {
        "repeat beyond the window", "start in the middle of the bootstrap",
        "addition cancelled", "removal cancelled", "replacement cancelled",
        "member list conflict", "removed node exits", "snapshot failed",
-       "upgrade finalized without a node", "upgrade from level 2 finalized",
-       "command waits for its level", "command of the newest level applied",
-       "unanswered write survives"});
+       "upgrade finalized without a node", "command waits for its level",
+       "command of the newest level applied", "unanswered write survives"});
   return res;
 }
 

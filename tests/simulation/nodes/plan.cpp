@@ -80,11 +80,8 @@ void draw_snapshots(plan& x, dice& chance) {
 }
 
 void draw_tasks(plan& x, dice& chance) {
-  if (x.nodes == 3 && chance.percent(25)) {
+  if (x.nodes == 3 && chance.percent(25))
     x.tasks.push_back(task::upgrade);
-    x.old_level
-      = chance.percent(60) ? first_feature_level : second_feature_level;
-  }
   constexpr auto last = static_cast<std::uint64_t>(task::rebuild);
   for (auto n = chance.one_of({1, 1, 2}); x.tasks.size() < n;)
     x.tasks.push_back(static_cast<task>(chance.between(0, last)));

@@ -47,7 +47,7 @@ enum class task : std::uint8_t {
   cancel_add,
   cancel_remove,
   rebuild, ///< A replica is quarantined, and is rebuilt from a snapshot.
-  /// The cluster starts at `plan::old_level`, with nodes that know no later
+  /// The cluster starts at `oldest_served_level`, with nodes that know no later
   /// level. They are upgraded, and the upgrade is finalized.
   upgrade,
 };
@@ -89,8 +89,6 @@ struct plan {
   cluster::link::bounds link{};
   /// The administrator's jobs, in order. Only the first can be an `upgrade`.
   std::vector<task> tasks{};
-  /// The feature level of the release from which an `upgrade` starts.
-  feature_level old_level = first_feature_level;
   /// The number of switched-off nodes that the administrator can add.
   std::uint32_t spares = 0;
   /// The probability that a read of old entries finds the log trimmed.

@@ -75,7 +75,7 @@ void store_threads::preset(const log_batch& batch) {
   for (const auto& job : batch.jobs)
     env_.logs[job.group].written(node_, job);
   close(false);
-  store_level_ = env_.time.plan.old_level;
+  store_level_ = oldest_served_level;
 }
 
 std::optional<storage::start_report>
@@ -160,7 +160,7 @@ void store_threads::keep_boot(std::uint64_t boot) {
 }
 
 void store_threads::migrate(feature_level level) {
-  require(!old_program || level <= env_.time.plan.old_level,
+  require(!old_program || level <= oldest_served_level,
           "I13: an old release gets no data of a later level");
   store_level_ = std::max(store_level_, level);
 }
@@ -268,8 +268,6 @@ void store_threads::apply(applier& by) {
     env_.finalized = env_.finalized || to.target_level == newest_feature_level;
     if (old_program)
       to.target_level = 0;
-    if (old_program && env_.time.plan.old_level == first_feature_level)
-      to.members = nullptr;
     env_.time.note(node_, "group # is applied up to #", {to.group, to.index});
     env_.time.mark("digest told to others", to.digest_index != 0);
     for (const auto& origin : x.order()->origins) {

@@ -56,7 +56,7 @@ public:
   /// Erases the closed store. The new one has another UUID.
   void wipe();
 
-  /// Writes the first entries of a cluster that release 0.2.0 has created.
+  /// Writes the first entries of a cluster that the last release has created.
   /// Shape: the store is new and closed.
   void preset(const log_batch& batch);
 
@@ -90,7 +90,7 @@ public:
   millis appliers_hang_until() const;
 
   millis writer_hangs_until = 0;
-  /// True if the running program stands for release 0.2.0.
+  /// True if the running program stands for the last release.
   bool old_program = false;
   /// True if the Raft host has a member list, so that the log can be trimmed.
   bool has_list = false;
