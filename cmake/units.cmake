@@ -5,6 +5,8 @@
 # same large templates again, so give a unit about 50 to 80 sources, and split it beyond that.
 set(jindou_units
     "messages/log messages/search messages/tables messages/users"
+    "storage/backup"
+    "storage/backup/offsite"
     "storage/state"
     "storage/state/rules storage/state/reads storage/retention storage/users"
     "actors/basics/moderation actors/basics/text"
@@ -23,8 +25,7 @@ set(jindou_units
      actors/inspection/stored actors/inspection/stored_messages"
     "apps/node/backup apps/node/commands apps/node/files apps/node/move apps/node/repair
      apps/node/retention apps/node/search apps/node/users"
-    "apps/node/offsite"
-    "apps/node/restore")
+    "apps/node/offsite apps/node/restore")
 
 # The preset `asan` is built once for CI, which is quicker with a few very large batches.
 option(JINDOU_UNITS_BY_FOLDER "Group the sources of a unity build by their folders" ON)

@@ -30,8 +30,8 @@
 #include "configs/src/logging/logging.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
-#include "storage/copies/shrink.hpp"
 #include "storage/schema/page_size.hpp"
+#include "storage/start/shrink.hpp"
 
 #include <spdlog/spdlog.h>
 

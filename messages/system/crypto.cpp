@@ -4,6 +4,7 @@
 #include "messages/basics/hex.hpp"
 
 #include <openssl/core_names.h>
+#include <openssl/hmac.h>
 #include <openssl/kdf.h>
 #include <openssl/rand.h>
 
@@ -38,6 +39,17 @@ std::string random_bytes(std::size_t count) {
 
 std::string random_hex(std::size_t count) {
   return hex_of(as_bytes(random_bytes(count)));
+}
+
+std::string hmac_sha256(std::string_view secret, std::string_view text) {
+  std::string res(EVP_MAX_MD_SIZE, '\0');
+  unsigned size = 0;
+  const auto* done
+    = HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()),
+           reinterpret_cast<const unsigned char*>(text.data()), text.size(),
+           reinterpret_cast<unsigned char*>(res.data()), &size);
+  res.resize(done == nullptr ? 0 : size);
+  return res;
 }
 
 std::string derived_key(std::string_view secret, std::string_view salt,

@@ -155,6 +155,11 @@ result<moment, std::string> moment_of(std::string_view text, moment now) {
 
 } // namespace
 
+std::uint64_t machine_clock_ms() {
+  return std::chrono::system_clock::now().time_since_epoch()
+         / std::chrono::milliseconds{1};
+}
+
 result<std::uint64_t, std::string>
 parse_moment(std::string_view text, std::chrono::system_clock::time_point now) {
   using namespace std::chrono;

@@ -11,6 +11,9 @@
 /// Dates with times, as text. Units: ms since 1970, unless a name says seconds.
 namespace jindou {
 
+/// Returns the time of this machine's clock, which can jump.
+std::uint64_t machine_clock_ms();
+
 /// Parses `2027-03-01 14:02`, and the times that the product, systemd and
 /// `date` print. Without `Z`, `UTC` or an offset, the time is in the local
 /// zone. `now` gives the year of a date that has none. Errors: a text with the

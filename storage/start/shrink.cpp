@@ -1,4 +1,4 @@
-#include "storage/copies/shrink.hpp"
+#include "storage/start/shrink.hpp"
 
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"

@@ -1,4 +1,4 @@
-#include "storage/copies/restore.hpp"
+#include "storage/backup/restore/restore.hpp"
 #include "tests/contract/power_campaign.hpp"
 #include "tests/support/seed.hpp"
 

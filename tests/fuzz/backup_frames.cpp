@@ -1,5 +1,5 @@
-#include "storage/backup_log/later_changes.hpp"
-#include "storage/backup_log/log_format.hpp"
+#include "storage/backup/log/log_format.hpp"
+#include "storage/backup/restore/later_changes.hpp"
 #include "tests/fuzz/target.hpp"
 #include "tests/support/entry_maker.hpp"
 

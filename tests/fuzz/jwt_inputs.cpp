@@ -2,6 +2,7 @@
 #include "actors/sessions/jwt/claims.hpp"
 #include "actors/sessions/jwt/token.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/system/crypto.hpp"
 #include "tests/fuzz/target.hpp"
 
 // Fuzzes the parsers of tokens, claims, key sets and secret files. A fuzzer
@@ -63,14 +64,14 @@ void check_token(std::string_view token) {
   if (check_signature(*x, all_keys()))
     require(x->signed_with->family == jwt::key_family::secret
             && (x->signed_with->name != "HS256"
-                || x->signature == jwt::hs256_of(secret, x->signed_text)));
+                || x->signature == hmac_sha256(secret, x->signed_text)));
   check_claims(x->payload);
 }
 
 void check_header(std::string_view header) {
   const auto text
     = actors::to_base64url(header) + '.' + actors::to_base64url(good_claims);
-  const auto mac = jwt::hs256_of(secret, text);
+  const auto mac = hmac_sha256(secret, text);
   check_token(text + '.' + actors::to_base64url(mac));
   check_token(text + '.' + actors::to_base64url(mac + mac));
 }

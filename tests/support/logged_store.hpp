@@ -1,8 +1,8 @@
 #pragma once
 
-#include "storage/backup_log/log_folder.hpp"
-#include "storage/backup_log/log_format.hpp"
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
+#include "storage/backup/log/log_folder.hpp"
+#include "storage/backup/log/log_format.hpp"
 #include "storage/state/rules/apply.hpp"
 #include "tests/support/state_store.hpp"
 #include "tests/support/store_driver.hpp"

@@ -77,6 +77,7 @@ const std::map<std::string, names> may_use{
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},
   {"storage", {"caf", "spdlog", "sqlite3.h"}},
+  {"storage/backup/offsite", {"spdlog", "openssl", "nlohmann"}},
   {"cluster", {"caf", "spdlog"}},
   {"cluster/link", {}},
   {"cluster/link/basp", {"caf", "openssl"}},

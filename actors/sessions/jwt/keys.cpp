@@ -5,6 +5,7 @@
 #include "actors/sessions/jwt/pem.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/secret_text.hpp"
+#include "messages/system/crypto.hpp"
 #include "messages/system/files.hpp"
 
 #include <openssl/core_names.h>
@@ -251,10 +252,6 @@ std::string objection_to_secret(const secret_line& x) {
 
 } // namespace
 
-std::string hs256_of(std::string_view secret, std::string_view text) {
-  return hmac_with(EVP_sha256(), secret, text);
-}
-
 /// Only the algorithms of an RSA key really differ. "EdDSA" and "Ed25519" are
 /// two names of one algorithm.
 bool key::is_for(const algorithm& x) const {
@@ -337,7 +334,7 @@ result<key_list, std::string> parse_key_file(std::string_view text) {
 std::uint64_t digest_of(const key_list& x) {
   std::set<std::string> sorted;
   for (const auto& one : x)
-    sorted.insert(hs256_of(one.material, "key " + one.id));
+    sorted.insert(hmac_sha256(one.material, "key " + one.id));
   hash64 res;
   for (const auto& one : sorted)
     res.add(one);

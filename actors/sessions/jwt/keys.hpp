@@ -48,9 +48,6 @@ struct key {
 
 using key_list = std::vector<key>;
 
-/// Returns the HMAC with SHA-256, or "" if OpenSSL fails.
-std::string hs256_of(std::string_view secret, std::string_view text);
-
 /// Parses one secret per line. It skips empty lines and the white space around
 /// a secret.
 /// Errors: a description of the problem, which never quotes `text`.

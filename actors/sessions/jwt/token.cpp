@@ -2,6 +2,7 @@
 
 #include "actors/basics/json/base64url.hpp"
 #include "actors/basics/json/json_tree.hpp"
+#include "messages/system/crypto.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -58,7 +59,7 @@ result<void, rejection> check_signature(const token_parts& x,
 std::string sign_hs256(std::string_view secret, std::string_view claims_json) {
   const auto text = to_base64url(R"({"alg":"HS256","typ":"JWT"})") + '.'
                     + to_base64url(claims_json);
-  return text + '.' + to_base64url(hs256_of(secret, text));
+  return text + '.' + to_base64url(hmac_sha256(secret, text));
 }
 
 } // namespace jindou::actors::jwt

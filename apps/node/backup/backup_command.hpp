@@ -4,7 +4,7 @@
 #include "apps/node/backup/child_process.hpp"
 #include "apps/node/backup/command_plan.hpp"
 #include "messages/options.hpp"
-#include "storage/copies/backup_series.hpp"
+#include "storage/backup/base/backup_series.hpp"
 
 #include <cstdint>
 #include <string>

@@ -2,8 +2,9 @@
 
 #include "apps/node/start/store_fault.hpp"
 #include "messages/actors.hpp"
-#include "storage/copies/running_backup.hpp"
-#include "storage/copies/secret_copies.hpp"
+#include "messages/system/time.hpp"
+#include "storage/backup/base/running_backup.hpp"
+#include "storage/backup/base/secret_copies.hpp"
 #include "storage/plain_file.hpp"
 
 #include <caf/actor_cast.hpp>
@@ -122,7 +123,7 @@ storage::result<void> backup_job::make() {
       !done)
     return done;
   auto sealed = storage::seal_copy(
-    dir, backup_clock_ms(),
+    dir, machine_clock_ms(),
     [this](std::uint64_t done, std::uint64_t total) {
       return show_and_go_on(backup_state::step::checking, done, total);
     },
@@ -219,7 +220,7 @@ void backup_job::succeed() {
                     "a suspect backup, so it looks like a good one: {}",
                     words_of(done.error()));
   if (!is_scheduled_ && state_.good() && state_.partial.empty())
-    parts_.status->last_good_manual = backup_clock_ms();
+    parts_.status->last_good_manual = machine_clock_ms();
   parts_.status->publish(state_);
 }
 

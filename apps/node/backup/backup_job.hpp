@@ -5,7 +5,7 @@
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/backup/log/log_inlet.hpp"
 #include "messages/options.hpp"
-#include "storage/copies/copy_queue.hpp"
+#include "storage/backup/base/copy_queue.hpp"
 
 #include <caf/actor_addr.hpp>
 

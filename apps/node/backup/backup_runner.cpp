@@ -1,7 +1,8 @@
 #include "apps/node/backup/backup_runner.hpp"
 
 #include "apps/node/start/start_deadline.hpp"
-#include "storage/copies/running_backup.hpp"
+#include "messages/system/time.hpp"
+#include "storage/backup/base/running_backup.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -103,7 +104,7 @@ actors::waiting<void> backup_runner::await_erasure() const {
   if (!parts_.is_erased)
     co_return;
   const auto check = [f = parts_.is_erased,
-                      began = static_cast<std::int64_t>(backup_clock_ms())](
+                      began = static_cast<std::int64_t>(machine_clock_ms())](
                        const std::stop_token&) { return f(began); };
   const auto deadline = context_.now() + erasure_wait_max;
   while (context_.now() < deadline) {

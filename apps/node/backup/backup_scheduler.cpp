@@ -1,5 +1,7 @@
 #include "apps/node/backup/backup_scheduler.hpp"
 
+#include "messages/system/time.hpp"
+
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
@@ -264,7 +266,7 @@ void backup_scheduler::publish(const survey& disks, std::int64_t now) const {
   const auto manual = status_->last_good_manual.load();
   // A time in the future is from a clock that was ahead.
   const auto good
-    = manual > backup_clock_ms()
+    = manual > machine_clock_ms()
         ? found.good
         : std::max(found.good, static_cast<std::int64_t>(manual / 1'000));
   next.backup_age_s = good == 0 ? -1 : std::max<std::int64_t>(now - good, 0);

@@ -6,7 +6,7 @@
 #include "apps/node/backup/backup_plan.hpp"
 #include "apps/node/backup/backup_runner.hpp"
 #include "apps/node/backup/log/log_pruner.hpp"
-#include "storage/copies/backup_series.hpp"
+#include "storage/backup/base/backup_series.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -3,8 +3,8 @@
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "messages/files/file_status.hpp"
-#include "storage/copies/backup_contents.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/backup_contents.hpp"
+#include "storage/backup/base/file_folder.hpp"
 
 #include <spdlog/spdlog.h>
 

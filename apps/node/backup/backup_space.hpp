@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/options.hpp"
-#include "storage/copies/backup_series.hpp"
-#include "storage/copies/spare_backups.hpp"
+#include "storage/backup/base/backup_series.hpp"
+#include "storage/backup/base/spare_backups.hpp"
 #include "storage/store_health.hpp"
 
 #include <atomic>

@@ -1,5 +1,6 @@
 #include "apps/node/backup/backup_state.hpp"
 
+#include "messages/system/time.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <chrono>
@@ -26,13 +27,8 @@ std::string_view name_of(backup_state::step x) {
 
 } // namespace
 
-std::uint64_t backup_clock_ms() {
-  return std::chrono::system_clock::now().time_since_epoch()
-         / std::chrono::milliseconds{1};
-}
-
 std::int64_t backup_clock_s() {
-  return static_cast<std::int64_t>(backup_clock_ms() / 1'000);
+  return static_cast<std::int64_t>(machine_clock_ms() / 1'000);
 }
 
 std::string backup_json(const backup_state& x) {
@@ -54,7 +50,7 @@ std::string backup_json(const backup_state& x) {
     out.text("partial", x.partial);
   if (x.missing.saved != 0)
     out.number("missing_files", x.missing.saved);
-  if (x.missing.has_new_loss(backup_clock_ms()))
+  if (x.missing.has_new_loss(machine_clock_ms()))
     out.number("lost_files", x.missing.lost);
   out.close();
   return std::string{as_text(bytes)};

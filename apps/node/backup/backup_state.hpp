@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
 
 #include <cstdint>
 #include <string>
@@ -45,10 +45,7 @@ constexpr std::string_view backup_behind_words
   = "this member could not catch up with a majority: the backup may lack "
     "acknowledged messages";
 
-/// Units: ms since 1970.
-std::uint64_t backup_clock_ms();
-
-/// The same clock in seconds.
+/// Units: seconds since 1970.
 std::int64_t backup_clock_s();
 
 } // namespace jindou::app

@@ -2,6 +2,7 @@
 
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/offsite_alerts.hpp"
+#include "messages/system/time.hpp"
 
 #include <algorithm>
 
@@ -51,7 +52,7 @@ actors::inspection::backup_report backup_status::describe() const {
   const auto written = log();
   res.log_until_ms = written.complete_until_ms;
   res.offsite = offsite();
-  res.offsite_note = offsite_note(res.offsite, backup_clock_ms());
+  res.offsite_note = offsite_note(res.offsite, machine_clock_ms());
   add_backup_problem(res.problem, "",
                      written.problem(std::chrono::steady_clock::now()));
   add_backup_problem(res.problem, "off-site: ", res.offsite.problem);
@@ -107,7 +108,7 @@ void backup_status::add_continuous_gauges(metrics& to) const {
            "complete. -1 if the node keeps no such log.",
            "", [this] {
              const auto until = log().complete_until_ms;
-             const auto lag = std::max(backup_clock_ms(), until) - until;
+             const auto lag = std::max(machine_clock_ms(), until) - until;
              return until == 0 ? -1.0 : static_cast<double>(lag) / 1'000;
            });
   to.gauge(
@@ -116,14 +117,14 @@ void backup_status::add_continuous_gauges(metrics& to) const {
     "has all messages and files. Before the node knows such a moment, it "
     "counts from its start. -1 without backup.url.",
     "", [this] {
-      return static_cast<double>(offsite_lag_s(offsite(), backup_clock_ms()));
+      return static_cast<double>(offsite_lag_s(offsite(), machine_clock_ms()));
     });
   to.gauge("jindou_offsite_history_age_seconds",
            "Age in seconds of the oldest history at backup.url, also that of "
            "another or an earlier node. -1 if none is known.",
            "", [this] {
              return static_cast<double>(
-               offsite_age_s(offsite(), backup_clock_ms()));
+               offsite_age_s(offsite(), machine_clock_ms()));
            });
   to.gauge("jindou_offsite_files_waiting",
            "Number of new files that wait for their upload to backup.url.", "",
@@ -143,8 +144,8 @@ void backup_status::add_alert_gauges(metrics& to,
            "1 for an hour after the node has found a missing or damaged object "
            "at backup.url. Otherwise 0.",
            "", [this] {
-             return was_offsite_damaged(offsite(), backup_clock_ms()) ? 1.0
-                                                                      : 0.0;
+             return was_offsite_damaged(offsite(), machine_clock_ms()) ? 1.0
+                                                                       : 0.0;
            });
   to.gauge("jindou_backup_command_failed",
            "1 if the last run of backup.command failed. Otherwise 0.", "",

@@ -2,10 +2,10 @@
 
 #include "actors/inspection/history/backup_report.hpp"
 #include "apps/node/backup/backup_state.hpp"
-#include "apps/node/backup/log/log_progress.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "storage/copies/backup_series.hpp"
+#include "storage/backup/base/backup_series.hpp"
+#include "storage/backup/log/log_progress.hpp"
 #include "storage/store_size.hpp"
 
 #include <atomic>
@@ -52,7 +52,7 @@ public:
     return *state_.load();
   }
 
-  log_progress log() const {
+  storage::log_progress log() const {
     return *log_.load();
   }
 
@@ -64,8 +64,8 @@ public:
     offsite_ = std::make_shared<const decltype(x)>(std::move(x));
   }
 
-  void publish(log_progress x) {
-    log_ = std::make_shared<const log_progress>(std::move(x));
+  void publish(storage::log_progress x) {
+    log_ = std::make_shared<const storage::log_progress>(std::move(x));
   }
 
   void publish(report x) {
@@ -100,8 +100,8 @@ private:
     std::make_shared<const report>()};
   std::atomic<std::shared_ptr<const backup_state>> state_{
     std::make_shared<const backup_state>()};
-  std::atomic<std::shared_ptr<const log_progress>> log_{
-    std::make_shared<const log_progress>()};
+  std::atomic<std::shared_ptr<const storage::log_progress>> log_{
+    std::make_shared<const storage::log_progress>()};
   std::atomic<std::shared_ptr<const actors::inspection::offsite_report>>
     offsite_{std::make_shared<const actors::inspection::offsite_report>()};
 };

@@ -3,7 +3,8 @@
 #include "apps/node/backup/backup_plan.hpp"
 #include "apps/node/backup/backup_state.hpp"
 #include "apps/node/start/store_fault.hpp"
-#include "storage/copies/file_check.hpp"
+#include "messages/system/time.hpp"
+#include "storage/backup/base/file_check.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -35,7 +36,7 @@ void log_missing_files(const storage::missing_files& x, const std::string& from,
                   "backup in {} takes them from earlier backups. Check the "
                   "disk, and run jindou-node --restore-files.",
                   x.saved, from, backup);
-  if (x.has_new_loss(backup_clock_ms()))
+  if (x.has_new_loss(machine_clock_ms()))
     spdlog::error("[files-lost] {} files in {} are missing or damaged, and no "
                   "backup has them. jindou-node --check-files lists them.",
                   x.lost, from);
@@ -104,7 +105,7 @@ file_backups::save(const std::string& dir, std::uint64_t free_min,
   // copies of accepted uploads fit, and they stop no message.
   if (share_file_system(dir, config_->node.data_dir))
     free_min = std::max(free_min, config_->storage.free_bytes_min / 2 * 3);
-  const auto now_ms = backup_clock_ms();
+  const auto now_ms = machine_clock_ms();
   const auto parent = dir + "/..";
   const auto series = config_->backup.dir;
   const auto uploaded = status_->uploaded_bytes.load();
@@ -158,7 +159,7 @@ void file_backups::publish(const storage::backup_series::summary& found,
 void file_backups::publish_missing(const storage::missing_files& x) const {
   status_->missing_files = x.saved;
   status_->lost_files = x.lost;
-  status_->has_new_loss = x.has_new_loss(backup_clock_ms());
+  status_->has_new_loss = x.has_new_loss(machine_clock_ms());
 }
 
 bool file_backups::is_check_due(const storage::backup_series::summary& found,

@@ -4,8 +4,8 @@
 #include "apps/node/files/upload_notes.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/options.hpp"
-#include "storage/copies/backup_series.hpp"
-#include "storage/copies/file_backup.hpp"
+#include "storage/backup/base/backup_series.hpp"
+#include "storage/backup/base/file_backup.hpp"
 
 #include <atomic>
 #include <cstdint>

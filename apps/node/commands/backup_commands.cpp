@@ -10,7 +10,7 @@
 #include "messages/system/numbers.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
-#include "storage/copies/shrink.hpp"
+#include "storage/start/shrink.hpp"
 
 #include <chrono>
 #include <cstdio>

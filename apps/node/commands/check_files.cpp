@@ -7,8 +7,8 @@
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/scheduling/thread_names.hpp"
-#include "storage/copies/awaited_uploads.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/base/file_folder.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/state/reads/file_reads.hpp"
 

@@ -4,7 +4,7 @@
 #include "configs/src/command_line.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_status.hpp"
-#include "storage/copies/file_restore.hpp"
+#include "storage/backup/restore/file_restore.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "configs/src/options.hpp"
-#include "storage/copies/saved_copies.hpp"
+#include "storage/backup/base/saved_copies.hpp"
 
 #include <string>
 #include <vector>

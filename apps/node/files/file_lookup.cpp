@@ -6,7 +6,7 @@
 #include "messages/files/file_keys.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/system/numbers.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
 
 #include <optional>
 #include <string_view>

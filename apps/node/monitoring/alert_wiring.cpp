@@ -11,6 +11,7 @@
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/services/alerts/alert_sender.hpp"
 #include "actors/services/supervision/service_host.hpp"
+#include "messages/system/time.hpp"
 #include "storage/store_health.hpp"
 
 #include <array>
@@ -72,7 +73,7 @@ void add_upkeep_alerts(actors::inspection::watch& to,
   });
   to.add_rules([upkeep] {
     return actors::inspection::offsite_alerts(upkeep->offsite(),
-                                              backup_clock_ms());
+                                              machine_clock_ms());
   });
   to.add_rules([host = of.host()] {
     return actors::inspection::gone_offsite_member(*host->snapshot());

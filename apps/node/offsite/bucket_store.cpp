@@ -1,8 +1,7 @@
-// The object store in an S3-compatible bucket.
+#include "apps/node/offsite/bucket_store.hpp"
 
 #include "actors/http/api/files/s3_client.hpp"
 #include "apps/node/files/bucket_client.hpp"
-#include "apps/node/offsite/stores/offsite_access.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -26,7 +25,7 @@ constexpr std::chrono::days hidden_object_life{7};
 constexpr std::chrono::days version_sweep_interval{1};
 
 bool wait_unless_cancelled(std::chrono::milliseconds pause,
-                           const cancel_check& is_cancelled) {
+                           const storage::offsite::cancel_check& is_cancelled) {
   constexpr std::chrono::milliseconds step{50};
   for (; !is_cancelled || !is_cancelled(); pause -= step) {
     if (pause.count() <= 0)
@@ -36,13 +35,15 @@ bool wait_unless_cancelled(std::chrono::milliseconds pause,
   return false;
 }
 
-class bucket_objects final : public object_store {
+class bucket_objects final : public storage::offsite::object_store {
 public:
-  bucket_objects(const offsite_access& access, cancel_check is_cancelled)
+  bucket_objects(const actors::http::bucket_access& bucket,
+                 const storage::offsite::offsite_access& access,
+                 storage::offsite::cancel_check is_cancelled)
       : watch_(access.watch),
-        limits_{offsite_request_time_max, offsite_silence_max, object_bytes_max,
-                std::move(is_cancelled)},
-        client_(access.bucket, "backup.url",
+        limits_{offsite_request_time_max, offsite_silence_max,
+                storage::offsite::object_bytes_max, std::move(is_cancelled)},
+        client_(bucket, "backup.url",
                 {[this](const auto& x) { return connection_.send(x, limits_); },
                  std::chrono::system_clock::now, access.patience,
                  [this](auto pause) {
@@ -51,28 +52,31 @@ public:
     // nop
   }
 
-  result<void> put(const std::string& name, std::string body) override {
+  storage::result<void> put(const std::string& name,
+                            std::string body) override {
     return noted(client_.put(name, std::move(body)));
   }
 
-  result<std::string> get(const std::string& name) override {
+  storage::result<std::string> get(const std::string& name) override {
     auto got = client_.get(name);
     if (!got)
-      return failure(fault::io, got.error());
+      return storage::offsite::failure(storage::fault::io, got.error());
     if (!*got)
-      return failure(fault::not_found, "the object " + name + " is missing");
+      return storage::offsite::failure(storage::fault::not_found,
+                                       "the object " + name + " is missing");
     return **std::move(got);
   }
 
-  result<void> list(const std::string& folder, const visitor& each) override {
+  storage::result<void> list(const std::string& folder,
+                             const visitor& each) override {
     return noted(client_.list(
       folder, [&each](const listed_object& x) { each(x.key, x.bytes); }));
   }
 
-  result<void> remove(const std::string& name) override {
+  storage::result<void> remove(const std::string& name) override {
     const auto done = client_.remove(name);
     if (!done)
-      return failure(fault::io, done.error());
+      return storage::offsite::failure(storage::fault::io, done.error());
     if (!client_.is_versioned())
       return {};
     return remove_versions(name,
@@ -80,7 +84,8 @@ public:
   }
 
   /// It finds the versions that an interruption or an earlier release has left.
-  result<void> maintain(const std::vector<std::string>& own_folders) override {
+  storage::result<void>
+  maintain(const std::vector<std::string>& own_folders) override {
     const auto now = std::chrono::system_clock::now();
     if (!watch_->is_versioned || own_folders.empty()
         || std::chrono::abs(now - swept_) < version_sweep_interval)
@@ -96,24 +101,26 @@ public:
   }
 
 private:
-  result<void> noted(const s3_client::outcome<void>& done) const {
+  storage::result<void> noted(const s3_client::outcome<void>& done) const {
     if (client_.is_versioned())
       watch_->is_versioned = true;
-    return done ? result<void>{} : failure(fault::io, done.error());
+    return done ? storage::result<void>{}
+                : storage::offsite::failure(storage::fault::io, done.error());
   }
 
-  result<void> remove_versions(const std::string& prefix,
-                               const s3_client::version_filter& which) {
+  storage::result<void>
+  remove_versions(const std::string& prefix,
+                  const s3_client::version_filter& which) {
     using actors::http::version_removal;
     const auto done = client_.remove_versions(prefix, which);
     if (!done)
-      return failure(fault::io, done.error());
+      return storage::offsite::failure(storage::fault::io, done.error());
     if (*done != version_removal::none_found)
       watch_->keeps_versions = *done == version_removal::forbidden;
     return {};
   }
 
-  std::shared_ptr<store_watch> watch_;
+  std::shared_ptr<storage::offsite::store_watch> watch_;
   request_limits limits_;
   bucket_connection connection_;
   s3_client client_;
@@ -122,9 +129,12 @@ private:
 
 } // namespace
 
-std::unique_ptr<object_store> bucket_store(const offsite_access& access,
-                                           cancel_check is_cancelled) {
-  return std::make_unique<bucket_objects>(access, std::move(is_cancelled));
+std::unique_ptr<storage::offsite::object_store>
+bucket_store(const actors::http::bucket_access& bucket,
+             const storage::offsite::offsite_access& access,
+             storage::offsite::cancel_check is_cancelled) {
+  return std::make_unique<bucket_objects>(bucket, access,
+                                          std::move(is_cancelled));
 }
 
 } // namespace jindou::app::offsite

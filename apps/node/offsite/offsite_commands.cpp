@@ -1,9 +1,10 @@
 #include "apps/node/offsite/offsite_commands.hpp"
 
-#include "apps/node/offsite/upload/removal.hpp"
+#include "apps/node/offsite/offsite_options.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/basics/visible_text.hpp"
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
+#include "storage/backup/offsite/upload/removal.hpp"
 #include "storage/plain_file.hpp"
 
 #include <algorithm>
@@ -19,14 +20,14 @@ int offsite_failure(int code, const std::string& text) {
   return configs::finish({code, "jindou-node: " + visible(text) + '\n'});
 }
 
-result<void> write_key_file(const std::string& path) {
-  const auto key = new_age_key();
+storage::result<void> write_key_file(const std::string& path) {
+  const auto key = storage::offsite::new_age_key();
   auto file
     = key ? storage::plain_file::open(path, storage::plain_file::mode::create)
           : key.error();
   if (!file)
     return file.error();
-  auto done = file->write(as_bytes(key_file_text(*key)));
+  auto done = file->write(as_bytes(storage::offsite::key_file_text(*key)));
   if (done)
     done = file->sync();
   if (std::error_code code; done)
@@ -48,7 +49,7 @@ std::uint64_t current_history(const option_values& x) {
         found && found->made > newest.made
         && i->path().filename().native().starts_with(prefix))
       newest = *found;
-  return id_in(newest.log.history);
+  return storage::offsite::id_in(newest.log.history);
 }
 
 } // namespace
@@ -62,7 +63,8 @@ int make_backup_key(const configs::options& chosen) {
                              + " exists already. Backups may need that key, so "
                                "this command never overwrites a file");
   if (!done)
-    return offsite_failure(configs::exit_disk, text_of(done.error()));
+    return offsite_failure(configs::exit_disk,
+                           storage::offsite::text_of(done.error()));
   return configs::finish(
     {configs::exit_ok,
      "wrote a new key to " + visible(path)
@@ -77,20 +79,23 @@ int remove_history(const configs::options& chosen) {
                            "--remove-history needs the option backup.url");
   const auto access = access_to(chosen.backup.url, chosen);
   if (!access)
-    return offsite_failure(configs::exit_config, text_of(access.error()));
-  archive in{*access};
+    return offsite_failure(configs::exit_config,
+                           storage::offsite::text_of(access.error()));
+  storage::offsite::archive in{*access};
   const auto all = in.history();
   if (!all)
-    return offsite_failure(configs::exit_disk, text_of(all.error()));
+    return offsite_failure(configs::exit_disk,
+                           storage::offsite::text_of(all.error()));
   const auto& name = chosen.maintenance.remove_history;
-  const auto plan
-    = removal_of(name, *all, current_history(chosen), in.now_ms());
+  const auto plan = storage::offsite::removal_of(
+    name, *all, current_history(chosen), in.now_ms());
   if (!plan)
     return offsite_failure(configs::exit_failed, plan.error());
-  if (const auto done = carry_out(in, *plan); !done)
+  if (const auto done = storage::offsite::carry_out(in, *plan); !done)
     return offsite_failure(
       configs::exit_disk,
-      text_of(done.error()) + ". To remove the rest, repeat the command"
+      storage::offsite::text_of(done.error())
+        + ". To remove the rest, repeat the command"
         + (plan->is_whole ? " with the name " + plan->data_uuid : ""));
   const auto* const rest
     = access->watch->keeps_versions

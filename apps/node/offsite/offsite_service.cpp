@@ -1,6 +1,7 @@
-#include "apps/node/offsite/upload/offsite_service.hpp"
+#include "apps/node/offsite/offsite_service.hpp"
 
 #include "messages/files/file_status.hpp"
+#include "messages/system/time.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -17,7 +18,8 @@ constexpr std::chrono::seconds log_upload_interval{10};
 /// A stop waits this long for the upload of the last part of the log.
 constexpr std::chrono::seconds last_upload_time_max{1};
 
-void log_changes(const maintenance_state& before, const maintenance_state& now,
+void log_changes(const storage::offsite::maintenance_state& before,
+                 const storage::offsite::maintenance_state& now,
                  const std::string& history) {
   if (now.has_files && !before.has_files)
     spdlog::info("[offsite-ready] the off-site copy has a base of the history "
@@ -33,7 +35,7 @@ void log_changes(const maintenance_state& before, const maintenance_state& now,
 
 /// What the jobs of the log's lane use.
 struct offsite_service::log_lane {
-  archive store;
+  storage::offsite::archive store;
   std::string settings_hash = {};
 };
 
@@ -41,12 +43,12 @@ offsite_service::offsite_service(actors::service_context& context,
                                  offsite_parts parts)
     : context_(context),
       parts_(std::move(parts)),
-      lane_(std::make_shared<log_lane>(log_lane{archive{
+      lane_(std::make_shared<log_lane>(log_lane{storage::offsite::archive{
         parts_.access,
         [stop = context.stop_token()] { return stop.stop_requested(); }}})),
       report_(parts_.backups->offsite()) {
   if (report_.started_ms == 0)
-    report_.started_ms = backup_clock_ms();
+    report_.started_ms = machine_clock_ms();
   publish();
 }
 
@@ -75,8 +77,9 @@ actors::waiting<void> offsite_service::finish() {
   if (is_log_busy_ || !chain_ || log_failures_.count > 0)
     co_return;
   const auto is_late = [deadline] { return clock::now() >= deadline; };
-  lane_ = std::make_shared<log_lane>(log_lane{archive{parts_.access, is_late}});
-  result<void> done;
+  lane_ = std::make_shared<log_lane>(
+    log_lane{storage::offsite::archive{parts_.access, is_late}});
+  storage::result<void> done;
   for (chain_->has_more = true; done && chain_ && chain_->has_more;)
     done = co_await upload_log(std::nullopt);
   if (done && chain_ && !chain_->waiting.empty())
@@ -84,12 +87,12 @@ actors::waiting<void> offsite_service::finish() {
   if (!done)
     spdlog::warn("[offsite-stop-incomplete] the off-site copy lacks the last "
                  "seconds until the next start: {}",
-                 text_of(done.error()));
+                 storage::offsite::text_of(done.error()));
 }
 
 // -- the lane of the log ------------------------------------------------------
 
-actors::waiting<result<void>> offsite_service::step_log() {
+actors::waiting<storage::result<void>> offsite_service::step_log() {
   if (!run_)
     co_return co_await begin_run();
   const auto is_tick = context_.now() >= settings_due_;
@@ -98,7 +101,7 @@ actors::waiting<result<void>> offsite_service::step_log() {
       co_return done;
   const auto durable = parts_.backups->log();
   if (durable.history.empty())
-    co_return result<void>{};
+    co_return storage::result<void>{};
   if (!chain_)
     co_return co_await open_chain(durable);
   if (durable.history != chain_->history)
@@ -114,10 +117,10 @@ actors::waiting<result<void>> offsite_service::step_log() {
     chain_->uploaded = durable;
     chain_->tip.until_ms = durable.complete_until_ms;
   }
-  co_return result<void>{};
+  co_return storage::result<void>{};
 }
 
-actors::waiting<result<void>> offsite_service::upload_ended_history() {
+actors::waiting<storage::result<void>> offsite_service::upload_ended_history() {
   auto done = co_await upload_log(std::nullopt);
   if (done && chain_ && !chain_->has_more)
     end_chain({}, 0);
@@ -125,30 +128,33 @@ actors::waiting<result<void>> offsite_service::upload_ended_history() {
 }
 
 /// Its listing names a wrong address or key at the start.
-actors::waiting<result<void>> offsite_service::begin_run() {
-  auto job = [lane = lane_, uuid = parts_.data_uuid](
-               const std::stop_token&) -> result<run_id> {
+actors::waiting<storage::result<void>> offsite_service::begin_run() {
+  auto job
+    = [lane = lane_, uuid = parts_.data_uuid](
+        const std::stop_token&) -> storage::result<storage::offsite::run_id> {
     const auto all = lane->store.history();
     if (!all)
       return all.error();
-    return run_id{uuid, start_of_run(*all, uuid, lane->store.now_ms()),
-                  random_id() >> 32, lane->store.key_id()};
+    return storage::offsite::run_id{
+      uuid, storage::offsite::start_of_run(*all, uuid, lane->store.now_ms()),
+      storage::offsite::random_id() >> 32, lane->store.key_id()};
   };
   const auto begun = co_await context_.run_blocking(std::move(job));
   if (!begun)
     co_return begun.error();
   run_ = *begun;
-  co_return result<void>{};
+  co_return storage::result<void>{};
 }
 
-actors::waiting<result<void>> offsite_service::copy_settings() {
-  auto job = [lane = lane_, paths = parts_.settings, last = settings_name_,
-              run = *run_](const std::stop_token&) -> result<std::string> {
-    const auto packed = pack_settings(paths);
-    auto hash = content_hash(packed);
+actors::waiting<storage::result<void>> offsite_service::copy_settings() {
+  auto job
+    = [lane = lane_, paths = parts_.settings, last = settings_name_,
+       run = *run_](const std::stop_token&) -> storage::result<std::string> {
+    const auto packed = storage::offsite::pack_settings(paths);
+    auto hash = storage::offsite::content_hash(packed);
     if (hash == lane->settings_hash && !last.empty())
       return std::string{};
-    auto name = lane->store.new_name(run, settings_copy{});
+    auto name = lane->store.new_name(run, storage::offsite::settings_copy{});
     if (auto done = lane->store.put(name, {}, packed); !done)
       return done.error();
     lane->settings_hash = std::move(hash);
@@ -160,23 +166,23 @@ actors::waiting<result<void>> offsite_service::copy_settings() {
   if (!written->empty())
     settings_name_ = *written;
   settings_due_ = context_.now() + log_upload_interval;
-  co_return result<void>{};
+  co_return storage::result<void>{};
 }
 
-actors::waiting<result<void>>
-offsite_service::open_chain(log_progress durable) {
+actors::waiting<storage::result<void>>
+offsite_service::open_chain(storage::log_progress durable) {
   auto local = local_history_of(durable.history);
   // The first scan of the local backups may not have ended yet.
   if (local.bases.empty())
-    co_return result<void>{};
+    co_return storage::result<void>{};
   if (may_continue_) {
     auto job
-      = [lane = lane_, local, uuid = parts_.data_uuid](
-          const std::stop_token&) -> result<std::optional<started_chain>> {
+      = [lane = lane_, local, uuid = parts_.data_uuid](const std::stop_token&)
+      -> storage::result<std::optional<storage::offsite::started_chain>> {
       const auto all = lane->store.history();
       if (!all)
         return all.error();
-      return continued_chain(lane->store, *all, uuid, local);
+      return storage::offsite::continued_chain(lane->store, *all, uuid, local);
     };
     auto found = co_await context_.run_blocking(std::move(job));
     if (!found)
@@ -186,13 +192,13 @@ offsite_service::open_chain(log_progress durable) {
       adopt(**std::move(found), durable.history);
   }
   if (!chain_ && context_.now() >= bases_due_)
-    adopt(new_chain(local), durable.history);
-  co_return result<void>{};
+    adopt(storage::offsite::new_chain(local), durable.history);
+  co_return storage::result<void>{};
 }
 
 /// Without `durable`, it goes to the end of a history that nobody writes.
-actors::waiting<result<void>>
-offsite_service::upload_log(std::optional<log_progress> durable) {
+actors::waiting<storage::result<void>>
+offsite_service::upload_log(std::optional<storage::log_progress> durable) {
   const auto of = chain_;
   auto job = [of, lane = lane_, run = *run_, durable](const std::stop_token&) {
     return of->log.upload(lane->store, run,
@@ -200,31 +206,36 @@ offsite_service::upload_log(std::optional<log_progress> durable) {
   };
   auto files = co_await context_.run_blocking(std::move(job));
   of->has_more = of->log.has_more();
-  if (!files && is_loss(files.error()) && chain_ == of)
-    end_chain(text_of(files.error()), of->log.next_segment() + 1);
+  if (!files && storage::offsite::is_loss(files.error()) && chain_ == of)
+    end_chain(storage::offsite::text_of(files.error()),
+              of->log.next_segment() + 1);
   if (!files)
-    co_return is_loss(files.error()) ? result<void>{} : files.error();
+    co_return storage::offsite::is_loss(files.error()) ? storage::result<void>{}
+                                                       : files.error();
   of->tip = of->log.tip();
   of->add_files(*std::move(files));
   if (durable && !of->has_more)
     of->uploaded = *durable;
-  co_return result<void>{};
+  co_return storage::result<void>{};
 }
 
-void offsite_service::adopt(started_chain x, const std::string& history) {
+void offsite_service::adopt(storage::offsite::started_chain x,
+                            const std::string& history) {
   const auto is_over = std::make_shared<std::atomic<bool>>(false);
   const auto is_cancelled = [is_over, stop = context_.stop_token()] {
     return *is_over || stop.stop_requested();
   };
-  const chain_identity own{*run_, parts_.config->node.id, id_in(history),
-                           x.log.chain()};
-  chain_ = std::make_shared<running_chain>(running_chain{
-    history,
-    is_over,
-    std::move(x.log),
-    {archive{parts_.access, is_cancelled}, parts_.data_uuid,
-     local_history_of(history).folder},
-    {archive{parts_.access, is_cancelled}, own, x.is_continued, damaged_}});
+  const storage::offsite::chain_identity own{*run_, parts_.config->node.id,
+                                             storage::offsite::id_in(history),
+                                             x.log.chain()};
+  chain_ = std::make_shared<running_chain>(
+    running_chain{history,
+                  is_over,
+                  std::move(x.log),
+                  {storage::offsite::archive{parts_.access, is_cancelled},
+                   parts_.data_uuid, local_history_of(history).folder},
+                  {storage::offsite::archive{parts_.access, is_cancelled}, own,
+                   x.is_continued, damaged_}});
   // The node has created its secrets before its first backup.
   settings_due_ = {};
   chain_->add_files(std::move(x.files));
@@ -249,7 +260,7 @@ actors::waiting<void> offsite_service::run_bases() {
     const auto of = chain_;
     if (of)
       pass_requests(*of);
-    auto facts = of ? facts_of(*of) : maintenance_facts{};
+    auto facts = of ? facts_of(*of) : storage::offsite::maintenance_facts{};
     // The first round after a loss of the settings must see their new copy.
     if (!of || context_.now() < bases_due_ || settings_name_.empty()
         || !(of->keeper.is_due(facts) || of->maintenance.lacks_settings)) {
@@ -262,7 +273,8 @@ actors::waiting<void> offsite_service::run_bases() {
     facts.log_folder = local_history_of(of->history).folder;
     const auto settings = facts.settings = settings_name_;
     facts.clock
-      = {parts_.clock->confirmed(), context_.now() - begun_ >= clock_probation};
+      = {parts_.clock->confirmed(),
+         context_.now() - begun_ >= storage::offsite::clock_probation};
     facts.restored = parts_.restored;
     auto job = [of, x = std::move(facts)](const std::stop_token&) {
       return of->keeper.run_round(x);
@@ -286,7 +298,7 @@ void offsite_service::pass_requests(running_chain& to) const {
 }
 
 /// `settings` is the name that the round has looked for.
-void offsite_service::end_round(const result<void>& done,
+void offsite_service::end_round(const storage::result<void>& done,
                                 const std::string& settings) {
   const auto before
     = std::exchange(chain_->maintenance, chain_->keeper.state());
@@ -320,9 +332,10 @@ void offsite_service::end_round(const result<void>& done,
 
 // -- what the node knows ------------------------------------------------------
 
-local_history offsite_service::local_history_of(const std::string& id) const {
+storage::offsite::local_history
+offsite_service::local_history_of(const std::string& id) const {
   const auto& config = *parts_.config;
-  local_history res{
+  storage::offsite::local_history res{
     {storage::backup_log::log_folder(config.backup.dir, config.node.id), id},
     {}};
   const auto first = usable_from_.history == id ? usable_from_.segment : 0;
@@ -338,14 +351,16 @@ local_history offsite_service::local_history_of(const std::string& id) const {
   return res;
 }
 
-maintenance_facts offsite_service::facts_of(const running_chain& x) {
-  maintenance_facts res{x.tip, {}, parts_.backups->log().pauses_deletions};
+storage::offsite::maintenance_facts
+offsite_service::facts_of(const running_chain& x) {
+  storage::offsite::maintenance_facts res{
+    x.tip, {}, parts_.backups->log().pauses_deletions};
   if (const auto local = local_history_of(x.history); !local.bases.empty()) {
     const auto seen_ms = local.bases.front().path == newest_.path
                            ? newest_.seen_ms
-                           : backup_clock_ms();
+                           : machine_clock_ms();
     newest_ = local.bases.front();
-    newest_.seen_ms = std::min(seen_ms, backup_clock_ms());
+    newest_.seen_ms = std::min(seen_ms, machine_clock_ms());
     res.newest = newest_;
   }
   return res;

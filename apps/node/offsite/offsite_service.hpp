@@ -3,10 +3,10 @@
 #include "actors/services/supervision/service.hpp"
 #include "apps/node/backup/backup_status.hpp"
 #include "apps/node/backup/safe_time.hpp"
-#include "apps/node/offsite/format/settings.hpp"
-#include "apps/node/offsite/upload/chain_start.hpp"
-#include "apps/node/offsite/upload/running_chain.hpp"
+#include "apps/node/offsite/running_chain.hpp"
 #include "apps/node/retention/age_clock.hpp"
+#include "storage/backup/offsite/format/settings.hpp"
+#include "storage/backup/offsite/upload/chain_start.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -20,9 +20,9 @@ namespace jindou::app::offsite {
 
 struct offsite_parts {
   shared_options config;
-  offsite_access access;
+  storage::offsite::offsite_access access;
   std::string data_uuid;
-  settings_paths settings;
+  storage::offsite::settings_paths settings;
   std::shared_ptr<backup_status> backups;
   std::shared_ptr<age_clock> clock;
   storage::backup_log::restore_note restored;
@@ -36,7 +36,7 @@ struct lane_failures {
   std::string text = {};
 
   /// Progress makes the next pause short again.
-  void note(const result<void>& done, bool has_progress = false);
+  void note(const storage::result<void>& done, bool has_progress = false);
 
   std::chrono::seconds pause() const;
 };
@@ -56,28 +56,32 @@ private:
 
   static constexpr std::chrono::milliseconds poll_interval{500};
 
-  actors::waiting<result<void>> step_log();
-  actors::waiting<result<void>> upload_ended_history();
-  actors::waiting<result<void>> begin_run();
-  actors::waiting<result<void>> copy_settings();
-  actors::waiting<result<void>> open_chain(log_progress durable);
-  actors::waiting<result<void>> upload_log(std::optional<log_progress> durable);
+  actors::waiting<storage::result<void>> step_log();
+  actors::waiting<storage::result<void>> upload_ended_history();
+  actors::waiting<storage::result<void>> begin_run();
+  actors::waiting<storage::result<void>> copy_settings();
+  actors::waiting<storage::result<void>>
+  open_chain(storage::log_progress durable);
+  actors::waiting<storage::result<void>>
+  upload_log(std::optional<storage::log_progress> durable);
   actors::waiting<void> run_files();
-  actors::waiting<result<void>> upload_files(std::shared_ptr<running_chain> of);
-  actors::waiting<result<void>> upload_last_files() const;
+  actors::waiting<storage::result<void>>
+  upload_files(std::shared_ptr<running_chain> of);
+  actors::waiting<storage::result<void>> upload_last_files() const;
   actors::waiting<void> run_bases();
   void pass_requests(running_chain& to) const;
-  void end_round(const result<void>& done, const std::string& settings);
+  void end_round(const storage::result<void>& done,
+                 const std::string& settings);
   actors::waiting<void> run_store_maintenance();
   actors::waiting<void> run_reports();
-  void adopt(started_chain x, const std::string& history);
+  void adopt(storage::offsite::started_chain x, const std::string& history);
   void end_chain(const std::string& loss, std::uint64_t next_segment);
-  local_history local_history_of(const std::string& id) const;
-  maintenance_facts facts_of(const running_chain& x);
+  storage::offsite::local_history local_history_of(const std::string& id) const;
+  storage::offsite::maintenance_facts facts_of(const running_chain& x);
   std::vector<std::string> file_folders() const;
   std::string failure_text() const;
   std::string pause_text() const;
-  void note(lane_failures& lane, const result<void>& done,
+  void note(lane_failures& lane, const storage::result<void>& done,
             bool has_progress = false);
   void note_damage(const std::string& text);
   void publish();
@@ -86,14 +90,14 @@ private:
   offsite_parts parts_;
   std::shared_ptr<log_lane> lane_;
   clock::time_point begun_ = context_.now();
-  std::optional<run_id> run_;
+  std::optional<storage::offsite::run_id> run_;
   std::shared_ptr<running_chain> chain_;
   /// Only the first chain of a run can be that of an earlier run.
   bool may_continue_ = true;
   /// After a loss in a history, a new chain begins at this segment or later.
   storage::log_start usable_from_;
   /// The newest local backup, and when the service has first seen it.
-  local_base newest_;
+  storage::offsite::local_base newest_;
   bool is_log_busy_ = false;
   clock::time_point log_due_, settings_due_;
   lane_failures log_failures_{std::chrono::seconds{10}};

@@ -1,6 +1,6 @@
 // How the `offsite_service` uploads the files that the log names.
 
-#include "apps/node/offsite/upload/offsite_service.hpp"
+#include "apps/node/offsite/offsite_service.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -21,7 +21,7 @@ constexpr std::chrono::seconds last_files_time_max{3};
 actors::waiting<void> offsite_service::run_files() {
   while (!context_.stop_token().stop_requested()) {
     const auto of = chain_ && !chain_->waiting.empty() ? chain_ : nullptr;
-    result<void> done;
+    storage::result<void> done;
     if (of)
       done = co_await upload_files(of);
     if (of || file_failures_.count > 0)
@@ -30,9 +30,9 @@ actors::waiting<void> offsite_service::run_files() {
   }
 }
 
-actors::waiting<result<void>>
+actors::waiting<storage::result<void>>
 offsite_service::upload_files(std::shared_ptr<running_chain> of) {
-  std::vector<arrived_file> some;
+  std::vector<storage::offsite::arrived_file> some;
   for (std::size_t i = 0; i < std::min(of->waiting.size(), files_per_job); ++i)
     some.push_back(of->waiting[i].file);
   auto job = [of, some, folders = file_folders()](const std::stop_token&) {
@@ -40,19 +40,20 @@ offsite_service::upload_files(std::shared_ptr<running_chain> of) {
   };
   auto done = co_await context_.run_blocking(std::move(job));
   of->drop_finished_files();
-  co_return of == chain_ ? done : result<void>{};
+  co_return of == chain_ ? done : storage::result<void>{};
 }
 
 /// The stop has cancelled the uploader of the chain, so this uses another one.
-actors::waiting<result<void>> offsite_service::upload_last_files() const {
+actors::waiting<storage::result<void>>
+offsite_service::upload_last_files() const {
   const auto is_late = [end = clock::now() + last_files_time_max] {
     return clock::now() >= end;
   };
-  const auto uploader = std::make_shared<file_uploader>(
-    archive{parts_.access, is_late}, parts_.data_uuid,
+  const auto uploader = std::make_shared<storage::offsite::file_uploader>(
+    storage::offsite::archive{parts_.access, is_late}, parts_.data_uuid,
     local_history_of(chain_->history).folder);
   uploader->skip_listing();
-  std::vector<arrived_file> all;
+  std::vector<storage::offsite::arrived_file> all;
   all.reserve(chain_->waiting.size());
   for (const auto& x : chain_->waiting)
     all.push_back(x.file);

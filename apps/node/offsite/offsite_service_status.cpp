@@ -1,6 +1,7 @@
 // How the `offsite_service` watches its store, and what it reports.
 
-#include "apps/node/offsite/upload/offsite_service.hpp"
+#include "apps/node/offsite/offsite_service.hpp"
+#include "messages/system/time.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -19,10 +20,10 @@ constexpr std::chrono::seconds folder_silence_max{30};
 
 } // namespace
 
-void lane_failures::note(const result<void>& done, bool has_progress) {
+void lane_failures::note(const storage::result<void>& done, bool has_progress) {
   count = (has_progress ? 0 : count) + 1;
   count = done ? 0 : count;
-  text = done ? "" : text_of(done.error());
+  text = done ? "" : storage::offsite::text_of(done.error());
 }
 
 std::chrono::seconds lane_failures::pause() const {
@@ -36,8 +37,9 @@ actors::waiting<void> offsite_service::run_store_maintenance() {
   while (!context_.stop_token().stop_requested()) {
     std::vector<std::string> own;
     if (chain_ && chain_->maintenance.is_sound() && pause_text().empty())
-      own = {std::string{history_root} + parts_.data_uuid + '/',
-             user_files::folder_of(parts_.data_uuid)};
+      own
+        = {std::string{storage::offsite::history_root} + parts_.data_uuid + '/',
+           storage::offsite::user_files::folder_of(parts_.data_uuid)};
     auto job
       = [store, own](const std::stop_token&) { return store->maintain(own); };
     note(store_failures_, co_await context_.run_blocking(std::move(job)));
@@ -54,7 +56,8 @@ actors::waiting<void> offsite_service::run_reports() {
   }
 }
 
-void offsite_service::note(lane_failures& lane, const result<void>& done,
+void offsite_service::note(lane_failures& lane,
+                           const storage::result<void>& done,
                            bool has_progress) {
   if (context_.stop_token().stop_requested())
     return;
@@ -70,7 +73,7 @@ void offsite_service::note(lane_failures& lane, const result<void>& done,
 }
 
 void offsite_service::note_damage(const std::string& text) {
-  report_.damage_ms = backup_clock_ms();
+  report_.damage_ms = machine_clock_ms();
   // The first cause explains the losses that follow from it.
   if (!repairs_.text.empty())
     return;
@@ -102,7 +105,8 @@ std::string offsite_service::pause_text() const {
            "the identity of its data directory. Stop that node, and remove its "
            "history";
   if (report_.oldest_ms != 0
-      && report_.oldest_ms + history_age_max_ms < backup_clock_ms()
+      && report_.oldest_ms + storage::offsite::history_age_max_ms
+           < machine_clock_ms()
       && parts_.clock->confirmed() == 0)
     return "the node deletes nothing old, because " + parts_.clock->advice();
   return {};
@@ -123,7 +127,7 @@ void offsite_service::publish() {
   report_.files_waiting = 0;
   if (chain_)
     chain_->describe(report_);
-  report_.until_ms = safe_time_.checked(report_.until_ms, backup_clock_ms());
+  report_.until_ms = safe_time_.checked(report_.until_ms, machine_clock_ms());
   if (report_.is_failing)
     report_.state = "failed";
   else

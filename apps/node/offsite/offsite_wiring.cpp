@@ -4,16 +4,17 @@
 
 #include "actors/inspection/alerts/alert_table.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
-#include "apps/node/offsite/upload/offsite_service.hpp"
+#include "apps/node/offsite/offsite_options.hpp"
+#include "apps/node/offsite/offsite_service.hpp"
 #include "configs/src/command_line.hpp"
 
 #include <utility>
 
 namespace jindou::app {
 
-static_assert(offsite::history_age_max_ms
+static_assert(storage::offsite::history_age_max_ms
               == actors::inspection::alert_rows::offsite_history_old.threshold
-                   * offsite::day_ms);
+                   * storage::offsite::day_ms);
 
 result<void, configs::config_error> check_offsite(const option_values& x) {
   if (x.backup.url.empty())

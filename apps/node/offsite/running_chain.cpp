@@ -1,6 +1,6 @@
-#include "apps/node/offsite/upload/running_chain.hpp"
+#include "apps/node/offsite/running_chain.hpp"
 
-#include "apps/node/backup/backup_state.hpp"
+#include "messages/system/time.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -14,10 +14,11 @@ constexpr std::size_t files_waiting_max = 100'000;
 
 } // namespace
 
-void running_chain::add_files(std::vector<arrived_file> some) {
+void running_chain::add_files(
+  std::vector<storage::offsite::arrived_file> some) {
   // The files of an earlier run are mostly in the copy already.
   const auto since_ms = uploaded.files_until_ms != 0 ? uploaded.files_until_ms
-                                                     : backup_clock_ms();
+                                                     : machine_clock_ms();
   for (auto& x : some)
     if (waiting.size() < files_waiting_max)
       waiting.push_back({std::move(x), since_ms});
@@ -29,7 +30,7 @@ void running_chain::drop_finished_files() {
   waiting.erase(waiting.begin(),
                 waiting.begin() + static_cast<std::ptrdiff_t>(files.done()));
   if (waiting.empty())
-    report_missing_files(std::exchange(files_dropped, 0));
+    storage::offsite::report_missing_files(std::exchange(files_dropped, 0));
 }
 
 void running_chain::describe(actors::inspection::offsite_report& to) const {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/inspection/history/backup_report.hpp"
-#include "apps/node/offsite/upload/chain_keeper.hpp"
-#include "apps/node/offsite/upload/file_uploader.hpp"
+#include "storage/backup/offsite/upload/chain_keeper.hpp"
+#include "storage/backup/offsite/upload/file_uploader.hpp"
 
 #include <atomic>
 #include <cstddef>
@@ -17,7 +17,7 @@ namespace jindou::app::offsite {
 /// The chain that the service uploads. A job keeps it alive.
 struct running_chain {
   struct waiting_file {
-    arrived_file file;
+    storage::offsite::arrived_file file;
     /// It has arrived after this time. Units: ms since 1970.
     std::uint64_t since_ms = 0;
   };
@@ -26,19 +26,19 @@ struct running_chain {
   /// It ends the jobs of the files and of the bases.
   std::shared_ptr<std::atomic<bool>> is_over;
   /// Each of these three belongs to the jobs of one lane.
-  log_uploader log;
-  file_uploader files;
-  chain_keeper keeper;
+  storage::offsite::log_uploader log;
+  storage::offsite::file_uploader files;
+  storage::offsite::chain_keeper keeper;
   /// Only the actor uses the rest.
-  log_tip tip = log.tip();
-  maintenance_state maintenance = keeper.state();
-  log_progress uploaded = {};
+  storage::offsite::log_tip tip = log.tip();
+  storage::offsite::maintenance_state maintenance = keeper.state();
+  storage::log_progress uploaded = {};
   bool has_more = true;
   std::deque<waiting_file> waiting = {};
   std::size_t files_dropped = 0;
 
   /// Adds the files that the log names after `uploaded`.
-  void add_files(std::vector<arrived_file> some);
+  void add_files(std::vector<storage::offsite::arrived_file> some);
 
   /// Removes the files that the last job has finished.
   void drop_finished_files();

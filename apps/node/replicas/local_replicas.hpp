@@ -17,8 +17,8 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/cluster.hpp"
-#include "storage/copies/copy_identity.hpp"
-#include "storage/copies/copy_queue.hpp"
+#include "storage/backup/base/copy_identity.hpp"
+#include "storage/backup/base/copy_queue.hpp"
 #include "storage/state/applier/applier.hpp"
 
 #include <caf/actor_system.hpp>

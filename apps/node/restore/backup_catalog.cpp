@@ -11,8 +11,8 @@
 
 namespace jindou::app {
 
-backup_catalog::backup_catalog(std::unique_ptr<backup_source> source,
-                               span_choice spans)
+backup_catalog::backup_catalog(std::unique_ptr<storage::backup_source> source,
+                               storage::span_choice spans)
     : source_(std::move(source)), spans_(std::move(spans)) {
   // nop
 }
@@ -26,7 +26,8 @@ backup_catalog::open(const configs::options& chosen,
   auto all = (*source)->spans();
   backup_catalog res{
     *std::move(source),
-    span_choice{all ? std::move(*all) : std::vector<restorable_span>{}}};
+    storage::span_choice{all ? std::move(*all)
+                             : std::vector<storage::restorable_span>{}}};
   res.report_damage();
   if (!all)
     return restore_fault(all.error());
@@ -39,8 +40,9 @@ int backup_catalog::reject(const std::string& why) const {
   return code;
 }
 
-storage::result<fetched_history>
-backup_catalog::fetch(const chosen_moment& x, const storage::store_restore& job,
+storage::result<storage::fetched_history>
+backup_catalog::fetch(const storage::chosen_moment& x,
+                      const storage::store_restore& job,
                       const storage::progress_fun& progress) {
   const auto folder = job.download_folder();
   if (!folder)
@@ -57,14 +59,14 @@ bool backup_catalog::report_damage() {
   return reported_ != 0;
 }
 
-wanted_moment wanted_moment_of(const configs::options& chosen) {
+storage::wanted_moment wanted_moment_of(const configs::options& chosen) {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   return {chosen.maintenance.restore_until_ms, chosen.maintenance.history,
           static_cast<std::uint64_t>(now / std::chrono::milliseconds{1})};
 }
 
-storage::restore_source restore_source_of(const fetched_history& x,
-                                          const chosen_moment& moment,
+storage::restore_source restore_source_of(const storage::fetched_history& x,
+                                          const storage::chosen_moment& moment,
                                           const configs::options& chosen) {
   storage::restore_source res{.backup_dir = x.base_dir,
                               .secrets_dir = x.secrets_dir};

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "apps/node/restore/span_choice.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "configs/src/options.hpp"
-#include "storage/copies/restore.hpp"
+#include "storage/backup/restore/restore.hpp"
+#include "storage/backup/restore/span_choice.hpp"
 
 #include <cstddef>
 #include <memory>
@@ -19,7 +19,7 @@ public:
   static result<backup_catalog, start_error>
   open(const configs::options& chosen, const std::string& address);
 
-  const span_choice& spans() const {
+  const storage::span_choice& spans() const {
     return spans_;
   }
 
@@ -28,26 +28,27 @@ public:
   int reject(const std::string& why) const;
 
   /// Gets the base and the log of a moment for `job`.
-  storage::result<fetched_history> fetch(const chosen_moment& x,
-                                         const storage::store_restore& job,
-                                         const storage::progress_fun& progress);
+  storage::result<storage::fetched_history>
+  fetch(const storage::chosen_moment& x, const storage::store_restore& job,
+        const storage::progress_fun& progress);
 
   /// Prints the corrupt parts that the source has found since the last call.
   /// Returns true if it has ever found one.
   bool report_damage();
 
 private:
-  backup_catalog(std::unique_ptr<backup_source> source, span_choice spans);
+  backup_catalog(std::unique_ptr<storage::backup_source> source,
+                 storage::span_choice spans);
 
-  std::unique_ptr<backup_source> source_;
-  span_choice spans_;
+  std::unique_ptr<storage::backup_source> source_;
+  storage::span_choice spans_;
   std::size_t reported_ = 0;
 };
 
-wanted_moment wanted_moment_of(const configs::options& chosen);
+storage::wanted_moment wanted_moment_of(const configs::options& chosen);
 
-storage::restore_source restore_source_of(const fetched_history& x,
-                                          const chosen_moment& moment,
+storage::restore_source restore_source_of(const storage::fetched_history& x,
+                                          const storage::chosen_moment& moment,
                                           const configs::options& chosen);
 
 /// Returns the exit code and the words for an error of a source or a restore.

@@ -4,10 +4,10 @@
 #include "apps/node/commands/command_output.hpp"
 #include "apps/node/restore/backup_catalog.hpp"
 #include "apps/node/restore/open_source.hpp"
-#include "apps/node/restore/restore_report.hpp"
 #include "apps/node/start/temporary_folder.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_status.hpp"
+#include "storage/backup/restore/restore_report.hpp"
 #include "storage/offline/page_check.hpp"
 #include "storage/offline/store_check.hpp"
 
@@ -30,7 +30,7 @@ public:
   }
 
   /// Returns the exit code.
-  int run(backup_catalog& catalog, const chosen_moment& moment) {
+  int run(backup_catalog& catalog, const storage::chosen_moment& moment) {
     const auto done = restore_and_check(catalog, moment);
     if (lacks_space_)
       return complain(
@@ -47,13 +47,14 @@ public:
   }
 
 private:
-  storage::result<void> restore_and_check(backup_catalog& catalog,
-                                          const chosen_moment& moment) {
+  storage::result<void>
+  restore_and_check(backup_catalog& catalog,
+                    const storage::chosen_moment& moment) {
     const auto done = restore(catalog, moment);
     line_.end();
     if (!done)
       return done.error();
-    say("{}", reached_text(moment, *done));
+    say("{}", storage::reached_text(moment, *done));
     // Without a named history, the choice leaves out a span that has a
     // successor.
     if (moment.lacks_changes() && done->replayed
@@ -71,7 +72,7 @@ private:
   }
 
   storage::result<storage::restored_store>
-  restore(backup_catalog& catalog, const chosen_moment& moment) {
+  restore(backup_catalog& catalog, const storage::chosen_moment& moment) {
     const auto progress = [this](std::uint64_t done, std::uint64_t total) {
       line_.show("checking", done, total);
       return has_space();

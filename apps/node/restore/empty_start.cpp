@@ -1,11 +1,12 @@
 #include "apps/node/restore/empty_start.hpp"
 
-#include "apps/node/offsite/format/archive.hpp"
-#include "apps/node/restore/local_source.hpp"
+#include "apps/node/offsite/offsite_options.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
-#include "storage/backup_log/stored_entries.hpp"
+#include "storage/backup/log/stored_entries.hpp"
+#include "storage/backup/offsite/format/archive.hpp"
+#include "storage/backup/restore/local_source.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/start_rows.hpp"
 
@@ -51,7 +52,7 @@ std::optional<std::string> uuid_of_empty_store(const std::string& data_dir) {
 /// These two return true if the place has backups, but none of this store.
 storage::result<bool> has_foreign_backups(const option_values& x,
                                           const std::string& own) {
-  auto all = local_source{x.backup.dir}.find_bases();
+  auto all = storage::local_source{x.backup.dir}.find_bases();
   if (!all)
     return all.error().what == storage::fault::not_found
              ? storage::result<bool>{false}
@@ -59,7 +60,9 @@ storage::result<bool> has_foreign_backups(const option_values& x,
   std::erase_if(*all,
                 [&x](const auto& base) { return base.node != x.node.id; });
   return !all->empty()
-         && std::ranges::count(*all, own, &local_source::base::data_uuid) == 0;
+         && std::ranges::count(*all, own,
+                               &storage::local_source::base::data_uuid)
+              == 0;
 }
 
 storage::result<bool> has_foreign_copy(const option_values& x,
@@ -68,7 +71,8 @@ storage::result<bool> has_foreign_copy(const option_values& x,
   const auto is_cancelled = [&stop] { return stop.stop_requested(); };
   const auto access = offsite::access_to(x.backup.url, x);
   const auto all
-    = access ? offsite::archive{access->for_node(""), is_cancelled}.history()
+    = access ? storage::offsite::archive{access->for_node(""), is_cancelled}
+                 .history()
              : access.error();
   if (!all)
     return all.error().what == storage::fault::foreign
@@ -77,7 +81,7 @@ storage::result<bool> has_foreign_copy(const option_values& x,
   // The pieces or the log of a base that has lost its manifest are data too.
   auto is_foreign = false;
   for (const auto& object : *all) {
-    if (object.as<offsite::settings_copy>() != nullptr)
+    if (object.as<storage::offsite::settings_copy>() != nullptr)
       continue;
     if (object.run.data_uuid == own)
       return false;
@@ -93,7 +97,7 @@ bool await_listing(const char* option, const std::stop_token& stop,
     const auto found = look();
     if (found || stop.stop_requested())
       return !found || *found;
-    const auto text = visible(offsite::text_of(found.error()));
+    const auto text = visible(storage::offsite::text_of(found.error()));
     if (std::exchange(last, text) != text)
       spdlog::error("[backups-not-listed] the store is empty, so the node "
                     "begins no new service until it can see whether {} has "

@@ -1,8 +1,9 @@
 #include "apps/node/restore/open_source.hpp"
 
-#include "apps/node/offsite/offsite_source.hpp"
-#include "apps/node/restore/local_source.hpp"
+#include "apps/node/offsite/offsite_options.hpp"
 #include "configs/src/command_line.hpp"
+#include "storage/backup/offsite/offsite_source.hpp"
+#include "storage/backup/restore/local_source.hpp"
 
 #include <utility>
 
@@ -15,21 +16,23 @@ std::string source_address(const configs::options& chosen,
   return chosen.backup.url.empty() ? chosen.backup.dir : chosen.backup.url;
 }
 
-result<std::unique_ptr<backup_source>, start_error>
+result<std::unique_ptr<storage::backup_source>, start_error>
 open_backup_source(const configs::options& chosen, std::string address) {
   address = source_address(chosen, address);
   if (address.empty())
     return start_error{configs::exit_config,
                        "name the place of the backups, or pass the options of "
                        "the node, which have backup.url or backup.dir"};
-  if (address == chosen.backup.url || offsite::is_offsite_address(address)) {
-    auto res = offsite::open_source(address, chosen);
-    if (!res)
-      return start_error{configs::exit_config, res.error().context};
-    return *std::move(res);
+  if (address == chosen.backup.url
+      || storage::offsite::is_offsite_address(address)) {
+    const auto access = offsite::access_to(address, chosen);
+    if (!access)
+      return start_error{configs::exit_config, access.error().context};
+    return storage::offsite::open_source(*access,
+                                         !chosen.maintenance.without_files);
   }
-  return std::unique_ptr<backup_source>{
-    std::make_unique<local_source>(std::move(address))};
+  return std::unique_ptr<storage::backup_source>{
+    std::make_unique<storage::local_source>(std::move(address))};
 }
 
 } // namespace jindou::app

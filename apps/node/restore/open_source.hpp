@@ -1,8 +1,8 @@
 #pragma once
 
-#include "apps/node/restore/backup_source.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "configs/src/options.hpp"
+#include "storage/backup/restore/backup_source.hpp"
 
 #include <memory>
 #include <string>
@@ -15,7 +15,7 @@ std::string source_address(const configs::options& chosen,
 
 /// Returns the source at the address that a command names. An empty address
 /// stands for `backup.url`, or else `backup.dir`.
-result<std::unique_ptr<backup_source>, start_error>
+result<std::unique_ptr<storage::backup_source>, start_error>
 open_backup_source(const configs::options& chosen, std::string address);
 
 } // namespace jindou::app

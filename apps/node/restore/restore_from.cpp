@@ -2,12 +2,12 @@
 
 #include "apps/node/commands/command_output.hpp"
 #include "apps/node/restore/backup_catalog.hpp"
-#include "apps/node/restore/descent.hpp"
-#include "apps/node/restore/local_source.hpp"
-#include "apps/node/restore/restore_report.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
-#include "storage/backup_log/history_note.hpp"
+#include "storage/backup/log/history_note.hpp"
+#include "storage/backup/restore/descent.hpp"
+#include "storage/backup/restore/local_source.hpp"
+#include "storage/backup/restore/restore_report.hpp"
 
 #include <spdlog/fmt/fmt.h>
 #include <spdlog/spdlog.h>
@@ -102,7 +102,7 @@ int report_files_of_moment(const storage::restored_store& x, bool is_bucket) {
 }
 
 /// Returns the exit code. A script must not take such a restore for complete.
-int report_losses(const chosen_moment& x, bool has_damage) {
+int report_losses(const storage::chosen_moment& x, bool has_damage) {
   if (x.lacks_changes())
     return complain("the store is restored, but it lacks the changes after the "
                     "gap in the log",
@@ -160,7 +160,7 @@ public:
   /// These two return the exit code.
   int from_one_backup() {
     const auto& dir = chosen_.maintenance.restore_from;
-    const auto done = run({dir}, descent_of_backup(dir));
+    const auto done = run({dir}, storage::descent_of_backup(dir));
     return done ? report_files(dir, *done) : complain_of_restore(done.error());
   }
 
@@ -179,12 +179,14 @@ public:
       return complain_of_restore(found.error());
     if (const auto code = reject_files(chosen_, found->base_dir))
       return *code;
-    const auto done = run(restore_source_of(*found, *moment, chosen_),
-                          descent_after(moment->span, catalog->spans().all()));
+    const auto done
+      = run(restore_source_of(*found, *moment, chosen_),
+            storage::descent_after(moment->span, catalog->spans().all()));
     if (!done)
       return complain_of_restore(done.error());
-    say("{}{}{}", reached_text(*moment, *done), shortfall_text(*moment, wanted),
-        done->replayed ? undone_text(*moment, *done->replayed) : "");
+    say("{}{}{}", storage::reached_text(*moment, *done),
+        storage::shortfall_text(*moment, wanted),
+        done->replayed ? storage::undone_text(*moment, *done->replayed) : "");
     if (!found->configuration_dir.empty())
       keep_configuration(found->configuration_dir, chosen_.node.data_dir);
     const auto code = report_files(found->base_dir, *done);
@@ -251,7 +253,7 @@ int restore_from(const configs::options& chosen) {
   // A replay migrates its store, which is no reason for a warning.
   spdlog::set_level(spdlog::level::err);
   const auto& asked = chosen.maintenance;
-  const auto is_plain = is_one_backup(asked.restore_from)
+  const auto is_plain = storage::is_one_backup(asked.restore_from)
                         && !asked.restore_until_ms && asked.history.empty();
   if (const auto code = reject_files(chosen, asked.restore_from))
     return *code;

@@ -5,7 +5,7 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/tables/push_tables.hpp"
-#include "storage/backup_log/entry_queue.hpp"
+#include "storage/backup/log/entry_queue.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/error.hpp"
 #include "storage/retention/stored_history.hpp"

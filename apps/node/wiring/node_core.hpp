@@ -14,7 +14,7 @@
 #include "messages/files/file_status.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/peers/peer_address.hpp"
-#include "storage/backup_log/entry_queue.hpp"
+#include "storage/backup/log/entry_queue.hpp"
 
 #include <cstdint>
 #include <functional>

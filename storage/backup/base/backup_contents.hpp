@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/copies/live_holds.hpp"
-#include "storage/copies/spare_backups.hpp"
+#include "storage/backup/base/live_holds.hpp"
+#include "storage/backup/base/spare_backups.hpp"
 
 #include <span>
 #include <string>

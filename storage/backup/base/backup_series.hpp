@@ -1,8 +1,8 @@
 #pragma once
 
-#include "storage/copies/copy_identity.hpp"
-#include "storage/copies/copy_manifest.hpp"
-#include "storage/copies/spare_backups.hpp"
+#include "storage/backup/base/copy_identity.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
+#include "storage/backup/base/spare_backups.hpp"
 #include "storage/error.hpp"
 
 #include <cstddef>

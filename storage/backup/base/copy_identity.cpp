@@ -1,4 +1,4 @@
-#include "storage/copies/copy_identity.hpp"
+#include "storage/backup/base/copy_identity.hpp"
 
 #include "messages/log/commands/command.hpp"
 #include "messages/log/commands/command_parts.hpp"

@@ -1,10 +1,10 @@
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
 
 #include "messages/log/entries/record.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/system/time.hpp"
-#include "storage/backup_log/log_folder.hpp"
-#include "storage/copies/secret_copies.hpp"
+#include "storage/backup/base/secret_copies.hpp"
+#include "storage/backup/log/log_folder.hpp"
 #include "storage/plain_file.hpp"
 
 #include <array>

@@ -49,7 +49,7 @@ struct listed_files {
   bool operator==(const listed_files&) const = default;
 };
 
-/// Where the backup log continues a scheduled backup (`storage/backup_log`).
+/// Where the backup log continues a scheduled backup (`storage/backup/log`).
 struct log_start {
   /// Empty if no log continues the backup.
   std::string history;

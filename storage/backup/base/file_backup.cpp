@@ -1,6 +1,6 @@
-#include "storage/copies/file_backup.hpp"
+#include "storage/backup/base/file_backup.hpp"
 
-#include "storage/copies/file_list.hpp"
+#include "storage/backup/base/file_list.hpp"
 
 #include <algorithm>
 #include <filesystem>

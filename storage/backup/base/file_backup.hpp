@@ -1,8 +1,8 @@
 #pragma once
 
-#include "storage/copies/copy_manifest.hpp"
-#include "storage/copies/live_holds.hpp"
-#include "storage/copies/saved_copies.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
+#include "storage/backup/base/live_holds.hpp"
+#include "storage/backup/base/saved_copies.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
 
 #include "messages/files/file_keys.hpp"
 #include "messages/log/entries/record.hpp"

@@ -1,4 +1,4 @@
-#include "storage/copies/live_holds.hpp"
+#include "storage/backup/base/live_holds.hpp"
 
 #include "messages/files/file_keys.hpp"
 #include "storage/offline/offline_store.hpp"

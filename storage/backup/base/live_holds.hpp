@@ -2,7 +2,7 @@
 
 #include "messages/files/hold_merge.hpp"
 #include "messages/log/state/duplicate_window.hpp"
-#include "storage/copies/awaited_uploads.hpp"
+#include "storage/backup/base/awaited_uploads.hpp"
 #include "storage/error.hpp"
 
 #include <memory>

@@ -1,6 +1,6 @@
-#include "storage/copies/running_backup.hpp"
+#include "storage/backup/base/running_backup.hpp"
 
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
 #include "storage/plain_file.hpp"
 
 #include <climits>

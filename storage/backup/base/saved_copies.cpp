@@ -1,4 +1,4 @@
-#include "storage/copies/saved_copies.hpp"
+#include "storage/backup/base/saved_copies.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "storage/copies/secret_copies.hpp"
+#include "storage/backup/base/secret_copies.hpp"
 
 #include "storage/plain_file.hpp"
 

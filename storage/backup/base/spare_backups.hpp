@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "storage/copies/store_copier.hpp"
+#include "storage/backup/base/store_copier.hpp"
 
 #include <utility>
 

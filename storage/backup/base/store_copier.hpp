@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/copies/copy_queue.hpp"
+#include "storage/backup/base/copy_queue.hpp"
 #include "storage/log/log_store.hpp"
 
 #include <chrono>

@@ -1,6 +1,6 @@
-#include "storage/backup_log/arrived_files.hpp"
+#include "storage/backup/log/arrived_files.hpp"
 
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
 #include "storage/plain_file.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "storage/backup_log/entry_order.hpp"
+#include "storage/backup/log/entry_order.hpp"
 
 #include <algorithm>
 #include <utility>

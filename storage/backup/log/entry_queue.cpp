@@ -1,4 +1,4 @@
-#include "storage/backup_log/entry_queue.hpp"
+#include "storage/backup/log/entry_queue.hpp"
 
 #include <utility>
 

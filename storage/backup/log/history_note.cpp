@@ -1,7 +1,7 @@
-#include "storage/backup_log/history_note.hpp"
+#include "storage/backup/log/history_note.hpp"
 
-#include "storage/backup_log/log_folder.hpp"
-#include "storage/backup_log/segment_reader.hpp"
+#include "storage/backup/log/log_folder.hpp"
+#include "storage/backup/log/segment_reader.hpp"
 #include "storage/plain_file.hpp"
 
 #include <array>

@@ -1,6 +1,6 @@
-#include "storage/backup_log/history_reader.hpp"
+#include "storage/backup/log/history_reader.hpp"
 
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/backup_log/log_folder.hpp"
-#include "storage/backup_log/segment_reader.hpp"
+#include "storage/backup/log/log_folder.hpp"
+#include "storage/backup/log/segment_reader.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,7 +1,7 @@
-#include "storage/backup_log/history_writer.hpp"
+#include "storage/backup/log/history_writer.hpp"
 
 #include "messages/system/crypto.hpp"
-#include "storage/backup_log/segment_reader.hpp"
+#include "storage/backup/log/segment_reader.hpp"
 #include "storage/start/store_start.hpp"
 
 #include <algorithm>

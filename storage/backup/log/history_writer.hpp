@@ -1,8 +1,8 @@
 #pragma once
 
-#include "storage/backup_log/history_lock.hpp"
-#include "storage/backup_log/log_folder.hpp"
-#include "storage/backup_log/log_format.hpp"
+#include "storage/backup/log/history_lock.hpp"
+#include "storage/backup/log/log_folder.hpp"
+#include "storage/backup/log/log_format.hpp"
 #include "storage/plain_file.hpp"
 
 #include <cstdint>

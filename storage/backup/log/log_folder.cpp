@@ -1,4 +1,4 @@
-#include "storage/backup_log/log_folder.hpp"
+#include "storage/backup/log/log_folder.hpp"
 
 #include "messages/system/numbers.hpp"
 #include "storage/plain_file.hpp"

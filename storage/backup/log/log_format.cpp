@@ -1,4 +1,4 @@
-#include "storage/backup_log/log_format.hpp"
+#include "storage/backup/log/log_format.hpp"
 
 #include "messages/basics/assert.hpp"
 #include "messages/files/file_keys.hpp"

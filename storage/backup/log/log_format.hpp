@@ -3,7 +3,7 @@
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/log/entries/record.hpp"
-#include "storage/backup_log/history_facts.hpp"
+#include "storage/backup/log/history_facts.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 
 /// The backup log: the committed entries of all Raft groups, kept outside the
 /// store. This file has the format of its segments, which is released data.
-/// README.md in this folder explains the terms.
+/// storage/backup/README.md explains the terms.
 namespace jindou::storage::backup_log {
 
 /// A segment begins with these bytes. Frames follow: first one

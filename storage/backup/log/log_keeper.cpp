@@ -1,8 +1,8 @@
-#include "storage/backup_log/log_keeper.hpp"
+#include "storage/backup/log/log_keeper.hpp"
 
 #include "messages/log/commands/command.hpp"
-#include "storage/backup_log/entry_order.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/log/entry_order.hpp"
 #include "storage/log.hpp"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "storage/backup_log/arrived_files.hpp"
-#include "storage/backup_log/entry_queue.hpp"
-#include "storage/backup_log/history_note.hpp"
-#include "storage/backup_log/history_writer.hpp"
-#include "storage/backup_log/stored_entries.hpp"
+#include "storage/backup/log/arrived_files.hpp"
+#include "storage/backup/log/entry_queue.hpp"
+#include "storage/backup/log/history_note.hpp"
+#include "storage/backup/log/history_writer.hpp"
+#include "storage/backup/log/stored_entries.hpp"
 
 #include <cstdint>
 #include <memory>

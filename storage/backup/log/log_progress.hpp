@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 /// How far the backup log is durable. Its service publishes this several times
 /// a second, also on an idle node.
@@ -41,4 +41,4 @@ struct log_progress {
   }
 };
 
-} // namespace jindou::app
+} // namespace jindou::storage

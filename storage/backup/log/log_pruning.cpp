@@ -1,7 +1,7 @@
-#include "storage/backup_log/log_pruning.hpp"
+#include "storage/backup/log/log_pruning.hpp"
 
-#include "storage/backup_log/history_lock.hpp"
-#include "storage/backup_log/log_folder.hpp"
+#include "storage/backup/log/history_lock.hpp"
+#include "storage/backup/log/log_folder.hpp"
 #include "storage/plain_file.hpp"
 
 #include <algorithm>

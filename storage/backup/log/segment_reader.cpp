@@ -1,4 +1,4 @@
-#include "storage/backup_log/segment_reader.hpp"
+#include "storage/backup/log/segment_reader.hpp"
 
 #include <algorithm>
 #include <utility>

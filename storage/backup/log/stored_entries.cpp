@@ -1,8 +1,8 @@
-#include "storage/backup_log/stored_entries.hpp"
+#include "storage/backup/log/stored_entries.hpp"
 
 #include "messages/log/commands/command.hpp"
-#include "storage/backup_log/entry_order.hpp"
-#include "storage/backup_log/entry_queue.hpp"
+#include "storage/backup/log/entry_order.hpp"
+#include "storage/backup/log/entry_queue.hpp"
 #include "storage/schema/replica_rows.hpp"
 
 #include <algorithm>

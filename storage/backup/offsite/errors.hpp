@@ -6,13 +6,9 @@
 #include <system_error>
 #include <utility>
 
-/// The off-site copy at `backup.url`. README.md in this folder has its format
+/// The off-site copy at `backup.url`. storage/backup/README.md has its format
 /// and its rules.
-namespace jindou::app::offsite {
-
-using storage::error;
-using storage::fault;
-using storage::result;
+namespace jindou::storage::offsite {
 
 inline error failure(fault what, std::string text) {
   return {what, 0, 0, std::move(text)};
@@ -30,4 +26,4 @@ inline bool is_loss(const error& x) {
   return x.what == fault::corrupt || x.what == fault::not_found;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

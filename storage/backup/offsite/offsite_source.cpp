@@ -1,23 +1,23 @@
-#include "apps/node/offsite/offsite_source.hpp"
+#include "storage/backup/offsite/offsite_source.hpp"
 
-#include "apps/node/offsite/age/primitives.hpp"
-#include "apps/node/offsite/format/base_transfer.hpp"
-#include "apps/node/offsite/format/file_downloads.hpp"
-#include "apps/node/offsite/format/log_parts.hpp"
-#include "apps/node/offsite/format/settings.hpp"
-#include "apps/node/offsite/format/span_facts.hpp"
-#include "apps/node/offsite/stores/local_files.hpp"
-#include "apps/node/restore/found_spans.hpp"
 #include "messages/system/time.hpp"
-#include "storage/backup_log/log_folder.hpp"
-#include "storage/backup_log/segment_reader.hpp"
+#include "storage/backup/log/log_folder.hpp"
+#include "storage/backup/log/segment_reader.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
+#include "storage/backup/offsite/format/base_transfer.hpp"
+#include "storage/backup/offsite/format/file_downloads.hpp"
+#include "storage/backup/offsite/format/log_parts.hpp"
+#include "storage/backup/offsite/format/settings.hpp"
+#include "storage/backup/offsite/format/span_facts.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
+#include "storage/backup/restore/found_spans.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <utility>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -50,7 +50,7 @@ class span_download {
 public:
   span_download(source_archives& from, const offsite_span& span,
                 std::uint64_t until_ms, const std::string& dir,
-                const storage::progress_fun& progress)
+                const progress_fun& progress)
       : from_(from.objects),
         damage_(from.damage),
         span_(span),
@@ -83,18 +83,18 @@ public:
     if (!manifest)
       return manifest.error();
     total_ += manifest->files.bytes;
-    const auto done = storage::each_listed_file(
-      dirs_.base_dir, manifest->files, [this](const storage::listed_file& y) {
-        return fetch_file(y, storage::copy_files_path(dirs_.base_dir));
+    const auto done = each_listed_file(
+      dirs_.base_dir, manifest->files, [this](const listed_file& y) {
+        return fetch_file(y, copy_files_path(dirs_.base_dir));
       });
-    return done ? append_to_file(storage::copy_manifest_path(dirs_.base_dir),
-                                 storage::render(*manifest))
+    return done ? append_to_file(copy_manifest_path(dirs_.base_dir),
+                                 render(*manifest))
                 : done;
   }
 
   /// The log after `until_ms` only tells the operator of later erasures.
   result<void> fetch_log(std::uint64_t first) {
-    auto done = storage::make_folder(history_.path());
+    auto done = make_folder(history_.path());
     for (const auto& x : span_.segments) {
       if (!done || x.first().segment < first)
         continue;
@@ -121,11 +121,10 @@ private:
     done_ += bytes;
     total_ = std::max(total_, done_);
     return !progress_ || progress_(done_, total_) ? result<void>{}
-                                                  : storage::cancelled_work();
+                                                  : cancelled_work();
   }
 
-  result<void> fetch_file(const storage::listed_file& x,
-                          const std::string& folder) {
+  result<void> fetch_file(const listed_file& x, const std::string& folder) {
     const auto done = files_.add(x, folder);
     return done ? advance(x.sum.bytes) : done;
   }
@@ -171,8 +170,7 @@ private:
   }
 
   result<void> fetch_files_of(std::uint64_t segment) {
-    auto in = storage::backup_log::segment_reader::open(
-      history_.segment_path(segment));
+    auto in = backup_log::segment_reader::open(history_.segment_path(segment));
     if (!in)
       return is_loss(in.error()) ? result<void>{} : in.error();
     for (;;) {
@@ -187,9 +185,8 @@ private:
     }
   }
 
-  result<void>
-  fetch_files(const std::vector<storage::backup_log::saved_file>& all,
-              std::uint64_t segment) {
+  result<void> fetch_files(const std::vector<backup_log::saved_file>& all,
+                           std::uint64_t segment) {
     result<void> res;
     for (auto x = all.begin(); res && x != all.end(); ++x)
       res = fetch_file({x->key, {x->bytes, x->crc}},
@@ -202,9 +199,9 @@ private:
   const offsite_span& span_;
   std::uint64_t until_ms_;
   fetched_history dirs_;
-  storage::backup_log::history_folder history_;
+  backup_log::history_folder history_;
   file_downloads files_;
-  const storage::progress_fun& progress_;
+  const progress_fun& progress_;
   /// Units: bytes.
   std::uint64_t done_ = 0, total_ = 0;
   /// The hash of the last whole segment, or "".
@@ -242,10 +239,10 @@ public:
     return res;
   }
 
-  result<fetched_history>
-  fetch(const restorable_span& wanted, std::uint64_t until_ms,
-        const std::string& work_dir,
-        const storage::progress_fun& progress) override {
+  result<fetched_history> fetch(const restorable_span& wanted,
+                                std::uint64_t until_ms,
+                                const std::string& work_dir,
+                                const progress_fun& progress) override {
     const auto span
       = std::ranges::find(spans_, wanted.history, &offsite_span::name);
     if (span == spans_.end())
@@ -325,16 +322,12 @@ bool is_offsite_address(const std::string& x) {
            std::filesystem::path{x} / history_root, code);
 }
 
-result<std::unique_ptr<backup_source>>
-open_source(const std::string& address, const configs::options& options) {
-  const auto access = access_to(address, options);
-  if (!access)
-    return access.error();
+std::unique_ptr<backup_source> open_source(const offsite_access& access,
+                                           bool with_files) {
   std::vector<archive> for_files;
-  while (!options.maintenance.without_files
-         && for_files.size() < download_threads)
-    for_files.emplace_back(*access);
-  return source_in(archive{*access}, std::move(for_files));
+  while (with_files && for_files.size() < download_threads)
+    for_files.emplace_back(access);
+  return source_in(archive{access}, std::move(for_files));
 }
 
 std::unique_ptr<backup_source> source_in(archive from,
@@ -343,4 +336,4 @@ std::unique_ptr<backup_source> source_in(archive from,
     source_archives{std::move(from), std::move(for_files)});
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "storage/backup_log/history_facts.hpp"
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
+#include "storage/backup/log/history_facts.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 /// A time in which a restore can reach every moment: some bases, and the
 /// unbroken log after the first of them.
@@ -30,12 +30,12 @@ struct restorable_span {
   /// The id of its history, or "" for a backup that was made without a log.
   std::string id = {};
   /// It has no bytes if the span has no log.
-  storage::backup_log::history_end end = {};
+  backup_log::history_end end = {};
   /// The position at its end, or 0 if that is unknown.
   std::uint64_t position = 0;
   /// The log of release 0.10.0 has no tally, and an empty descent.
-  std::optional<storage::backup_log::history_tally> tally = {};
-  storage::backup_log::history_descent descent = {};
+  std::optional<backup_log::history_tally> tally = {};
+  backup_log::history_descent descent = {};
   /// True if another span has the same id, but other entries.
   bool is_fork = false;
   /// When its last base was uploaded, or 0.
@@ -67,15 +67,15 @@ class backup_source {
 public:
   virtual ~backup_source() = default;
 
-  virtual storage::result<std::vector<restorable_span>> spans() = 0;
+  virtual result<std::vector<restorable_span>> spans() = 0;
 
   /// Provides the newest base of `span` that is not after `until_ms`, and its
   /// log. The restore lists the erasures in the log after that time, so the log
   /// should reach the end of the span. It may fill the empty folder `work_dir`,
   /// which the caller removes.
-  virtual storage::result<fetched_history>
+  virtual result<fetched_history>
   fetch(const restorable_span& span, std::uint64_t until_ms,
-        const std::string& work_dir, const storage::progress_fun& progress)
+        const std::string& work_dir, const progress_fun& progress)
     = 0;
 
   /// Describes the corrupt parts that the other functions have left out.
@@ -84,4 +84,4 @@ public:
   }
 };
 
-} // namespace jindou::app
+} // namespace jindou::storage

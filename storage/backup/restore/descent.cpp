@@ -1,10 +1,10 @@
-#include "apps/node/restore/descent.hpp"
+#include "storage/backup/restore/descent.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <tuple>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 namespace {
 
@@ -70,11 +70,11 @@ unsuperseded(const std::vector<const restorable_span*>& all) {
   return res;
 }
 
-storage::backup_log::history_descent
+backup_log::history_descent
 descent_after(const restorable_span& from,
               const std::vector<restorable_span>& all) {
-  storage::backup_log::history_descent res{.predecessor = from.id,
-                                           .ancestors = from.descent.ancestors};
+  backup_log::history_descent res{.predecessor = from.id,
+                                  .ancestors = from.descent.ancestors};
   for (const auto& x : all) {
     if (!x.id.empty())
       res.add_earlier(x.id, x.end);
@@ -85,4 +85,4 @@ descent_after(const restorable_span& from,
   return res;
 }
 
-} // namespace jindou::app
+} // namespace jindou::storage

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "apps/node/restore/backup_source.hpp"
+#include "storage/backup/restore/backup_source.hpp"
 
 #include <vector>
 
 /// Orders spans by their descent and their log, and not by a clock. Pure.
-namespace jindou::app {
+namespace jindou::storage {
 
 /// True if the service has gone on in `x`, and `y` has ended.
 bool supersedes(const restorable_span& x, const restorable_span& y);
@@ -16,8 +16,8 @@ std::vector<const restorable_span*>
 unsuperseded(const std::vector<const restorable_span*>& all);
 
 /// Returns the descent of a store that is restored from `from`, one of `all`.
-storage::backup_log::history_descent
+backup_log::history_descent
 descent_after(const restorable_span& from,
               const std::vector<restorable_span>& all);
 
-} // namespace jindou::app
+} // namespace jindou::storage

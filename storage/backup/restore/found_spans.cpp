@@ -1,8 +1,8 @@
-#include "apps/node/restore/found_spans.hpp"
+#include "storage/backup/restore/found_spans.hpp"
 
 #include <algorithm>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 namespace {
 
@@ -62,4 +62,4 @@ restorable_spans(const std::vector<offsite_span>& all,
   return res;
 }
 
-} // namespace jindou::app
+} // namespace jindou::storage

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "apps/node/offsite/plan/spans.hpp"
-#include "apps/node/restore/backup_source.hpp"
+#include "storage/backup/offsite/plan/spans.hpp"
+#include "storage/backup/restore/backup_source.hpp"
 
 #include <functional>
 #include <vector>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 /// Adds what the frames of a span's log say: its tally and its descent.
 using facts_fun
@@ -19,4 +19,4 @@ std::vector<restorable_span>
 restorable_spans(const std::vector<offsite::offsite_span>& all,
                  const facts_fun& add_facts);
 
-} // namespace jindou::app
+} // namespace jindou::storage

@@ -1,4 +1,4 @@
-#include "storage/backup_log/later_changes.hpp"
+#include "storage/backup/restore/later_changes.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/commands/command.hpp"

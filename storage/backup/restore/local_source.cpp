@@ -1,10 +1,10 @@
-#include "apps/node/restore/local_source.hpp"
+#include "storage/backup/restore/local_source.hpp"
 
-#include "apps/node/restore/found_spans.hpp"
 #include "messages/basics/hash.hpp"
-#include "storage/backup_log/segment_reader.hpp"
-#include "storage/backup_log/stored_entries.hpp"
-#include "storage/copies/file_list.hpp"
+#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/log/segment_reader.hpp"
+#include "storage/backup/log/stored_entries.hpp"
+#include "storage/backup/restore/found_spans.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/start_rows.hpp"
@@ -16,11 +16,9 @@
 #include <tuple>
 #include <utility>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 namespace {
-
-using storage::fault;
 
 bool path_is_there(const std::string& path) {
   std::error_code ignored;
@@ -37,7 +35,7 @@ bool is_good_scheduled_name(const std::string& name) {
 }
 
 /// Other errors, such as a lack of rights, must not hide a newer backup.
-bool is_damaged_backup(const storage::error& x) {
+bool is_damaged_backup(const error& x) {
   return x.what == fault::corrupt || x.what == fault::io
          || x.what == fault::not_found || x.what == fault::foreign;
 }
@@ -46,26 +44,25 @@ bool is_damaged_backup(const storage::error& x) {
 bool is_finished_good_backup(const std::string& dir) {
   std::error_code why;
   return is_good_scheduled_name(name_of_folder(dir))
-         && (std::filesystem::exists(storage::copy_manifest_path(dir), why)
-             || why);
+         && (std::filesystem::exists(copy_manifest_path(dir), why) || why);
 }
 
-storage::result<local_source::base> read_local_base(const std::string& dir) {
-  const auto manifest = storage::read_manifest(dir);
+result<local_source::base> read_local_base(const std::string& dir) {
+  const auto manifest = read_manifest(dir);
   if (!manifest)
     return manifest.error();
-  auto db = storage::open_unchanged(dir);
+  auto db = open_unchanged(dir);
   if (!db)
     return db.error();
-  storage::start_report found;
-  if (auto done = storage::read_identity(*db, found); !done)
+  start_report found;
+  if (auto done = read_identity(*db, found); !done)
     return done.error();
   local_source::base res{dir, *manifest, found.data_uuid, found.node_id, 0, {}};
-  if (const auto all = storage::backup_log::read_checkpoints(*db))
+  if (const auto all = backup_log::read_checkpoints(*db))
     for (const auto& x : *all)
       res.position += x.state.index;
   if (!manifest->log.history.empty())
-    res.log_dir = storage::backup_log::log_folder(
+    res.log_dir = backup_log::log_folder(
       std::filesystem::path{dir}.parent_path(), found.node_id);
   return res;
 }
@@ -89,22 +86,22 @@ segments_to_read(const std::vector<std::uint64_t>& numbers,
 } // namespace
 
 struct local_source::segment {
-  storage::backup_log::segment_header header;
+  backup_log::segment_header header;
   /// These describe the part that can be read.
-  storage::backup_log::group_indexes last = {};
+  backup_log::group_indexes last = {};
   std::uint64_t bytes = 0;
   std::uint64_t until_ms = 0;
-  std::optional<storage::backup_log::history_tally> tally = {};
+  std::optional<backup_log::history_tally> tally = {};
   /// True if the log does not go on, although the node has.
   bool ends_at_gap = false;
 };
 
 bool is_one_backup(const std::string& path) {
-  return path_is_there(storage::copy_manifest_path(path))
-         || path_is_there(storage::copy_store_path(path));
+  return path_is_there(copy_manifest_path(path))
+         || path_is_there(copy_store_path(path));
 }
 
-storage::backup_log::history_descent descent_of_backup(const std::string& dir) {
+backup_log::history_descent descent_of_backup(const std::string& dir) {
   const auto x = read_local_base(dir);
   if (!x)
     return {};
@@ -115,12 +112,12 @@ local_source::local_source(std::string path) : path_(std::move(path)) {
   // nop
 }
 
-storage::result<std::vector<local_source::base>> local_source::find_bases() {
+result<std::vector<local_source::base>> local_source::find_bases() {
   namespace fs = std::filesystem;
   std::error_code code;
   const auto whole = fs::canonical(path_, code);
   if (code == std::errc::no_such_file_or_directory)
-    return storage::error{fault::not_found, 0, 0, path_ + " is not there"};
+    return error{fault::not_found, 0, 0, path_ + " is not there"};
   if (!code && is_one_backup(path_)) {
     auto one = read_local_base(whole);
     if (!one)
@@ -145,15 +142,15 @@ storage::result<std::vector<local_source::base>> local_source::find_bases() {
   return res;
 }
 
-storage::result<std::vector<restorable_span>> local_source::spans() {
+result<std::vector<restorable_span>> local_source::spans() {
   auto all = find_bases();
   if (!all)
     return all.error();
   if (all->empty())
-    return storage::error{fault::corrupt, 0, 0,
-                          path_
-                            + " holds no whole backup: it has no backup.txt, "
-                              "and no good scheduled backup"};
+    return error{fault::corrupt, 0, 0,
+                 path_
+                   + " holds no whole backup: it has no backup.txt, "
+                     "and no good scheduled backup"};
   std::ranges::sort(*all, {}, [](const base& x) {
     return std::tie(x.manifest.log.history, x.manifest.log.segment,
                     x.manifest.made);
@@ -191,7 +188,7 @@ void local_source::add_facts(std::vector<base> bases, const segment_map& log,
     to.history = name_of_folder(bases.back().dir);
   if (to.end.bytes != 0) {
     const auto& last = log.at(to.end.segment);
-    to.position = storage::backup_log::position_of(last.last);
+    to.position = backup_log::position_of(last.last);
     to.tally = last.tally;
     to.descent = last.header.descent;
   }
@@ -200,10 +197,9 @@ void local_source::add_facts(std::vector<base> bases, const segment_map& log,
 
 /// A running node can finish a segment after its reading. So this ignores the
 /// segments that begin later.
-storage::result<local_source::segment_map>
-local_source::read_log(const base& first) {
-  const storage::backup_log::history_folder folder{first.log_dir,
-                                                   first.manifest.log.history};
+result<local_source::segment_map> local_source::read_log(const base& first) {
+  const backup_log::history_folder folder{first.log_dir,
+                                          first.manifest.log.history};
   const auto numbers = folder.segments();
   segment_map res;
   for (const auto n : segments_to_read(numbers, first.manifest.log.segment)) {
@@ -230,25 +226,24 @@ local_source::read_log(const base& first) {
 }
 
 /// A corrupt frame ends the segment at a gap.
-storage::result<local_source::segment>
-local_source::read_segment(const storage::backup_log::history_folder& in,
+result<local_source::segment>
+local_source::read_segment(const backup_log::history_folder& in,
                            std::uint64_t number) {
   const auto path = in.segment_path(number);
-  auto frames = storage::backup_log::segment_reader::open(path);
+  auto frames = backup_log::segment_reader::open(path);
   if (!frames)
     return frames.error();
   segment res{frames->header(), frames->last(), frames->whole_bytes(), 0,
               frames->header().tally};
   if (res.header.history != in.id() || res.header.number != number)
-    return storage::error{fault::corrupt, 0, 0,
-                          path + " belongs to another place"};
+    return error{fault::corrupt, 0, 0, path + " belongs to another place"};
   auto next = frames->next();
   for (; next && *next; next = frames->next()) {
     res.last = frames->last();
     res.bytes = frames->whole_bytes();
     res.until_ms = (*next)->time_ms;
     res.tally = (*next)->tally;
-    res.ends_at_gap = (*next)->end == storage::backup_log::batch_end::gap;
+    res.ends_at_gap = (*next)->end == backup_log::batch_end::gap;
   }
   if (!next && !is_damaged_backup(next.error()))
     return next.error();
@@ -313,9 +308,10 @@ offsite::stored_object local_source::object_of(base& x,
   return {x.dir, {x.data_uuid}, 0, res};
 }
 
-storage::result<fetched_history>
-local_source::fetch(const restorable_span& span, std::uint64_t until_ms,
-                    const std::string&, const storage::progress_fun& progress) {
+result<fetched_history> local_source::fetch(const restorable_span& span,
+                                            std::uint64_t until_ms,
+                                            const std::string&,
+                                            const progress_fun& progress) {
   auto is_cancelled = false;
   const auto go_on = [&](std::uint64_t done, std::uint64_t total) {
     is_cancelled = !progress(done, total);
@@ -324,18 +320,18 @@ local_source::fetch(const restorable_span& span, std::uint64_t until_ms,
   for (const auto& x : std::views::reverse(bases_[span.history])) {
     if (x.manifest.made > until_ms)
       continue;
-    const auto copy = storage::verify_copy(x.dir, go_on);
+    const auto copy = verify_copy(x.dir, go_on);
     const auto sound
-      = copy ? storage::verify_file_list(x.dir, copy->files) : copy.error();
+      = copy ? verify_file_list(x.dir, copy->files) : copy.error();
     if (sound)
       return fetched_history{x.dir, x.log_dir};
     if (is_cancelled || !is_damaged_backup(sound.error()))
       return sound.error();
     note_damage(sound.error().context);
   }
-  return storage::error{fault::corrupt, 0, 0,
-                        "each backup of this history up to that moment is "
-                        "corrupt. --list-backups shows the other moments"};
+  return error{fault::corrupt, 0, 0,
+               "each backup of this history up to that moment is "
+               "corrupt. --list-backups shows the other moments"};
 }
 
 void local_source::note_damage(const std::string& text) {
@@ -343,4 +339,4 @@ void local_source::note_damage(const std::string& text) {
     damage_.push_back(text);
 }
 
-} // namespace jindou::app
+} // namespace jindou::storage

@@ -1,21 +1,21 @@
 #pragma once
 
-#include "apps/node/offsite/plan/spans.hpp"
-#include "apps/node/restore/backup_source.hpp"
-#include "storage/backup_log/log_folder.hpp"
+#include "storage/backup/log/log_folder.hpp"
+#include "storage/backup/offsite/plan/spans.hpp"
+#include "storage/backup/restore/backup_source.hpp"
 
 #include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 /// True if `path` is the folder of one backup, also of an incomplete one.
 bool is_one_backup(const std::string& path);
 
 /// Returns the descent of a store that is restored from only this backup.
-storage::backup_log::history_descent descent_of_backup(const std::string& dir);
+backup_log::history_descent descent_of_backup(const std::string& dir);
 
 /// The scheduled backups in a `backup.dir` with their log, without the suspect
 /// ones. For the folder of one backup, only that backup with the log beside it.
@@ -29,7 +29,7 @@ public:
   /// What a backup says of itself.
   struct base {
     std::string dir;
-    storage::copy_manifest manifest;
+    copy_manifest manifest;
     std::string data_uuid;
     node_id node = 0;
     /// Of its last state checkpoints.
@@ -39,14 +39,14 @@ public:
   };
 
   /// It reads no log, and verifies nothing.
-  storage::result<std::vector<base>> find_bases();
+  result<std::vector<base>> find_bases();
 
-  storage::result<std::vector<restorable_span>> spans() override;
+  result<std::vector<restorable_span>> spans() override;
 
-  storage::result<fetched_history>
-  fetch(const restorable_span& span, std::uint64_t until_ms,
-        const std::string& work_dir,
-        const storage::progress_fun& progress) override;
+  result<fetched_history> fetch(const restorable_span& span,
+                                std::uint64_t until_ms,
+                                const std::string& work_dir,
+                                const progress_fun& progress) override;
 
   std::vector<std::string> damage() const override {
     return damage_;
@@ -57,10 +57,9 @@ private:
   /// The segments of one history, by their numbers.
   using segment_map = std::map<std::uint64_t, segment>;
 
-  storage::result<segment_map> read_log(const base& first);
-  storage::result<segment>
-  read_segment(const storage::backup_log::history_folder& in,
-               std::uint64_t number);
+  result<segment_map> read_log(const base& first);
+  result<segment> read_segment(const backup_log::history_folder& in,
+                               std::uint64_t number);
   static bool is_broken_before(const base& x, const segment_map& log);
   static offsite::stored_object object_of(base& x, const segment_map& log);
   static void add_parts(const base& first, const segment_map& log,
@@ -75,4 +74,4 @@ private:
   std::vector<std::string> damage_;
 };
 
-} // namespace jindou::app
+} // namespace jindou::storage

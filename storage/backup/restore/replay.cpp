@@ -1,8 +1,8 @@
-#include "storage/backup_log/replay.hpp"
+#include "storage/backup/restore/replay.hpp"
 
-#include "storage/backup_log/history_reader.hpp"
-#include "storage/backup_log/replayed_store.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/log/history_reader.hpp"
+#include "storage/backup/restore/replayed_store.hpp"
 
 #include <utility>
 

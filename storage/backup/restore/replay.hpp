@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/log/state/duplicate_window.hpp"
-#include "storage/backup_log/later_changes.hpp"
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
+#include "storage/backup/restore/later_changes.hpp"
 
 #include <cstdint>
 #include <string>

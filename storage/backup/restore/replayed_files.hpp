@@ -1,8 +1,8 @@
 #pragma once
 
-#include "storage/backup_log/replay.hpp"
-#include "storage/copies/awaited_uploads.hpp"
-#include "storage/copies/file_restore.hpp"
+#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/restore/file_restore.hpp"
+#include "storage/backup/restore/replay.hpp"
 
 #include <cstdint>
 #include <string>

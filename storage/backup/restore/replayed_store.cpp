@@ -1,4 +1,4 @@
-#include "storage/backup_log/replayed_store.hpp"
+#include "storage/backup/restore/replayed_store.hpp"
 
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/rules/apply.hpp"

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "storage/backup_log/log_format.hpp"
-#include "storage/backup_log/recent_digests.hpp"
-#include "storage/backup_log/replay.hpp"
+#include "storage/backup/log/log_format.hpp"
+#include "storage/backup/restore/recent_digests.hpp"
+#include "storage/backup/restore/replay.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/state/state_connection.hpp"
 

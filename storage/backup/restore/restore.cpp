@@ -1,8 +1,8 @@
-#include "storage/copies/restore.hpp"
+#include "storage/backup/restore/restore.hpp"
 
-#include "storage/backup_log/replayed_files.hpp"
-#include "storage/copies/awaited_uploads.hpp"
-#include "storage/copies/secret_copies.hpp"
+#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/base/secret_copies.hpp"
+#include "storage/backup/restore/replayed_files.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/data_folder.hpp"

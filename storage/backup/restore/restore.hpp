@@ -1,9 +1,9 @@
 #pragma once
 
-#include "storage/backup_log/replay.hpp"
-#include "storage/copies/copy_identity.hpp"
-#include "storage/copies/copy_manifest.hpp"
-#include "storage/copies/file_restore.hpp"
+#include "storage/backup/base/copy_identity.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
+#include "storage/backup/restore/file_restore.hpp"
+#include "storage/backup/restore/replay.hpp"
 #include "storage/start/data_folder.hpp"
 
 #include <optional>

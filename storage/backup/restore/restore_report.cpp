@@ -1,4 +1,4 @@
-#include "apps/node/restore/restore_report.hpp"
+#include "storage/backup/restore/restore_report.hpp"
 
 #include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
@@ -8,12 +8,12 @@
 #include <algorithm>
 #include <array>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 namespace {
 
-std::string undone_line(const storage::backup_log::later_change& x) {
-  constexpr std::array<const char*, storage::backup_log::change_kinds> words{
+std::string undone_line(const backup_log::later_change& x) {
+  constexpr std::array<const char*, backup_log::change_kinds> words{
     "erased", "erased", "banned", "muted", "froze", "disbanded"};
   const auto subject = x.subject.type == channel_type::person
                          ? "user "
@@ -25,8 +25,7 @@ std::string undone_line(const storage::backup_log::later_change& x) {
 
 } // namespace
 
-std::string reached_text(const chosen_moment& x,
-                         const storage::restored_store& done) {
+std::string reached_text(const chosen_moment& x, const restored_store& done) {
   const auto res
     = fmt::format("reached {} in history {}\n", moment_text(x.until_ms),
                   visible(x.span.history));
@@ -55,7 +54,7 @@ std::string shortfall_text(const chosen_moment& x,
 }
 
 std::string undone_text(const chosen_moment& x,
-                        const storage::backup_log::replay_report& done) {
+                        const backup_log::replay_report& done) {
   if (x.until_ms >= x.span.end_ms)
     return "";
   const auto end = moment_text(std::max(done.read_until_ms, x.until_ms));
@@ -75,4 +74,4 @@ std::string undone_text(const chosen_moment& x,
   return res;
 }
 
-} // namespace jindou::app
+} // namespace jindou::storage

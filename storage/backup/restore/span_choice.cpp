@@ -1,8 +1,8 @@
-#include "apps/node/restore/span_choice.hpp"
+#include "storage/backup/restore/span_choice.hpp"
 
-#include "apps/node/restore/descent.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
+#include "storage/backup/restore/descent.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -12,7 +12,7 @@
 #include <tuple>
 #include <utility>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 namespace {
 
@@ -96,7 +96,7 @@ bool span_choice::is_followed_by_gap(const restorable_span& x) const {
 
 /// A span that has begun counts even if it ends earlier, because an idle node
 /// writes nothing.
-result<std::vector<chosen_moment>, std::string>
+jindou::result<std::vector<chosen_moment>, std::string>
 span_choice::unsuperseded_moments(const wanted_moment& x) const {
   const auto is_named = [&x](const restorable_span& span) {
     return x.history.empty() || span.history == x.history
@@ -134,7 +134,7 @@ std::string span_choice::advice_after(const chosen_moment& rejected,
   return "";
 }
 
-result<std::vector<chosen_moment>, std::string>
+jindou::result<std::vector<chosen_moment>, std::string>
 span_choice::candidates(const wanted_moment& x) const {
   auto all = unsuperseded_moments(x);
   if (!all)
@@ -150,7 +150,7 @@ span_choice::candidates(const wanted_moment& x) const {
   return res;
 }
 
-result<chosen_moment, std::string>
+jindou::result<chosen_moment, std::string>
 span_choice::choose(const wanted_moment& x) const {
   const auto usable = candidates(x);
   if (!usable)
@@ -187,4 +187,4 @@ std::string span_choice::table() const {
   return res;
 }
 
-} // namespace jindou::app
+} // namespace jindou::storage

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "apps/node/restore/backup_source.hpp"
+#include "storage/backup/restore/backup_source.hpp"
 
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 /// What the operator asks for. Units: ms since 1970.
 struct wanted_moment {
@@ -40,11 +40,12 @@ public:
   /// Returns the moment in each history that can be meant, and has it. There is
   /// at least one.
   /// Errors: a sentence, for example for a time in a gap.
-  result<std::vector<chosen_moment>, std::string>
+  jindou::result<std::vector<chosen_moment>, std::string>
   candidates(const wanted_moment& x) const;
 
   /// Errors: likewise, and also for candidates that are not of one cluster.
-  result<chosen_moment, std::string> choose(const wanted_moment& x) const;
+  jindou::result<chosen_moment, std::string>
+  choose(const wanted_moment& x) const;
 
   /// Returns a table with one line for each span, the oldest first.
   std::string table() const;
@@ -54,7 +55,7 @@ public:
   }
 
 private:
-  result<std::vector<chosen_moment>, std::string>
+  jindou::result<std::vector<chosen_moment>, std::string>
   unsuperseded_moments(const wanted_moment& x) const;
   std::string advice_after(const chosen_moment& rejected,
                            const wanted_moment& x) const;
@@ -63,4 +64,4 @@ private:
   std::vector<restorable_span> all_;
 };
 
-} // namespace jindou::app
+} // namespace jindou::storage

@@ -1,6 +1,6 @@
 #include "apps/node/backup/safe_time.hpp"
-#include "apps/node/offsite/upload/running_chain.hpp"
-#include "tests/unit/apps/offsite/offsite_machine.hpp"
+#include "apps/node/offsite/running_chain.hpp"
+#include "tests/unit/storage/backup/offsite/offsite_machine.hpp"
 
 #include <gtest/gtest.h>
 
@@ -19,7 +19,7 @@ TEST(safe_time_test, a_time_from_a_clock_that_was_ahead_stays_void) {
 }
 
 TEST(safe_time_test, ends_before_the_arrival_of_a_file_that_waits) {
-  fake_site site;
+  storage::offsite::fake_site site;
   const storage::backup_log::history_folder folder{"log", "history"};
   running_chain x{"history",
                   nullptr,

@@ -1,6 +1,6 @@
-#include "storage/copies/shrink.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/retention/eraser.hpp"
+#include "storage/start/shrink.hpp"
 #include "storage/state/formats/erasure_row.hpp"
 #include "tests/unit/storage/member_store.hpp"
 

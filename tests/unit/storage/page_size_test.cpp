@@ -1,5 +1,5 @@
-#include "storage/copies/shrink.hpp"
 #include "storage/schema/page_size.hpp"
+#include "storage/start/shrink.hpp"
 #include "tests/unit/storage/member_store.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/copies/restore.hpp"
+#include "storage/backup/restore/restore.hpp"
 #include "tests/unit/storage/member_store.hpp"
 
 #include <filesystem>

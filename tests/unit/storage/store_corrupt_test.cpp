@@ -1,4 +1,4 @@
-#include "storage/copies/restore.hpp"
+#include "storage/backup/restore/restore.hpp"
 #include "storage/schema/page_size.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/store_driver.hpp"

@@ -1,4 +1,4 @@
-#include "storage/copies/copy_identity.hpp"
+#include "storage/backup/base/copy_identity.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #include "actors/http/api/files/url_signer.hpp"
 
-#include "actors/sessions/jwt/keys.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/basics/percent_encoding.hpp"
+#include "messages/system/crypto.hpp"
 #include "messages/system/time.hpp"
 #include "messages/wire/sha256.hpp"
 
@@ -36,7 +36,7 @@ url_signer::url_signer(const bucket_access& access,
   for (const auto& part : std::array<std::string, 4>{
          time_.substr(0, 8), access.region, "s3", "aws4_request"}) {
     scope_.append(scope_.empty() ? "" : "/").append(part);
-    signing_key_ = jwt::hs256_of(signing_key_, part);
+    signing_key_ = hmac_sha256(signing_key_, part);
   }
   credential_ = access.access_key_id + '/' + scope_;
 }
@@ -62,7 +62,7 @@ std::string url_signer::sign(bucket_request x) const {
   const auto path = bucket_.path + '/' + std::string{x.key};
   const auto request = std::string{x.method} + '\n' + path + '\n' + query + '\n'
                        + headers + '\n' + names + "\nUNSIGNED-PAYLOAD";
-  const auto signature = jwt::hs256_of(
+  const auto signature = hmac_sha256(
     signing_key_, std::string{signing_algorithm} + '\n' + time_ + '\n' + scope_
                     + '\n' + hex_of(wire::sha256(as_bytes(request))));
   return bucket_.scheme + bucket_.host + path + '?' + query

@@ -1,10 +1,10 @@
 #include "actors/http/server/transfers/transfer_address.hpp"
 
 #include "actors/http/server/query.hpp"
-#include "actors/sessions/jwt/keys.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/basics/percent_encoding.hpp"
 #include "messages/files/file_keys.hpp"
+#include "messages/system/crypto.hpp"
 #include "messages/system/numbers.hpp"
 
 #include <openssl/crypto.h>
@@ -35,7 +35,7 @@ std::string signature_of_grant(const transfer_grant& x,
   text.append("\n").append(is_upload ? std::to_string(x.size) : x.name);
   if (is_upload)
     text += query_of_uploader(x.by);
-  return hex_of(as_bytes(jwt::hs256_of(secret, text)));
+  return hex_of(as_bytes(hmac_sha256(secret, text)));
 }
 
 std::optional<std::uint64_t> number_in_query(std::string_view query,

@@ -3,9 +3,9 @@
 #include "actors/basics/http_client/grpc_call.hpp"
 #include "actors/basics/net/trimmed.hpp"
 #include "messages/basics/hex.hpp"
+#include "messages/system/crypto.hpp"
 
 #include <openssl/evp.h>
-#include <openssl/hmac.h>
 
 #include <algorithm>
 #include <set>
@@ -54,13 +54,8 @@ std::optional<outbound::url> with_event(std::optional<outbound::url> x,
 /// so that the receiver can reject replayed requests.
 std::string signature_line(std::string_view secret, const std::string& time,
                            std::string_view body) {
-  auto text = (time + '.').append(body);
-  std::array<unsigned char, 32> mac{};
-  HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()),
-       reinterpret_cast<const unsigned char*>(text.data()), text.size(),
-       mac.data(), nullptr);
-  return "X-Jindou-Signature: t=" + time
-         + ",v1=" + hex_of(std::as_bytes(std::span{mac}));
+  const auto mac = hmac_sha256(secret, (time + '.').append(body));
+  return "X-Jindou-Signature: t=" + time + ",v1=" + hex_of(as_bytes(mac));
 }
 
 } // namespace

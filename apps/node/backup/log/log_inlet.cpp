@@ -2,6 +2,7 @@
 
 #include "actors/services/service_table.hpp"
 #include "apps/node/backup/backup_state.hpp"
+#include "messages/system/time.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -26,7 +27,7 @@ std::shared_ptr<log_inlet> log_inlet::for_node(const option_values& x) {
 }
 
 void log_inlet::add_committed(const apply_order& x) const {
-  storage::backup_log::entry_run run{x.group, x.first, backup_clock_ms(), {}};
+  storage::backup_log::entry_run run{x.group, x.first, machine_clock_ms(), {}};
   run.records.reserve(x.items.size());
   for (const auto& item : x.items)
     run.records.push_back(item.record);
@@ -39,7 +40,7 @@ void log_inlet::add_file(const std::string& key) {
   if (x->keys.size() < waiting_files_max)
     x->keys.push_back(key);
   else
-    search_files_since(*x, backup_clock_ms() - arrival_delay_ms_max);
+    search_files_since(*x, machine_clock_ms() - arrival_delay_ms_max);
 }
 
 void log_inlet::add_files_since(std::uint64_t time_ms) {

@@ -3,7 +3,7 @@
 #include "actors/basics/synchronized.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/raft_host.hpp"
-#include "storage/backup_log/entry_queue.hpp"
+#include "storage/backup/log/entry_queue.hpp"
 
 #include <atomic>
 #include <cstddef>

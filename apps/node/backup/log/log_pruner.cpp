@@ -2,8 +2,8 @@
 
 #include "actors/services/service_table.hpp"
 #include "apps/node/backup/backup_space.hpp"
-#include "storage/backup_log/log_folder.hpp"
-#include "storage/backup_log/log_pruning.hpp"
+#include "storage/backup/log/log_folder.hpp"
+#include "storage/backup/log/log_pruning.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -2,7 +2,7 @@
 
 #include "apps/node/backup/backup_status.hpp"
 #include "messages/options.hpp"
-#include "storage/copies/backup_series.hpp"
+#include "storage/backup/base/backup_series.hpp"
 
 #include <memory>
 #include <string>

@@ -4,7 +4,8 @@
 #include "apps/node/backup/log/file_stager.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "messages/basics/hash.hpp"
-#include "storage/backup_log/log_pruning.hpp"
+#include "messages/system/time.hpp"
+#include "storage/backup/log/log_pruning.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -83,17 +84,17 @@ actors::waiting<void> log_service::run() {
 /// Returns up to when all committed entries have reached the inlet. That none
 /// has arrived proves nothing on a member, because it can be cut off.
 std::uint64_t log_service::complete_ms() const {
-  return parts_.cluster_origin ? absences_.confirmed_ms() : backup_clock_ms();
+  return parts_.cluster_origin ? absences_.confirmed_ms() : machine_clock_ms();
 }
 
 actors::waiting<void> log_service::confirm_entries() {
   while (!is_finishing_) {
-    const auto asked_ms = backup_clock_ms();
+    const auto asked_ms = machine_clock_ms();
     auto call = context_.call();
     const auto groups = actors::all_groups(call);
     const auto done = co_await call.catch_up(groups);
     if (done)
-      absences_.confirm(asked_ms, backup_clock_ms());
+      absences_.confirm(asked_ms, machine_clock_ms());
     co_await context_.sleep_for(done ? log_barrier_interval
                                      : log_poll_interval);
   }
@@ -122,7 +123,7 @@ bool log_service::is_write_due() const {
   if (!entry_fault_.empty() || parts_.space.health->no_space)
     return age >= log_retry_interval;
   if (entries.is_all_settled() && staged_.empty()
-      && request_at(backup_clock_ms()).absences == written_absences_)
+      && request_at(machine_clock_ms()).absences == written_absences_)
     return age >= idle_log_write_interval;
   return age >= log_write_interval || entries.bytes() >= urgent_log_bytes;
 }
@@ -131,7 +132,7 @@ actors::waiting<void> log_service::write(bool is_last) {
   auto& inlet = *parts_.inlet;
   const auto asked = inlet.segments_asked.load();
   const auto until_ms = complete_ms();
-  auto next = request_at(backup_clock_ms());
+  auto next = request_at(machine_clock_ms());
   next.ends_segment = asked != inlet.segments_begun;
   next.is_last = is_last;
   written_ = context_.now();
@@ -166,7 +167,7 @@ actors::waiting<void> log_service::write(bool is_last) {
 
 actors::waiting<void> log_service::stage_files() {
   while (!is_finishing_) {
-    const auto begun_ms = backup_clock_ms();
+    const auto begun_ms = machine_clock_ms();
     const auto has_worked = co_await stage_some_files();
     if (!parts_.inlet->has_files())
       staged_until_ms_ = begun_ms;
@@ -234,7 +235,7 @@ void log_service::note_fault(std::string& kept, std::string fault) {
 
 void log_service::publish() {
   progress_.complete_until_ms
-    = safe_time_.checked(progress_.complete_until_ms, backup_clock_ms());
+    = safe_time_.checked(progress_.complete_until_ms, machine_clock_ms());
   parts_.status->publish(progress_);
 }
 

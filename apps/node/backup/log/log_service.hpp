@@ -6,7 +6,7 @@
 #include "apps/node/backup/log/log_space.hpp"
 #include "apps/node/backup/safe_time.hpp"
 #include "messages/files/file_status.hpp"
-#include "storage/backup_log/log_keeper.hpp"
+#include "storage/backup/log/log_keeper.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -55,7 +55,7 @@ private:
 
   actors::service_context& context_;
   log_parts parts_;
-  log_progress progress_;
+  storage::log_progress progress_;
   /// The files for the next write.
   std::vector<storage::backup_log::staged_file> staged_;
   /// No file that has arrived by this time waits in the inlet.

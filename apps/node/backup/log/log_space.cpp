@@ -1,7 +1,7 @@
 #include "apps/node/backup/log/log_space.hpp"
 
 #include "apps/node/backup/file_backups.hpp"
-#include "storage/backup_log/log_folder.hpp"
+#include "storage/backup/log/log_folder.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,9 +1,9 @@
-#include "apps/node/offsite/age/age_key.hpp"
+#include "storage/backup/offsite/age/age_key.hpp"
 
-#include "apps/node/offsite/age/primitives.hpp"
 #include "messages/basics/text_encoding.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/files.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
 
 #include <algorithm>
 #include <array>
@@ -13,7 +13,7 @@
 #include <sstream>
 #include <utility>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -135,4 +135,4 @@ result<age_key> parse_key_file(std::string_view saved) {
                  "key or a file with a passphrase is not enough");
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "apps/node/offsite/errors.hpp"
+#include "storage/backup/offsite/errors.hpp"
 
 #include <string>
 #include <string_view>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// An X25519 identity of age. The public key is as secret as the other one,
 /// because it is enough to forge an object.
@@ -22,4 +22,4 @@ std::string key_file_text(const age_key& x);
 /// Parses a key file, also one of `age-keygen`. No error quotes the file.
 result<age_key> parse_key_file(std::string_view saved);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,16 +1,15 @@
-#include "apps/node/offsite/age/age_stream.hpp"
+#include "storage/backup/offsite/age/age_stream.hpp"
 
-#include "actors/sessions/jwt/keys.hpp"
-#include "apps/node/offsite/age/primitives.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/wire/base64.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
 
 #include <openssl/crypto.h>
 
 #include <algorithm>
 #include <utility>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -52,7 +51,7 @@ std::string wrapping_key(std::string_view shared, const std::string& ephemeral,
 /// Returns the rest of the header's last line.
 std::string header_mac(std::string_view file_key, std::string_view header) {
   const auto key = derived_key(file_key, {}, "header", age_key_bytes);
-  return ' ' + age_field(actors::jwt::hs256_of(key, header)) + '\n';
+  return ' ' + age_field(hmac_sha256(key, header)) + '\n';
 }
 
 /// Returns "" if no stanza is for `key`.
@@ -155,4 +154,4 @@ read_age_file(const age_key& key, std::string_view file,
   return {};
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

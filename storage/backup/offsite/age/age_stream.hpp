@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/offsite/age/age_key.hpp"
+#include "storage/backup/offsite/age/age_key.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -8,7 +8,7 @@
 #include <string_view>
 
 /// The file format age, version 1 (https://age-encryption.org/v1).
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// The plain text of each chunk but the last has this size.
 constexpr std::size_t age_chunk_bytes = 65'536;
@@ -39,4 +39,4 @@ result<void>
 read_age_file(const age_key& key, std::string_view file,
               const std::function<result<void>(std::string_view)>& each);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,4 +1,4 @@
-#include "apps/node/offsite/age/primitives.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/hex.hpp"
@@ -8,7 +8,7 @@
 
 #include <array>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -133,4 +133,4 @@ std::string content_hash(std::string_view text) {
   return hex_of(wire::sha256(as_bytes(text)));
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -10,7 +10,7 @@ struct evp_md_ctx_st;
 
 /// The algorithms of OpenSSL that age needs. Keys have 32 bytes. A function
 /// that returns a key returns "" after a failure, and for such a key.
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 constexpr std::size_t age_key_bytes = 32;
 constexpr std::size_t aead_tag_bytes = 16;
@@ -42,4 +42,4 @@ private:
 /// Returns the SHA-256 of `text`, as hexadecimal digits.
 std::string content_hash(std::string_view text);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,15 +1,14 @@
-#include "apps/node/offsite/format/archive.hpp"
+#include "storage/backup/offsite/format/archive.hpp"
 
-#include "actors/sessions/jwt/keys.hpp"
-#include "apps/node/backup/backup_state.hpp"
-#include "apps/node/offsite/age/primitives.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/system/crypto.hpp"
+#include "messages/system/time.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
 
 #include <algorithm>
 #include <utility>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -31,12 +30,12 @@ archive::archive(std::unique_ptr<object_store> store, age_key key,
 
 archive::archive(const offsite_access& access, const cancel_check& is_cancelled)
     : archive(access.open_store(is_cancelled), access.key, is_cancelled,
-              backup_clock_ms) {
+              machine_clock_ms) {
   // nop
 }
 
 std::string archive::keyed_hash(std::string_view text) const {
-  return hex_of(as_bytes(actors::jwt::hs256_of(name_key_, text))).substr(0, 32);
+  return hex_of(as_bytes(hmac_sha256(name_key_, text))).substr(0, 32);
 }
 
 result<object_list> archive::history() {
@@ -120,4 +119,4 @@ std::uint64_t random_id() {
   return id_in(random_hex(8));
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "apps/node/offsite/format/object_codec.hpp"
-#include "apps/node/offsite/format/object_names.hpp"
-#include "apps/node/offsite/stores/offsite_access.hpp"
+#include "storage/backup/offsite/format/object_codec.hpp"
+#include "storage/backup/offsite/format/object_names.hpp"
+#include "storage/backup/offsite/stores/offsite_access.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Returns the time for names. Units: ms since 1970.
 using clock_fun = std::function<std::uint64_t()>;
@@ -72,4 +72,4 @@ private:
 /// Returns a number for a run, a chain or a base.
 std::uint64_t random_id();
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,14 +1,14 @@
-#include "apps/node/offsite/format/base_transfer.hpp"
+#include "storage/backup/offsite/format/base_transfer.hpp"
 
-#include "apps/node/offsite/age/primitives.hpp"
 #include "messages/log/entries/record.hpp"
-#include "storage/copies/awaited_uploads.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
 
 #include <algorithm>
 #include <fstream>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -18,9 +18,9 @@ constexpr std::uint64_t base_file_count = 3;
 
 std::string path_of(base_file x, const std::string& dir) {
   if (x == base_file::store)
-    return storage::copy_store_path(dir);
-  return x == base_file::file_list ? storage::copy_file_list_path(dir)
-                                   : storage::copy_awaited_uploads_path(dir);
+    return copy_store_path(dir);
+  return x == base_file::file_list ? copy_file_list_path(dir)
+                                   : copy_awaited_uploads_path(dir);
 }
 
 void base_sums::add(base_file file, std::string_view content) {
@@ -32,7 +32,7 @@ void base_sums::add(base_file file, std::string_view content) {
   }
 }
 
-bool base_sums::matches(const storage::copy_manifest& x) const {
+bool base_sums::matches(const copy_manifest& x) const {
   return store_bytes == x.bytes && store_crc == x.crc
          && list_crc == x.files.list_crc;
 }
@@ -41,7 +41,7 @@ bool base_sums::matches(const storage::copy_manifest& x) const {
 /// on the disk. A file that is missing has no piece.
 result<std::string> base_upload::next_piece() const {
   const auto path = path_of(static_cast<base_file>(file_), dir_);
-  const auto size = storage::size_of_file(path);
+  const auto size = size_of_file(path);
   if (!size || *size <= offset_)
     return std::string{};
   std::string res(std::min<std::uint64_t>(piece_bytes, *size - offset_), '\0');
@@ -78,13 +78,12 @@ result<void> base_upload::run(archive& to, const run_id& by,
     return failure(fault::corrupt,
                    "the backup " + dir_
                      + " is corrupt, or was deleted during its upload");
-  return to.add(by, head_, previous_, storage::render(manifest_));
+  return to.add(by, head_, previous_, render(manifest_));
 }
 
-result<storage::copy_manifest> base_download::run(archive& from,
-                                                  const stored_base& base,
-                                                  const piece_fun& each,
-                                                  const step_fun& step) {
+result<copy_manifest> base_download::run(archive& from, const stored_base& base,
+                                         const piece_fun& each,
+                                         const step_fun& step) {
   while (pieces_ < base.pieces.size()) {
     const auto& piece = *base.pieces[pieces_];
     const auto content = from.get_after(piece.name, previous_);
@@ -100,11 +99,11 @@ result<storage::copy_manifest> base_download::run(archive& from,
       return done.error();
   }
   const auto text = from.get_after(base.object->name, previous_);
-  auto res = text ? storage::parse_manifest(*text) : text.error();
+  auto res = text ? parse_manifest(*text) : text.error();
   if (res && !sums_.matches(*res))
     return failure(fault::corrupt,
                    "the base " + base.object->name + " has a wrong checksum");
   return res;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

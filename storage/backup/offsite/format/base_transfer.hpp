@@ -1,8 +1,8 @@
 #pragma once
 
-#include "apps/node/offsite/format/archive.hpp"
-#include "apps/node/offsite/plan/spans.hpp"
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
+#include "storage/backup/offsite/format/archive.hpp"
+#include "storage/backup/offsite/plan/spans.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -12,7 +12,7 @@
 
 /// Moves a base between a local backup and its objects. After a failure of the
 /// object store, `run` continues with the piece that has failed.
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// It is called after each step of some long work, which its error ends.
 using step_fun = std::function<result<void>()>;
@@ -27,13 +27,13 @@ struct base_sums {
   std::uint32_t list_crc = 0;
 
   void add(base_file file, std::string_view content);
-  bool matches(const storage::copy_manifest& x) const;
+  bool matches(const copy_manifest& x) const;
 };
 
 class base_upload {
 public:
   /// `head` lacks the number of pieces.
-  base_upload(std::string dir, storage::copy_manifest manifest, base_head head)
+  base_upload(std::string dir, copy_manifest manifest, base_head head)
       : dir_(std::move(dir)), manifest_(std::move(manifest)), head_(head) {
     // nop
   }
@@ -53,7 +53,7 @@ private:
   result<std::string> next_piece() const;
 
   std::string dir_;
-  storage::copy_manifest manifest_;
+  copy_manifest manifest_;
   base_head head_;
   std::uint64_t file_ = 0;
   std::uint64_t offset_ = 0;
@@ -67,9 +67,8 @@ public:
 
   /// Passes each piece to `each`, and then returns the manifest.
   /// Errors: `is_loss` if the base is not what was uploaded.
-  result<storage::copy_manifest> run(archive& from, const stored_base& base,
-                                     const piece_fun& each,
-                                     const step_fun& step = {});
+  result<copy_manifest> run(archive& from, const stored_base& base,
+                            const piece_fun& each, const step_fun& step = {});
 
 private:
   std::size_t pieces_ = 0;
@@ -77,4 +76,4 @@ private:
   base_sums sums_;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

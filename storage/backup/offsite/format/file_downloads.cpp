@@ -1,12 +1,12 @@
-#include "apps/node/offsite/format/file_downloads.hpp"
+#include "storage/backup/offsite/format/file_downloads.hpp"
 
-#include "apps/node/offsite/format/user_files.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
 
 #include <algorithm>
 #include <future>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -14,7 +14,7 @@ constexpr std::size_t files_per_batch = 256;
 
 } // namespace
 
-result<void> file_downloads::add(const storage::listed_file& x,
+result<void> file_downloads::add(const listed_file& x,
                                  const std::string& folder) {
   // Two threads must not write one file.
   if (std::ranges::count(batch_, std::pair{x, folder}) == 0)
@@ -46,11 +46,11 @@ result<void> file_downloads::download_share(std::size_t thread) const {
       if (auto done = user_files{from_[thread], uuid}.download(file, folder);
           !done)
         return done;
-      if (storage::size_of_file(folder + '/' + file.key))
+      if (size_of_file(folder + '/' + file.key))
         break;
     }
   }
   return {};
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/offsite/format/archive.hpp"
-#include "storage/copies/file_list.hpp"
+#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/offsite/format/archive.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Downloads the users' files in batches. A small file takes one round trip, so
 /// several threads work on a batch.
@@ -24,7 +24,7 @@ public:
   }
 
   /// A large file ends its batch, which limits the memory.
-  result<void> add(const storage::listed_file& x, const std::string& folder);
+  result<void> add(const listed_file& x, const std::string& folder);
 
   result<void> finish();
 
@@ -33,8 +33,8 @@ private:
 
   std::vector<archive>& from_;
   std::vector<std::string> data_uuids_;
-  std::vector<std::pair<storage::listed_file, std::string>> batch_;
+  std::vector<std::pair<listed_file, std::string>> batch_;
   std::uint64_t bytes_ = 0;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,6 +1,6 @@
-#include "apps/node/offsite/format/log_parts.hpp"
+#include "storage/backup/offsite/format/log_parts.hpp"
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 result<void> each_piece_of_log(
   archive& from, const object_refs& parts, std::uint64_t end,
@@ -22,4 +22,4 @@ result<void> each_piece_of_log(
   return {};
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,14 +1,14 @@
-#include "apps/node/offsite/format/object_codec.hpp"
+#include "storage/backup/offsite/format/object_codec.hpp"
 
-#include "apps/node/offsite/age/age_stream.hpp"
-#include "apps/node/offsite/stores/object_store.hpp"
+#include "storage/backup/offsite/age/age_stream.hpp"
+#include "storage/backup/offsite/stores/object_store.hpp"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 #include <zstd.h>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -130,4 +130,4 @@ result<opened_object> open_object(const age_key& key, std::string_view name,
   return res;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

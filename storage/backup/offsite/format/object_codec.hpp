@@ -1,13 +1,13 @@
 #pragma once
 
-#include "apps/node/offsite/age/age_key.hpp"
+#include "storage/backup/offsite/age/age_key.hpp"
 
 #include <string>
 #include <string_view>
 
 /// The bytes of an object, which are released data: age around zstd. A frame
 /// that zstd skips has the object's name and the hash of its predecessor.
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 struct opened_object {
   /// The SHA-256 of the content before this one, or "".
@@ -24,4 +24,4 @@ result<std::string> seal_object(const age_key& key, std::string_view name,
 result<opened_object> open_object(const age_key& key, std::string_view name,
                                   std::string_view bytes);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,4 +1,4 @@
-#include "apps/node/offsite/format/object_names.hpp"
+#include "storage/backup/offsite/format/object_names.hpp"
 
 #include "messages/system/numbers.hpp"
 
@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <type_traits>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -85,4 +85,4 @@ std::uint64_t id_in(std::string_view text) {
   return leading_number<std::uint64_t>(text.substr(0, 16), 16).value_or(0);
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -12,7 +12,7 @@
 /// The names of the objects below `history/`, which are released data. A name
 /// says all that the plans need, so a listing is enough for them. Pure.
 /// Units: times are ms since 1970.
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 constexpr std::string_view history_root = "history/";
 
@@ -155,4 +155,4 @@ std::string id_text(std::uint64_t id);
 /// Reads the hexadecimal digits with which `text` begins, at most 16.
 std::uint64_t id_in(std::string_view text);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

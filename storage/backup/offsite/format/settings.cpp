@@ -1,9 +1,9 @@
-#include "apps/node/offsite/format/settings.hpp"
+#include "storage/backup/offsite/format/settings.hpp"
 
-#include "apps/node/offsite/stores/local_files.hpp"
 #include "messages/basics/percent_encoding.hpp"
 #include "messages/wire/base64.hpp"
-#include "storage/copies/secret_copies.hpp"
+#include "storage/backup/base/secret_copies.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -11,7 +11,7 @@
 #include <filesystem>
 #include <set>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -64,7 +64,7 @@ std::string pack_settings(const settings_paths& x) {
   auto configuration = nlohmann::json::object();
   std::set<fs::path> packed;
   std::error_code code;
-  for (const auto& name : storage::secret_names(x.data_dir, x.named)) {
+  for (const auto& name : secret_names(x.data_dir, x.named)) {
     pack_setting(secrets, name, fs::path{x.data_dir} / name);
     packed.insert(fs::weakly_canonical(fs::path{x.data_dir} / name, code));
   }
@@ -92,4 +92,4 @@ result<void> unpack_settings(std::string_view packed,
                : names.error();
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

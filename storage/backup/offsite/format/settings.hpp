@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/offsite/errors.hpp"
+#include "storage/backup/offsite/errors.hpp"
 
 #include <string>
 #include <string_view>
@@ -8,7 +8,7 @@
 
 /// The content of a `settings_copy`: a JSON object whose members `secrets` and
 /// `configuration` map the names of files to their bytes in base64.
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 struct settings_paths {
   std::string data_dir;
@@ -26,4 +26,4 @@ result<void> unpack_settings(std::string_view packed,
                              const std::string& secrets_dir,
                              const std::string& configuration_dir);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

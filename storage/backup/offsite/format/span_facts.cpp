@@ -1,16 +1,16 @@
-#include "apps/node/offsite/format/span_facts.hpp"
+#include "storage/backup/offsite/format/span_facts.hpp"
 
-#include "storage/backup_log/log_format.hpp"
+#include "storage/backup/log/log_format.hpp"
 
 #include <algorithm>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
 result<void> read_part_facts(archive& from, const stored_object& part,
                              restorable_span& to) {
-  namespace log = storage::backup_log;
+  namespace log = backup_log;
   const auto got = from.get(part.name);
   if (!got)
     return got.error();
@@ -47,4 +47,4 @@ result<void> read_span_facts(archive& from, const offsite_span& span,
                                   : done;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

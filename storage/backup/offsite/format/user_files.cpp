@@ -1,15 +1,14 @@
-#include "apps/node/offsite/format/user_files.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
 
-#include "apps/node/offsite/age/primitives.hpp"
-#include "apps/node/offsite/stores/local_files.hpp"
-#include "storage/backup_log/log_format.hpp"
-
-#include <spdlog/spdlog.h>
+#include "storage/backup/log/log_format.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
+#include "storage/log.hpp"
 
 #include <algorithm>
 #include <unistd.h>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -28,7 +27,7 @@ result<void> take_listed_files(std::string& text, const listed_file_fun& each) {
   std::string_view rest{text};
   for (auto end = rest.find('\n'); end != std::string_view::npos;
        end = rest.find('\n')) {
-    const auto x = storage::parse_listed_file(rest.substr(0, end));
+    const auto x = parse_listed_file(rest.substr(0, end));
     if (!x)
       return failure(fault::corrupt, "a base has an invalid list of files");
     if (auto done = each(*x); !done)
@@ -80,12 +79,11 @@ result<file_ids> user_files::list(bool only_complete) const {
   return res;
 }
 
-result<bool> user_files::upload(const std::string& key,
-                                const storage::file_sum* sum,
+result<bool> user_files::upload(const std::string& key, const file_sum* sum,
                                 const std::vector<std::string>& folders) const {
   for (const auto& folder : folders) {
     const auto path = (folder + '/').append(key);
-    const auto found = storage::read_summed(path, {});
+    const auto found = read_summed(path, {});
     if (!found || (sum != nullptr && *found != *sum))
       continue;
     if (auto done = upload_from(path, key, found->bytes); !done)
@@ -98,7 +96,7 @@ result<bool> user_files::upload(const std::string& key,
 result<void> user_files::upload_from(const std::string& path,
                                      std::string_view key,
                                      std::uint64_t bytes) const {
-  auto file = storage::plain_file::open(path, storage::plain_file::mode::read);
+  auto file = plain_file::open(path, plain_file::mode::read);
   if (!file)
     return file.error();
   std::string previous;
@@ -116,7 +114,7 @@ result<void> user_files::upload_from(const std::string& path,
   return {};
 }
 
-result<void> user_files::download(const storage::listed_file& x,
+result<void> user_files::download(const listed_file& x,
                                   const std::string& folder) const {
   const auto path = folder + '/' + x.key;
   ::unlink(path.c_str());
@@ -153,10 +151,11 @@ result<void> user_files::remove(const file_ids& these) const {
 
 void report_missing_files(std::size_t count) {
   if (count > 0)
-    spdlog::warn("[offsite-files-missing] the off-site copy lacks {} files, "
-                 "which were gone or corrupt before their upload. The next "
-                 "base brings those that are still in use",
-                 count);
+    storage::log().warn(
+      "[offsite-files-missing] the off-site copy lacks {} files, "
+      "which were gone or corrupt before their upload. The next "
+      "base brings those that are still in use",
+      count);
 }
 
 result<void> each_file_of_base(archive& from,
@@ -184,12 +183,11 @@ result<void> each_file_of_part(archive& from, const stored_object& part,
   auto frames = as_bytes(got->content);
   if (part.as<log_part>()->from == 0) {
     frames = frames.subspan(
-      std::min(frames.size(), storage::backup_log::segment_magic.size()));
-    storage::backup_log::take_body(frames);
+      std::min(frames.size(), backup_log::segment_magic.size()));
+    backup_log::take_body(frames);
   }
   while (!frames.empty()) {
-    const auto batch = storage::backup_log::decode_batch(
-      storage::backup_log::take_body(frames));
+    const auto batch = backup_log::decode_batch(backup_log::take_body(frames));
     if (!batch)
       return batch.error();
     for (const auto& x : batch->files)
@@ -199,4 +197,4 @@ result<void> each_file_of_part(archive& from, const stored_object& part,
   return {};
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

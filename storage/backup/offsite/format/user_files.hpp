@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/offsite/format/archive.hpp"
-#include "storage/copies/file_list.hpp"
+#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/offsite/format/archive.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -10,7 +10,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Files, each as the first 64 bits of its name. Nobody without the key can
 /// make two files with the same bits.
@@ -49,13 +49,12 @@ public:
 
   /// Uploads the file from the first of `folders` that has it. If `sum` is not
   /// null, the file must match it. Returns false if no folder has the file.
-  result<bool> upload(const std::string& key, const storage::file_sum* sum,
+  result<bool> upload(const std::string& key, const file_sum* sum,
                       const std::vector<std::string>& folders) const;
 
   /// Downloads the file to its key in `folder`. It leaves out a file that is
   /// missing or corrupt, which a restore then reports.
-  result<void> download(const storage::listed_file& x,
-                        const std::string& folder) const;
+  result<void> download(const listed_file& x, const std::string& folder) const;
 
   result<void> remove(const file_ids& these) const;
 
@@ -76,8 +75,7 @@ std::uint64_t pieces_of_file(std::uint64_t bytes);
 /// Logs that files could not be uploaded, unless `count` is 0.
 void report_missing_files(std::size_t count);
 
-using listed_file_fun
-  = std::function<result<void>(const storage::listed_file&)>;
+using listed_file_fun = std::function<result<void>(const listed_file&)>;
 
 /// Calls `each` for the files in the list of a base.
 /// Shape: `pieces` has all pieces of the base, in their order.
@@ -89,4 +87,4 @@ result<void> each_file_of_base(archive& from,
 result<void> each_file_of_part(archive& from, const stored_object& part,
                                const listed_file_fun& each);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

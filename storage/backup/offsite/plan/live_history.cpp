@@ -1,9 +1,9 @@
-#include "apps/node/offsite/plan/live_history.hpp"
+#include "storage/backup/offsite/plan/live_history.hpp"
 
 #include <algorithm>
 #include <set>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -45,4 +45,4 @@ bool may_be_live(const deletion& x, const object_list& all,
   });
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

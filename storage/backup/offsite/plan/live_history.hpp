@@ -1,10 +1,10 @@
 #pragma once
 
-#include "apps/node/offsite/plan/maintenance_plan.hpp"
+#include "storage/backup/offsite/plan/maintenance_plan.hpp"
 
 #include <cstdint>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// True if a node may still write the history that `x` deletes from `all`. An
 /// idle node or one without a network writes nothing. So only a stop or a very
@@ -13,4 +13,4 @@ namespace jindou::app::offsite {
 bool may_be_live(const deletion& x, const object_list& all,
                  std::uint64_t now_ms);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

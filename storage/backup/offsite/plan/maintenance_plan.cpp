@@ -1,13 +1,13 @@
-#include "apps/node/offsite/plan/maintenance_plan.hpp"
+#include "storage/backup/offsite/plan/maintenance_plan.hpp"
 
-#include "apps/node/offsite/plan/live_history.hpp"
+#include "storage/backup/offsite/plan/live_history.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -380,4 +380,4 @@ oldest_in(const object_list& all, const std::vector<offsite_span>& spans) {
   return res;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

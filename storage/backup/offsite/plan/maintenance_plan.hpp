@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/offsite/plan/spans.hpp"
 #include "messages/basics/result.hpp"
+#include "storage/backup/offsite/plan/spans.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -11,7 +11,7 @@
 
 /// Decides what a node uploads and deletes. Pure.
 /// Units: times are ms since 1970.
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 constexpr std::uint64_t day_ms = 86'400'000;
 
@@ -116,4 +116,4 @@ struct oldest_history {
 std::optional<oldest_history> oldest_in(const object_list& all,
                                         const std::vector<offsite_span>& spans);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

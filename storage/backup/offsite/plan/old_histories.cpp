@@ -1,10 +1,10 @@
-#include "apps/node/offsite/plan/old_histories.hpp"
+#include "storage/backup/offsite/plan/old_histories.hpp"
 
-#include "apps/node/restore/found_spans.hpp"
+#include "storage/backup/restore/found_spans.hpp"
 
 #include <algorithm>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -22,8 +22,7 @@ bool is_silent(const std::string& data_uuid, const object_list& all,
 /// was written, or else of those that have not.
 std::set<std::uint64_t>
 earlier_chains(const std::vector<offsite_span>& spans,
-               const storage::backup_log::history_descent& descent,
-               bool has_grown) {
+               const backup_log::history_descent& descent, bool has_grown) {
   std::set<std::uint64_t> res;
   const auto all = restorable_spans(spans, {});
   for (std::size_t i = 0; i < all.size(); ++i)
@@ -35,7 +34,7 @@ earlier_chains(const std::vector<offsite_span>& spans,
 
 bool has_gone_on(const std::string& data_uuid,
                  const std::vector<offsite_span>& spans,
-                 const storage::backup_log::history_descent& descent) {
+                 const backup_log::history_descent& descent) {
   const auto grown = earlier_chains(spans, descent, true);
   return std::ranges::any_of(spans, [&](const offsite_span& x) {
     return x.data_uuid() == data_uuid && grown.contains(x.chain());
@@ -55,10 +54,10 @@ std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
   return std::min(x.confirmed_ms, stopped_ms);
 }
 
-std::set<run_id>
-known_runs(const object_list& all, const std::vector<offsite_span>& spans,
-           const offsite_span& own, const run_id& run,
-           const storage::backup_log::history_descent& descent) {
+std::set<run_id> known_runs(const object_list& all,
+                            const std::vector<offsite_span>& spans,
+                            const offsite_span& own, const run_id& run,
+                            const backup_log::history_descent& descent) {
   auto ended = earlier_chains(spans, descent, false);
   for (const auto chain : earlier_chains(spans, descent, true))
     ended.erase(chain);
@@ -86,7 +85,7 @@ known_runs(const object_list& all, const std::vector<offsite_span>& spans,
 
 deletion silent_ancestor(const object_list& all,
                          const std::vector<offsite_span>& spans,
-                         const storage::backup_log::restore_note& restored,
+                         const backup_log::restore_note& restored,
                          std::uint64_t now_ms) {
   for (const auto& uuid : restored.descent.ancestors)
     if (auto res = objects_of(uuid, all);
@@ -96,4 +95,4 @@ deletion silent_ancestor(const object_list& all,
   return {};
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/offsite/plan/maintenance_plan.hpp"
-#include "storage/backup_log/history_note.hpp"
+#include "storage/backup/log/history_note.hpp"
+#include "storage/backup/offsite/plan/maintenance_plan.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 /// Decides when time alone lets a node delete something. Pure.
 /// Units: times are ms since 1970.
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// A start cannot tell a wrong clock from the time for which the node was
 /// stopped. A time service corrects the clock long before this has passed.
@@ -33,10 +33,10 @@ std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
 
 /// Returns `run`, and the runs that have no base or log outside of `own` and
 /// the histories that had ended when it began.
-std::set<run_id>
-known_runs(const object_list& all, const std::vector<offsite_span>& spans,
-           const offsite_span& own, const run_id& run,
-           const storage::backup_log::history_descent& descent);
+std::set<run_id> known_runs(const object_list& all,
+                            const std::vector<offsite_span>& spans,
+                            const offsite_span& own, const run_id& run,
+                            const backup_log::history_descent& descent);
 
 /// Returns all objects of one data directory that the store was
 /// restored from, if they are due. Otherwise the result is empty. A directory
@@ -44,7 +44,7 @@ known_runs(const object_list& all, const std::vector<offsite_span>& spans,
 /// rehearsal.
 deletion silent_ancestor(const object_list& all,
                          const std::vector<offsite_span>& spans,
-                         const storage::backup_log::restore_note& restored,
+                         const backup_log::restore_note& restored,
                          std::uint64_t now_ms);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

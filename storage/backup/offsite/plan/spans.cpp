@@ -1,4 +1,4 @@
-#include "apps/node/offsite/plan/spans.hpp"
+#include "storage/backup/offsite/plan/spans.hpp"
 
 #include <algorithm>
 #include <map>
@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -264,4 +264,4 @@ const stored_object* settings_of(const offsite_span& span,
   return res;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/offsite/format/object_names.hpp"
+#include "storage/backup/offsite/format/object_names.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -8,7 +8,7 @@
 #include <vector>
 
 /// Finds the chains and forks in a listing. The results point into it. Pure.
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 using object_refs = std::vector<const stored_object*>;
 
@@ -78,4 +78,4 @@ std::optional<span_segment> segment_in(const object_list& all,
 const stored_object* settings_of(const offsite_span& span,
                                  const object_list& all);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

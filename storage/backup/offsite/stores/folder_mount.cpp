@@ -1,7 +1,7 @@
-#include "apps/node/offsite/stores/folder_mount.hpp"
+#include "storage/backup/offsite/stores/folder_mount.hpp"
 
-#include "apps/node/offsite/format/object_names.hpp"
-#include "apps/node/offsite/stores/local_files.hpp"
+#include "storage/backup/offsite/format/object_names.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
 
 #include <cerrno>
 #include <filesystem>
@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <tuple>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -72,8 +72,8 @@ result<folder_place> check_mount(const std::string& folder,
       << res->inode << '\n';
   // A full disk of the store must not stop the uploads.
   if (res->has_copy && out.view() != in.view())
-    std::ignore = storage::replace_file(path, out.view());
+    std::ignore = replace_file(path, out.view());
   return res;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

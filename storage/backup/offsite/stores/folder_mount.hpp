@@ -1,11 +1,11 @@
 #pragma once
 
-#include "apps/node/offsite/errors.hpp"
+#include "storage/backup/offsite/errors.hpp"
 
 #include <cstdint>
 #include <string>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Where the folder of an off-site copy is.
 struct folder_place {
@@ -25,4 +25,4 @@ bool is_mount_missing(const folder_place& before, const folder_place& now);
 result<folder_place> check_mount(const std::string& folder,
                                  const std::string& data_dir);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

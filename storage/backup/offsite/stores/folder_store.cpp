@@ -1,16 +1,16 @@
 // The object store in a folder, with one file for each object.
 
-#include "apps/node/offsite/stores/folder_mount.hpp"
-#include "apps/node/offsite/stores/local_files.hpp"
-#include "apps/node/offsite/stores/offsite_access.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/offsite/stores/folder_mount.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
+#include "storage/backup/offsite/stores/offsite_access.hpp"
 
 #include <cerrno>
 #include <filesystem>
 #include <tuple>
 #include <unistd.h>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -32,9 +32,9 @@ public:
     if (done)
       done = check_space(body.size());
     if (done)
-      done = storage::make_folder(path.substr(0, path.rfind('/')));
+      done = make_folder(path.substr(0, path.rfind('/')));
     if (done)
-      done = storage::replace_file(path, body);
+      done = replace_file(path, body);
     return done ? done : failure(fault::io, text_of(done.error()));
   }
 
@@ -56,7 +56,7 @@ public:
       return {};
     for (; !code && i != end(i); i.increment(code)) {
       running.note_step();
-      const auto bytes = storage::size_of_file(i->path());
+      const auto bytes = size_of_file(i->path());
       if (bytes)
         each(i->path().native().substr(root_.size()), *bytes);
       else if (bytes.error().what != fault::not_found)
@@ -125,4 +125,4 @@ std::unique_ptr<object_store> folder_store(const offsite_access& access) {
   return std::make_unique<folder_objects>(access);
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,14 +1,14 @@
-#include "apps/node/offsite/stores/local_files.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
 
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
 
 #include <cerrno>
 #include <span>
 #include <unistd.h>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
-result<std::string> read_next(storage::plain_file& file, std::size_t bytes) {
+result<std::string> read_next(plain_file& file, std::size_t bytes) {
   std::string res(bytes, '\0');
   std::size_t filled = 0;
   while (filled < bytes) {
@@ -26,23 +26,22 @@ result<std::string> read_next(storage::plain_file& file, std::size_t bytes) {
 
 result<std::string> read_whole_file(const std::string& path,
                                     std::size_t bytes_max) {
-  const auto size = storage::size_of_file(path);
+  const auto size = size_of_file(path);
   if (!size)
     return size.error();
   if (*size > bytes_max)
     return failure(fault::corrupt, path + " is too large");
-  auto file = storage::plain_file::open(path, storage::plain_file::mode::read);
+  auto file = plain_file::open(path, plain_file::mode::read);
   return file ? read_next(*file, *size) : file.error();
 }
 
 result<void> append_to_file(const std::string& path, std::string_view bytes) {
-  using storage::plain_file;
-  if (auto done = storage::make_folders_for(path); !done)
+  if (auto done = make_folders_for(path); !done)
     return done;
-  auto file = plain_file::open(path, storage::size_of_file(path)
-                                       ? plain_file::mode::append
-                                       : plain_file::mode::create);
+  auto file
+    = plain_file::open(path, size_of_file(path) ? plain_file::mode::append
+                                                : plain_file::mode::create);
   return file ? file->write(as_bytes(bytes)) : file.error();
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/offsite/errors.hpp"
+#include "storage/backup/offsite/errors.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// The limit for an object and for its content. The largest object is a part
 /// of the log that ends with a frame of the greatest size.
@@ -48,10 +48,7 @@ using cancel_check = std::function<bool()>;
 
 struct offsite_access;
 
-std::unique_ptr<object_store> bucket_store(const offsite_access& access,
-                                           cancel_check is_cancelled);
-
 /// It never creates the folder itself.
 std::unique_ptr<object_store> folder_store(const offsite_access& access);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,18 +1,17 @@
 #pragma once
 
-#include "actors/http/api/files/url_signer.hpp"
-#include "apps/node/offsite/age/age_key.hpp"
-#include "apps/node/offsite/stores/object_store.hpp"
-#include "apps/node/offsite/stores/store_watch.hpp"
-#include "messages/options.hpp"
+#include "storage/backup/offsite/age/age_key.hpp"
+#include "storage/backup/offsite/stores/object_store.hpp"
+#include "storage/backup/offsite/stores/store_watch.hpp"
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// All that opens an off-site copy.
 struct offsite_access {
@@ -20,7 +19,10 @@ struct offsite_access {
   /// Empty for a bucket.
   std::string folder = {};
   std::uint64_t free_bytes_min = 0;
-  actors::http::bucket_access bucket = {};
+  /// Empty for a folder. The connection to a bucket belongs to `apps/node`.
+  std::function<std::unique_ptr<object_store>(const offsite_access&,
+                                              cancel_check)>
+    open_bucket = {};
   /// A request to a bucket is repeated for this long. Nobody repeats a command.
   std::chrono::seconds patience{120};
   /// The data directory of the node that writes the copy. Empty for a command.
@@ -35,12 +37,4 @@ struct offsite_access {
 
 bool is_url(std::string_view address);
 
-/// Returns the region in a host such as `s3.eu-west-1.amazonaws.com`, or "".
-std::string region_in_host(std::string_view host);
-
-/// Reads the key file and the variables of AWS. It makes no request.
-/// Errors: the text begins with the name of an option and a colon.
-result<offsite_access> access_to(const std::string& address,
-                                 const option_values& options);
-
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -6,7 +6,7 @@
 #include <list>
 #include <mutex>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// What the object stores of one address have found out. Any thread may use it.
 class store_watch {
@@ -56,4 +56,4 @@ private:
   std::list<clock::time_point> last_steps_;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,17 +1,15 @@
-#include "apps/node/offsite/upload/ancestor_removal.hpp"
+#include "storage/backup/offsite/upload/ancestor_removal.hpp"
 
-#include "apps/node/offsite/format/user_files.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
+#include "storage/log.hpp"
 
-#include <spdlog/spdlog.h>
-
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
 result<bool> has_all_files(archive& in, const stored_base& base) {
   const auto text = in.get(base.object->name);
-  const auto manifest
-    = text ? storage::parse_manifest(text->content) : text.error();
+  const auto manifest = text ? parse_manifest(text->content) : text.error();
   if (!manifest)
     return manifest.error();
   if (manifest->files.missing.lost != 0)
@@ -22,7 +20,7 @@ result<bool> has_all_files(archive& in, const stored_base& base) {
     return known.error();
   auto res = true;
   const auto done
-    = each_file_of_base(in, base.pieces, [&](const storage::listed_file& x) {
+    = each_file_of_base(in, base.pieces, [&](const listed_file& x) {
         res = res && known->contains(files.id_of(x.key));
         return result<void>{};
       });
@@ -42,10 +40,10 @@ result<deletion> replaced_ancestor(archive& in, deletion plan,
     return is_complete.error();
   if (!*is_complete)
     return deletion{};
-  spdlog::info("[offsite-history-removed] the node removes the off-site "
-               "histories of the store {}, from which it was restored",
-               plan.data_uuid);
+  storage::log().info("[offsite-history-removed] the node removes the off-site "
+                      "histories of the store {}, from which it was restored",
+                      plan.data_uuid);
   return plan;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "apps/node/offsite/format/archive.hpp"
-#include "apps/node/offsite/plan/maintenance_plan.hpp"
+#include "storage/backup/offsite/format/archive.hpp"
+#include "storage/backup/offsite/plan/maintenance_plan.hpp"
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Returns the result of `silent_ancestor` if `own` can take its place, and
 /// otherwise an empty one. That needs a checked base with all files in use,
@@ -11,4 +11,4 @@ namespace jindou::app::offsite {
 result<deletion> replaced_ancestor(archive& in, deletion plan,
                                    const offsite_span& own);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

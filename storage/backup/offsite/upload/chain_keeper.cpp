@@ -1,16 +1,15 @@
-#include "apps/node/offsite/upload/chain_keeper.hpp"
+#include "storage/backup/offsite/upload/chain_keeper.hpp"
 
-#include "apps/node/offsite/format/log_parts.hpp"
-#include "apps/node/offsite/format/span_facts.hpp"
-#include "apps/node/offsite/upload/ancestor_removal.hpp"
-#include "apps/node/offsite/upload/removal.hpp"
-
-#include <spdlog/spdlog.h>
+#include "storage/backup/offsite/format/log_parts.hpp"
+#include "storage/backup/offsite/format/span_facts.hpp"
+#include "storage/backup/offsite/upload/ancestor_removal.hpp"
+#include "storage/backup/offsite/upload/removal.hpp"
+#include "storage/log.hpp"
 
 #include <algorithm>
 #include <tuple>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -137,9 +136,10 @@ result<void> chain_keeper::upload_base(const maintenance_facts& x) {
   if (!done && !is_loss(done.error()))
     return done;
   if (done) {
-    spdlog::info("[offsite-base-uploaded] the backup {} is in the off-site "
-                 "copy",
-                 upload_->dir());
+    storage::log().info(
+      "[offsite-base-uploaded] the backup {} is in the off-site "
+      "copy",
+      upload_->dir());
     has_changed_ = state_.has_base = true;
     state_.is_checked = state_.needs_base = false;
   } else {
@@ -150,7 +150,7 @@ result<void> chain_keeper::upload_base(const maintenance_facts& x) {
 }
 
 result<void> chain_keeper::begin_upload(const maintenance_facts& x) {
-  const auto manifest = storage::read_manifest(x.newest->path);
+  const auto manifest = read_manifest(x.newest->path);
   if (!manifest)
     return manifest.error();
   upload_.emplace(
@@ -207,7 +207,7 @@ result<void> chain_keeper::upload_files_of(const stored_base& base,
     known->insert(files.id_of(key));
   std::size_t missing = 0;
   auto done = each_file_of_base(
-    archive_, base.pieces, [&](const storage::listed_file& y) -> result<void> {
+    archive_, base.pieces, [&](const listed_file& y) -> result<void> {
       if (known->contains(files.id_of(y.key)))
         return {};
       const auto found = files.upload(y.key, &y.sum, x.file_folders);
@@ -296,4 +296,4 @@ result<void> chain_keeper::join(const object_refs& parts) {
   return done ? read.error() : done;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "apps/node/offsite/format/base_transfer.hpp"
-#include "apps/node/offsite/format/user_files.hpp"
-#include "apps/node/offsite/plan/old_histories.hpp"
-#include "apps/node/offsite/upload/copy_reader.hpp"
-#include "apps/node/offsite/upload/file_audit.hpp"
-#include "apps/node/offsite/upload/log_uploader.hpp"
+#include "storage/backup/offsite/format/base_transfer.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
+#include "storage/backup/offsite/plan/old_histories.hpp"
+#include "storage/backup/offsite/upload/copy_reader.hpp"
+#include "storage/backup/offsite/upload/file_audit.hpp"
+#include "storage/backup/offsite/upload/log_uploader.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// The erased text in an older history should be gone.
 constexpr std::uint64_t history_age_max_ms = 16 * day_ms;
@@ -37,11 +37,11 @@ struct maintenance_facts {
   /// The keys of the files that the lane of the log's files will upload.
   std::vector<std::string> files_waiting = {};
   /// It also has the files that arrived after the newest backup.
-  std::optional<storage::backup_log::history_folder> log_folder = {};
+  std::optional<backup_log::history_folder> log_folder = {};
   /// The name of the last settings that the node has uploaded, or "".
   std::string settings = {};
   clock_trust clock = {};
-  storage::backup_log::restore_note restored = {};
+  backup_log::restore_note restored = {};
 };
 
 /// What the last round has found.
@@ -157,4 +157,4 @@ private:
   copy_reader reader_;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,12 +1,11 @@
 // How the `chain_keeper` finds objects that are lost or damaged.
 
-#include "apps/node/offsite/upload/chain_keeper.hpp"
-
-#include <spdlog/spdlog.h>
+#include "storage/backup/offsite/upload/chain_keeper.hpp"
+#include "storage/log.hpp"
 
 #include <algorithm>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -89,8 +88,9 @@ result<void> chain_keeper::read_back(const maintenance_facts& x) {
     = reader_.run(archive_, *span_, x.settings, [this] { return step(); });
   if (std::exchange(state_.reads_all, reader_.reads_all())
       && !reader_.reads_all())
-    spdlog::info("[offsite-verified] the node has read the whole off-site copy "
-                 "back");
+    storage::log().info(
+      "[offsite-verified] the node has read the whole off-site copy "
+      "back");
   if (!damaged || damaged->empty())
     return damaged ? result<void>{} : damaged.error();
   has_changed_ = true;
@@ -117,4 +117,4 @@ void chain_keeper::ask_for_reading() {
   audited_ms_ = due_ms_ = 0;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,16 +1,16 @@
-#include "apps/node/offsite/upload/chain_start.hpp"
+#include "storage/backup/offsite/upload/chain_start.hpp"
 
 #include <algorithm>
 #include <utility>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
 /// Without a log, only the same backup shows that the span is of this machine.
 bool has_same_base(const local_history& local, const base_head& x) {
   return std::ranges::any_of(local.bases, [&x](const local_base& y) {
-    const auto manifest = storage::read_manifest(y.path);
+    const auto manifest = read_manifest(y.path);
     return manifest && manifest->made == x.made_ms && y.segment == x.segment;
   });
 }
@@ -54,4 +54,4 @@ started_chain new_chain(const local_history& local) {
   return {{local.folder, random_id(), local.bases.front().segment}};
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,16 +1,16 @@
 #pragma once
 
-#include "apps/node/offsite/plan/maintenance_plan.hpp"
-#include "apps/node/offsite/upload/log_uploader.hpp"
+#include "storage/backup/offsite/plan/maintenance_plan.hpp"
+#include "storage/backup/offsite/upload/log_uploader.hpp"
 
 #include <optional>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// The history that the node writes.
 struct local_history {
-  storage::backup_log::history_folder folder;
+  backup_log::history_folder folder;
   /// Its backups that are fit for an upload, newest first.
   std::vector<local_base> bases;
 };
@@ -33,4 +33,4 @@ std::optional<started_chain> continued_chain(const archive& in,
 /// Shape: `local` has a base.
 started_chain new_chain(const local_history& local);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,14 +1,14 @@
-#include "apps/node/offsite/upload/copy_reader.hpp"
+#include "storage/backup/offsite/upload/copy_reader.hpp"
 
-#include "apps/node/offsite/format/user_files.hpp"
-#include "apps/node/offsite/plan/maintenance_plan.hpp"
 #include "messages/log/entries/record.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
+#include "storage/backup/offsite/plan/maintenance_plan.hpp"
 
 #include <algorithm>
 #include <bit>
 #include <cerrno>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -117,4 +117,4 @@ result<void> copy_reader::plan(archive& in, const offsite_span& span,
   return {};
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

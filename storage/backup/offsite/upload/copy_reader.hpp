@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/offsite/format/base_transfer.hpp"
-#include "apps/node/offsite/plan/spans.hpp"
+#include "storage/backup/offsite/format/base_transfer.hpp"
+#include "storage/backup/offsite/plan/spans.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Spreads the reading of some objects over days. It depends only on their
 /// names and on the date, so a restart does not begin again. Pure.
@@ -63,4 +63,4 @@ private:
   std::vector<std::string> left_;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,10 +1,10 @@
-#include "apps/node/offsite/upload/file_audit.hpp"
+#include "storage/backup/offsite/upload/file_audit.hpp"
 
 #include <algorithm>
 #include <set>
 #include <string_view>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -82,7 +82,7 @@ result<void> file_audit::compare(const user_files& files, const scope& x,
       }))
     return {};
   std::vector<named_file> all;
-  auto done = source([&](const storage::listed_file& y) -> result<void> {
+  auto done = source([&](const listed_file& y) -> result<void> {
     const auto file = all.emplace_back(
       named_file{files.id_of(y.key), pieces_of_file(y.sum.bytes)});
     if (!is_missing(file))
@@ -109,4 +109,4 @@ result<void> file_audit::compare(const user_files& files, const scope& x,
   return x.step();
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

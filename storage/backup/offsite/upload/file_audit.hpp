@@ -1,8 +1,8 @@
 #pragma once
 
-#include "apps/node/offsite/format/base_transfer.hpp"
-#include "apps/node/offsite/format/user_files.hpp"
-#include "apps/node/offsite/upload/log_uploader.hpp"
+#include "storage/backup/offsite/format/base_transfer.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
+#include "storage/backup/offsite/upload/log_uploader.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Compares the users' files in the copy with those that a span names, and
 /// uploads again what is missing or damaged.
@@ -73,4 +73,4 @@ private:
   std::size_t losses_ = 0;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

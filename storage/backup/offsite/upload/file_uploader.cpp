@@ -1,6 +1,6 @@
-#include "apps/node/offsite/upload/file_uploader.hpp"
+#include "storage/backup/offsite/upload/file_uploader.hpp"
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 result<void> file_uploader::upload(const std::vector<arrived_file>& some,
                                    std::vector<std::string> folders) {
@@ -30,4 +30,4 @@ result<void> file_uploader::upload(const std::vector<arrived_file>& some,
   return {};
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/offsite/format/user_files.hpp"
-#include "apps/node/offsite/upload/log_uploader.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
+#include "storage/backup/offsite/upload/log_uploader.hpp"
 
 #include <cstddef>
 #include <optional>
@@ -9,13 +9,13 @@
 #include <utility>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Uploads the files that the log names, each once.
 class file_uploader {
 public:
   file_uploader(archive to, std::string data_uuid,
-                storage::backup_log::history_folder history)
+                backup_log::history_folder history)
       : archive_(std::move(to)),
         data_uuid_(std::move(data_uuid)),
         history_(std::move(history)) {
@@ -39,10 +39,10 @@ public:
 private:
   archive archive_;
   std::string data_uuid_;
-  storage::backup_log::history_folder history_;
+  backup_log::history_folder history_;
   /// The uploaded files. They are listed before the first upload.
   std::optional<file_ids> known_;
   std::size_t done_ = 0;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

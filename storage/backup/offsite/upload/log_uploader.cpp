@@ -1,17 +1,17 @@
-#include "apps/node/offsite/upload/log_uploader.hpp"
+#include "storage/backup/offsite/upload/log_uploader.hpp"
 
-#include "apps/node/offsite/stores/local_files.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <tuple>
 #include <utility>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
-namespace local_log = storage::backup_log;
+namespace local_log = backup_log;
 
 /// A base is at most a day old, and names one of the latest segments.
 constexpr std::size_t segment_ids_kept = 1'000;
@@ -29,7 +29,7 @@ void add_batch(const local_log::batch& x, log_part& to,
 
 void add_files_of_segment(const local_log::history_folder& folder,
                           std::uint64_t number, std::vector<arrived_file>& to) {
-  std::ignore = storage::each_stored_key(
+  std::ignore = each_stored_key(
     folder.files_folder(number),
     [&](const std::string& key) {
       to.push_back({key, number});
@@ -117,7 +117,7 @@ log_progress log_uploader::end_of_history() const {
 
 result<void> log_uploader::open(std::uint64_t number) {
   const auto path = folder_.segment_path(number);
-  auto bytes = storage::plain_file::open(path, storage::plain_file::mode::read);
+  auto bytes = plain_file::open(path, plain_file::mode::read);
   auto batches = bytes ? local_log::segment_reader::open(path) : bytes.error();
   if (!batches)
     return batches.error();
@@ -149,7 +149,7 @@ result<void> log_uploader::find_part(const archive& in,
       return done;
   }
   // An open file would keep its text on the disk.
-  if (open_ && !storage::size_of_file(folder_.segment_path(next_.segment)))
+  if (open_ && !size_of_file(folder_.segment_path(next_.segment)))
     open_.reset();
   return {};
 }
@@ -216,4 +216,4 @@ std::vector<arrived_file> log_uploader::pass_part() {
   return std::move(done.files);
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "apps/node/backup/log/log_progress.hpp"
-#include "apps/node/offsite/age/primitives.hpp"
-#include "apps/node/offsite/format/archive.hpp"
-#include "apps/node/offsite/plan/spans.hpp"
-#include "storage/backup_log/log_folder.hpp"
-#include "storage/backup_log/segment_reader.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/log/log_folder.hpp"
+#include "storage/backup/log/log_progress.hpp"
+#include "storage/backup/log/segment_reader.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
+#include "storage/backup/offsite/format/archive.hpp"
+#include "storage/backup/offsite/plan/spans.hpp"
 
 #include <cstdint>
 #include <map>
@@ -14,14 +14,14 @@
 #include <string>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// A user's file that the log names.
 struct arrived_file {
   std::string key;
   std::uint64_t segment = 0;
   /// Empty if only the file's name is known.
-  std::optional<storage::file_sum> sum = {};
+  std::optional<file_sum> sum = {};
 };
 
 /// How far a chain is uploaded. Pure.
@@ -43,14 +43,15 @@ struct log_tip {
 class log_uploader {
 public:
   /// The chain begins with the segment `first`.
-  log_uploader(storage::backup_log::history_folder folder, std::uint64_t chain,
+  log_uploader(backup_log::history_folder folder, std::uint64_t chain,
                std::uint64_t first, log_place after = {});
 
   /// Continues `span` if the local history has all that the span ends with.
   /// `files` gets the files of the span that the local history still has.
-  static std::optional<log_uploader>
-  resume(const archive& in, storage::backup_log::history_folder folder,
-         const offsite_span& span, std::vector<arrived_file>& files);
+  static std::optional<log_uploader> resume(const archive& in,
+                                            backup_log::history_folder folder,
+                                            const offsite_span& span,
+                                            std::vector<arrived_file>& files);
 
   std::uint64_t chain() const {
     return chain_;
@@ -87,8 +88,8 @@ private:
 
   /// An open segment can still be read after the node has deleted it.
   struct open_segment {
-    storage::backup_log::segment_reader batches;
-    storage::plain_file bytes;
+    backup_log::segment_reader batches;
+    plain_file bytes;
   };
 
   result<void> open(std::uint64_t number);
@@ -99,14 +100,14 @@ private:
                             std::uint64_t first_batch_end);
   std::vector<arrived_file> pass_part();
 
-  storage::backup_log::history_folder folder_;
+  backup_log::history_folder folder_;
   std::uint64_t chain_;
   log_tip tip_;
   /// The segment that is being read, as a part without bytes at its tip.
   log_part next_;
   std::optional<open_segment> open_;
   /// Empty before the first segment.
-  storage::backup_log::group_indexes last_indexes_;
+  backup_log::group_indexes last_indexes_;
   /// Of the uploaded bytes of the tip's segment.
   running_hash hash_;
   /// It waits for its upload.
@@ -114,4 +115,4 @@ private:
   bool has_more_ = false;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,11 +1,11 @@
-#include "apps/node/offsite/upload/removal.hpp"
+#include "storage/backup/offsite/upload/removal.hpp"
 
-#include "apps/node/offsite/format/user_files.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
 
 #include <set>
 #include <string_view>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 namespace {
 
@@ -39,7 +39,7 @@ result<void> remove_unnamed_files(archive& in, const deletion& plan) {
   const auto left = left_after(in, plan);
   if (!left)
     return left.error();
-  const auto keep = [&](const storage::listed_file& x) {
+  const auto keep = [&](const listed_file& x) {
     unnamed->erase(files.id_of(x.key));
     return result<void>{};
   };
@@ -70,4 +70,4 @@ result<void> carry_out(archive& in, const deletion& plan) {
   return done ? remove_each(in, plan.others) : done;
 }
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "apps/node/offsite/format/archive.hpp"
-#include "apps/node/offsite/plan/maintenance_plan.hpp"
+#include "storage/backup/offsite/format/archive.hpp"
+#include "storage/backup/offsite/plan/maintenance_plan.hpp"
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// Deletes the objects of `plan`, and the files that only they need.
 result<void> carry_out(archive& in, const deletion& plan);
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

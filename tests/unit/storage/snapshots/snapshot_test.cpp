@@ -1,6 +1,6 @@
 #include "messages/basics/little_endian.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/copies/restore.hpp"
+#include "storage/backup/restore/restore.hpp"
 #include "storage/offline/store_check.hpp"
 #include "storage/retention/eraser.hpp"
 #include "storage/snapshots/chunk.hpp"

@@ -1,5 +1,5 @@
-#include "storage/copies/backup_series.hpp"
-#include "storage/copies/secret_copies.hpp"
+#include "storage/backup/base/backup_series.hpp"
+#include "storage/backup/base/secret_copies.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/temp_folder.hpp"
 

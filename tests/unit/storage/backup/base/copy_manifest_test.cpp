@@ -1,4 +1,4 @@
-#include "storage/copies/copy_manifest.hpp"
+#include "storage/backup/base/copy_manifest.hpp"
 #include "storage/start/data_folder.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,7 +1,7 @@
-#include "storage/copies/backup_contents.hpp"
-#include "storage/copies/file_backup.hpp"
-#include "storage/copies/file_check.hpp"
-#include "storage/copies/file_restore.hpp"
+#include "storage/backup/base/backup_contents.hpp"
+#include "storage/backup/base/file_backup.hpp"
+#include "storage/backup/base/file_check.hpp"
+#include "storage/backup/restore/file_restore.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "storage/copies/spare_backups.hpp"
+#include "storage/backup/base/spare_backups.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup_log/log_format.hpp"
+#include "storage/backup/log/log_format.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,6 +1,6 @@
-#include "storage/backup_log/entry_order.hpp"
-#include "storage/backup_log/entry_queue.hpp"
-#include "tests/unit/storage/backup_log/committed_runs.hpp"
+#include "storage/backup/log/entry_order.hpp"
+#include "storage/backup/log/entry_queue.hpp"
+#include "tests/unit/storage/backup/log/committed_runs.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
 #include "messages/log/commands/command.hpp"
-#include "storage/backup_log/log_keeper.hpp"
-#include "storage/backup_log/log_pruning.hpp"
-#include "storage/backup_log/segment_reader.hpp"
-#include "storage/backup_log/stored_entries.hpp"
-#include "storage/copies/file_folder.hpp"
+#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/log/log_keeper.hpp"
+#include "storage/backup/log/log_pruning.hpp"
+#include "storage/backup/log/segment_reader.hpp"
+#include "storage/backup/log/stored_entries.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/unit/storage/backup_log/committed_runs.hpp"
+#include "tests/unit/storage/backup/log/committed_runs.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 #include "messages/files/file_keys.hpp"
-#include "storage/backup_log/segment_reader.hpp"
+#include "storage/backup/log/segment_reader.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,10 +1,9 @@
-#include "apps/node/offsite/age/age_stream.hpp"
-#include "apps/node/offsite/age/primitives.hpp"
-#include "apps/node/offsite/format/object_codec.hpp"
-#include "apps/node/offsite/stores/local_files.hpp"
-#include "apps/node/offsite/stores/offsite_access.hpp"
 #include "messages/basics/text_encoding.hpp"
 #include "messages/system/crypto.hpp"
+#include "storage/backup/offsite/age/age_stream.hpp"
+#include "storage/backup/offsite/age/primitives.hpp"
+#include "storage/backup/offsite/format/object_codec.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
@@ -12,7 +11,7 @@
 #include <cstdlib>
 #include <fstream>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 namespace {
 
 constexpr std::size_t sizes_around_chunks[]{
@@ -138,22 +137,5 @@ TEST_F(age_test, opens_an_object_that_follows_the_released_format) {
   EXPECT_EQ(opened->previous + opened->content, "12content");
 }
 
-TEST(offsite_access_test, finds_the_region_in_a_host) {
-  for (const auto& [host, region] :
-       {std::pair{"s3.eu-west-1.amazonaws.com", "eu-west-1"},
-        {"my.chat.s3.dualstack.us-east-2.amazonaws.com", "us-east-2"},
-        {"chat.s3-us-west-2.amazonaws.com", "us-west-2"},
-        {"s3.us-west-004.backblazeb2.com", "us-west-004"},
-        {"chat-1.cos.ap-beijing.myqcloud.com", "ap-beijing"},
-        {"s3.cn-north-1.amazonaws.com.cn", "cn-north-1"},
-        {"chat.s3.gra.io.cloud.ovh.net", "gra"},
-        {"1a2b.eu.r2.cloudflarestorage.com", "auto"},
-        {"chat.s3.amazonaws.com", ""},
-        {"s3.example.org", ""},
-        {"s3.example.co.uk", ""},
-        {"127.0.0.1:9000", ""}})
-    EXPECT_EQ(region_in_host(host), region) << host;
-}
-
 } // namespace
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,12 +1,12 @@
-#include "apps/node/offsite/upload/removal.hpp"
-#include "tests/unit/apps/offsite/offsite_machine.hpp"
+#include "storage/backup/offsite/upload/removal.hpp"
+#include "tests/unit/storage/backup/offsite/offsite_machine.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <fstream>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 namespace {
 
 using number_set = std::set<std::uint64_t>;
@@ -14,24 +14,23 @@ using number_set = std::set<std::uint64_t>;
 /// Returns the numbers of a downloaded base and its log. Each file must exist.
 number_set numbers_in_download(const fetched_history& x, std::uint64_t until) {
   number_set res;
-  std::ifstream store{storage::copy_store_path(x.base_dir)};
+  std::ifstream store{copy_store_path(x.base_dir)};
   for (std::uint64_t number = 0; store >> number;)
     res.insert(number);
-  const auto manifest = *storage::verify_copy(x.base_dir);
-  EXPECT_TRUE(storage::each_listed_file(
-    x.base_dir, manifest.files, [&x](const storage::listed_file& y) {
-      EXPECT_TRUE(storage::size_of_file(x.base_dir + "/files/" + y.key));
+  const auto manifest = *verify_copy(x.base_dir);
+  EXPECT_TRUE(
+    each_listed_file(x.base_dir, manifest.files, [&x](const listed_file& y) {
+      EXPECT_TRUE(size_of_file(x.base_dir + "/files/" + y.key));
       return result<void>{};
     }));
-  const storage::backup_log::history_folder log{x.log_dir,
-                                                manifest.log.history};
+  const backup_log::history_folder log{x.log_dir, manifest.log.history};
   for (const auto n : log.segments()) {
-    auto in = *storage::backup_log::segment_reader::open(log.segment_path(n));
+    auto in = *backup_log::segment_reader::open(log.segment_path(n));
     for (auto batch = *in.next(); batch && batch->time_ms <= until;
          batch = *in.next()) {
       res.insert(batch->digests[0].digest);
       for (const auto& y : batch->files)
-        EXPECT_TRUE(storage::size_of_file(log.files_folder(n) + '/' + y.key));
+        EXPECT_TRUE(size_of_file(log.files_folder(n) + '/' + y.key));
     }
   }
   return res;
@@ -344,4 +343,4 @@ TEST_F(offsite_chain_test, a_corrected_clock_is_no_second_writer) {
 }
 
 } // namespace
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

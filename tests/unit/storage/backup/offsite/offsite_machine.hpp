@@ -1,11 +1,11 @@
 #pragma once
 
-#include "apps/node/offsite/offsite_source.hpp"
-#include "apps/node/offsite/stores/local_files.hpp"
-#include "apps/node/offsite/upload/chain_keeper.hpp"
-#include "apps/node/offsite/upload/chain_start.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/log/entries/record.hpp"
+#include "storage/backup/offsite/offsite_source.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
+#include "storage/backup/offsite/upload/chain_keeper.hpp"
+#include "storage/backup/offsite/upload/chain_start.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@
 #include <string>
 #include <vector>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 
 /// The objects and the clock that the machines of a test share.
 struct fake_site {
@@ -108,7 +108,7 @@ public:
   }
 
   void write(std::uint64_t number, bool has_file = false) {
-    namespace log = storage::backup_log;
+    namespace log = backup_log;
     if (std::exchange(needs_segment_, false)) {
       durable_ = {local.folder.id(), durable_.segment + 1};
       append(as_bytes(log::segment_magic));
@@ -135,17 +135,16 @@ public:
     std::string text = " ";
     for (const auto x : numbers)
       text += std::to_string(x) + ' ';
-    ASSERT_TRUE(append_to_file(storage::copy_store_path(path), text));
-    storage::file_list_writer list{path};
+    ASSERT_TRUE(append_to_file(copy_store_path(path), text));
+    file_list_writer list{path};
     for (const auto x : files)
-      ASSERT_TRUE(list.add(save_file(x, storage::copy_files_path(path))));
+      ASSERT_TRUE(list.add(save_file(x, copy_files_path(path))));
     auto listed = *list.finish();
     listed.is_partial = is_partial;
     needs_segment_ = true;
     const auto segment = durable_.segment + 1;
-    ASSERT_TRUE(storage::seal_copy(path, site_.now_ms,
-                                   [](auto, auto) { return true; }, listed,
-                                   {local.folder.id(), segment}));
+    ASSERT_TRUE(seal_copy(path, site_.now_ms, [](auto, auto) { return true; },
+                          listed, {local.folder.id(), segment}));
     local.bases.insert(local.bases.begin(),
                        {path, site_.now_ms, segment, is_partial, site_.now_ms});
   }
@@ -178,7 +177,7 @@ public:
 
   /// Ends the log as a stop of the node does.
   void stop() {
-    namespace log = storage::backup_log;
+    namespace log = backup_log;
     append(log::frame_of(
       log::batch{.time_ms = ++site_.now_ms, .end = log::batch_end::stop}));
     EXPECT_TRUE(sync());
@@ -203,7 +202,7 @@ public:
       log_->tip(),
       local.bases.front(),
       pauses,
-      {storage::copy_files_path(local.bases[0].path), dir_ / "files"}};
+      {copy_files_path(local.bases[0].path), dir_ / "files"}};
     facts.clock = clock;
     facts.restored = restored;
     for (auto rounds = 0; keeper->is_due(facts); ++rounds) {
@@ -220,8 +219,8 @@ public:
   }
 
 private:
-  static storage::listed_file save_file(std::uint64_t number,
-                                        const std::string& folder) {
+  static listed_file save_file(std::uint64_t number,
+                               const std::string& folder) {
     const auto text = "file " + std::to_string(number);
     EXPECT_TRUE(append_to_file(folder + '/' + key_of(number), text));
     return {key_of(number), {text.size(), record::crc32c(as_bytes(text))}};
@@ -251,9 +250,9 @@ public:
   /// The number of rounds that have found something lost or damaged.
   std::size_t losses = 0;
   clock_trust clock;
-  storage::backup_log::history_descent descent;
-  storage::backup_log::restore_note restored;
+  backup_log::history_descent descent;
+  backup_log::restore_note restored;
   std::optional<chain_keeper> keeper;
 };
 
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

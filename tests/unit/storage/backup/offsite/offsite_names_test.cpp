@@ -1,13 +1,13 @@
-#include "apps/node/offsite/format/settings.hpp"
-#include "apps/node/offsite/format/user_files.hpp"
-#include "apps/node/offsite/stores/local_files.hpp"
+#include "storage/backup/offsite/format/settings.hpp"
+#include "storage/backup/offsite/format/user_files.hpp"
+#include "storage/backup/offsite/stores/local_files.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 namespace {
 
 TEST(offsite_names_test, the_released_names_stay_the_same) {
@@ -58,4 +58,4 @@ TEST(offsite_settings_test, keeps_secrets_and_configuration_files_apart) {
 }
 
 } // namespace
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,12 +1,12 @@
-#include "apps/node/offsite/stores/folder_mount.hpp"
-#include "tests/unit/apps/offsite/offsite_machine.hpp"
+#include "storage/backup/offsite/stores/folder_mount.hpp"
+#include "tests/unit/storage/backup/offsite/offsite_machine.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <filesystem>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 namespace {
 
 constexpr std::uint64_t five_minutes_ms = 300'000;
@@ -202,4 +202,4 @@ TEST(offsite_folder_test, an_operation_hangs_until_it_ends) {
 }
 
 } // namespace
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,12 +1,12 @@
-#include "apps/node/offsite/upload/ancestor_removal.hpp"
-#include "apps/node/restore/descent.hpp"
-#include "tests/unit/apps/offsite/offsite_machine.hpp"
+#include "storage/backup/offsite/upload/ancestor_removal.hpp"
+#include "storage/backup/restore/descent.hpp"
+#include "tests/unit/storage/backup/offsite/offsite_machine.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-namespace jindou::app::offsite {
+namespace jindou::storage::offsite {
 namespace {
 
 class old_histories_test : public testing::Test {
@@ -120,9 +120,8 @@ TEST_F(old_histories_test, the_ancestor_stays_while_it_has_the_only_file) {
   const auto source = site.source();
   const auto got
     = source->fetch(source->spans()->at(1), UINT64_MAX, work.path(), {});
-  EXPECT_TRUE(
-    storage::size_of_file(storage::copy_files_path(got->base_dir) + '/'
-                          + fake_machine::key_of(*node.files.begin())));
+  EXPECT_TRUE(size_of_file(copy_files_path(got->base_dir) + '/'
+                           + fake_machine::key_of(*node.files.begin())));
   auto in = site.open();
   const auto all = *in.history();
   EXPECT_TRUE(
@@ -142,4 +141,4 @@ TEST_F(old_histories_test, two_machines_on_one_disk_image_are_forks) {
 }
 
 } // namespace
-} // namespace jindou::app::offsite
+} // namespace jindou::storage::offsite

@@ -1,6 +1,6 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/erasure_job.hpp"
-#include "storage/backup_log/later_changes.hpp"
+#include "storage/backup/restore/later_changes.hpp"
 #include "tests/support/entry_maker.hpp"
 
 #include <gtest/gtest.h>

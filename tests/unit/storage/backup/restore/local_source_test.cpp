@@ -1,4 +1,4 @@
-#include "apps/node/restore/local_source.hpp"
+#include "storage/backup/restore/local_source.hpp"
 #include "tests/support/logged_store.hpp"
 
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 namespace {
 
@@ -40,7 +40,7 @@ protected:
     return res;
   }
 
-  storage::result<fetched_history> fetch(std::uint64_t until_ms) {
+  result<fetched_history> fetch(std::uint64_t until_ms) {
     return source.fetch(all.at(0), until_ms, "",
                         [](auto, auto) { return true; });
   }
@@ -87,7 +87,7 @@ TEST_F(local_source_test, takes_an_earlier_base_instead_of_a_corrupt_one) {
   EXPECT_EQ(fetch(9'000)->base_dir, bases[0]);
   EXPECT_EQ(source.damage().size(), 2U);
   change_last_bytes(bases[0] + "/store.db");
-  EXPECT_EQ(fetch(9'000).error().what, storage::fault::corrupt);
+  EXPECT_EQ(fetch(9'000).error().what, fault::corrupt);
 }
 
 TEST_F(local_source_test, ends_a_span_at_a_corrupt_frame) {
@@ -105,7 +105,7 @@ TEST_F(local_source_test, keeps_the_base_of_a_missing_segment) {
 }
 
 TEST_F(local_source_test, knows_a_recorded_gap_and_a_backup_without_a_log) {
-  node.next.end = storage::backup_log::batch_end::gap;
+  node.next.end = backup_log::batch_end::gap;
   node.end_batch();
   node.now_ms += 1'000;
   node.make_base({});
@@ -113,4 +113,4 @@ TEST_F(local_source_test, knows_a_recorded_gap_and_a_backup_without_a_log) {
   EXPECT_TRUE(source.damage().empty());
 }
 
-} // namespace jindou::app
+} // namespace jindou::storage

@@ -1,7 +1,7 @@
-#include "apps/node/restore/descent.hpp"
-#include "apps/node/restore/restore_report.hpp"
-#include "apps/node/restore/span_choice.hpp"
 #include "messages/system/time.hpp"
+#include "storage/backup/restore/descent.hpp"
+#include "storage/backup/restore/restore_report.hpp"
+#include "storage/backup/restore/span_choice.hpp"
 #include "tests/support/entry_maker.hpp"
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 namespace {
 
@@ -33,17 +33,17 @@ protected:
   restorable_span& add(const std::string& id, std::uint64_t from_ms,
                        std::uint64_t until_ms, std::uint64_t position,
                        std::uint64_t cluster = 0) {
-    return all.emplace_back(restorable_span{
-      id,
-      id + " store",
-      1,
-      {from_ms},
-      until_ms,
-      false,
-      id,
-      {1, position},
-      position,
-      storage::backup_log::history_tally{position, 7, cluster}});
+    return all.emplace_back(
+      restorable_span{id,
+                      id + " store",
+                      1,
+                      {from_ms},
+                      until_ms,
+                      false,
+                      id,
+                      {1, position},
+                      position,
+                      backup_log::history_tally{position, 7, cluster}});
   }
 
   static constexpr auto newest = std::nullopt;
@@ -164,11 +164,11 @@ TEST_F(span_choice_test, does_not_choose_between_members_of_old_logs) {
 }
 
 TEST_F(span_choice_test, reports_a_hostile_id_as_text) {
-  storage::backup_log::replay_report done;
+  backup_log::replay_report done;
   done.later.add(test::entry_maker{}(command::group_erase{{2, "{}\n\x1b[2J"}}),
                  180);
   EXPECT_TRUE(undone_text({all[0], 170}, done)
                 .ends_with("  erased channel 2/{}\\n\\u001b[2J\n"));
 }
 
-} // namespace jindou::app
+} // namespace jindou::storage
