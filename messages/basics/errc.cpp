@@ -63,6 +63,8 @@ std::string_view to_string(errc e) {
     return "rate_limited";
   case errc::group_erasing:
     return "group_erasing";
+  case errc::slow_mode:
+    return "slow_mode";
   case errc::bad_name:
     return "bad_name";
   case errc::forbidden_channel:

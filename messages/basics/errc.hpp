@@ -73,6 +73,8 @@ enum class errc : std::uint8_t {
   rate_limited,
   /// The erasure of the group has not freed its id yet.
   group_erasing = 45,
+  /// The group has slow mode, or all its senders together are too fast.
+  slow_mode,
 
   // -- what a client may send -------------------------------------------------
   /// The HTTP API could not name the channel, or a text is not UTF-8.

@@ -5,6 +5,8 @@
 #include "messages/options.hpp"
 #include "messages/policy/attention.hpp"
 #include "messages/policy/send_rights.hpp"
+#include "messages/users/audience.hpp"
+#include "messages/users/guests.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/users/tenants.hpp"
 
@@ -21,6 +23,7 @@ using keyed::member_role;
 constexpr decision granted{};
 constexpr decision only_observes{
   {errc::not_allowed, rejection_cause::observer}};
+constexpr ruling is_barred{errc::denied, rejection_cause::barred};
 constexpr decision groups_off{.why = {errc::not_allowed},
                               .groups_are_off = true};
 
@@ -92,7 +95,7 @@ struct rules {
   decision of_writing_in_chat(std::string_view peer) const {
     // No error may reveal that the channel of another tenant exists.
     if (has_tenants(options) && asks_lists() && peer.empty()
-        && !member.subscribed && !member.observer)
+        && !member.subscribed && !member.observer && !writes_as_watcher())
       return unless_system(of_stranger());
     if (const auto e = of_closed_chat(); e != errc::none)
       return by_chat(e);
@@ -164,10 +167,12 @@ struct rules {
       return only_observes.why;
     if (!asks_lists())
       return {};
+    if (member.barred && writes_as_watcher())
+      return is_barred;
     if (member.denied)
       return {errc::denied, member.has_roles() ? rejection_cause::silenced
                                                : rejection_cause::none};
-    if (!member.subscribed)
+    if (!member.subscribed && !writes_as_watcher())
       return of_stranger();
     return {passes_allow_list() ? errc::none : errc::not_allowed};
   }
@@ -250,8 +255,10 @@ struct rules {
     case action::search:
     case action::read:
       return of_reading();
+    case action::watch:
+      return of_watching();
     case action::listen:
-      return of_listening();
+      return chat.type == channel_type::data ? of_listening() : of_watching();
     case action::get_alerts:
       return of_alerts();
     case action::join:
@@ -281,13 +288,21 @@ struct rules {
                                                              : reading;
   }
 
+  /// The lists of a group restrict only writing, so a silenced user watches.
+  decision of_watching() const {
+    if (const auto reading = of_reading();
+        reading.why == errc::none || !is_public_to_user())
+      return reading;
+    if (const auto e = of_closed_chat(); e != errc::none)
+      return by_chat(e);
+    return member.barred ? decision{is_barred} : granted;
+  }
+
   /// With `public_read`, a data channel is open to everybody whom its lists do
   /// not exclude. Without it, no error reveals anything about the channel.
-  /// Use no option here: `channel_lists` decides a SUB with the defaults.
   decision of_listening() const {
     if (const auto reading = of_reading();
-        chat.type != channel_type::data
-        || (reading.why != errc::none && !has(flag::public_read)))
+        reading.why != errc::none && !(has(flag::public_read) && is_in_reach()))
       return reading;
     if (const auto e = of_closed_chat(); e != errc::none)
       return by_chat(e);
@@ -328,6 +343,24 @@ struct rules {
     return facts.from == origin::back_end || facts.is_system;
   }
 
+  /// A public channel belongs to the tenant of its id. A guest has no tenant,
+  /// but the back end has named the group in its token.
+  bool is_in_reach() const {
+    return !has_tenants(options) || is_guest(uid)
+           || share_tenant(options, uid, chat.id);
+  }
+
+  /// A command channel has the flags of its group, but only members use it.
+  bool is_public_to_user() const {
+    return is_public_group(chat, member.flags) && !is_command_channel(chat.id)
+           && is_in_reach();
+  }
+
+  bool writes_as_watcher() const {
+    return has(flag::public_write) && is_public_to_user() && !is_guest(uid)
+           && admits_watchers(what);
+  }
+
   bool passes_allow_list() const {
     return member.allowed || !member.allows_some;
   }
@@ -352,6 +385,11 @@ ruling of_bans(std::uint32_t user_flags) {
   return {errc::send_banned, (user_flags & flag::muted_by_moderator) != 0
                                ? rejection_cause::muted
                                : rejection_cause::none};
+}
+
+bool admits_watchers(action what) {
+  return what == action::watch || what == action::send || what == action::edit
+         || what == action::react || what == action::recall;
 }
 
 /// The peer of a one-to-one chat sees a pin, so a blocked user cannot add one.

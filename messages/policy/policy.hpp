@@ -24,9 +24,11 @@ enum class action : std::uint8_t {
   own_chat_data,
   /// Like `read`, but the chat is optional.
   search,
-  /// It includes changes that only the user sees. The actions up to this one
-  /// need no rule other than `may_read`. Calls apply only that function, so
-  /// edit it to restrict `read` or `search`.
+  /// Like `read`, but the watchers and guests of a public group may do it too.
+  watch,
+  /// It includes changes that only the user sees. For a member, the actions up
+  /// to this one need no rule other than `may_read`. Calls apply only that
+  /// function, so edit it to restrict `read` or `search`.
   read,
   /// A SUB frame.
   listen,
@@ -123,6 +125,9 @@ decision decide(action what, const channel_key& chat, std::string_view uid,
 /// The first rule of each action that writes or manages. The user actor applies
 /// it to a SEND, before the message reaches a chat.
 ruling of_bans(std::uint32_t user_flags);
+
+/// True if a user who only watches a public group can have this right.
+bool admits_watchers(action what);
 
 /// True if the action has the rules and the errors of a SEND.
 bool is_writing(action what, const channel_key& chat);

@@ -60,6 +60,10 @@ struct submit_item {
   judged_press press = {};
   /// For `errc::forbidden_word`, the line of the word list that has matched.
   std::uint32_t word_line = 0;
+  /// For `errc::slow_mode`, the time until the sender may try again.
+  std::uint32_t wait_ms = 0;
+  /// The sender gets a success, but nobody gets the message.
+  bool is_dropped = false;
   /// Given even to refused messages.
   jindou::message_id message_id = 0;
   /// 0 for refused messages and for noPersist.
@@ -128,6 +132,8 @@ struct subscription {
   bool wanted = true;
   /// The session with that id. It can be null unless `wanted` is true.
   session_ptr connection = {};
+  /// False if the session has as many subscriptions as it may have.
+  bool has_room = true;
 
   // -- the answer
   // --------------------------------------------------------------

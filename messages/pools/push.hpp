@@ -31,6 +31,10 @@ struct push_item {
   /// unread. Otherwise 0.
   std::uint64_t card_sender = 0;
   judged_press press = {};
+  /// The sender's name. Only the messages of a crowd have it.
+  std::string from_name = {};
+  /// Only the messages of a public group have it.
+  keyed::member_role from_role = keyed::member_role::member;
 };
 
 /// The fields of an EVENT.

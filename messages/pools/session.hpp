@@ -45,6 +45,8 @@ struct session_identity {
   bool without_level = false;
   /// The client is a visitor who has logged in without a token.
   bool without_token = false;
+  /// The ids of the groups that a guest may watch.
+  std::vector<std::string> guest_of = {};
 };
 
 /// What a connection needs to know to put a frame on its wire.

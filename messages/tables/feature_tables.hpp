@@ -5,6 +5,7 @@
 #include "messages/reminders/reminder_tables.hpp"
 #include "messages/tables/alert_tables.hpp"
 #include "messages/tables/back_end_extra_row.hpp"
+#include "messages/tables/barred_row.hpp"
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/change_author_row.hpp"
 #include "messages/tables/command_tables.hpp"
@@ -86,7 +87,7 @@ using feature_tables = table_list<
   change_author_row, back_end_extra_row, quote_row, stale_quotes_row,
   imported_reading_row, invite_row, join_request_row, own_move_row,
   slow_mode_row, poll_row, vote_row, poll_list_row, emoji_total_row,
-  emoji_rank_row>;
+  emoji_rank_row, barred_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -35,10 +35,11 @@ constexpr bool is_complete() {
                 "a released table keeps its columns. Add another table");
   static_assert(!x.cached_by_channel || x.owned_by == owner::channel,
                 "a channel actor caches only the rows that its channel owns");
-  static_assert(!x.cached_by_channel || x.key_columns == 2
-                  || (x.rows_per_owner_max != 0 && x.rows_per_owner_max <= 100),
-                "each change reads all cached rows of the channel. Set "
-                "rows_per_owner_max to at most 100");
+  static_assert(
+    !x.cached_by_channel || x.key_columns == 2
+      || (x.rows_per_owner_max != 0 && x.rows_per_owner_max <= 1'000),
+    "each change reads all cached rows of the channel. Set "
+    "rows_per_owner_max to at most 1,000");
   static_assert(!x.cached_by_channel || !x.belongs_to_messages(),
                 "a channel actor does not learn that a message's rows go");
   static_assert(x.goes_at != message_stage::hiding || !x.is_dropped_by_key()

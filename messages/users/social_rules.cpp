@@ -155,7 +155,7 @@ errc may_join(const member_facts& x) {
     return errc::not_subscribed;
   if (x.is_frozen())
     return errc::frozen;
-  return x.denied || x.observer ? errc::denied : errc::none;
+  return x.denied || x.observer || x.barred ? errc::denied : errc::none;
 }
 
 errc may_invite(std::string_view by, const member_facts& x) {

@@ -42,6 +42,8 @@ struct member_facts {
   bool allows_some = false;
   /// That of the `slow_mode_row`, or 0.
   std::uint32_t slow_seconds = 0;
+  /// The user is no member, and has a `barred_row`.
+  bool barred = false;
 
   /// False for a group with its own id until it gets a role or a setting.
   bool has_roles() const {

@@ -115,7 +115,8 @@ struct sendack_frame {
   std::uint32_t client_seq = 0;
   std::uint32_t message_seq = 0;
   std::uint8_t reason = 0;
-  judged_press press = {}; // only in JSON-RPC
+  judged_press press = {};          // only in JSON-RPC
+  std::uint32_t retry_after_ms = 0; // only in JSON-RPC
 
   friend bool operator==(const sendack_frame&, const sendack_frame&) = default;
 };
@@ -137,9 +138,11 @@ struct recv_frame {
   std::int32_t timestamp = 0; // seconds
   std::string_view topic;     // topic bit
   std::string_view payload;
-  bool keeps_unread = false; // only in JSON-RPC
-  bool quiet = false;        // only in JSON-RPC
-  judged_press press = {};   // only in JSON-RPC
+  bool keeps_unread = false;       // only in JSON-RPC
+  bool quiet = false;              // only in JSON-RPC
+  judged_press press = {};         // only in JSON-RPC
+  std::string_view from_name = {}; // only in JSON-RPC
+  std::uint8_t from_role = 0;      // only in JSON-RPC
 
   friend bool operator==(const recv_frame&, const recv_frame&) = default;
 };

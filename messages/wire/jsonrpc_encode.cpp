@@ -90,6 +90,7 @@ void add_members(json_writer& w, const sendack_frame& f) {
   w.number("messageSeq", f.message_seq);
   w.number("reasonCode", f.reason);
   add_press(w, f.press);
+  add_number(w, "retryAfterMs", f.retry_after_ms);
 }
 
 void add_members(json_writer&, const pong_frame&) {
@@ -113,6 +114,8 @@ void add_members(json_writer& w, const recv_frame& f) {
   w.number("channelType", f.channel_type);
   add_text(w, "topic", f.topic);
   w.text("fromUid", f.from_uid);
+  add_text(w, "fromName", f.from_name);
+  add_number(w, "fromRole", f.from_role);
   add_press(w, f.press);
   w.base64("payload", f.payload);
 }

@@ -49,6 +49,7 @@ constexpr reason reason_of(errc e) {
   case errc::too_many_contacts:
   case errc::frozen:
   case errc::final_messages:
+  case errc::slow_mode: // Clients would retry after reason 22, without end.
   case errc::reserved_for_notes:
   case errc::forbidden_payload:
   case errc::bad_name:

@@ -41,6 +41,8 @@ wire::recv_frame recv_for(const push_content& content, const push_item& item,
   f.setting = body.setting;
   f.from_uid = body.from_uid == well_known::system_uid ? std::string_view{}
                                                        : body.from_uid;
+  f.from_name = item.from_name;
+  f.from_role = static_cast<std::uint8_t>(item.from_role);
   f.channel_id = content.channel_id;
   f.channel_type = content.channel.type;
   if (f.channel_type == channel_type::person && f.channel_id == receiver)

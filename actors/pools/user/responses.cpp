@@ -24,6 +24,7 @@ wire::sendack_frame sendack_of_item(const submit_item& item) {
   ack.client_seq = item.client_seq;
   ack.message_seq = static_cast<std::uint32_t>(item.seq);
   ack.press = item.press;
+  ack.retry_after_ms = item.wait_ms;
   ack.reason = static_cast<std::uint8_t>(wire::reason_of(item.verdict));
   if (item.veto_reason != 0)
     ack.reason = item.veto_reason;

@@ -28,8 +28,9 @@ struct group_join {
 
 /// Puts a member on the deny list, or takes a user off it. Unlike a change of
 /// that list by the back end, it deletes no conversation.
-/// Errors: those of `may_silence`, `not_found` if `uid` is not a member, and
-///         `too_large` if the list has `silenced_max` entries.
+/// Errors: those of `may_silence`, `not_found` if `uid` is not a member and the
+///         group is not public, and `too_large` if the list has `silenced_max`
+///         entries.
 struct group_silence {
   /// The list keeps former members, so it needs its own limit.
   static constexpr std::uint64_t silenced_max = 1'000;

@@ -41,6 +41,8 @@ struct reader_range {
   /// 0 for a reader who needs no subscription. Units: ms since 1970.
   message_seq joined_after = 0;
   std::uint64_t joined_at_ms = 0;
+  /// The channel is a group with `public_read`.
+  bool is_public = false;
 };
 
 /// Like `fetch_access`, and asks also where the user's history begins. One

@@ -1,6 +1,7 @@
 #include "storage/state/reads/social_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/tables/barred_row.hpp"
 #include "messages/tables/group_labels_row.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
@@ -30,6 +31,12 @@ result<member_facts> with_group_facts(state& in, const channel_key& group,
   if (!marked)
     return marked.error();
   x.user_group = *marked;
+  if (!x.subscribed && !x.observer && !uid.empty()) {
+    const auto barred = in.rows().has<keyed::barred_row>(group, uid);
+    if (!barred)
+      return barred.error();
+    x.barred = *barred;
+  }
   if (is_command_channel(group.id)
       || in.mark().feature_level < sixth_feature_level)
     return x;

@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/join_row.hpp"
+#include "messages/users/audience.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/reads/observer_reads.hpp"
@@ -34,16 +35,19 @@ result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
         channel, by.uid,
         {.subscribed = member->has_value(), .observer = observer->has_value()}))
     return reader_range{errc::not_subscribed};
+  const auto is_public = is_public_group(channel, (*found)->row.flags);
   if (!by.with_joins || of.mark().feature_level < third_feature_level)
-    return reader_range{};
+    return reader_range{.is_public = is_public};
   if (const auto& x = *observer)
-    return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms};
+    return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms,
+                        is_public};
   const auto join = of.rows().find<keyed::join_row>((*found)->row.key, by.uid);
   if (!join)
     return join.error();
   if (const auto& x = *join)
-    return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms};
-  return reader_range{errc::none, 0, 0, (*member)->since};
+    return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms,
+                        is_public};
+  return reader_range{errc::none, 0, 0, (*member)->since, is_public};
 }
 
 } // namespace

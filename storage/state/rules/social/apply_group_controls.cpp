@@ -1,5 +1,6 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/audience.hpp"
 #include "messages/users/erasure_job.hpp"
 #include "storage/state/reads/invite_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
@@ -209,7 +210,8 @@ result<void> social_rules::on(const command::group_silence& x) {
   }
   if (target->denied == x.silenced)
     return {};
-  if (x.silenced && !target->subscribed)
+  if (x.silenced && !target->subscribed
+      && !is_public_group(x.channel, target->flags))
     return refuse(errc::not_found);
   if (x.silenced && by->denied_count >= command::group_silence::silenced_max)
     return refuse(errc::too_large);

@@ -135,7 +135,7 @@ protected:
                            1,
                            {{{keyed::report_place::target, "ann"}}}}));
     source.run(source.make(command::report_erase{"new", "ann"}));
-    put(keyed::kept_removal_row{group, "1"});
+    put(keyed::kept_removal_row{group, "1"}, keyed::barred_row{group, "cat"});
   }
 
   void add_files(const channel_key& group) {
