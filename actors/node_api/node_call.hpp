@@ -25,6 +25,7 @@ struct submit_outcome {
   errc verdict = errc::none;
   jindou::message_id message_id = 0;
   rejection_cause cause = rejection_cause::none;
+  std::uint32_t wait_ms = 0;
 };
 
 /// Returns the indexes of `groups` in lists of at most `most`. All indexes of a

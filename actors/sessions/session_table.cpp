@@ -1,6 +1,7 @@
 #include "actors/sessions/session_table.hpp"
 
 #include "actors/basics/salted_hash.hpp"
+#include "messages/users/guests.hpp"
 
 #include <utility>
 
@@ -19,6 +20,8 @@ void session_table::add(session_ptr x) {
   std::lock_guard guard{where.mx};
   where.users[who->uid].push_back(std::move(x));
   ++session_count_;
+  if (is_guest(who->uid))
+    ++guest_count_;
 }
 
 bool session_table::remove(const session_ptr& x) {
@@ -32,6 +35,8 @@ bool session_table::remove(const session_ptr& x) {
   if (user == where.users.end() || std::erase(user->second, x) == 0)
     return false;
   --session_count_;
+  if (is_guest(who->uid))
+    --guest_count_;
   if (user->second.empty())
     where.users.erase(user);
   return true;

@@ -43,6 +43,11 @@ public:
     return session_count_;
   }
 
+  /// Returns how many of the sessions are those of guests.
+  std::size_t guest_count() const {
+    return guest_count_;
+  }
+
   /// Calls `visit` for every session. Works on a copy of one shard at a time,
   /// so `visit` may use the table.
   void for_each(const std::function<void(const session_ptr&)>& visit) const;
@@ -93,6 +98,7 @@ private:
 
   std::array<shard, shard_count> shards_;
   std::atomic<std::size_t> session_count_{0};
+  std::atomic<std::size_t> guest_count_{0};
 };
 
 } // namespace jindou::actors

@@ -81,6 +81,7 @@ private:
     x.tokens = tokens_;
     x.jwt = jwt_.verifier();
     x.move = move_;
+    x.files_max = files_.clients;
     x.words = words_.shared();
     back_end_.attach(x);
     notices_.attach(x);
@@ -88,6 +89,7 @@ private:
 
   void complete(actors::channel_services& x) override {
     back_end_.attach(x);
+    notices_.attach(x);
   }
 
   result<void, start_error> open_store();

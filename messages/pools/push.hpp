@@ -13,6 +13,8 @@
 #include <limits>
 #include <memory>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 /// What a PUSHER accepts.
@@ -66,6 +68,17 @@ struct push_content {
   /// Only the sessions that watch the chat get it, also those of members.
   bool only_for_watchers = false;
 };
+
+/// Returns an EVENT for the sessions that have asked for message updates.
+inline std::shared_ptr<push_content>
+opt_in_push(channel_key channel, std::string_view type, std::string json) {
+  auto res = std::make_shared<push_content>();
+  res->channel = std::move(channel);
+  res->foreign = true; // Nobody counts as offline for it.
+  res->event = std::make_shared<const pushed_event>(
+    pushed_event{{}, std::string{type}, 0, std::move(json), true});
+  return res;
+}
 
 /// Most receivers of a notice make a call when they get it. If a large group
 /// did that at the same moment, its calls would delay everybody's messages. So

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-/// The EVENTs with which a client follows edits and deletions of messages.
+/// The EVENTs with which a client follows edits, deletions and crowds.
 namespace jindou::wire::update_events {
 
 /// The values of `event_frame::type`. Clients send only the first.
@@ -13,6 +13,8 @@ constexpr std::string_view enable = "message_updates.enable";
 constexpr std::string_view ready = "message_updates.ready";
 constexpr std::string_view updated = "message_updated";
 constexpr std::string_view deleted = "message_deleted";
+constexpr std::string_view group_state = "group_state";
+constexpr std::string_view watch_ended = "watch_ended";
 
 /// Returns whether the client wants these events from now on. Returns nothing
 /// if `x` has another type or invalid data.

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 #include <variant>
+#include <vector>
 
 namespace jindou::actors::http {
 
@@ -26,6 +27,8 @@ struct user_caller {
   /// When the JWT was issued, or 0 for a stored token. Units: seconds since
   /// 1970.
   std::int64_t jwt_issued_s = 0;
+  /// The groups that a guest may watch.
+  std::vector<std::string> guest_of = {};
 };
 
 /// Who makes a call. There is no default, so a call cannot get the rights of

@@ -81,6 +81,10 @@ struct http_call : node_call, http_context {
   /// of it that the user may not see. See `hidden_up_to`.
   channel_key checked = {};
   message_seq hidden_to = 0;
+  /// That channel is a public group.
+  bool is_public = false;
+  /// The user is neither a member nor an observer of it.
+  bool only_watches = false;
   /// Describes an admin request, such as "purge channel 2/g1". The node logs it
   /// at level info, with the caller. It never contains a secret.
   std::string order = {};

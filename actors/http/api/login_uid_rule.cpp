@@ -1,6 +1,7 @@
 #include "actors/http/api/login_uid_rule.hpp"
 
 #include "actors/basics/control_state/system_accounts.hpp"
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/node_api/access/read_access.hpp"
@@ -69,7 +70,8 @@ waiting<result<bool>> is_unused_in_v2(http_call& call, channel_key x) {
 }
 
 /// Returns the error that rejects the call, if the user may not read.
-waiting<std::optional<api_error>> objection_to_reader(http_call& call) {
+waiting<std::optional<api_error>> objection_to_reader(const route& row,
+                                                      http_call& call) {
   const auto x = claimed_reader_of(call.request);
   if (!x)
     co_return x.error();
@@ -82,6 +84,9 @@ waiting<std::optional<api_error>> objection_to_reader(http_call& call) {
     co_return error_of(allowed.error(), call.options.node);
   if (allowed->front())
     co_return std::nullopt;
+  if (row.users && policy::admits_watchers(row.users->action)
+      && co_await need_watch_access(call, x->uid, x->channel))
+    co_return std::nullopt;
   call.errors = error_form::coded;
   co_return not_accessible();
 }
@@ -90,11 +95,11 @@ waiting<std::optional<api_error>> objection_to_reader(http_call& call) {
 /// after a removal.
 waiting<api_result> run_checked_for_reader(const route& row, http_call& call) {
   if (row.writes)
-    if (auto why = co_await objection_to_reader(call))
+    if (auto why = co_await objection_to_reader(row, call))
       co_return *std::move(why);
   auto res = co_await row.handler.with_caller(call);
   if (res && !row.writes)
-    if (auto why = co_await objection_to_reader(call))
+    if (auto why = co_await objection_to_reader(row, call))
       co_return *std::move(why);
   co_return res;
 }

@@ -48,6 +48,9 @@ api_error rejected_like_send(ruling why) {
     return with_cause(
       {429, "resource_exhausted", "the rate limit of SENDs is exceeded"},
       cause_of_ruling(why));
+  if (e == errc::slow_mode)
+    return with_cause({429, "slow_mode", "the group takes no edit yet"},
+                      cause_of_ruling(why));
   if (e == errc::too_large)
     return invalid_request("field payload is too long");
   if ((e >= errc::banned && e <= errc::not_allowed) || e == errc::vetoed)

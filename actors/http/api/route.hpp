@@ -80,6 +80,8 @@ struct route {
   bool runs_during_move = false;
   /// True if a `coded` call takes a body as large as the other calls do.
   bool takes_large_body = false;
+  /// True if a guest may make the call, although it names no group to watch.
+  bool admits_guests = false;
   /// Has a value if the client API has the call.
   std::optional<user_rule> users = {};
   /// The path and the handler in the client API.
@@ -143,6 +145,10 @@ struct route {
 
   constexpr route with_large_body() const {
     return with(&route::takes_large_body, true);
+  }
+
+  constexpr route also_for_guests() const {
+    return with(&route::admits_guests, true);
   }
 
   constexpr route also_during_move() const {

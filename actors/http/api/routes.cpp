@@ -19,9 +19,9 @@ std::span<const route> routes() {
           text_search_routes(), token_routes(),         user_routes(),
           report_routes(),      group_control_routes(), push_routes(),
           pin_routes(),         flag_routes(),          observer_routes(),
-          group_erase_routes(), id_list_routes(),       thread_routes(),
-          choice_routes(),      stop_routes(),          notes_routes(),
-          whole_group_routes(), settle_routes()})
+          bar_routes(),         group_erase_routes(),   id_list_routes(),
+          thread_routes(),      choice_routes(),        stop_routes(),
+          notes_routes(),       whole_group_routes(),   settle_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

@@ -31,6 +31,7 @@ std::span<const route> message_routes();
 std::span<const route> move_routes();
 std::span<const route> notes_routes();
 std::span<const route> observer_routes();
+std::span<const route> bar_routes();
 std::span<const route> poll_routes();
 std::span<const route> presence_routes();
 std::span<const route> push_routes();

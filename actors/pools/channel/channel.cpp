@@ -2,7 +2,6 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/basics/recording/hold.hpp"
-#include "actors/pools/channel/list_effects.hpp"
 #include "actors/pools/channel/unopened.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/commands/command.hpp"
@@ -61,7 +60,8 @@ void channel_state::start(channel_pointer self, channel_services_ptr services,
 void channel_state::on_idle() {
   if (self_->lease()->depth() != 0 || !in_flight_.empty()
       || follower_.pushes.has_gathered() || follower_.lists.has_listeners()
-      || is_held(*self_->lease()))
+      || is_held(*self_->lease()) || !unnamed_.empty()
+      || (pace_ && !pace_->is_idle(pace_rules(), services_->steady_ms())))
     return work();
   if (!self_->lease()->retire()) // a delivery is on its way
     return;
@@ -138,8 +138,8 @@ std::string channel_state::on_status() const {
 // -- messages -----------------------------------------------------------------
 
 void channel_state::on_delivery(const channel_delivery_ptr& x) {
-  if (auto* news = std::get_if<channel_news>(&x->content))
-    on_news(*news);
+  if (std::holds_alternative<channel_news>(x->content))
+    take_in_order(x);
   else if (std::holds_alternative<remote_push>(x->content))
     follower_.hold(x);
   else
@@ -167,10 +167,16 @@ void channel_state::on_news(const channel_news& x) {
       follower_.pushes.close_receivers(follower_.lists, nullptr);
     throw;
   }
+  count_foreign(x);
   note_if_made_up();
 }
 
 void channel_state::on_applied(const applied_ptr& x) {
+  take_in_order(x);
+  work();
+}
+
+void channel_state::settle_proposal(const applied_ptr& x) {
   if (order_ && order_->settle(*x, services_->steady_ms())) {
     settle_order(*x);
   } else if (!followed_.empty()
@@ -187,15 +193,18 @@ void channel_state::on_applied(const applied_ptr& x) {
   // The first message of a chat has made all conversations that there will be.
   if (opener_ && !opener_->busy() && !makes_conversations())
     opener_.reset();
-  work();
 }
 
 void channel_state::on_channel(const channel_fetched& x) {
+  take_in_order(x);
+  work();
+}
+
+void channel_state::settle_view(const channel_fetched& x) {
   follower_.take(x);
   if (x.view && !x.last_seq_only)
     self_->lease()->lists_mark = lists_mark_of(x.version);
   resume();
-  work();
 }
 
 void channel_state::on_person(const person_fetched& x) {
@@ -209,9 +218,11 @@ void channel_state::on_person(const person_fetched& x) {
 void channel_state::work() {
   if (waiting_.size() < limits::turn_batches_max && self_->more_waits())
     return;
+  take_named();
   if (blocked_ && blocked_->waits_for_order)
     resume();
-  take_waiting();
+  if (!awaits_change())
+    take_waiting();
   send_proposal();
   follower_.flush();
 }
@@ -307,6 +318,9 @@ void channel_state::begin_history(const channel_delivery_ptr& x) {
 /// Stops the queue until the view is there, as a batch of submits does.
 void channel_state::begin_subscription(waiting_batch next) {
   auto& what = std::get<subscription>(next.x->content);
+  // The end of a closed session must not depend on a read.
+  if (!what.wanted && follower_.lists.remove_listener(what.session))
+    return next.x->answer(errc::none);
   auto asks_lists = what.wanted || follower_.key().type != channel_type::data;
   auto view
     = asks_lists ? follower_.need_lists(next.x->arrived_ns()) : step::next();
@@ -322,69 +336,6 @@ void channel_state::begin_subscription(waiting_batch next) {
                              : follower_.lists.unsubscribe(what);
   next.x->answer(errc::none);
   note_if_made_up();
-}
-
-// -- orders -------------------------------------------------------------------
-
-void channel_state::begin_order(channel_delivery_ptr x) {
-  send_proposal(); // the order of the queue is the order of the log
-  order_ = std::make_unique<list_change>(std::move(x), services_->steady_ms());
-  order_began_ns_ = steady_ns();
-  order_->name_resets([this] { return services_->next_id(); });
-  advance_order();
-}
-
-/// Proposes once it is known how far the channel is, if that matters: it hears
-/// of all that is stored from then on.
-void channel_state::advance_order() {
-  auto group = services_->slots->group_of_hash(follower_.hash());
-  auto known = has_new_members(follower_.key(), order_->change().commands)
-                 ? follower_.need_last_seq(order_->from().arrived_ns())
-                 : step::next();
-  if (known.what == step::kind::next && order_->needs_muted()) {
-    known = follower_.need_lists(order_->from().arrived_ns());
-    if (known.what == step::kind::next)
-      order_->note_muted(follower_.lists.muted_readers());
-  }
-  auto e = known.what == step::kind::next
-             ? order_->propose_part(group, proposer())
-             : known.error;
-  if (e != errc::none)
-    finish_order(e);
-}
-
-/// The lists follow each part: what other nodes write may stand between two.
-void channel_state::settle_order(const applied_batch& x) {
-  if (x.error != errc::none)
-    return finish_order(x.error); // what is applied after all comes as news
-  if (x.request != told_request_)
-    follower_.edit(order_->last_applied(x.results.size()), x.results);
-  if (order_->has_more_parts())
-    advance_order();
-  else
-    finish_order(errc::none);
-}
-
-void channel_state::finish_order(errc outcome) {
-  auto done = std::move(order_);
-  services_->orders.at(done->change().event)
-    .ended(done->from().arrived_ns(), order_began_ns_, 1,
-           is_fault(outcome) ? 1 : 0);
-  if (outcome != errc::none)
-    return done->answer(outcome);
-  done->plan_effects(follower_.last_seq(), services_->groups());
-  followed_.push_back(std::move(done));
-  propose_effects();
-}
-
-/// One order follows the other, so that the last one counts.
-void channel_state::propose_effects() {
-  while (!followed_.empty()
-         && !followed_.front()->propose_effects(proposer())) {
-    followed_.pop_front()->answer();
-    if (!followed_.empty())
-      followed_.front()->touch(services_->steady_ms());
-  }
 }
 
 } // namespace jindou::actors

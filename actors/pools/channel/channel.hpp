@@ -6,6 +6,7 @@
 #include "actors/pools/channel/distribution.hpp"
 #include "actors/pools/channel/list_change.hpp"
 #include "actors/pools/channel/sender_order.hpp"
+#include "actors/pools/channel/slow_mode.hpp"
 #include "actors/pools/resident.hpp"
 #include "actors/pools/waiting_line.hpp"
 #include "messages/actors.hpp"
@@ -13,11 +14,17 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <variant>
+#include <vector>
 
 namespace jindou::actors {
 
 class channel_state;
 using channel_pointer = resident_pointer<channel_actor, channel_state>;
+
+/// What the applier tells a channel actor. A delivery holds `channel_news`.
+using applier_event
+  = std::variant<channel_delivery_ptr, applied_ptr, channel_fetched>;
 
 /// Memory and rules of one CHANNEL: the ordered queue of its messages.
 ///
@@ -50,6 +57,7 @@ public:
   static step check_rate(distribution& x);
   static step check_view(distribution& x);
   static step check_permission(distribution& x);
+  static step check_pace(distribution& x);
   static step count_contact(distribution& x);
   static step open_conversations(distribution& x);
   static step build_records(distribution& x);
@@ -67,6 +75,8 @@ private:
   };
 
   void on_news(const channel_news& x);
+  void settle_proposal(const applied_ptr& x);
+  void settle_view(const channel_fetched& x);
   void take_waiting();
   void resume();
   void refuse_late(std::int64_t now_ms, std::int64_t limit_ms);
@@ -83,6 +93,18 @@ private:
   void try_again_or_set_aside(std::unique_ptr<distribution> x,
                               std::string_view why);
   void try_one_by_one(const distribution& failed);
+
+  void take_in_order(applier_event x);
+  void take_now(const applier_event& x);
+  void take_named();
+  void read_names();
+  std::vector<std::string> unnamed_senders(const applier_event& x) const;
+  bool awaits_change() const;
+
+  slow_mode::rules pace_rules() const;
+  void apply_pace(distribution& x);
+  void settle_pace(distribution& x);
+  void count_foreign(const channel_news& x);
 
   step keep_order(distribution& x);
   bool awaits_relayed(distribution& x);
@@ -122,6 +144,13 @@ private:
   std::uint64_t last_request_ = 0;
   /// The last one whose entries came as news: its answer only answers.
   std::uint64_t told_request_ = 0;
+
+  /// Null until a group with slow mode or a cap gets a message.
+  std::unique_ptr<slow_mode> pace_;
+  /// These wait for the names of their senders, or behind one that does. The
+  /// last read of names covers the first `named_count_`.
+  waiting_line<applier_event> unnamed_;
+  std::size_t named_count_ = 0;
 };
 
 /// Creates the behavior of one CHANNEL.

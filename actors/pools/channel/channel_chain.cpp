@@ -81,6 +81,7 @@ void channel_services::build_chains() {
     res->add("rates", &channel_state::check_rate)
       .add("view", &channel_state::check_view)
       .add("permission", &channel_state::check_permission)
+      .add("pace", &channel_state::check_pace)
       .add("contacts", &channel_state::count_contact)
       .add("conversations", &channel_state::open_conversations)
       .add("store", &channel_state::build_records)
@@ -126,7 +127,9 @@ step channel_state::check_rate(distribution& x) {
   const auto charge_only = x.batch().charge_only;
   if (!limit.limited() || (!x.batch().from && !charge_only) || x.failed
       || self.bucket_.admit(limit, x.size, services.steady_ms()))
-    return charge_only ? step::stop(errc::none) : step::next();
+    return charge_only && x.channel.type != channel_type::group
+             ? step::stop(errc::none)
+             : step::next();
   services.stats->add(counter::sends_rate_limited, x.size);
   return reject_batch(
     x, {errc::rate_limited, rejection_cause::channel_rate_limited});
@@ -143,6 +146,9 @@ step channel_state::check_permission(distribution& x) {
   auto& of = x.self->follower_;
   const auto& services = *x.self->services_;
   const auto came = x.from->arrived_ns();
+  // An edit has its own check. Here, a forbidden one must only not use the cap.
+  if (x.batch().charge_only && !x.self->pace_rules().apply())
+    return step::stop(errc::none);
   if (x.batch().once && is_unknown_group(of.lists))
     return reject_batch(x, {errc::not_found});
   for (auto facts = cached_facts_of(x, of, services);;) {
@@ -301,6 +307,7 @@ step channel_state::post_process(distribution& x) {
     if (res.payload_differs)
       self.services_->stats->add(counter::sends_duplicate_other_payload);
   }
+  self.settle_pace(x);
   x.answer(*self.services_);
   // Stored messages already have their time.
   const auto now = x.live_ends.empty() ? 0 : self.services_->now_ms();

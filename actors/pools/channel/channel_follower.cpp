@@ -8,6 +8,10 @@
 #include "messages/limits.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/log/state/sent_id.hpp"
+#include "messages/policy/attention.hpp"
+#include "messages/users/audience.hpp"
+#include "messages/wire/json_text.hpp"
+#include "messages/wire/update_events.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -42,6 +46,16 @@ commands_with_results applied_steps(std::span<const command::any> commands,
   return res;
 }
 
+std::shared_ptr<push_content> end_of_watching(const channel_key& group,
+                                              errc why) {
+  auto json = wire::json_object{}
+                .text("channel_id", group.id)
+                .number("channel_type", group.type)
+                .number("reason", static_cast<unsigned>(wire::reason_of(why)))
+                .end();
+  return opt_in_push(group, wire::update_events::watch_ended, std::move(json));
+}
+
 } // namespace
 
 void channel_follower::start(channel_actor::pointer self,
@@ -50,6 +64,7 @@ void channel_follower::start(channel_actor::pointer self,
   services_ = services.get();
   key_ = std::move(key);
   lists.key = {key_.type, std::string{without_command_suffix(key_.id)}};
+  lists.config = &services->config;
   hash_ = hash_of_channel(key_.type, key_.id);
   owns_lists_ = key_ == lists.key;
   reader.start(self, *services->slots, owns_lists_);
@@ -74,7 +89,7 @@ void channel_follower::take(const channel_news& x,
     return x.entries.empty() ? forget_state() : edit_by(x);
   if (x.rows && owns_lists_) {
     pushes.flush(lists);
-    lists.rows = *x.rows;
+    lists.assign_rows(*x.rows);
   }
   if (x.lists) {
     reader.given_lists(x.version);
@@ -170,7 +185,18 @@ void channel_follower::push_entries(const channel_news& x,
       {key_, sent_id_of(key_, *body), foreign, bytes.size()}, lists);
     add_item(to, {bytes, *body, x.results[i].seq, x.results[i].time},
              own ? origin_of(x.first + i) : 0, x.results[i]);
+    add_name(to.items.back());
   }
+}
+
+/// A group that is not public can hide its roles from its members.
+void channel_follower::add_name(push_item& to) const {
+  if (!lists.is_crowd())
+    return;
+  const auto& sender = names.of(to.stored.body.from_uid);
+  to.from_name = sender.name;
+  if (is_public_group(lists.key, lists.flags()))
+    to.from_role = sender.role;
 }
 
 /// The EVENTs take the same lanes as the messages, so they cannot overtake a
@@ -179,7 +205,11 @@ void channel_follower::push_revisions(const channel_news& x) {
   flush();
   auto changes = revised_by(x);
   if (key_.type != channel_type::person) {
-    for (auto& one : revision_pushes(x, changes))
+    // Every receiver must be allowed to read every message.
+    const auto with_payloads = is_since_join(*services_->config)
+                                 ? is_public_group(key_, lists.flags())
+                                 : lists.is_crowd();
+    for (auto& one : revision_pushes(x, changes, {}, with_payloads))
       pushes.push_alone(std::move(one), lists);
     return;
   }
@@ -192,6 +222,10 @@ void channel_follower::push_revisions(const channel_news& x) {
 
 void channel_follower::push(std::shared_ptr<push_content> content,
                             const subscriber_set::part& receivers) {
+  for (auto& item : content->items)
+    add_name(item);
+  if (content->event)
+    return pushes.push_alone(std::move(content), lists);
   if (!receivers)
     return pushes.gather(std::move(content), lists);
   pushes.flush(lists);
@@ -222,6 +256,21 @@ void channel_follower::flush() {
   release_held();
   pushes.flush(lists);
   pushes.push_round(lists);
+  announce_watchers();
+}
+
+/// A data channel has no events, because the SDKs of WuKongIM listen to it.
+void channel_follower::announce_watchers() {
+  const auto news = lists.take_watcher_news();
+  if (!news || key_.type != channel_type::group)
+    return;
+  services_->count_watchers(
+    key_.id, static_cast<std::uint32_t>(lists.listeners()->size()));
+  for (auto& [why, uids] : news->ended) {
+    subscriber_set ended{limits::lanes_of_given_receivers};
+    ended.assign_in_place(std::move(uids));
+    pushes.push_to(end_of_watching(key_, why), ended.parts());
+  }
 }
 
 // -- pushes from other nodes --------------------------------------------------

@@ -3,6 +3,7 @@
 #include "actors/pools/channel/channel_lists.hpp"
 #include "actors/pools/channel/channel_options.hpp"
 #include "actors/pools/channel/fan_out.hpp"
+#include "actors/pools/channel/sender_names.hpp"
 #include "actors/pools/channel/view_reader.hpp"
 #include "actors/pools/waiting_line.hpp"
 
@@ -107,6 +108,7 @@ public:
   view_reader reader;
   channel_lists lists;
   fan_out pushes;
+  sender_names names;
 
 private:
   struct held_push {
@@ -119,6 +121,8 @@ private:
   void edit_by(const channel_news& x);
   void push_entries(const channel_news& x, const origin_fun& origin_of);
   void push_revisions(const channel_news& x);
+  void add_name(push_item& to) const;
+  void announce_watchers();
   step turn_of(const channel_delivery& x);
   void release_held();
 

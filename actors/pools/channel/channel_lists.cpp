@@ -3,8 +3,9 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/commands/command.hpp"
-#include "messages/options.hpp"
 #include "messages/policy/policy.hpp"
+#include "messages/tables/barred_row.hpp"
+#include "messages/users/audience.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -41,10 +42,15 @@ std::vector<std::string> take_listed(std::vector<std::string>& from,
   return res;
 }
 
+bool only_adds_members(const command::any& x) {
+  const auto* add = std::get_if<command::members_add>(&x);
+  return add != nullptr && add->list == command::list::subscriber
+         && !add->reset;
+}
+
 } // namespace
 
 void channel_lists::assign(const channel_view& x, bool may_move) {
-  rows = x.rows;
   flags_ = x.flags;
   has_roles_ = x.has_roles;
   slow_seconds_ = x.slow_seconds;
@@ -55,7 +61,21 @@ void channel_lists::assign(const channel_view& x, bool may_move) {
   replace_list(readers_, std::move(readers), may_move);
   denied_.assign(x.denied);
   allowed_.assign(x.allowed);
+  assign_rows(x.rows);
+}
+
+void channel_lists::assign_rows(const keyed::channel_rows& x) {
+  rows = x;
+  barred_.clear();
+  for (auto& one : rows.all<keyed::barred_row>())
+    barred_.push_back(std::move(one.uid));
+  std::ranges::sort(barred_);
   review_listeners();
+}
+
+bool channel_lists::is_crowd() const {
+  return key.type == channel_type::group
+         && jindou::is_crowd(key, flags_, readers_.size() - observers_.size());
 }
 
 subscriber_set& channel_lists::list_of(command::list which) {
@@ -121,7 +141,7 @@ void channel_lists::edit(std::span<const command::any> commands,
     fresh.insert(fresh.end(), add->uids.begin(), add->uids.end());
   }
   add_fresh();
-  review_listeners();
+  review_listeners(!std::ranges::all_of(commands, only_adds_members));
 }
 
 void channel_lists::edit_one(const command::any& x, bool may_move) {
@@ -171,61 +191,86 @@ void channel_lists::note_record() {
 
 member_facts channel_lists::facts_of(std::string_view uid) const {
   const auto observer = std::ranges::binary_search(observers_, uid);
+  const auto reads = readers_.contains(uid);
   return {.flags = flags_,
-          .subscribed = !observer && readers_.contains(uid),
+          .subscribed = !observer && reads,
           .denied = denied_.contains(uid),
           .rules
           = has_roles_ ? std::optional{keyed::chosen_rules{}} : std::nullopt,
           .observer = observer,
           .allowed = allowed_.contains(uid),
           .allows_some = !allowed_.empty(),
-          .slow_seconds = slow_seconds_};
+          .slow_seconds = slow_seconds_,
+          .barred = !reads && std::ranges::binary_search(barred_, uid)};
 }
 
 errc channel_lists::ask_as_listener(std::string_view uid) const {
-  static const option_values defaults; // No option concerns a SUB.
+  static const option_values defaults;
   policy::chat_facts facts{policy::fact::member, facts_of(uid)};
-  if (!obeys_public_read_)
+  if (!obeys_public_read_ && key.type == channel_type::data)
     facts.member.flags |= command::channel_flags::public_read;
-  return policy::decide(policy::action::listen, key, uid, facts, defaults)
+  return policy::decide(policy::action::listen, key, uid, facts,
+                        config == nullptr ? defaults : **config)
     .why.error;
 }
 
+/// Of other channels, a SUB only says whether the user gets the messages.
+bool channel_lists::keeps_listeners() const {
+  return key.type == channel_type::data || is_public_group(key, flags_);
+}
+
+channel_lists::watcher_news& channel_lists::note_watchers() {
+  if (!watcher_news_)
+    watcher_news_ = std::make_unique<watcher_news>();
+  return *watcher_news_;
+}
+
 errc channel_lists::subscribe(subscription& x) {
-  auto verdict = ask_as_listener(x.uid);
-  if (key.type != channel_type::data)
+  const auto verdict = ask_as_listener(x.uid);
+  if (verdict != errc::none || !keeps_listeners())
     return verdict;
-  if (verdict != errc::none) {
-    if (listeners_)
-      // The session may have subscribed earlier, while it was still allowed to.
-      listeners_->remove(x.session);
-    return verdict;
-  }
+  if (!x.has_room)
+    return errc::busy;
   if (!listeners_)
     listeners_ = std::make_unique<listener_set>();
   listeners_->add(x.connection, readers_.contains(x.uid));
+  note_watchers();
   x.kept = true;
   return errc::none;
 }
 
-errc channel_lists::unsubscribe(const subscription& x) {
-  auto known = key.type == channel_type::data
-                 ? listeners_ && listeners_->remove(x.session)
-                 : is_receiver(x.uid);
-  return known ? errc::none : errc::not_subscribed;
+bool channel_lists::remove_listener(connection_id session) {
+  if (!listeners_ || !listeners_->remove(session))
+    return false;
+  note_watchers();
+  return true;
 }
 
-/// Ends the subscriptions of the sessions (listeners) whose users may no longer
-/// listen to the channel. Call this after any change of the flags or lists.
-void channel_lists::review_listeners() {
+errc channel_lists::unsubscribe(const subscription& x) {
+  return remove_listener(x.session)
+             || (key.type != channel_type::data && is_receiver(x.uid))
+           ? errc::none
+           : errc::not_subscribed;
+}
+
+/// Call this after any change of the flags or lists. With `may_end`, it ends
+/// the subscriptions of the users who may no longer listen to the channel.
+void channel_lists::review_listeners(bool may_end) {
   if (!listeners_)
     return;
   listeners_->review_members(readers_);
-  // On no list, the uid "" shows whether the flags admit every user.
-  if (!denied_.empty() || ask_as_listener("") != errc::none)
-    listeners_->remove_users([this](std::string_view uid) {
-      return ask_as_listener(uid) != errc::none;
-    });
+  if (!may_end)
+    return;
+  listeners_->remove_users([this](std::string_view uid) {
+    const auto why = ask_as_listener(uid);
+    if (why != errc::none)
+      note_watchers().ended[why].emplace_back(uid);
+    return why != errc::none;
+  });
+  if (!keeps_listeners() && has_listeners()) {
+    listeners_->remove_users([](std::string_view) { return true; });
+    note_watchers();
+  }
 }
 
 void channel_lists::obey_public_read() {

@@ -2,16 +2,20 @@
 
 #include "actors/pools/channel/listener_set.hpp"
 #include "actors/pools/channel/subscriber_set.hpp"
+#include "messages/log/commands/group_commands.hpp"
+#include "messages/options.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/pools/views.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/users/social_rules.hpp"
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace jindou::actors {
@@ -38,13 +42,18 @@ public:
   /// channel, whose id has no command suffix.
   channel_key key;
 
+  /// The tenants decide who may watch. If it is null, there are none.
+  const shared_options* config = nullptr;
+
   /// The rows of `key` in the tables with `cached_by_channel`. They are valid
-  /// whenever the lists are.
+  /// whenever the lists are. Only `assign_rows` changes them.
   keyed::channel_rows rows;
 
   /// Replaces the cached channel record and member lists with the data `x` that
   /// was read from the store.
   void assign(const channel_view& x, bool may_move);
+
+  void assign_rows(const keyed::channel_rows& x);
 
   /// Updates the record and the lists with applied commands. Commands that
   /// failed are skipped.
@@ -63,6 +72,9 @@ public:
   std::uint32_t flags() const {
     return flags_;
   }
+
+  /// Returns `jindou::is_crowd` for the channel.
+  bool is_crowd() const;
 
   /// Returns the wait of the slow mode, or 0.
   std::uint32_t slow_seconds() const {
@@ -92,9 +104,23 @@ public:
   errc subscribe(subscription& x);
   errc unsubscribe(const subscription& x);
 
+  /// Returns false if the session did not listen.
+  bool remove_listener(connection_id session);
+
   /// Until this call, every data channel counts as having `public_read`,
   /// because the back end cannot set that flag below feature level 10.
   void obey_public_read();
+
+  /// What has happened to the watchers of a group.
+  struct watcher_news {
+    /// The users who may not watch any more, by the cause.
+    std::map<errc, std::vector<std::string>> ended;
+  };
+
+  /// Returns null if no watcher has come or gone since the last call.
+  std::unique_ptr<watcher_news> take_watcher_news() {
+    return std::move(watcher_news_);
+  }
 
   bool has_listeners() const {
     return listeners_ && !listeners_->empty();
@@ -123,7 +149,9 @@ private:
   void start_empty(std::uint32_t flags, bool may_move);
   void clear(command::list which, bool may_move);
   void edit_observers(const command::any& x);
-  void review_listeners();
+  void review_listeners(bool may_end = true);
+  watcher_news& note_watchers();
+  bool keeps_listeners() const;
   errc ask_as_listener(std::string_view uid) const;
   bool is_receiver(std::string_view uid) const;
 
@@ -137,9 +165,12 @@ private:
   subscriber_set allowed_;
   /// Sorted.
   std::vector<std::string> observers_;
-  /// The sessions that have subscribed to a data channel. Null until the first
-  /// session subscribes.
+  /// The uids of the `barred_row`s, sorted.
+  std::vector<std::string> barred_;
+  /// The sessions that have subscribed to a data channel or a public group.
+  /// Null until the first session subscribes.
   std::unique_ptr<listener_set> listeners_;
+  std::unique_ptr<watcher_news> watcher_news_;
 };
 
 } // namespace jindou::actors

@@ -53,6 +53,15 @@ struct channel_services {
   std::function<void(std::shared_ptr<const push_content>,
                      std::vector<subscriber_set::part>)>
     report_unlogged;
+  /// Asks the applier of the query's owner. Without it, messages have no names.
+  std::function<void(look_up_ptr)> look_up;
+  /// Gets the number of connections that watch a group, when they have changed.
+  std::function<void(const std::string& group, std::uint32_t)> count_watchers
+    = [](const std::string&, std::uint32_t) {};
+  /// These two pass the counts of all groups to and from the other nodes.
+  std::function<void(byte_vector)> share_counts = [](const byte_vector&) {};
+  std::function<void(node_id, byte_vector)> take_counts
+    = [](node_id, const byte_vector&) {};
   /// Drops a retired channel from its directory.
   std::function<void(std::string_view key, const lease*)> forget;
   /// Keeps an event that cannot be handled.

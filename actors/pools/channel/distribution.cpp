@@ -198,7 +198,8 @@ void distribution::build(const channel_services& services,
     }
     if (stored && item.expire != 0 && !is_final && ends_lifetimes(services))
       record.put_details({command::detail_flags::expires});
-    item.verdict = encode_message(services, b.channel, record, item, *to);
+    if (item.verdict != errc::slow_mode && !item.is_dropped)
+      item.verdict = encode_message(services, b.channel, record, item, *to);
     if (item.verdict != errc::none)
       stored = false; // an empty record keeps the order and is not pushed
     is_stored.push_back(stored);

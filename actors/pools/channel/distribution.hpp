@@ -102,6 +102,9 @@ struct distribution {
   std::uint64_t contact_request = 0;
   std::optional<errc> contact_verdict;
 
+  /// The last message that slow mode has counted.
+  std::optional<std::size_t> paced;
+
   /// True if its group has final messages.
   bool is_final = false;
   bool asked_for_conversations = false;

@@ -20,6 +20,7 @@ namespace {
 constexpr std::uint8_t push_record_kind = 1;
 constexpr std::uint8_t confirm_request_kind = 2;
 constexpr std::uint8_t confirmation_kind = 3;
+constexpr std::uint8_t watcher_counts_kind = 4;
 
 peer::batch push_batch_of(node_id node, std::uint64_t epoch, peer::record x) {
   return {node, epoch, peer::service::push, {std::move(x)}};
@@ -224,6 +225,20 @@ bool push_relay::send_to(node_id node, shared_bytes body) {
   return true;
 }
 
+/// A node of the previous release skips the record.
+void push_relay::share_counts(byte_vector x) {
+  const peer::record counts{watcher_counts_kind, peer::lane::request,
+                            shared_bytes{std::move(x)}};
+  std::vector<peer::batch> out;
+  std::unique_lock guard{mx_};
+  for (const auto& [node, to] : links_)
+    if (to.open)
+      out.push_back(push_batch_of(node, to.epoch, counts));
+  guard.unlock();
+  if (!out.empty())
+    options_.send(std::move(out));
+}
+
 void push_relay::on_batch(const peer::batch& x) {
   for (auto& one : x.records)
     if (one.kind == push_record_kind)
@@ -232,6 +247,9 @@ void push_relay::on_batch(const peer::batch& x) {
       on_confirm_request(x, one.body.span());
     else if (one.kind == confirmation_kind)
       on_confirmation(x, one.body.span());
+    else if (one.kind == watcher_counts_kind)
+      options_.take_counts(x.node,
+                           {one.body.span().begin(), one.body.span().end()});
 }
 
 void push_relay::receive(byte_span body) {

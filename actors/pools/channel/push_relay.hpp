@@ -32,6 +32,9 @@ struct push_relay_options {
   /// reconnect and sync. Node 0 is this node.
   std::function<void(node_id, std::string_view uid)> disconnect
     = [](node_id, std::string_view) {};
+  /// Gets what another node has passed to `share_counts`.
+  std::function<void(node_id, byte_vector)> take_counts
+    = [](node_id, const byte_vector&) {};
 };
 
 /// Forwards between nodes the pushes that the Raft log does not replicate:
@@ -67,6 +70,9 @@ public:
   /// that are slow or have no link are not asked. The caller
   /// must limit its own wait to `order_wait_max`.
   void confirm(const channel_key& channel, const reply_ptr<void>& done);
+
+  /// Sends the numbers of watchers to all nodes whose links take them now.
+  void share_counts(byte_vector x);
 
   void on_link(const peer::link_state& x);
   void on_batch(const peer::batch& x);

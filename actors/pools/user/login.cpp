@@ -6,6 +6,7 @@
 #include "actors/sessions/rules/login_rules.hpp"
 #include "actors/sessions/stored_token.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/guests.hpp"
 
 namespace jindou::actors {
 
@@ -42,6 +43,8 @@ errc authenticate(const user_services& services,
                   const wire::connect_frame& frame, const user_view& view,
                   session_identity& who) {
   who.level = device_level::slave;
+  if (is_guest(frame.uid)) // Only a JWT names its groups.
+    return errc::auth_failed;
   if (frame.uid == services.config->http.manager_uid) {
     if (auto e = authenticate_manager(services, frame.token); e != errc::none)
       return e;

@@ -14,6 +14,7 @@
 #include "messages/limits.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/guests.hpp"
 
 #include <caf/send.hpp>
 
@@ -262,7 +263,7 @@ void user_state::close_session(const user_delivery& from) {
   auto& who = from.content.from;
   unsubscribe_all(who);
   if (services_->sessions->remove(who)) {
-    if (services_->member)
+    if (services_->member && !is_guest(uid_))
       services_->member->presence->log_out(*who);
     services_->report(*who, false);
   }

@@ -15,6 +15,7 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/policy.hpp"
 #include "messages/users/exempt_users.hpp"
+#include "messages/users/guests.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/wire/json_text.hpp"
 
@@ -26,9 +27,9 @@ bool user_services::is_visitor(std::string_view uid) const {
 }
 
 void user_services::report(const session& x, bool is_online) const {
-  if (!on_online)
+  const auto who = on_online ? x.identity() : nullptr;
+  if (!who || is_guest(who->uid))
     return;
-  auto who = x.identity();
   on_online({who->uid, online_device_of(x), is_online, x.silent_s()});
 }
 
@@ -202,6 +203,8 @@ step user_state::check_send_ban(sending& x) {
   // A SEND can wait here or for the veto until after a logout.
   if (found.error == errc::none && x.from->content.from->is_cut_off())
     found = {errc::auth_failed};
+  if (is_guest(self.uid_))
+    found = {errc::forbidden_channel};
   if (!x.verdicts) { // After the veto, the items exist and are checked again.
     x.items.clear(); // may run once more after a fault
     x.items.reserve(x.frames.size());

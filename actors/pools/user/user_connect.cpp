@@ -10,6 +10,7 @@
 #include "actors/sessions/session_table.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/guests.hpp"
 
 namespace jindou::actors {
 
@@ -33,6 +34,8 @@ void welcome_when_known(const user_services& services, const login& x,
   if (x.evictions != evictions_of(services, x)
       || !services.slots->cache_validity->serves())
     return to->close(wire::reason::unknown, {}, {});
+  if (is_guest(x.request->frame.uid)) // No other node needs to find a guest.
+    return to->welcome(std::move(connack));
   auto known = [to, connack = std::move(connack)](result<void>) {
     to->welcome(connack);
   };

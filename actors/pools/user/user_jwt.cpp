@@ -2,9 +2,11 @@
 
 #include "actors/pools/user/user.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
+#include "messages/users/guests.hpp"
 
 #include <caf/send.hpp>
 
+#include <algorithm>
 #include <random>
 #include <utility>
 
@@ -27,6 +29,14 @@ std::int64_t expiry_of(const user_services& services, const jwt::claims& x) {
   return services.steady_ms()
          + connection_time_ms(x, services.config->jwt, services.jwt->now_ms(),
                               static_cast<std::uint32_t>(random()));
+}
+
+/// Anybody can get the token of a guest, so half of the connections stay for
+/// the users.
+bool has_room_for_guest(const user_services& services) {
+  const std::size_t all = services.config->gateway.connections_max;
+  return services.sessions->guest_count()
+         < std::min(all, services.files_max) / 2;
 }
 
 } // namespace
@@ -65,7 +75,10 @@ step jwt_handler::run(login& x) {
   x.who.level = x.claims->level.value_or(device_level::slave);
   x.who.without_level = !x.claims->level;
   x.who.expires_ms = expiry_of(services, *x.claims);
-  return step::next();
+  x.who.guest_of = x.claims->guest_of;
+  return is_guest(x.who.uid) && !has_room_for_guest(services)
+           ? step::stop(errc::too_many_connections)
+           : step::next();
 }
 
 step jwt_handler::ask_verifier(login& x) {

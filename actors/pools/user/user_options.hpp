@@ -52,6 +52,8 @@ struct user_services {
   /// Hears of each log-in and its end, those of one uid in order; must not
   /// block. May be empty.
   std::function<void(const online_change&)> on_online;
+  /// The connections that the limit of open files allows.
+  std::size_t files_max = SIZE_MAX;
   /// Takes a payload that a session has sent to the system account. Returns
   /// `errc::unsupported` if it is not the command `watchPresence`, and
   /// otherwise the result for the SENDACK. Empty if the client API is off.

@@ -5,8 +5,11 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/guests.hpp"
 
 #include <caf/send.hpp>
+
+#include <algorithm>
 
 namespace jindou::actors {
 
@@ -21,6 +24,25 @@ errc verdict_on_shape(const wire::sub_frame& f) {
     return errc::too_large;
   return is_nameable(f.channel_type, f.channel_id) ? errc::none
                                                    : errc::bad_name;
+}
+
+/// False for a guest whose token does not name the channel.
+bool is_named_for_guest(const session& x, const channel_key& channel) {
+  const auto who = x.identity();
+  return !who || !is_guest(who->uid)
+         || (channel.type == channel_type::group
+             && std::ranges::count(who->guest_of, channel.id) != 0);
+}
+
+/// Only data channels and public groups keep sessions. Of other channels, a
+/// client learns whether it gets their messages anyway. So a group has to say
+/// itself whether the limit matters.
+errc note_subscription(subscriptions& all, subscription& x, std::size_t most) {
+  if (x.channel.type == channel_type::data)
+    return all.hand_on(x, most);
+  if (x.channel.type == channel_type::group)
+    x.has_room = all.hand_on(x, most) == errc::none;
+  return errc::none;
 }
 
 /// Writes the one SUBACK of a SUB that was taken up at `began_ns`. Any thread.
@@ -62,11 +84,11 @@ void user_state::subscribe(const user_delivery_ptr& from,
   const auto counts = what.wanted || f.channel_type != channel_type::data;
   if (verdict == errc::none && counts && admitted(ip_of(*session), 1) == 0)
     verdict = errc::rate_limited;
-  // Only data channels keep sessions; of others a client hears whether it gets
-  // their messages anyway.
-  if (verdict == errc::none && f.channel_type == channel_type::data)
-    verdict = subscriptions_.hand_on(
-      what, services_->config->gateway.subscriptions_max);
+  if (verdict == errc::none && !is_named_for_guest(*session, what.channel))
+    verdict = errc::not_subscribed;
+  if (verdict == errc::none)
+    verdict = note_subscription(subscriptions_, what,
+                                services_->config->gateway.subscriptions_max);
   if (verdict != errc::none)
     return answer_sub(*services_, *from, x, began, verdict);
   // The channel itself writes the SUBACK, so that it stands in front of the
@@ -85,7 +107,7 @@ void user_state::subscribe(const user_delivery_ptr& from,
 }
 
 void user_state::on_subscribed(const subscribed& x) {
-  if (x.what.channel.type == channel_type::data)
+  if (x.what.has_room)
     subscriptions_.settle(x);
   work();
 }

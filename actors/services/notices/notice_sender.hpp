@@ -34,6 +34,8 @@ struct notice_ports {
   bool has_allow_lists = false;
   /// More appliers can read for more notices at a time.
   std::size_t appliers = 1;
+  /// Sends the encoded `watcher_counts` of this node to all other nodes.
+  std::function<void(byte_vector)> share_counts = [](const byte_vector&) {};
 };
 
 /// True for the changes of marks and reactions. `send_notices` reads for many

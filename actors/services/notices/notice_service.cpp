@@ -1,5 +1,6 @@
 #include "actors/services/notices/notice_service.hpp"
 
+#include "actors/services/notices/crowd_events.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/read_rule.hpp"
@@ -41,7 +42,8 @@ service_handle<notice_service> add_notice_service(service_host& to,
                                                   const notice_ports& ports) {
   constexpr auto id = service_id::notices;
   return to.add<notice_service>(
-    id, ports, std::make_shared<notice_schedule>(row_of(id).mailbox_max));
+    id, ports, std::make_shared<notice_schedule>(row_of(id).mailbox_max),
+    std::make_shared<crowd_schedule>());
 }
 
 void pass_changes(const service_handle<notice_service>& to,
@@ -58,16 +60,43 @@ void pass_changes(const service_handle<notice_service>& to,
 }
 
 notice_service::notice_service(service_context& context, notice_ports ports,
-                               std::shared_ptr<notice_schedule> schedule)
+                               std::shared_ptr<notice_schedule> schedule,
+                               std::shared_ptr<crowd_schedule> crowds)
     : context_(context),
       ports_(std::move(ports)),
-      schedule_(std::move(schedule)) {
+      schedule_(std::move(schedule)),
+      crowds_(std::move(crowds)) {
   // nop
 }
 
 waiting<void> notice_service::run() {
   start_senders();
-  co_return;
+  for (;;) {
+    if (const auto counts = crowds_->take_own_counts(context_.now()))
+      ports_.share_counts(encode_watcher_counts(*counts));
+    auto due = crowds_->take(context_.now(), notices_at_once);
+    if (due.empty()) {
+      co_await context_.wait_for_work(crowds_->next_time());
+      continue;
+    }
+    crowds_taken_ += due.size();
+    auto call = context_.call();
+    call.tolerate_lag({});
+    co_await sending_.track(
+      send_group_states(call, ports_, *crowds_, std::move(due)));
+  }
+}
+
+void notice_service::count_watchers(const std::string& group,
+                                    std::uint32_t count) {
+  crowds_->set_own_count(group, count);
+  context_.wake();
+}
+
+void notice_service::count_watchers_of(node_id node, byte_span counts) {
+  if (auto all = decode_watcher_counts(counts))
+    crowds_->set_counts_of(node, *std::move(all), context_.now());
+  context_.wake();
 }
 
 waiting<void> notice_service::settle(settling& wait) {
@@ -80,6 +109,7 @@ waiting<void> notice_service::settle(settling& wait) {
   // A notice whose interval ends during the next waits is not waited for.
   wait.note_postponed(schedule_->has_postponed(), "the end of an interval");
   co_await wait.until_risen(lag, taken_, schedule_->due_count());
+  co_await wait.until_risen(lag, crowds_taken_, crowds_->due_count());
   co_await wait.until_ended(lag, sending_);
 }
 
@@ -99,9 +129,12 @@ void notice_service::add(std::vector<chat_change> all) {
   for (auto& x : all) {
     // A notice reads the current position, so all readings of a chat are equal.
     x.read_to = 0;
+    crowds_->add(x);
     if (!is_known_to_all(x) && !schedule_->add(std::move(x), now))
       ports_.stats->add(counter::notices_dropped);
   }
+  if (crowds_->due_count() != 0)
+    context_.wake();
   start_senders();
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/services/node_load.hpp"
+#include "actors/services/notices/crowd_schedule.hpp"
 #include "actors/services/notices/expected_changes.hpp"
 #include "actors/services/notices/notice_schedule.hpp"
 #include "actors/services/notices/notice_sender.hpp"
@@ -18,14 +19,21 @@ namespace jindou::actors {
 /// never wait for it.
 class notice_service final : public service {
 public:
-  /// `schedule` outlives a restart, because no store has the waiting notices.
+  /// The schedules outlive a restart, because no store has what waits there.
   notice_service(service_context& context, notice_ports ports,
-                 std::shared_ptr<notice_schedule> schedule);
+                 std::shared_ptr<notice_schedule> schedule,
+                 std::shared_ptr<crowd_schedule> crowds);
 
   waiting<void> run() override;
   waiting<void> settle(settling& wait) override;
 
   void add(std::vector<chat_change> all);
+
+  /// Takes the number of connections of this node that watch a group.
+  void count_watchers(const std::string& group, std::uint32_t count);
+
+  /// Takes the encoded `watcher_counts` of another node.
+  void count_watchers_of(node_id node, byte_span counts);
 
   /// An expected change gets no notice, if the user has no other connection
   /// here.
@@ -43,6 +51,9 @@ private:
   service_context& context_;
   notice_ports ports_;
   std::shared_ptr<notice_schedule> schedule_;
+  std::shared_ptr<crowd_schedule> crowds_;
+  /// The number of groups that have left `crowds_`.
+  std::uint64_t crowds_taken_ = 0;
   expected_changes expected_;
   /// The number of running calls of `send_due`.
   std::size_t senders_ = 0;

@@ -3,6 +3,7 @@
 #include "actors/basics/net/trimmed.hpp"
 #include "actors/sessions/rules/login_rules.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/users/guests.hpp"
 #include "messages/users/revocation.hpp"
 
 #include <algorithm>
@@ -72,6 +73,41 @@ bool is_login_only(const json_node& all) {
          && x->text != "0";
 }
 
+/// The uid of a guest and its claim need each other. Otherwise a mistake of the
+/// signer would give a guest the rights of a user.
+std::optional<rejection> read_guest_groups(const json_node& all, claims& to) {
+  const auto* groups = all.find("guest_of");
+  if (is_guest(to.uid) != (groups != nullptr))
+    return rejection::invalid_uid;
+  if (groups == nullptr)
+    return std::nullopt;
+  if (groups->is != json_node::kind::array || groups->items.empty()
+      || groups->items.size() > guest_groups_max)
+    return rejection::malformed;
+  for (const auto& x : groups->items) {
+    if (x.is != json_node::kind::text)
+      return rejection::malformed;
+    to.guest_of.push_back(x.text);
+  }
+  return std::nullopt;
+}
+
+/// A guest has no profile.
+void read_optional_claims(const json_node& all,
+                          const option_sections::jwt& rules, claims& to) {
+  to.login_only = is_login_only(all);
+  if (is_guest(to.uid))
+    return;
+  if (const auto* x = all.find("device_level"))
+    to.level = x->is == json_node::kind::number && x->text == "1"
+                 ? device_level::master
+                 : device_level::slave;
+  if (!rules.name_claim.empty())
+    to.name = all.text_of(rules.name_claim);
+  if (!rules.picture_claim.empty())
+    to.picture = all.text_of(rules.picture_claim);
+}
+
 } // namespace
 
 std::optional<std::int64_t> date_in(const json_node& x) {
@@ -123,15 +159,9 @@ verdict parse_claims(std::string_view payload,
   if (!uid || !can_log_in(*uid))
     return rejection::invalid_uid;
   res.uid = *uid;
-  if (const auto* x = all->find("device_level"))
-    res.level = x->is == json_node::kind::number && x->text == "1"
-                  ? device_level::master
-                  : device_level::slave;
-  if (!rules.name_claim.empty())
-    res.name = all->text_of(rules.name_claim);
-  if (!rules.picture_claim.empty())
-    res.picture = all->text_of(rules.picture_claim);
-  res.login_only = is_login_only(*all);
+  if (const auto wrong = read_guest_groups(*all, res))
+    return *wrong;
+  read_optional_claims(*all, rules, res);
   return std::make_shared<const claims>(std::move(res));
 }
 

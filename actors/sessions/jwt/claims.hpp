@@ -13,6 +13,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// The rules for the claims of a token. Pure.
 namespace jindou::actors::jwt {
@@ -32,6 +33,8 @@ struct claims {
   std::optional<std::string> picture = {};
   /// True if the client API must reject the token.
   bool login_only = false;
+  /// The groups that a guest may watch. It is empty for a user.
+  std::vector<std::string> guest_of = {};
 };
 
 using claims_ptr = std::shared_ptr<const claims>;

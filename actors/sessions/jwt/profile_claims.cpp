@@ -1,6 +1,7 @@
 #include "actors/sessions/jwt/profile_claims.hpp"
 
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/guests.hpp"
 #include "messages/users/revocation.hpp"
 #include "messages/users/social_rules.hpp"
 
@@ -71,7 +72,7 @@ profile_update(const claims& x, const user_view& view,
 
 std::optional<command::table_put> first_login_note(const claims& x,
                                                    const user_view& view) {
-  if (!view.never_seen)
+  if (!view.never_seen || is_guest(x.uid))
     return std::nullopt;
   auto res = keyed::put_row(keyed::last_seen_row{x.uid});
   keyed::keep_field(res, &keyed::last_seen_row::offline_s);

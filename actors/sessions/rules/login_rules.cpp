@@ -3,6 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/limits.hpp"
+#include "messages/users/guests.hpp"
 
 #include <string_view>
 
@@ -13,6 +14,8 @@ namespace {
 constexpr std::string_view blanks{" \t\n\v\f\r"};
 
 bool is_a_uid(std::string_view uid) {
+  if (is_guest(uid))
+    uid.remove_prefix(guest_prefix.size());
   return uid.find_first_not_of(blanks) != std::string_view::npos
          && !has_special_characters(uid);
 }

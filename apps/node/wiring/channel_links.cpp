@@ -77,11 +77,14 @@ void link_pushes(actors::channel_services& to,
   options.disconnect = [online](node_id node, std::string_view uid) {
     disconnect_at(online, node, uid);
   };
+  options.take_counts = to.take_counts;
   auto relay = std::make_shared<actors::push_relay>(std::move(options));
   peers.subscribe(peer::service::push,
                   {[relay](const peer::link_state& x) { relay->on_link(x); },
                    [relay](const peer::batch& x) { relay->on_batch(x); }});
   to.relay = [relay](const remote_push& x) { relay->send(x); };
+  to.share_counts
+    = [relay](byte_vector x) { relay->share_counts(std::move(x)); };
   to.confirm_relayed
     = [relay](const channel_key& x, const reply_ptr<void>& done) {
         relay->confirm(x, done);

@@ -33,13 +33,16 @@ actors::channel_services node_core::channel_services_of() {
     = [of = accounts_](std::string_view uid) { return of->contains(uid); };
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;
-  if (peers_)
-    link_pushes(x, *peers_, change_router_, online_);
+  x.look_up = [to = replicas_->appliers()](look_up_ptr query) {
+    to.ask(std::move(query));
+  };
   x.forget = [this](std::string_view key, const lease* who) {
     channels_->forget(key, who);
   };
   x.quarantine = replicas_->quarantine();
   complete(x);
+  if (peers_)
+    link_pushes(x, *peers_, change_router_, online_);
   x.build_chains();
   return x;
 }

@@ -67,6 +67,18 @@ void notice_inlets::attach(actors::user_services& to) const {
   };
 }
 
+void notice_inlets::attach(actors::channel_services& to) const {
+  using actors::notice_service;
+  to.count_watchers = [of = notices](const std::string& id, std::uint32_t n) {
+    of.tell([id, n](notice_service& x) { x.count_watchers(id, n); });
+  };
+  to.take_counts = [of = notices](node_id node, byte_vector counts) {
+    of.tell([node, all = std::move(counts)](notice_service& x) {
+      x.count_watchers_of(node, all);
+    });
+  };
+}
+
 /// Presence must see every login, so this comes before the pools and the links.
 /// The services use the pools only when a client is connected.
 void node::impl::start_notices() {
@@ -83,8 +95,10 @@ void node::impl::start_notices() {
       config_->moderation.on,
       !config_->client_api.member_lists_on,
       !config_->auth.whitelist_off_of_person,
-      replicas_->appliers().all().size()};
-    const auto notices = add_notice_service(*services_, ports);
+      replicas_->appliers().all().size(),
+      [this](byte_vector x) { channel_services_->share_counts(std::move(x)); }};
+    const auto notices = notices_.notices
+      = add_notice_service(*services_, ports);
     notices_.marks = add_mark_service(
       *services_, notices, {stats_, config_->receipts.members_max, nullptr});
     notices_.watches = actors::watching::add_watch_service(

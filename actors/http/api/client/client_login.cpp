@@ -8,6 +8,7 @@
 #include "actors/sessions/session_events.hpp"
 #include "actors/sessions/stored_token.hpp"
 #include "messages/users/exempt_users.hpp"
+#include "messages/users/guests.hpp"
 
 #include <utility>
 
@@ -61,7 +62,7 @@ authenticate_by_jwt(node_call& call, http_context x,
   found.failure = {};
   co_return user_caller{(*claims)->uid, given.device_flag.value_or(0),
                         (*claims)->level.value_or(device_level::slave),
-                        (*claims)->issued_s};
+                        (*claims)->issued_s, (*claims)->guest_of};
 }
 
 /// The limit would not slow down guessing if it let a right guess pass.
@@ -94,6 +95,7 @@ authenticate_client(node_call& call, http_context x, login_facts& found) {
     co_return given.error();
   const auto blocked = has_guessed_too_often(x);
   if (!blocked && !given->uid.empty() && given->device_flag
+      && !is_guest(given->uid)
       && given->uid != x.options.config->http.manager_uid) {
     const auto user = co_await read_user(call, given->uid, *given->device_flag);
     if (!user)

@@ -16,6 +16,7 @@
 #include "actors/http/server/browser_request.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/exempt_users.hpp"
+#include "messages/users/guests.hpp"
 
 #include <algorithm>
 #include <exception>
@@ -53,6 +54,10 @@ call_budget::kind kind_of(const route& row) {
 
 /// Checks the request against the row, and runs the handler.
 waiting<api_result> check_and_run(const route& row, http_call& call) {
+  call.action = row.users->action;
+  if (is_guest(call.caller.user().uid) && call.action != policy::action::watch
+      && !row.admits_guests)
+    co_return not_allowed("a guest can only watch");
   if (lacks_epoch(call))
     co_await learn_epoch(call);
   auto checked

@@ -1,7 +1,9 @@
 #include "actors/http/api/client/visible_history.hpp"
 
+#include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/history/message_search.hpp"
 #include "messages/policy/attention.hpp"
+#include "messages/users/guests.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -20,7 +22,36 @@ read_ranges(http_call& call, std::vector<channel_key> channels) {
     call.caller.user().uid, std::move(channels), reads_since_join(call), {}});
 }
 
+/// For a user who may not read the channel as a member.
+waiting<result<void>> need_public_access(http_call& call, std::string uid,
+                                         channel_key channel) {
+  if (channel.type != channel_type::group || !is_named_by_token(call, channel))
+    co_return errc::not_subscribed;
+  access_case x{std::move(uid), std::move(channel)};
+  const auto res
+    = co_await ask_policy(call, x, policy::action::watch, *call.options.config);
+  if (!res || res->why != errc::none)
+    co_return res ? errc::not_subscribed : res.error();
+  co_return result<void>{};
+}
+
 } // namespace
+
+bool is_named_by_token(const http_call& call, const channel_key& channel) {
+  if (call.caller.is_manager() || !is_guest(call.caller.user().uid))
+    return true;
+  return channel.type == channel_type::group
+         && std::ranges::count(call.caller.user().guest_of, channel.id) != 0;
+}
+
+waiting<result<void>> need_watch_access(http_call& call, std::string uid,
+                                        channel_key channel) {
+  const auto reads = co_await need_read_access(call, uid, channel);
+  if (reads || reads.error() != errc::not_subscribed)
+    co_return reads;
+  co_return co_await need_public_access(call, std::move(uid),
+                                        std::move(channel));
+}
 
 waiting<result<message_seq>> hidden_up_to(http_call& call,
                                           const channel_key& channel) {
@@ -28,15 +59,27 @@ waiting<result<message_seq>> hidden_up_to(http_call& call,
     co_return message_seq{0};
   if (!channel.id.empty() && call.checked == channel)
     co_return call.hidden_to;
+  if (!is_named_by_token(call, channel))
+    co_return errc::not_subscribed;
   std::vector<channel_key> one{channel};
   const auto found = co_await read_ranges(call, std::move(one));
   if (!found)
     co_return found.error();
   const auto& x = found->front();
-  if (x.access != errc::none)
+  const auto watches
+    = x.access == errc::not_subscribed && policy::admits_watchers(call.action);
+  if (watches) {
+    const auto& uid = call.caller.user().uid;
+    if (auto open = co_await need_public_access(call, uid, channel); !open)
+      co_return open.error();
+  } else if (x.access != errc::none) {
     co_return x.access;
+  }
   call.checked = channel;
-  call.hidden_to = std::max(x.deleted_at, x.joined_after);
+  call.only_watches = watches;
+  call.is_public = watches || x.is_public;
+  call.hidden_to
+    = watches ? 0 : std::max(x.deleted_at, x.is_public ? 0 : x.joined_after);
   co_return call.hidden_to;
 }
 

@@ -14,7 +14,16 @@
 /// read nothing for it.
 namespace jindou::actors::http {
 
-/// Returns the last message that the caller may not see, or 0.
+/// False if the caller is a guest whose token does not name the channel.
+bool is_named_by_token(const http_call& call, const channel_key& channel);
+
+/// Like `need_read_access`, but it also passes a user who may watch the group.
+waiting<result<void>> need_watch_access(http_call& call, std::string uid,
+                                        channel_key channel);
+
+/// Returns the last message that the caller may not see, or 0. A watcher passes
+/// only if `call.action` admits watchers. A public group hides nothing from
+/// before a join, because strangers can read that too.
 /// Errors: `errc::not_subscribed` if the caller may not read the channel.
 waiting<result<message_seq>> hidden_up_to(http_call& call,
                                           const channel_key& channel);

@@ -107,17 +107,30 @@ apply_veto(http_call& call, edit_request& request, const stored_message& x) {
   co_return objection_to_payload(call, request.payload);
 }
 
-waiting<ruling> check_channel_rate(http_call& call,
-                                   const channel_key& channel) {
-  if (call.options.config->rates.channel_per_second == 0)
-    co_return ruling{};
+/// An edit counts like a message, toward the rate of its channel and for slow
+/// mode.
+waiting<result<void, api_error>> check_channel_rate(http_call& call,
+                                                    const edit_request& x) {
+  if (call.options.config->rates.channel_per_second == 0
+      && x.channel.type != channel_type::group)
+    co_return result<void, api_error>{};
   std::vector<submit_batch> one(1);
-  one[0].channel = channel;
+  one[0].channel = x.channel;
   one[0].from_uid = call.caller.user().uid;
-  one[0].items.resize(1);
   one[0].charge_only = true;
+  // A retry has the same name, which is not the number of any message.
+  const auto name = std::make_shared<const std::string>(
+    '\xff' + std::to_string(x.id) + ' ' + std::to_string(x.expected_version)
+    + ' ' + x.request_id);
+  one[0].frames = {name, nullptr, 0};
+  one[0].items.emplace_back().client_msg_no = *name;
   const auto outcomes = co_await call.submit_all(std::move(one), no_traces());
-  co_return ruling{outcomes.front().verdict, outcomes.front().cause};
+  const auto& res = outcomes.front();
+  if (res.verdict == errc::none)
+    co_return result<void, api_error>{};
+  auto why = rejected_like_send({res.verdict, res.cause});
+  why.wait_ms = res.wait_ms;
+  co_return why;
 }
 
 /// Rejects an edit whose old or new payload is a press. A product can have its
@@ -201,11 +214,9 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
   if (e == errc::none && call.options.veto)
     if (auto why = co_await apply_veto(call, request, x))
       co_return *std::move(why);
-  if (e == errc::none)
-    e = co_await check_channel_rate(call, request.channel);
   if (e != errc::none)
     co_return rejected_like_send(e);
-  co_return result<void, api_error>{};
+  co_return co_await check_channel_rate(call, request);
 }
 
 waiting<result<void, api_error>> restrict_to_user(http_call& call,

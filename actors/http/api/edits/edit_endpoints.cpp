@@ -160,11 +160,11 @@ std::span<const route> edit_routes() {
     route::read("/channel/messageupdates", steps<parse_feed, read_feed>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::read, feed_fields),
+      .for_users(policy::action::watch, feed_fields),
     route::read("/message/extra/sync", steps<parse_extras, read_extras>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::read, extras_fields),
+      .for_users(policy::action::watch, extras_fields),
     route::write("/message/delete", steps<parse_delete, delete_messages>)
       .with_reader()
       .for_users(policy::action::recall, named_messages_fields),

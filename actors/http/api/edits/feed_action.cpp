@@ -2,9 +2,9 @@
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/audience.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
@@ -33,6 +33,11 @@ waiting<result<std::uint64_t>> read_membership(http_call& call,
   auto subscribed = !next->empty() && next->front().uid == request.login_uid;
   if (may_read(request.channel, request.login_uid, {.subscribed = subscribed}))
     co_return next->front().since;
+  if (is_public_group(request.channel, view->flags)) {
+    const auto open
+      = co_await need_watch_access(call, request.login_uid, request.channel);
+    co_return open ? result<std::uint64_t>{std::uint64_t{0}} : open.error();
+  }
   if ((view->flags & command::channel_flags::observed) == 0)
     co_return errc::not_subscribed;
   fetch_reader_ranges query{request.login_uid, {request.channel}, true, {}};
@@ -104,7 +109,7 @@ json_response read_extras(http_call& call, extras_request request) {
     co_return message_error_of(page.error());
   if (!request.login_uid.empty()) {
     const auto access
-      = co_await need_read_access(call, request.login_uid, request.channel);
+      = co_await need_watch_access(call, request.login_uid, request.channel);
     if (!access)
       co_return message_error_of(access.error());
   }

@@ -1,3 +1,4 @@
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/files/call_addresses.hpp"
 #include "actors/http/api/files/chat_files.hpp"
 #include "actors/http/api/files/file_recovery.hpp"
@@ -34,14 +35,18 @@ bool acts_for_user(std::string_view uid) {
 }
 
 file_check need_file_access(http_call& call, const std::string& uid,
-                            const channel_key& channel) {
+                            const channel_key& channel,
+                            bool only_links = false) {
   if (file_store_of(call.options.config->files) == file_store::none)
     co_return api_error{403, "files_off", "the server has no store for files"};
   if (is_foreign_chat(channel))
     co_return not_accessible();
-  if (acts_for_user(uid))
-    if (auto reads = co_await need_read_access(call, uid, channel); !reads)
-      co_return message_error_of(reads.error());
+  if (!acts_for_user(uid))
+    co_return result<void, api_error>{};
+  auto check = only_links ? need_watch_access(call, uid, channel)
+                          : need_read_access(call, uid, channel);
+  if (const auto reads = co_await std::move(check); !reads)
+    co_return message_error_of(reads.error());
   co_return result<void, api_error>{};
 }
 
@@ -130,7 +135,7 @@ json_response sign_upload(http_call& call, upload_request x) {
 /// Any sender can write a wrong key into a message. That must not hide the
 /// other files of the chat, so such a key does not fail the call.
 json_response sign_links(http_call& call, link_request x) {
-  if (auto ok = co_await need_file_access(call, x.uid, x.channel); !ok)
+  if (auto ok = co_await need_file_access(call, x.uid, x.channel, true); !ok)
     co_return ok.error();
   std::vector<std::string> keys;
   keys.reserve(x.files.size());
@@ -315,7 +320,7 @@ std::span<const route> file_routes() {
       .for_users(policy::action::upload, forward_fields),
     route::read("/file/link", steps<parse_link, sign_links>)
       .coded()
-      .for_users(policy::action::read, link_fields),
+      .for_users(policy::action::watch, link_fields),
     route::write("/file/delete", steps<parse_file_delete, delete_file>).coded(),
   };
   return rows;

@@ -7,6 +7,7 @@
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/http/api/threads/shown_presses.hpp"
 #include "actors/http/api/threads/shown_threads.hpp"
+#include "actors/node_api/groups/social_reads.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -31,6 +32,32 @@ waiting<result<void>> shorten_payloads(http_call& call,
   if (!shortened)
     co_return shortened.error();
   std::ranges::move(*shortened, messages.begin());
+  co_return result<void>{};
+}
+
+/// A watcher cannot ask for roles, and a guest cannot ask for profiles either.
+waiting<result<void>> add_senders(http_call& call, const channel_key& group,
+                                  std::span<const stored_message> messages,
+                                  shown_streams& to) {
+  std::vector<channel_key> senders;
+  senders.reserve(messages.size());
+  for (const auto& x : messages)
+    senders.push_back({channel_type::person, std::string{x.body.from_uid}});
+  const auto profiles = co_await read_profiles(call, std::move(senders));
+  if (!profiles)
+    co_return profiles.error();
+  const auto roles = co_await read_roles(call, group);
+  if (!roles)
+    co_return roles.error();
+  for (std::size_t i = 0; i < messages.size(); ++i) {
+    json_object sender;
+    sender.text("from_name", (*profiles)[i].name);
+    if (const auto x = std::ranges::find(*roles, messages[i].body.from_uid,
+                                         &keyed::role_row::uid);
+        x != roles->end())
+      sender.number("from_role", static_cast<unsigned>(x->role));
+    add_shown_members(to, messages[i].seq, sender.end());
+  }
   co_return result<void>{};
 }
 
@@ -59,6 +86,8 @@ prepare_messages(http_call& call, const channel_key& channel,
     done = co_await mark_quiet_presses(call, channel, messages, *members);
   if (done)
     done = co_await add_press_states(call, channel, messages, *members);
+  if (done && call.is_public)
+    done = co_await add_senders(call, channel, messages, *members);
   if (done && long_bytes != 0)
     done = co_await shorten_payloads(call, messages, most, long_bytes);
   if (!done)

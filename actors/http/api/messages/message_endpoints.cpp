@@ -101,7 +101,7 @@ std::span<const route> message_routes() {
     route::read("/channel/messagesync", steps<parse_sync, sync_messages>)
       .with_epoch()
       .with_reader()
-      .for_users(policy::action::read, history_fields),
+      .for_users(policy::action::watch, history_fields),
     route::get("/channel/max_message_seq",
                steps<parse_max_seq, fetch_view, max_seq_json>)
       .with_reader(),

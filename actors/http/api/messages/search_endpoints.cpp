@@ -90,7 +90,7 @@ std::span<const route> search_routes() {
                 steps<parse_wanted_messages, show_wanted<all_found_json>>)
       .with_epoch()
       .with_reader()
-      .for_users(policy::action::read, shown_messages_fields),
+      .for_users(policy::action::watch, shown_messages_fields),
     route::read("/message",
                 steps<parse_wanted_message, show_wanted<one_found_json>>)
       .with_reader(),

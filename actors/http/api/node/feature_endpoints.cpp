@@ -95,6 +95,7 @@ waiting<api_result> describe_features(http_call& call) {
 std::span<const route> feature_routes() {
   static constexpr route rows[]{
     route::read("/features", describe_features)
+      .also_for_guests()
       .for_users(policy::action::own_data),
   };
   return rows;

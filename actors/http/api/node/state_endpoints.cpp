@@ -115,6 +115,7 @@ std::span<const route> state_routes() {
     route::get("/backup", backup_state).open_to(access::operation),
     route::get("/route", route_one)
       .open_to(access::open)
+      .also_for_guests()
       .for_users(policy::action::own_data),
     route::read("/route/batch", steps<parse_names, route_batch>),
     route::get("/docs/openapi.json", openapi),

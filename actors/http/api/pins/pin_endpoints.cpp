@@ -6,7 +6,6 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
-#include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -165,7 +164,7 @@ json_response list_pins(http_call& call, pins_request request) {
     co_return message_error_of(found.error());
   auto done = co_await hide_pinning_members(call, request.channel, found->rows);
   if (done && !request.login_uid.empty())
-    done = co_await need_read_access(call, request.login_uid, request.channel);
+    done = co_await need_watch_access(call, request.login_uid, request.channel);
   if (!done)
     co_return message_error_of(done.error());
   const auto is_large = is_large_for_user(call, found->messages);
@@ -195,7 +194,7 @@ std::span<const route> pin_routes() {
     route::read("/message/pins", steps<parse_pins, list_pins>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::read, pin_list_fields),
+      .for_users(policy::action::watch, pin_list_fields),
   };
   return rows;
 }

@@ -161,7 +161,7 @@ std::span<const route> poll_routes() {
       .for_users(policy::action::react, close_fields),
     route::read("/poll/voters", steps<parse_feedback_list, list_voters>)
       .coded()
-      .for_users(policy::action::read, feedback_list_fields),
+      .for_users(policy::action::watch, feedback_list_fields),
   };
   return rows;
 }

@@ -1,7 +1,7 @@
 #include "actors/http/api/reactions/feedback_calls.hpp"
 
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/node_api/access/read_access.hpp"
 
 namespace jindou::actors::http {
 
@@ -13,7 +13,7 @@ find_feedback_target(http_call& call, feedback_target wanted,
   // For a user, the rule of the route has checked this.
   const auto acts_for_user = call.caller.is_manager() && !for_uid.empty();
   if (acts_for_user)
-    if (auto access = co_await need_read_access(call, for_uid, wanted.channel);
+    if (auto access = co_await need_watch_access(call, for_uid, wanted.channel);
         !access)
       co_return message_error_of(access.error());
   const message_query query{.channel = wanted.channel, .ids = {wanted.id}};

@@ -6,7 +6,6 @@
 #include "actors/http/api/reactions/reaction_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/node_api/access/read_access.hpp"
 #include "actors/services/notices/notice_message.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
@@ -99,7 +98,7 @@ json_response sync_reactions(http_call& call, reaction_sync_request request) {
     co_return message_error_of(page.error());
   auto done = co_await omit_blocked(call, page->rows);
   if (done && !request.login_uid.empty())
-    done = co_await need_read_access(call, request.login_uid, request.channel);
+    done = co_await need_watch_access(call, request.login_uid, request.channel);
   if (!done)
     co_return message_error_of(done.error());
   json_object res;
@@ -142,10 +141,10 @@ std::span<const route> reaction_routes() {
     route::read("/reaction/sync", steps<parse_reaction_sync, sync_reactions>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::read, reaction_feed_fields),
+      .for_users(policy::action::watch, reaction_feed_fields),
     route::read("/reaction/list", steps<parse_feedback_list, list_reactions>)
       .coded()
-      .for_users(policy::action::read, feedback_list_fields),
+      .for_users(policy::action::watch, feedback_list_fields),
   };
   return rows;
 }

@@ -1,5 +1,6 @@
 #include "actors/http/api/reports/reporter_view.hpp"
 
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -30,9 +31,12 @@ reporter_view::read(http_call& call, std::string uid, channel_key chat) {
   reporter_view res;
   res.chat_ = chat;
   if (const auto& range = found->front(); range.access == errc::none)
-    res.hidden_to_ = std::max(range.deleted_at, range.joined_after);
+    res.hidden_to_
+      = std::max(range.deleted_at, range.is_public ? 0 : range.joined_after);
   else if (range.access != errc::not_subscribed)
     co_return errc{range.access};
+  else if (co_await need_watch_access(call, uid, chat))
+    res.hidden_to_ = 0;
   if (!has_two_ends(chat)) {
     auto of_user
       = keyed::query_rows(keyed::rows_with<membership_row>(chat, uid));

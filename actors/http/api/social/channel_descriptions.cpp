@@ -1,3 +1,4 @@
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/files/logo_links.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/login_uid_rule.hpp"
@@ -8,6 +9,7 @@
 #include "actors/node_api/groups/social_reads.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/policy/rights.hpp"
+#include "messages/users/audience.hpp"
 #include "messages/users/group_rule_names.hpp"
 #include "messages/users/labels.hpp"
 #include "messages/users/read_rule.hpp"
@@ -37,6 +39,8 @@ struct channel_description {
   bool may_list_observers = false;
   /// It is only read for a user whose profile does not show that.
   bool user_exists = false;
+  /// The user may watch the group, and is neither a member nor an observer.
+  bool only_watches = false;
 };
 
 using channel_descriptions = std::vector<channel_description>;
@@ -195,7 +199,12 @@ void add_rules_and_roles(const http_call& call, const channel_description& x,
     to.text("notes_group", x.notes_group);
   if (const auto id = ticket_of_notes(x.of.stored, x.facts.flags); !id.empty())
     to.text("notes_of", id);
-  if (hides_members(call, x.facts) && x.facts.role == member_role::member)
+  if (is_crowd(x.of.stored, x.facts.flags, x.facts.member_count))
+    to.number("crowd", 1);
+  if (x.only_watches)
+    to.number("watcher", 1);
+  if (x.only_watches
+      || (hides_members(call, x.facts) && x.facts.role == member_role::member))
     return;
   std::string_view owner;
   std::vector<std::string_view> administrators;
@@ -253,7 +262,8 @@ std::string description_json(const http_call& call, const logo_links& links,
     add_rules_and_roles(call, x, res);
   if (x.user_exists)
     res.number("exists", 1);
-  add_labels(res, x.labels);
+  if (!x.only_watches)
+    add_labels(res, x.labels);
   add_observation(call, x, res);
   if (!x.rights.empty())
     res.json("rights", x.rights);
@@ -263,12 +273,21 @@ std::string description_json(const http_call& call, const logo_links& links,
 /// The check follows the reads, so it leaves nothing from after a removal.
 waiting<errc> drop_unreadable(http_call& call, const std::string& uid,
                               channel_descriptions& all) {
+  std::erase_if(all, [&call](const channel_description& x) {
+    return !is_named_by_token(call, x.of.stored);
+  });
   std::vector<channel_key> foreign;
-  for (const auto& x : all)
-    if (!may_read(
-          x.of.stored, uid,
-          {.subscribed = x.facts.subscribed, .observer = x.facts.observer}))
+  for (auto& x : all) {
+    access_case one{uid, x.of.stored};
+    one.add(x.facts);
+    const auto may = [&](policy::action what) {
+      return one.decide(what, *call.options.config).why == errc::none;
+    };
+    if (uid.empty() || !may(policy::action::watch))
       foreign.push_back(x.of.stored);
+    else
+      x.only_watches = !may(policy::action::read);
+  }
   result<std::vector<bool>> allowed = std::vector(foreign.size(), false);
   if (call.caller.is_manager())
     allowed = co_await allowed_for_reader(call, uid, foreign);

@@ -67,8 +67,9 @@ waiting<result<void, api_error>> keep_back_end_extra(http_call& call,
 } // namespace
 
 bool hides_members(const http_call& call, const member_facts& of) {
-  return call.caller.is_user() && !of.user_group
-         && !call.options.config->client_api.member_lists_on;
+  return call.only_watches
+         || (call.caller.is_user() && !of.user_group
+             && !call.options.config->client_api.member_lists_on);
 }
 
 waiting<result<void, api_error>>

@@ -56,7 +56,7 @@ waiting<result<void>> change_group(http_call& call, channel_key group,
                                    event_type event, command::any x);
 
 /// True if `client-api.member-lists-on` hides from the caller who the members
-/// of a channel are.
+/// of a channel are, or if the caller only watches it.
 bool hides_members(const http_call& call, const member_facts& of);
 
 /// Carries out an order of the manager API that can reset the subscribers.

@@ -49,6 +49,7 @@ std::span<const route> social_routes() {
       .for_users(policy::action::change_profile, profile_fields),
     route::read("/channel/get", steps<parse_channels, describe_channels>)
       .coded()
+      .also_for_guests()
       .for_users(policy::action::own_data, channel_list_fields),
     route::read("/channel/members", steps<parse_members, list_members>)
       .coded()

@@ -3,7 +3,6 @@
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/history/message_search.hpp"
 #include "messages/basics/channel_id.hpp"
 
@@ -95,7 +94,7 @@ waiting<result<visible_thread>> read_thread(http_call& call,
     done = co_await load_thread(call, request, res);
   }
   if (done && !request.login_uid.empty())
-    done = co_await need_read_access(call, request.login_uid, query.channel);
+    done = co_await need_watch_access(call, request.login_uid, query.channel);
   if (!done)
     co_return done.error();
   co_return res;
@@ -152,7 +151,7 @@ std::span<const route> thread_routes() {
     route::read("/message/thread", steps<parse_thread, list_thread>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::read, fields),
+      .for_users(policy::action::watch, fields),
   };
   return rows;
 }

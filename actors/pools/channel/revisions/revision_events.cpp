@@ -1,6 +1,7 @@
 #include "actors/pools/channel/revisions/revision_events.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/log/commands/command.hpp"
 #include "messages/log/commands/command_traits.hpp"
 #include "messages/threads/quotes.hpp"
 #include "messages/wire/json_text.hpp"
@@ -29,7 +30,9 @@ void add_deletions(const command::messages_delete& x, std::uint32_t bits,
 }
 
 void append_revision_line(const channel_key& shown, const revised_message& x,
-                          std::string& to) {
+                          bool with_payload, std::string& to) {
+  // Its base64 must fit into a frame.
+  constexpr std::size_t payload_bytes_max = 256 << 10;
   byte_vector json;
   wire::json_writer writer{json};
   writer.text("channel_id", shown.id);
@@ -38,6 +41,10 @@ void append_revision_line(const channel_key& shown, const revised_message& x,
   writer.text("message_seq", std::to_string(x.seq));
   if (x.record.size() != 0)
     writer.text("version", std::to_string(x.version));
+  if (with_payload && x.record.size() != 0)
+    if (const auto body = command::decode_append(x.record.span());
+        body && body->payload.size() <= payload_bytes_max)
+      writer.base64("payload", body->payload);
   writer.close();
   to.append(to.empty() ? "" : "\n").append(as_text(json));
 }
@@ -74,7 +81,7 @@ std::vector<revised_message> revised_by(const channel_news& x) {
 std::vector<std::shared_ptr<push_content>>
 revision_pushes(const channel_news& from,
                 std::span<const revised_message> changes,
-                std::string_view receiver) {
+                std::string_view receiver, bool with_payloads) {
   auto shown = from.channel;
   if (auto peer = peer_channel_id(shown, receiver); !peer.empty())
     shown.id = std::move(peer);
@@ -93,7 +100,7 @@ revision_pushes(const channel_news& from,
       push.foreign = true; // no node counts who is offline
       push.event = {fresh, last};
     }
-    append_revision_line(shown, x, last->json);
+    append_revision_line(shown, x, with_payloads, last->json);
   }
   return res;
 }

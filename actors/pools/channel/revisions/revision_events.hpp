@@ -38,6 +38,6 @@ std::vector<revised_message> revised_by(const channel_news& x);
 std::vector<std::shared_ptr<push_content>>
 revision_pushes(const channel_news& from,
                 std::span<const revised_message> changes,
-                std::string_view receiver = {});
+                std::string_view receiver = {}, bool with_payloads = false);
 
 } // namespace jindou::actors

@@ -1,0 +1,135 @@
+// The step of the Distribute chain that applies slow mode and the cap of a
+// public group, and that keeps typing notices from a crowd.
+
+#include "actors/basics/salted_hash.hpp"
+#include "actors/pools/channel/channel.hpp"
+#include "messages/log/commands/command.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/users/audience.hpp"
+#include "messages/wire/strict_payload.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors {
+
+namespace {
+
+bool is_typing_notice(const submit_item& x) {
+  using wire::payload_check;
+  return x.flags.no_persist
+         && wire::check_payload(x.payload, "")
+              == payload_check::forbidden_command
+         && wire::check_payload(x.payload, "typing") == payload_check::good;
+}
+
+/// It has what the replicas compare to find a duplicate. The salt keeps a
+/// sender from making two messages with one digest.
+template <class Message>
+std::uint64_t retry_digest_of(const Message& x, bool is_replaced) {
+  if (x.client_msg_no.empty())
+    return 0;
+  static const salted_hash hash;
+  return (31 * hash(x.client_msg_no))
+         + (is_replaced ? x.sent_checksum : hash(x.payload));
+}
+
+slow_mode::message paced_message_of(const distribution& x,
+                                    const submit_item& item) {
+  return {x.from_uid,
+          item.flags.no_persist ? 0 : retry_digest_of(item, item.replaced)};
+}
+
+void reject_as_too_soon(submit_item& item, const slow_mode::verdict& why) {
+  // A sender who met the cap must not try again with each free token.
+  constexpr std::int64_t cap_wait_ms = 1'000;
+  item.verdict = errc::slow_mode;
+  auto wait_ms = why.wait_ms;
+  if (why.what == slow_mode::verdict::kind::over_cap) {
+    item.cause = rejection_cause::channel_rate_limited;
+    wait_ms = std::max(wait_ms, cap_wait_ms);
+  }
+  item.wait_ms = static_cast<std::uint32_t>(wait_ms);
+}
+
+} // namespace
+
+slow_mode::rules channel_state::pace_rules() const {
+  const auto& lists = follower_.lists;
+  return {std::int64_t{lists.slow_seconds()} * 1'000,
+          is_public_group(lists.key, lists.flags())};
+}
+
+/// The chain runs this step again after the read of the sender's role.
+step channel_state::check_pace(distribution& x) {
+  auto& self = *x.self;
+  auto& of = self.follower_;
+  const auto done
+    = x.batch().charge_only ? step::stop(errc::none) : step::next();
+  if (x.batch().system_device || x.failed)
+    return done;
+  if (of.lists.is_crowd())
+    for (auto& item : x.batch().items)
+      item.is_dropped = is_typing_notice(item);
+  if (!self.pace_rules().apply() || self.services_->is_system(x.from_uid))
+    return done;
+  const auto came = x.from->arrived_ns();
+  const auto& group = of.lists.key;
+  const auto* view = of.reader.person(group.id, x.from_uid, came, group.type);
+  if (view == nullptr)
+    return of.reader.ask_person(group.id, x.from_uid, came, group.type);
+  if (view->role == keyed::member_role::member)
+    self.apply_pace(x);
+  return done;
+}
+
+void channel_state::apply_pace(distribution& x) {
+  using kind = slow_mode::verdict::kind;
+  if (!pace_)
+    pace_ = std::make_unique<slow_mode>();
+  auto& items = x.batch().items;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    if (is_typing_notice(items[i]))
+      continue;
+    const auto res = pace_->admit(paced_message_of(x, items[i]), pace_rules(),
+                                  services_->steady_ms());
+    if (res.what == kind::counted) {
+      x.paced = i;
+    } else if (res.what != kind::retry) {
+      reject_as_too_soon(items[i], res);
+      services_->stats->add(counter::sends_rate_limited);
+    }
+  }
+}
+
+/// A sender does not wait after a failure, or after an older message that was
+/// sent again.
+void channel_state::settle_pace(distribution& x) {
+  if (!x.paced || x.from->answered())
+    return;
+  const auto& item = x.batch().items[*x.paced];
+  const auto is_duplicate = x.results.size() == 1 && x.results[0].duplicate;
+  const auto has_failed
+    = item.verdict != errc::none && item.verdict != errc::unknown;
+  if (has_failed || (is_duplicate && x.size == 1))
+    pace_->take_back(paced_message_of(x, item));
+}
+
+/// Every node applies every message, so a sender gains nothing by connecting to
+/// several nodes.
+void channel_state::count_foreign(const channel_news& x) {
+  const auto rules = pace_rules();
+  if (x.changes || x.request != 0 || !rules.apply())
+    return;
+  if (!pace_)
+    pace_ = std::make_unique<slow_mode>();
+  for (const auto& entry : x.entries) {
+    const auto body = command::decode_append(entry.record.span());
+    if (!body || (body->flags & command::append_flags::of_back_end) != 0)
+      continue;
+    const auto replaced = (body->flags & command::append_flags::replaced) != 0;
+    pace_->count({body->from_uid, retry_digest_of(*body, replaced)}, rules,
+                 services_->steady_ms());
+  }
+}
+
+} // namespace jindou::actors

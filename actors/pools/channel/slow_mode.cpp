@@ -1,0 +1,50 @@
+#include "actors/pools/channel/slow_mode.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors {
+
+slow_mode::verdict slow_mode::admit(const message& x, const rules& by,
+                                    std::int64_t now_ms) {
+  using kind = verdict::kind;
+  if (const auto i = senders_.find(x.uid); i != senders_.end()) {
+    const auto age_ms = now_ms - i->second.at_ms;
+    if (x.digest != 0 && x.digest == i->second.digest
+        && age_ms < std::max(by.pause_ms, retry_ms))
+      return {kind::retry};
+    if (age_ms < by.pause_ms)
+      return {kind::too_soon, by.pause_ms - age_ms};
+  }
+  if (by.has_cap)
+    if (const auto wait_ms = cap_.wait_ms(public_cap, now_ms); wait_ms != 0)
+      return {kind::over_cap, wait_ms};
+  count(x, by, now_ms);
+  return {kind::counted};
+}
+
+void slow_mode::count(const message& x, const rules& by, std::int64_t now_ms) {
+  if (by.has_cap)
+    cap_.charge(public_cap, 1, now_ms);
+  if (senders_.size() >= sweep_size_)
+    forget_old(now_ms - std::max(by.pause_ms, retry_ms));
+  last_ms_ = now_ms;
+  senders_[std::string{x.uid}] = {now_ms, x.digest};
+}
+
+void slow_mode::take_back(const message& x) {
+  if (const auto i = senders_.find(x.uid);
+      i != senders_.end() && i->second.digest == x.digest)
+    senders_.erase(i);
+}
+
+/// The table doubles between two sweeps, so each message pays little for them.
+void slow_mode::forget_old(std::int64_t before_ms) {
+  constexpr std::size_t unswept_senders = 64;
+  std::erase_if(senders_,
+                [=](const auto& x) { return x.second.at_ms <= before_ms; });
+  if (senders_.size() >= senders_max)
+    senders_.clear();
+  sweep_size_ = (2 * senders_.size()) + unswept_senders;
+}
+
+} // namespace jindou::actors
