@@ -12,6 +12,7 @@ from typing import Any
 
 from ._encoding import Json
 
+GUEST_GROUPS_MAX = 20
 LABELS_MAX = 10
 LABEL_BYTES_MAX = 64
 NOT_IN_LABEL = r"[\s\ufeff\x00-\x1f\x7f-\x9f]"
@@ -101,6 +102,13 @@ def _names_in(kind: str, name: str, values: object) -> list[str]:
 
 def uids_in(name: str, values: object) -> list[str]:
     return _names_in("uid", name, values)
+
+
+def guest_groups_in(values: object) -> list[str]:
+    ids = _names_in("id", "groups", values)
+    if not 0 < len(ids) <= GUEST_GROUPS_MAX:
+        raise ValueError(f"groups must have 1 to {GUEST_GROUPS_MAX} ids")
+    return ids
 
 
 def labels_in(values: object) -> list[str]:

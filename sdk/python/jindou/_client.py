@@ -3,11 +3,12 @@ from __future__ import annotations
 import math
 import re
 import time
+import uuid
 from collections.abc import AsyncIterator, Iterable, Mapping, Sequence
 from typing import Any
 
-from ._arguments import (check_can_log_in, checked, checked_text, count_or, number_or,
-                         optional_flag, optional_object, optional_text, uids_in)
+from ._arguments import (check_can_log_in, checked, checked_text, count_or, guest_groups_in,
+                         number_or, optional_flag, optional_object, optional_text, uids_in)
 from ._channels import SYSTEM_UID, address_of, reader_of
 from ._encoding import Json, secret_in, sign_jwt
 from ._files import Files
@@ -72,14 +73,25 @@ class Client(Part[Mode]):
         `name` and `picture` update the profile at the login. `expires_in` is in seconds. `claims`
         adds further claims, such as "iss" and "aud".
         """
-        if not self._jwt_secret:
-            raise TypeError("tokens need the argument jwt_secret")
         check_can_log_in([checked("uid", uid)])
-        now = int(time.time())
         profile = {x: y for x, y in (("name", name), ("picture", picture))
                    if optional_text(x, y) is not None}
+        return self._sign(
+            {**profile, **(optional_object("claims", claims) or {}), "sub": uid}, expires_in)
+
+    def guest_token(self, groups: Iterable[str], *, expires_in: float = EXPIRES_IN,
+                    claims: Mapping[str, Any] | None = None) -> str:
+        """Signs a token for a guest, who can only watch these public groups."""
+        return self._sign({**(optional_object("claims", claims) or {}),
+                           "sub": f"guest#{uuid.uuid4()}", "guest_of": guest_groups_in(groups)},
+                          expires_in)
+
+    def _sign(self, claims: Mapping[str, Any], expires_in: float) -> str:
+        if not self._jwt_secret:
+            raise TypeError("tokens need the argument jwt_secret")
+        now = int(time.time())
         return sign_jwt(self._jwt_secret, {
-            **profile, **(optional_object("claims", claims) or {}), "sub": uid, "iat": now,
+            **claims, "iat": now,
             "exp": now + math.ceil(number_or(EXPIRES_IN, "expires_in", expires_in))})
 
     @method

@@ -187,11 +187,20 @@ class Groups(Subject[Mode]):
     @method
     async def silence(self, group: str, uid: str) -> None:
         """The member can still read the group, but cannot write in it."""
-        await self._silence(group, uid, 1)
+        await self._restrict("/channel/silence", group, uid, silenced=1)
 
     @method
     async def unsilence(self, group: str, uid: str) -> None:
-        await self._silence(group, uid, 0)
+        await self._restrict("/channel/silence", group, uid, silenced=0)
+
+    @method
+    async def bar(self, group: str, uid: str) -> None:
+        """The user cannot watch or join the public group. A member is removed."""
+        await self._restrict("/channel/bar", group, uid, barred=1)
+
+    @method
+    async def unbar(self, group: str, uid: str) -> None:
+        await self._restrict("/channel/bar", group, uid, barred=0)
 
     @method
     async def disband(self, group: str) -> None:
@@ -211,6 +220,6 @@ class Groups(Subject[Mode]):
         state: ErasureState = response["state"]
         return state
 
-    async def _silence(self, group: str, uid: str, silenced: int) -> None:
-        await self._nodes.write("/channel/silence", {
-            **group_channel(group), "member_uid": checked("uid", uid), "silenced": silenced})
+    async def _restrict(self, path: str, group: str, uid: str, **change: int) -> None:
+        await self._nodes.write(path, {
+            **group_channel(group), "member_uid": checked("uid", uid), **change})

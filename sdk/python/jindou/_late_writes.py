@@ -7,7 +7,7 @@ PART_BYTES = 16 * 1024
 
 # These calls take a body, but only read or add messages. So a late one undoes nothing.
 HARMLESS = """
-  /channel/describe /channel/erase_status /channel/get /channel/list /channel/members
+  /channel/bars /channel/describe /channel/erase_status /channel/get /channel/list /channel/members
   /channel/messagesync /channel/messageupdates /channel/notes /channel/observers /channel/receipts
   /channel/subscribers /conversation/channels /conversation/counts /conversation/drafts
   /conversation/page /conversation/search /conversation/sync /conversation/syncByChannels

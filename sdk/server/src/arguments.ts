@@ -99,6 +99,15 @@ export const uidsIn = namesIn('uid');
 
 export const optionalUids = optional(uidsIn);
 
+const guestGroupsMax = 20;
+
+export function guestGroupsIn(values: unknown): string[] {
+  const ids = namesIn('id')('groups', values);
+  if (!ids.length || ids.length > guestGroupsMax)
+    throw new TypeError(`groups must have 1 to ${guestGroupsMax} ids`);
+  return ids;
+}
+
 const [labelsMax, labelBytesMax] = [10, 64];
 
 export const optionalLabels = optional((name, values) => {

@@ -247,11 +247,20 @@ export class Groups {
 
   /** The member can still read the group, but cannot write in it. */
   silence(id: string, uid: string): Promise<void> {
-    return this.#silence(id, uid, 1);
+    return this.#restrict('/channel/silence', id, uid, { silenced: 1 });
   }
 
   unsilence(id: string, uid: string): Promise<void> {
-    return this.#silence(id, uid, 0);
+    return this.#restrict('/channel/silence', id, uid, { silenced: 0 });
+  }
+
+  /** The user cannot watch or join the public group. A member is removed. */
+  bar(id: string, uid: string): Promise<void> {
+    return this.#restrict('/channel/bar', id, uid, { barred: 1 });
+  }
+
+  unbar(id: string, uid: string): Promise<void> {
+    return this.#restrict('/channel/bar', id, uid, { barred: 0 });
   }
 
   /** Nobody can write in the group any more. Its messages stay. */
@@ -270,8 +279,8 @@ export class Groups {
     return (await this.#nodes.read<{ state: ErasureState }>('/channel/erase_status', body)).state;
   }
 
-  async #silence(id: string, uid: string, silenced: number): Promise<void> {
-    const body = { ...groupChannel(id), member_uid: checked('uid', uid), silenced };
-    await this.#nodes.write('/channel/silence', body);
+  async #restrict(path: string, id: string, uid: string, change: Json): Promise<void> {
+    const body = { ...groupChannel(id), member_uid: checked('uid', uid), ...change };
+    await this.#nodes.write(path, body);
   }
 }

@@ -1,5 +1,6 @@
 import { checkCanLogIn, checked, checkedObject, checkKeys, optionalFlag } from './arguments.js';
 import { optionalNumber, optionalObject, optionalText, optionalUids } from './arguments.js';
+import { guestGroupsIn } from './arguments.js';
 import { addressOf, type Target } from './channels.js';
 import { type Json, toJson } from './encoding.js';
 import { Files } from './files.js';
@@ -8,7 +9,7 @@ import { isHarmlessIfLate } from './late_writes.js';
 import { checkMessage, history, type HistoryOptions, type Message, targetOf } from './messages.js';
 import { type Content, contentKeys, payloadOf } from './payloads.js';
 import { type Choice, choiceOf, thread } from './replies.js';
-import { secretIn, signJwt } from './secrets.js';
+import { randomId, secretIn, signJwt } from './secrets.js';
 import { type LineOptions, sendKeys, sendLine, sendMessage, type SendOptions } from './sending.js';
 import { type ChatOfId, edit, type EditOptions, pin, placeOf, recall } from './stored.js';
 import { Stream } from './stream.js';
@@ -44,14 +45,17 @@ export interface Options {
   fetch?: typeof fetch;
 }
 
-export interface TokenOptions {
-  /** These two update the profile when the user logs in. */
-  name?: string;
-  picture?: string;
+export interface GuestTokenOptions {
   /** In seconds. The default is an hour. */
   expiresIn?: number;
   /** Further claims, such as `iss` and `aud`. */
   claims?: Json;
+}
+
+export interface TokenOptions extends GuestTokenOptions {
+  /** These two update the profile when the user logs in. */
+  name?: string;
+  picture?: string;
 }
 
 export interface CallOptions {
@@ -100,13 +104,25 @@ export class Jindou {
     checkKeys(options, ['name', 'picture', 'expiresIn', 'claims']);
     const name = optionalText('name', options.name ?? undefined);
     const picture = optionalText('picture', options.picture ?? undefined);
+    checkCanLogIn(checked('uid', uid));
+    return this.#sign(options, { name, picture }, { sub: uid });
+  }
+
+  /** Signs a token for a guest, who can only watch these public groups. It makes no request. */
+  async guestToken(groups: Iterable<string>, options: GuestTokenOptions = {}): Promise<string> {
+    checkKeys(options, ['expiresIn', 'claims']);
+    const ids = guestGroupsIn(groups);
+    return this.#sign(options, {}, { sub: `guest#${await randomId()}`, guest_of: ids });
+  }
+
+  /** The caller's claims can replace `defaults`, but not `identity`. */
+  #sign(options: GuestTokenOptions, defaults: Json, identity: Json): Promise<string> {
     const claims = optionalObject('claims', options.claims ?? undefined);
     const expiresIn = optionalNumber('expiresIn', options.expiresIn) ?? 3600;
     if (!this.#jwtSecret) throw new TypeError('tokens need the option jwtSecret');
-    checkCanLogIn(checked('uid', uid));
     const iat = Math.floor(Date.now() / 1000);
     const times = { iat, exp: iat + Math.ceil(expiresIn) };
-    return signJwt(this.#jwtSecret, { name, picture, ...claims, sub: uid, ...times });
+    return signJwt(this.#jwtSecret, { ...defaults, ...claims, ...identity, ...times });
   }
 
   /** Stores and delivers a message, and returns its id. */

@@ -13,7 +13,7 @@ export const lateMsOf = (bytes: number) => writeMs + writeMsPerPart * Math.floor
 
 /** These calls take a body, but only read or add messages. So a late one undoes nothing. */
 const harmless = `
-  /channel/describe /channel/erase_status /channel/get /channel/list /channel/members
+  /channel/bars /channel/describe /channel/erase_status /channel/get /channel/list /channel/members
   /channel/messagesync /channel/messageupdates /channel/notes /channel/observers /channel/receipts
   /channel/subscribers /conversation/channels /conversation/counts /conversation/drafts
   /conversation/page /conversation/search /conversation/sync /conversation/syncByChannels

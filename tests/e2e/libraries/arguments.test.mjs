@@ -60,7 +60,7 @@ const argumentsOf = ({ groups, users, contacts, files, token, call, resumeStream
   ...[groups.set, groups.get, groups.disband, groups.erase, groups.erasureState].map((x) => [x, groups, ['team'], ['id']]),
   ...[groups, users].map((x) => [(prefix) => all(x.list(prefix)), x, [], ['prefix']]),
   ...[groups.add, groups.remove].map((x) => [x, groups, ['team', ['ann']], ['id', 'list']]),
-  ...[groups.silence, groups.unsilence].map((x) => [x, groups, ['team', 'ann'], ['id', 'id']]),
+  ...[groups.silence, groups.unsilence, groups.bar, groups.unbar].map((x) => [x, groups, ['team', 'ann'], ['id', 'id']]),
   ...['get', 'ban', 'unban', 'silence', 'unsilence', 'logOut', 'erase', 'erasureState']
     .map((x) => [users[x], users, ['ann'], ['id']]),
   ...[users.block, users.unblock].map((x) => [x, users, ['ann', 'ben'], ['id', 'id']]),
