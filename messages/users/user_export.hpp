@@ -42,9 +42,11 @@ struct exported_membership {
   channel_key channel;
   command::list list = command::list::subscriber;
   std::uint64_t since = 0;
-  bool frozen = false;
+  /// The `command::channel_flags` of a channel that the user subscribes to.
+  std::uint32_t flags = 0;
   /// The label list of a group that the user subscribes to.
   std::string labels = {};
+  std::uint32_t slow_seconds = 0;
 };
 
 /// The `command::channel_flags` of the channel (uid, person).

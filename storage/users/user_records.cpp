@@ -163,9 +163,10 @@ void user_records::add_memberships(user_scan& scan, const user_channel& in) {
   const auto& row = in.stored.row;
   if (in.subscribed) {
     const auto labels = scan.or_absent(labels_of(scan.rows(), row.key));
+    const auto slow
+      = scan.or_absent(slow_seconds_of(scan.rows(), row.key, row.flags));
     add(exported_membership{row.key, command::list::subscriber, *in.subscribed,
-                            (row.flags & command::channel_flags::frozen) != 0,
-                            labels},
+                            row.flags, labels, slow},
         row.key.id.size() + labels.size());
   }
   if (in.allowed)

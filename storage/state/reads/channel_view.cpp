@@ -59,7 +59,7 @@ result<channel_view> view_of(const fetch_channel& what, state& of) {
   if (!marked)
     return marked.error();
   res.has_roles = *marked;
-  const auto slow = slow_seconds_of(of, what.channel, row.flags);
+  const auto slow = slow_seconds_of(of.rows(), what.channel, row.flags);
   if (!slow)
     return slow.error();
   res.slow_seconds = *slow;

@@ -46,7 +46,7 @@ result<member_facts> with_group_facts(state& in, const channel_key& group,
   if (*row)
     x.rules = (*row)->rules;
   x.takes_roles = !x.user_group;
-  const auto slow = slow_seconds_of(in, group, x.flags);
+  const auto slow = slow_seconds_of(in.rows(), group, x.flags);
   if (!slow)
     return slow.error();
   x.slow_seconds = *slow;
@@ -97,11 +97,12 @@ result<bool> has_roles(state& in, const channel_key& channel) {
   return in.rows().has<keyed::group_rules_row>(channel);
 }
 
-result<std::uint32_t> slow_seconds_of(state& in, const channel_key& group,
+result<std::uint32_t> slow_seconds_of(keyed_tables& in,
+                                      const channel_key& group,
                                       std::uint32_t flags) {
   if ((flags & command::channel_flags::slowed) == 0)
     return 0U;
-  const auto row = in.rows().find<keyed::slow_mode_row>(group);
+  const auto row = in.find<keyed::slow_mode_row>(group);
   if (!row)
     return row.error();
   return row->value_or(keyed::slow_mode_row{}).seconds;

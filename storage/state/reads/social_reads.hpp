@@ -19,7 +19,8 @@ result<std::string> labels_of(keyed_tables& in, const channel_key& group);
 result<bool> has_roles(state& in, const channel_key& channel);
 
 /// Reads only `member_facts::slow_seconds`, for a group that has these flags.
-result<std::uint32_t> slow_seconds_of(state& in, const channel_key& group,
+result<std::uint32_t> slow_seconds_of(keyed_tables& in,
+                                      const channel_key& group,
                                       std::uint32_t flags);
 
 /// Copies the claims in the profile of `user` to the user's view.

@@ -55,8 +55,12 @@ struct export_line {
     res.members_of(channel_json(x.channel).end())
       .text("list", name_of_list(x.list))
       .text("created_at", time_text(x.since));
-    if (x.frozen)
-      res.number("frozen", 1);
+    using namespace command::channel_flags;
+    for (const auto& one : group_flags)
+      if ((x.flags & one.bit & (frozen | switches)) != 0)
+        res.number(one.name, 1);
+    if (x.slow_seconds != 0)
+      res.number("slow_seconds", x.slow_seconds);
     add_labels(res, x.labels);
     return res.end();
   }
