@@ -96,6 +96,7 @@ waiting<result<void>> repair_pass::step(node_call& call) {
   if (!page)
     co_return page.error();
   needs_sweep_ = page->needs_sweep;
+  reversed_ = std::move(page->reversed);
   if (!co_await announce_all(call, std::move(page->due_alerts)))
     page->skipped = true;
   if (auto done = co_await propose_repairs(call, page->repairs); !done)

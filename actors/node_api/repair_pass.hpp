@@ -3,6 +3,7 @@
 #include "actors/node_api/node_call.hpp"
 
 #include <cstdint>
+#include <optional>
 
 namespace jindou::actors {
 
@@ -53,6 +54,11 @@ public:
     return needs_sweep_;
   }
 
+  /// Returns the step of the search for reversed chats that is due, if any.
+  const std::optional<reversed_chats>& reversed() const {
+    return reversed_;
+  }
+
   /// Returns the number of repairs so far.
   std::size_t repaired() const {
     return repaired_;
@@ -73,6 +79,7 @@ private:
   /// The first position whose rows this pass may still delete.
   std::uint64_t drop_from_ = 1;
   std::size_t repaired_ = 0;
+  std::optional<reversed_chats> reversed_;
   bool ended_ = false;
   bool skipped_ = false;
   bool needs_sweep_ = false;

@@ -142,7 +142,7 @@ void channel_copy::send() {
   if (rows_.empty())
     return;
   const auto seq = std::max(have_, number_in(rows_.back(), "message_seq"));
-  json body;
+  json body{{"from_v2", 1}};
   body["channels"].emplace_back(json_of(key_))["messages"]
     = std::exchange(rows_, json::array());
   bytes_ = 0;
@@ -167,7 +167,8 @@ bool copy_streams(worker& by, const channel_key& key, const json& message) {
   if (rows && rows->empty())
     return true;
   const auto done
-    = rows ? by.node.post("/import/events", {{"events", *std::move(rows)}})
+    = rows ? by.node.post("/import/events",
+                          {{"from_v2", 1}, {"events", *std::move(rows)}})
            : rows;
   return done
          || (!by.log.stopped()

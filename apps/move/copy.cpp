@@ -202,7 +202,7 @@ json read_back(worker& by, const char* part, json rows) {
   const auto n = rows.size();
   if (n == 0)
     return json::array();
-  json question;
+  json question{{"from_v2", 1}};
   const auto& asked = question[part] = std::move(rows);
   auto got = by.node.post("/import/state", question);
   if (got && field(*got, part).size() == n)

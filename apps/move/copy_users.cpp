@@ -44,7 +44,7 @@ struct row_batch {
   void send() {
     if (rows.empty())
       return;
-    json body;
+    json body{{"from_v2", 1}};
     const auto& sent = body[name] = std::exchange(rows, json::array());
     bytes = 0;
     if (by.got(by.node.post(path, body), name))

@@ -1,5 +1,6 @@
 #include "messages/basics/channel_id.hpp"
 
+#include "messages/limits.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/wire/json_text.hpp"
 
@@ -174,6 +175,12 @@ bool is_nameable(std::uint8_t type, std::string_view id) {
       && id.find_first_not_of(" \t\r\n\v\f") == std::string_view::npos)
     return false;
   return id.find('\0') == std::string_view::npos && wire::is_valid_utf8(id);
+}
+
+bool is_login_uid(std::string_view uid) {
+  return uid.find_first_not_of(' ') != std::string_view::npos
+         && uid.size() <= limits::name_bytes_max && !has_special_characters(uid)
+         && is_speakable(uid);
 }
 
 bool is_speakable(std::string_view uid) {

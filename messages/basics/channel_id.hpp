@@ -75,6 +75,13 @@ bool has_special_characters(std::string_view text);
 /// Whether it is blank or has special characters is another question.
 bool is_speakable(std::string_view uid);
 
+/// True if a user with this uid could log in. `uid_rule_text` explains it.
+bool is_login_uid(std::string_view uid);
+
+constexpr std::string_view uid_rule_text
+  = "a uid has 1 to 1024 bytes, contains no @, #, & or control character, and "
+    "does not end in ____cmd";
+
 /// True if the HTTP API can name the channel that a client calls `id`. That
 /// needs UTF-8 without NUL. A channel that takes messages without being created
 /// also needs an id that is not blank, and a peer without `@`.

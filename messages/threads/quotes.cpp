@@ -7,6 +7,7 @@
 #include "messages/wire/json_reader.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace jindou {
@@ -72,6 +73,8 @@ struct found_quote {
   /// The whole object, as a part of the payload.
   std::string_view object;
   std::string emptied = "{";
+  /// The value of `message_seq`, as a part of the payload.
+  std::string_view seq_text = {};
 };
 
 /// Walks along the members `reply` and `payload`, and lets the parser skip all
@@ -149,12 +152,14 @@ private:
   /// Returns false for a member that is a part of the quote.
   bool keep_id(const std::string& name, std::string_view value,
                found_quote& to) const {
-    if (name == "message_seq")
+    if (name == "message_seq") {
       to.parent.seq = last_.as<std::uint32_t>();
-    else if (name == "message_id")
+      to.seq_text = value;
+    } else if (name == "message_id") {
       to.parent.id = last_.as<message_id>();
-    else if (name != "root_mid" && name != "keep_unread")
+    } else if (name != "root_mid" && name != "keep_unread") {
       return false;
+    }
     to.emptied.append('"' + name + "\":").append(value).append(",");
     return true;
   }
@@ -178,6 +183,21 @@ std::vector<quoted_message> quotes_in(std::string_view payload) {
 std::vector<quoted_message> quotes_of(const command::append_message& x) {
   return quotes_in((x.flags & command::append_flags::sync_once) == 0 ? x.payload
                                                                      : "");
+}
+
+std::string with_shifted_parents(std::string_view payload, std::int64_t shift) {
+  auto all = quote_finder{shift == 0 ? "" : payload}.run();
+  std::erase_if(all, [](const auto& x) { return x.parent.seq == 0; });
+  std::ranges::sort(all, std::greater{},
+                    [](const auto& x) { return x.seq_text.data(); });
+  std::string res{payload};
+  for (const auto& x : all) {
+    const auto seq = static_cast<std::int64_t>(x.parent.seq) + shift;
+    res.replace(static_cast<std::size_t>(x.seq_text.data() - payload.data()),
+                x.seq_text.size(),
+                std::to_string(std::max<std::int64_t>(seq, 0)));
+  }
+  return res;
 }
 
 /// It goes backward, so a quote comes before those that it contains.

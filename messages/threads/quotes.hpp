@@ -48,6 +48,10 @@ std::vector<quoted_message> quotes_of(const command::append_message& x);
 /// bytes stay as they are.
 std::string without_quotes(std::string_view payload, quote_set which);
 
+/// Adds `shift` to the sequence number of each quote's parent, for a chat whose
+/// messages get other numbers.
+std::string with_shifted_parents(std::string_view payload, std::int64_t shift);
+
 /// Encodes `x` without these quotes, and without what was derived from them.
 /// Returns an empty record if that is too large.
 byte_vector record_without_quotes(command::append_message x, quote_set which);

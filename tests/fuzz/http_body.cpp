@@ -167,6 +167,11 @@ void check(const imported_history& x) {
     check_command(one.command_for(x.channel));
 }
 
+void check(const imported_conversations& x) {
+  for (const auto& one : x.rows)
+    check_command(one);
+}
+
 void check(const marks_request& x) {
   check(x.uid);
   require(x.marks.size() <= marks_request::marks_max);
@@ -373,10 +378,11 @@ inputs seeds() {
     R"({"channel_id":"g","channel_type":2,"client_msg_no":"n","event_id":"e",)"
     R"("event_type":"stream.close","uid":"u","conn_id":1,"message_ids":[1],)"
     R"("payload":{"end_reason":"1","snapshot":{"kind":"text","text":"a"}}})",
-    R"({"channels":[{"channel_id":"g","messages":[{"message_seq":1,)"
+    R"({"channels":[{"channel_id":"g","channel_type":2,"messages":[)"
+    R"({"message_seq":1,"reactions":[{"uid":"u","emoji":"x"}],)"
     R"("message_idstr":"5","timestamp":1}]}],"events":[{"channel_id":"g",)"
     R"("client_msg_no":"n","status":"open","snapshot":"[1]"}],)"
-    R"("conversations":[{"uid":"u","channel_id":"g","type":1}]})",
+    R"("conversations":[{"uid":"u","channel_id":"g","type":1}],"from_v2":1})",
     R"({"devices":[{"uid":"u","token":"t","device_flag":1,"device_level":1}],)"
     R"("users":[{"uid":"u","devices":[{"token":"t","device_flag":1}]}],)"
     R"("histories":[{"channel_id":"g","channel_type":2}]})",

@@ -1,5 +1,9 @@
 #include "actors/services/repairs/change_finisher.hpp"
 
+#include "actors/basics/log.hpp"
+#include "actors/node_api/history/reversed_chats.hpp"
+#include "messages/basics/visible_text.hpp"
+#include "messages/log/commands/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/raft/cache_validity.hpp"
 
@@ -21,6 +25,22 @@ constexpr std::size_t rounds_for_many_changes
 
 /// So many steps of sweeps in a round take about a tenth of the applier's time.
 constexpr int sweep_steps_per_round = 32;
+
+void log_chat_return(const channel_key& chat, chat_return outcome) {
+  const auto id = visible(chat.id);
+  if (outcome == chat_return::incomplete)
+    log().warn("[imported-chat-not-returned] the chat {} was imported with its "
+               "uids in the wrong order, and has a message that cannot be "
+               "copied. Its users cannot read that message and the later ones",
+               id);
+  else if (outcome != chat_return::not_wanted)
+    log().info(
+      "[imported-chat-returned] the chat {} was imported with its uids "
+      "in the wrong order. Its users can read it{}",
+      id,
+      outcome == chat_return::appended ? ", after the messages that they had"
+                                       : "");
+}
 
 } // namespace
 
@@ -78,11 +98,33 @@ waiting<bool> change_finisher::check(node_call& call, group_id group) {
   while (!pass.ended())
     if (!co_await step(pass, call))
       co_return false;
-  if (!pass.skipped())
-    checked_[group] = pass.up_to();
   if (pass.needs_sweep())
     sweeps_.try_emplace(group, repair_pass::sweep(group));
+  if (const auto& due = pass.reversed())
+    co_return co_await return_chats(call, group, *due);
+  if (!pass.skipped())
+    checked_[group] = pass.up_to();
   co_return true;
+}
+
+waiting<bool> change_finisher::return_chats(node_call& call, group_id group,
+                                            reversed_chats due) {
+  result<void> done;
+  for (std::size_t i = 0; done && i < due.chats.size(); ++i) {
+    const auto outcome = co_await return_reversed_chat(call, due.chats[i]);
+    if (outcome)
+      log_chat_return(due.chats[i], *outcome);
+    else
+      done = outcome.error();
+  }
+  const std::vector<command::any> next{command::control_put{
+    std::string{reversed_chats::position_name}, std::move(due.next)}};
+  call.renew_deadline();
+  if (done)
+    done = first_error(co_await call.propose(data_owner::group(group), next));
+  if (!done)
+    context_.note_error(std::string{to_string(done.error())});
+  co_return static_cast<bool>(done);
 }
 
 waiting<bool> change_finisher::continue_sweeps(node_call& call) {

@@ -22,6 +22,8 @@ private:
   waiting<bool> step(repair_pass& pass, node_call& call);
   bool needs_check(group_id group);
   waiting<bool> check(node_call& call, group_id group);
+  waiting<bool> return_chats(node_call& call, group_id group,
+                             reversed_chats due);
   waiting<bool> continue_sweeps(node_call& call);
 
   service_context& context_;

@@ -7,6 +7,7 @@
 #include "actors/node_api/repair_pass.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
 
@@ -24,7 +25,7 @@ constexpr std::size_t overlaps_at_once = 16;
 constexpr std::size_t devices_at_once = 64;
 
 waiting<result<void, api_error>>
-drop_all_stored(http_call& call, std::span<imported_history> wave) {
+note_all_stored(http_call& call, std::span<imported_history> wave) {
   std::vector<history_range> ranges;
   ranges.reserve(wave.size());
   for (const auto& x : wave)
@@ -35,43 +36,69 @@ drop_all_stored(http_call& call, std::span<imported_history> wave) {
   for (std::size_t i = 0; fits && i < wave.size(); ++i) {
     if (!stored[i])
       co_return error_of(stored[i].error(), call.options.node);
-    fits = wave[i].drop_stored(*stored[i]);
+    fits = wave[i].note_stored(*stored[i]);
   }
   co_return fits;
 }
 
+/// These rows are a step of their own. So below their feature level, a call
+/// fails before it has stored anything else.
+waiting<result<void>>
+put_readings(http_call& call, std::vector<keyed::imported_reading_row> all) {
+  proposal_list rows;
+  for (const auto& x : all)
+    rows.add(x.channel, keyed::put_row(x));
+  co_return first_error(co_await call.propose_all(std::move(rows)));
+}
+
+api_error import_failure(http_call& call, errc e) {
+  if (e == errc::not_allowed)
+    return invalid_request("a channel was written to during this call");
+  if (e == errc::too_large)
+    return invalid_request(std::string{imported_pins_text});
+  return error_of(e, call.options.node);
+}
+
 /// Imports the messages that are not stored yet. It checks all channels before
 /// it writes, so a request that fails the check changes nothing and a retry
-/// adds nothing to the log.
+/// adds no message to the log.
 waiting<result<import_outcome, api_error>>
 import_messages(http_call& call, std::vector<imported_history> all) {
   call.catch_up_ahead();
   for (std::span left{all}; !left.empty();) {
     auto wave = left.first(std::min(overlaps_at_once, left.size()));
     left = left.subspan(wave.size());
-    auto fits = co_await drop_all_stored(call, wave);
+    auto fits = co_await note_all_stored(call, wave);
     if (!fits)
       co_return fits.error();
   }
+  std::vector<keyed::imported_reading_row> readings;
   proposal_list fresh;
-  for (const auto& one : all)
+  for (const auto& one : all) {
+    if (one.counts_as_read && one.begins_channel())
+      readings.push_back({one.channel});
     for (const auto& x : one.messages)
-      fresh.add(one.channel, x.command_for(one.channel), x.time);
+      x.add_commands(one.channel, fresh);
+  }
   call.adds_only_messages();
+  if (auto done = co_await put_readings(call, std::move(readings)); !done)
+    co_return error_of(done.error(), call.options.node);
   auto done = co_await call.propose_all(std::move(fresh));
-  if (done)
-    co_return *std::move(done);
-  if (done.error() == errc::not_allowed)
-    co_return invalid_request("a channel was written to during this call");
-  co_return error_of(done.error(), call.options.node);
+  if (!done)
+    co_return import_failure(call, done.error());
+  // Only the result of a message has a sequence number.
+  std::erase_if(*done, [](const auto& x) { return x.seq == 0; });
+  co_return *std::move(done);
 }
 
-auto import_conversations(http_call& call,
-                          const std::vector<command::conversation_put>& all) {
+waiting<result<import_outcome>>
+import_conversations(http_call& call, imported_conversations all) {
+  if (auto done = co_await put_readings(call, std::move(all.readings)); !done)
+    co_return done.error();
   proposal_list rows;
-  for (const auto& x : all)
+  for (const auto& x : all.rows)
     rows.add(data_owner::user(x.uid), x);
-  return call.propose_all(std::move(rows));
+  co_return co_await call.propose_all(std::move(rows));
 }
 
 waiting<result<import_outcome>>
@@ -112,6 +139,14 @@ import_devices(http_call& call, std::vector<command::device_put> all) {
   co_return import_outcome(all.size());
 }
 
+std::vector<command::event_put> parse_imported_events(json_fields& x) {
+  const import_form form{x};
+  auto res = parse_imported_streams(x);
+  for (auto& one : res)
+    one.channel = form.stored(std::move(one.channel));
+  return res;
+}
+
 auto import_streams(http_call& call,
                     const std::vector<command::event_put>& all) {
   proposal_list rows;
@@ -145,7 +180,7 @@ std::span<const route> import_routes() {
     route::read("/import/state",
                 steps<parse_imported_state, read_imported_state>),
     route::write("/import/events",
-                 steps<parse_imported_streams, import_streams, imported_json>),
+                 steps<parse_imported_events, import_streams, imported_json>),
   };
   return rows;
 }

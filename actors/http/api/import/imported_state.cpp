@@ -1,5 +1,6 @@
 #include "actors/http/api/import/imported_state.hpp"
 
+#include "actors/http/api/import/import_form.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/limits.hpp"
@@ -22,11 +23,12 @@ command::device_put read_imported_device(json_fields& x, std::string uid) {
 
 std::vector<channel_key> read_stored_channels(json_fields& x,
                                               std::string_view name) {
+  const import_form form{x};
   auto rows = import_rows(x, name);
   std::vector<channel_key> out;
   out.reserve(rows.size());
   for (auto& row : rows)
-    out.push_back(read_stored_channel(row));
+    out.push_back(form.stored(read_stored_channel(row)));
   return out;
 }
 

@@ -37,6 +37,17 @@ feedback_list_request parse_feedback_list(json_fields& x) {
   return {read_feedback_target(x), x.name("after_uid"), read_feedback_limit(x)};
 }
 
+std::optional<std::string> read_emoji(json_fields& x) {
+  const auto given = x.optional_text("emoji", longest_emoji_bytes);
+  if (!given)
+    return std::nullopt;
+  auto res = stored_emoji(*given);
+  x.refuse_if(res.size() > keyed::reaction_row::emoji_bytes_max,
+              "field emoji is too long");
+  x.refuse_if(has_controls(res), "emoji must not contain control characters");
+  return res;
+}
+
 command::reaction_put parse_reaction(json_fields& x) {
   command::reaction_put res;
   const auto member = x.name("member_uid");
@@ -44,13 +55,9 @@ command::reaction_put parse_reaction(json_fields& x) {
   auto target = read_feedback_target(x);
   res.channel = std::move(target.channel);
   res.message_id = target.id;
-  const auto emoji = x.optional_text("emoji", longest_emoji_bytes);
+  const auto emoji = read_emoji(x);
   x.refuse_if(!emoji, "emoji must be given. An empty one removes the reaction");
-  res.emoji = stored_emoji(emoji.value_or(""));
-  x.refuse_if(res.emoji.size() > keyed::reaction_row::emoji_bytes_max,
-              "field emoji is too long");
-  x.refuse_if(has_controls(res.emoji),
-              "emoji must not contain control characters");
+  res.emoji = emoji.value_or("");
   x.refuse_if(!member.empty() && !res.emoji.empty(),
               "with member_uid, emoji must be empty");
   return res;

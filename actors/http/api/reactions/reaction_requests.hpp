@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 /// Parses the requests for reactions. Pure.
@@ -29,6 +30,9 @@ struct feedback_list_request {
 };
 
 feedback_list_request parse_feedback_list(json_fields& x);
+
+/// Reads the field `emoji`, in the form that the store has.
+std::optional<std::string> read_emoji(json_fields& x);
 
 /// Parses the body of POST /reaction/set. The result lacks the message's `seq`.
 /// Its `uid` is `member_uid` if the request has that field.
