@@ -49,13 +49,17 @@ error plain_file::failed(const char* what) const {
 }
 
 result<std::size_t> plain_file::read(std::span<std::byte> to) {
-  for (;;) {
-    auto n = ::read(fd_, to.data(), to.size());
-    if (n >= 0)
-      return static_cast<std::size_t>(n);
-    if (errno != EINTR)
+  std::size_t filled = 0;
+  while (filled < to.size()) {
+    const auto n = ::read(fd_, to.data() + filled, to.size() - filled);
+    if (n == 0)
+      break;
+    if (n > 0)
+      filled += static_cast<std::size_t>(n);
+    else if (errno != EINTR)
       return failed("read ");
   }
+  return filled;
 }
 
 result<void> plain_file::write(byte_span bytes) {

@@ -23,7 +23,7 @@ public:
   plain_file& operator=(plain_file&&) = delete;
   ~plain_file();
 
-  /// Returns how many bytes were read, 0 = the end.
+  /// Returns how many bytes were read. It fills `to` unless the file ends.
   result<std::size_t> read(std::span<std::byte> to);
   result<void> write(byte_span bytes);
   result<void> sync();

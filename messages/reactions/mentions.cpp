@@ -23,10 +23,6 @@ public:
     return res;
   }
 
-  bool null() override {
-    return true;
-  }
-
   bool truth(bool x) override {
     all_ = all_ || (x && is_at(member::all, 2));
     return true;

@@ -32,10 +32,6 @@ public:
     // nop
   }
 
-  bool null() override {
-    return true;
-  }
-
   bool truth(bool) override {
     found.has_other_values = true;
     return true;

@@ -25,13 +25,6 @@ constexpr std::size_t payload_bytes_with_empty_quote_max = 64 << 10;
 
 /// Keeps the last string or number that the parser has read.
 struct last_scalar final : wire::json_listener {
-  bool null() override {
-    return true;
-  }
-
-  bool truth(bool) override {
-    return true;
-  }
 
   bool number(std::string_view digits) override {
     return text(digits);
@@ -39,18 +32,6 @@ struct last_scalar final : wire::json_listener {
 
   bool text(std::string_view x) override {
     value = x;
-    return true;
-  }
-
-  bool begin_object() override {
-    return true;
-  }
-
-  bool name(std::string_view) override {
-    return true;
-  }
-
-  bool begin_array() override {
     return true;
   }
 

@@ -44,10 +44,6 @@ public:
     return std::move(found_);
   }
 
-  bool null() override {
-    return true;
-  }
-
   bool truth(bool x) override {
     if (next_ == member::keep_unread)
       found_.keeps_unread = x;

@@ -12,22 +12,45 @@ namespace jindou::wire {
 
 /// Receives the parts of a JSON value in the order of the input. A string
 /// argument is valid only until the callback returns. A callback returns false
-/// to stop the parser.
+/// to stop the parser. By default, it ignores its part.
 class json_listener {
 public:
   virtual ~json_listener() = default;
 
-  virtual bool null() = 0;
-  virtual bool truth(bool x) = 0;
+  virtual bool null() {
+    return true;
+  }
+
+  virtual bool truth(bool /*x*/) {
+    return true;
+  }
+
   /// `digits` is the number exactly as it is written in the input.
-  virtual bool number(std::string_view digits) = 0;
-  virtual bool text(std::string_view x) = 0;
-  virtual bool begin_object() = 0;
+  virtual bool number(std::string_view /*digits*/) {
+    return true;
+  }
+
+  virtual bool text(std::string_view /*x*/) {
+    return true;
+  }
+
+  virtual bool begin_object() {
+    return true;
+  }
+
   /// Receives the name of an object member, before its value.
-  virtual bool name(std::string_view x) = 0;
-  virtual bool begin_array() = 0;
+  virtual bool name(std::string_view /*x*/) {
+    return true;
+  }
+
+  virtual bool begin_array() {
+    return true;
+  }
+
   /// Called at the end of the innermost object or array.
-  virtual bool end() = 0;
+  virtual bool end() {
+    return true;
+  }
 };
 
 /// The maximum nesting depth, which is the same as in Go. The parser needs one

@@ -21,10 +21,6 @@ public:
     // nop
   }
 
-  bool null() override {
-    return true;
-  }
-
   bool truth(bool) override {
     return !in_array_;
   }

@@ -95,14 +95,6 @@ public:
     return found_;
   }
 
-  bool null() override {
-    return true;
-  }
-
-  bool truth(bool /*x*/) override {
-    return true;
-  }
-
   bool number(std::string_view digits) override {
     return text(digits);
   }

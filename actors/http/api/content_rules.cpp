@@ -52,34 +52,6 @@ struct json_strings final : wire::json_listener {
     found.emplace_back(x);
     return true;
   }
-
-  bool name(std::string_view) override {
-    return true;
-  }
-
-  bool null() override {
-    return true;
-  }
-
-  bool truth(bool) override {
-    return true;
-  }
-
-  bool number(std::string_view) override {
-    return true;
-  }
-
-  bool begin_object() override {
-    return true;
-  }
-
-  bool begin_array() override {
-    return true;
-  }
-
-  bool end() override {
-    return true;
-  }
 };
 
 } // namespace

@@ -44,9 +44,7 @@ void log_new_history(std::string_view why) {
 /// Gives each batch the tally after it. `before` is that before the first.
 void count_batches(history_tally before, std::vector<batch>& all) {
   const auto is_message = [](const shared_bytes& rec) {
-    const auto head = record::peek(rec.span());
-    return head.kind == record::kind::command
-           && command::op{head.op} == command::op::append_message;
+    return is_message_record(record::peek(rec.span()));
   };
   for (auto& x : all) {
     for (const auto& run : x.runs) {

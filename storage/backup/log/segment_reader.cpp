@@ -116,16 +116,10 @@ result<std::optional<byte_vector>> segment_reader::next_body() {
 
 result<byte_vector> segment_reader::read_up_to(std::size_t bytes) {
   byte_vector res(bytes);
-  std::size_t filled = 0;
-  while (filled < bytes) {
-    const auto n = file_.read(std::span{res}.subspan(filled));
-    if (!n)
-      return n.error();
-    if (*n == 0)
-      break;
-    filled += *n;
-  }
-  res.resize(filled);
+  const auto n = file_.read(res);
+  if (!n)
+    return n.error();
+  res.resize(*n);
   return res;
 }
 

@@ -73,6 +73,11 @@ result<std::vector<replica_checkpoint>> read_checkpoints(connection& db) {
   return res;
 }
 
+bool is_message_record(const record::head& x) {
+  return x.kind == record::kind::command
+         && command::op{x.op} == command::op::append_message;
+}
+
 result<std::uint64_t> estimate_messages(connection& db) {
   std::uint64_t rows = 0, messages = 0, newest = 0, oldest = 0;
   statement sample{db, "SELECT pos, rec FROM log ORDER BY pos DESC LIMIT ?"};
@@ -81,8 +86,7 @@ result<std::uint64_t> estimate_messages(connection& db) {
     newest = std::max(newest, oldest);
     const auto head = record::read(sample.blob(1));
     ++rows;
-    if (head && head->kind == record::kind::command
-        && command::op{head->op} == command::op::append_message)
+    if (head && is_message_record(*head))
       ++messages;
   });
   if (!done)

@@ -16,6 +16,9 @@ struct replica_checkpoint {
 /// Returns the last state checkpoints of the replicas that are in service.
 result<std::vector<replica_checkpoint>> read_checkpoints(connection& db);
 
+/// True for the records that `history_tally::messages` counts.
+bool is_message_record(const record::head& x);
+
 /// Counts the messages of a short log. For a long one, it estimates them from
 /// their share of the newest rows.
 result<std::uint64_t> estimate_messages(connection& db);

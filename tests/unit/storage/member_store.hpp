@@ -92,6 +92,22 @@ public:
     return make(x);
   }
 
+  /// Returns a message for the next log entry, to the group `to`. It refers to
+  /// its arguments.
+  command::append_message group_message(std::string_view to,
+                                        std::string_view number,
+                                        std::string_view payload,
+                                        std::uint32_t expire) {
+    command::append_message x;
+    x.message_id = make.head().index;
+    x.channel_type = 2;
+    x.channel_id = to;
+    x.client_msg_no = number;
+    x.payload = payload;
+    x.expire = expire;
+    return x;
+  }
+
   byte_vector window(duplicate_window x) {
     return make(*command::decode(record_of(x)));
   }

@@ -43,13 +43,7 @@ struct retention_world {
                         std::uint32_t expire = 0) {
     auto name = std::to_string(number);
     auto payload = "text of " + to + std::string(500, '.');
-    command::append_message x;
-    x.message_id = node.make.head().index;
-    x.channel_type = 2;
-    x.channel_id = to;
-    x.client_msg_no = name;
-    x.payload = payload;
-    x.expire = expire;
+    auto x = node.group_message(to, name, payload, expire);
     x.put_details({details});
     return run(x);
   }

@@ -24,24 +24,8 @@ using keyed::profile_row;
 /// one user could otherwise make that response unreadable for all others.
 class portable_json_check final : public wire::json_listener {
 public:
-  bool null() override {
-    return true;
-  }
-
-  bool truth(bool) override {
-    return true;
-  }
-
   bool number(std::string_view digits) override {
     return parse_number<double>(digits).has_value();
-  }
-
-  bool text(std::string_view) override {
-    return true;
-  }
-
-  bool name(std::string_view) override {
-    return true;
   }
 
   bool begin_object() override {

@@ -10,17 +10,10 @@ namespace jindou::storage::offsite {
 
 result<std::string> read_next(plain_file& file, std::size_t bytes) {
   std::string res(bytes, '\0');
-  std::size_t filled = 0;
-  while (filled < bytes) {
-    const auto n
-      = file.read(std::as_writable_bytes(std::span{res}).subspan(filled));
-    if (!n)
-      return n.error();
-    if (*n == 0)
-      break;
-    filled += *n;
-  }
-  res.resize(filled);
+  const auto n = file.read(std::as_writable_bytes(std::span{res}));
+  if (!n)
+    return n.error();
+  res.resize(*n);
   return res;
 }
 

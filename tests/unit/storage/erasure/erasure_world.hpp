@@ -38,14 +38,7 @@ struct erasure_world {
                       std::uint32_t expire = 0) {
     auto name = std::to_string(number);
     auto payload = "<" + to + name + ">" + std::string(500, '.');
-    command::append_message x;
-    x.message_id = node.make.head().index;
-    x.channel_type = 2;
-    x.channel_id = to;
-    x.client_msg_no = name;
-    x.payload = payload;
-    x.expire = expire;
-    return node.make(x);
+    return node.make(node.group_message(to, name, payload, expire));
   }
 
   command::applied send(const std::string& to, int number,
