@@ -69,7 +69,7 @@ tidy() {
 # Notes those of the files on standard input that pass in a batch.
 tidy_in_batches() {
   local tidy_more=() due=build/lint/due
-  with_sums | not_in "$noted" >"$due"
+  with_sums tidy | not_in "$noted" >"$due"
   with_tidy timeout "$seconds" scripts/lint/lint-batches.py build/lint "$(scripts/build/jobs.sh)" \
     <"$due" >>"$noted"
 }
@@ -86,16 +86,18 @@ print(next(x["command"] for x in entries if x["file"] == sys.argv[1]))' "$PWD/$1
 
 # Prints "checksum file" for each file on standard input. The checksum covers a source
 # and its header. It ignores lines that hold only a comment, so that rewording one needs
-# no new check. One process reads all files, because there are more than a thousand.
+# no new check. If $1 is `tidy`, it also ignores the paths of the project's headers, so that
+# a move needs none. One process reads all files, because there are more than a thousand.
 with_sums() {
   python3 -c '
 import hashlib, pathlib, sys
+ignored = (b"//", b"#include \"") if sys.argv[1] == "tidy" else b"//"
 for name in sys.stdin.read().splitlines():
     file = pathlib.Path(name)
     parts = pathlib.Path(".clang-tidy"), file.with_suffix(".cpp"), file.with_suffix(".hpp")
     text = b"".join(line for part in parts if part.exists() for line in part.open("rb")
-                    if b"NOLINT" in line or not line.lstrip(b" ").startswith(b"//"))
-    print(hashlib.sha1(b"blob %d\0" % len(text) + text).hexdigest(), name)'
+                    if b"NOLINT" in line or not line.lstrip(b" ").startswith(ignored))
+    print(hashlib.sha1(b"blob %d\0" % len(text) + text).hexdigest(), name)' "$1"
 }
 
 # Prints those lines of `with_sums` whose checksum list $1 lacks.
@@ -118,7 +120,7 @@ check_one() {
 check_all() {
   local code=0 sums=build/lint/sums
   touch "$2"
-  with_sums >"$sums" || return 1
+  with_sums "$1" >"$sums" || return 1
   not_in "$2" <"$sums" |
     xargs -r -d '\n' -n 1 -P "$(scripts/build/jobs.sh)" \
       bash -c 'check_one "$@"' - "$1" "$2" || code=1
