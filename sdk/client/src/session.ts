@@ -272,7 +272,8 @@ export class Session implements Host {
     this.watcher.onMessage(message.from, message.chat);
     this.directory.met(message.from, message.chat, message);
     // Only the node knows whether this is a line of the back end, which need not be unread.
-    if (hasStatus(message) && message.from && !this.account.features.lines) this.list.request();
+    const mayBeLine = hasStatus(message) && message.from && !this.account.features.lines;
+    if (mayBeLine && !this.crowds.has(message.chat)) this.list.request();
     // The SENDACK does not say whether a press is quiet, which leaves its chat in the archive.
     if (sentHere && message.choice && this.list.of(message.chat).state.inbox.saved.archivedTo)
       this.list.request(message.chat);

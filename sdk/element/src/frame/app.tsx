@@ -1,12 +1,12 @@
 import { chatKey, group } from '@jindou/client';
-import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
 import { Conversation } from '../conversation/conversation';
 import { useRemovalNotice } from '../conversation/removal';
 import { partChanges, usePart } from '../lazy';
 import { SingleSearch } from '../list/search_field';
 import { Sidebar } from '../list/sidebar';
-import { LiveChat } from '../live/live_chat';
+import { LiveChat, usePacedChanges } from '../live/live_chat';
 import { Boundary, Broken } from '../parts/boundary';
 import { DialogHost } from '../parts/dialog';
 import { Icon } from '../parts/icon';
@@ -147,10 +147,9 @@ function Messenger() {
   );
 }
 
-/** It renders only for a new status, because `LiveChat` paces the other changes. */
 function Live() {
   const { chat, live } = useSession();
-  useChanges(useMemo(() => ({ subscribe: (x) => chat.on('status', x) }), [chat]));
+  usePacedChanges(chat);
   return hasEnded(chat) ? <Ended /> : <LiveChat key={live} id={group(live)} />;
 }
 

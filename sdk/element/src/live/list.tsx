@@ -49,24 +49,29 @@ function Announcer({ messages }: { messages: readonly ChatMessage[] }) {
 }
 
 /** The list is laid out from its end. So the browser follows new messages, and nothing is measured. */
-function useFollowing({ id, watch }: LiveProps, count: number) {
+function useFollowing({ id, watch }: LiveProps) {
   const { chat, attempt } = useSession();
+  const { messages, hasOlder } = chat.timeline(id);
   const box = useRef<HTMLDivElement>(null);
   const wasAtEnd = useRef(true);
   const { paused } = watch.view();
   useLayoutEffect(() => {
     if (!paused) box.current?.scrollTo(0, 0);
   }, [paused]);
+  function loadOlder() {
+    watch.pause();
+    attempt(chat.loadOlder(id));
+  }
+  const onOlder = hasOlder && messages.length < rowsMax ? loadOlder : undefined;
   function onScroll() {
     const { scrollTop, scrollHeight, clientHeight } = box.current as HTMLElement;
     const atEnd = -scrollTop < edge;
     if (!atEnd) watch.pause();
     else if (!wasAtEnd.current) watch.resume();
     wasAtEnd.current = atEnd;
-    if (!atEnd && scrollHeight - clientHeight + scrollTop < edge && count < rowsMax)
-      attempt(chat.loadOlder(id));
+    if (!atEnd && scrollHeight - clientHeight + scrollTop < edge) onOlder?.();
   }
-  return { box, onScroll };
+  return { box, onScroll, onOlder };
 }
 
 export function LiveList(props: LiveProps) {
@@ -75,7 +80,7 @@ export function LiveList(props: LiveProps) {
   const { id, watch, text } = props;
   const { paused, waiting, skips } = watch.view();
   const { messages: all, loaded } = chat.timeline(id);
-  const { box, onScroll } = useFollowing(props, all.length);
+  const { box, onScroll, onOlder } = useFollowing(props);
   const focusHandlers = useFocusKeeping(box);
   const [chosen, choose] = useState('');
   // The names in a line about members would cost each viewer a call.
@@ -108,7 +113,7 @@ export function LiveList(props: LiveProps) {
 
   const rowOf = (x: ChatMessage, key: string, tabStop: boolean) => (
     <Boundary key={key} of={x} fallback={<Broken />}>
-      {key !== 'pin' && afterSkips.includes(x) && <p class="unread-line">{t('skipped')}</p>}
+      {key === x.key && afterSkips.includes(x) && <p class="unread-line">{t('skipped')}</p>}
       <LiveRow message={x} place={key} isChosen={key === chosen} {...{ tabStop, onTarget }} />
     </Boundary>
   );
@@ -117,7 +122,7 @@ export function LiveList(props: LiveProps) {
       {pinned && (
         <div class="pin-bar" part="pins">
           <Icon name="pin" label={t('pinnedMessage')} />
-          {rowOf(pinned, 'pin', true)}
+          {rowOf(pinned, `pin ${pinned.seq}`, true)}
         </div>
       )}
       <div
@@ -131,6 +136,11 @@ export function LiveList(props: LiveProps) {
         onScroll={onScroll}
         onKeyDown={(e) => moveFocus(e, 'article.message')}>
         <div class="messages">
+          {onOlder && (
+            <button class="link older" onClick={onOlder}>
+              {t('showMore')}
+            </button>
+          )}
           {messages.map((x) => rowOf(x, x.key, x === messages.at(-1)))}
           {messages.length === 0 && <p class="empty">{t(loaded ? 'noMessages' : 'loading')}</p>}
         </div>

@@ -16,7 +16,7 @@ import { LiveList } from './list';
 /** In a busy chat, one render shows all that has arrived in this time. A quiet one has no delay. */
 const renderPauseMs = 200;
 
-function usePacedChanges(chat: Chat) {
+export function usePacedChanges(chat: Chat) {
   const [, render] = useReducer((x: number) => x + 1, 0);
   useLayoutEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -90,7 +90,6 @@ function Watched({ id, watch }: { id: ChatId; watch: GroupWatch }) {
 export function LiveChat({ id }: { id: ChatId }) {
   const { chat } = useSession();
   const [watch, setWatch] = useState<GroupWatch>();
-  usePacedChanges(chat);
   useLayoutEffect(() => {
     const started = chat.watchGroup(id);
     setWatch(started);
