@@ -136,7 +136,7 @@ export class Client extends InboxClient implements Chat {
   async forward(message: ChatMessage, chat: ChatId, { tracked = true } = {}) {
     if (message.recalled || message.shortened || message.upload)
       throw new ChatError(400, 'invalid_request', 'the message is recalled, or is not complete');
-    const { api, files } = this.session;
+    const { api } = this.session;
     const allow = async (key: string) =>
       api.call('/file/forward', {
         ...named(chat),

@@ -4,13 +4,7 @@ import { unaskedBytesMax } from './logic/attachments.js';
 import { passes, silenceOf } from './logic/attention.js';
 import { isGuest } from './logic/identity.js';
 import { chatKey, person, personType } from './logic/ids.js';
-import {
-  type Selection,
-  selectionKey,
-  selectionOf,
-  totalOf,
-  totalsByLabel,
-} from './logic/labels.js';
+import { selectionKey, selectionOf, totalOf, totalsByLabel } from './logic/labels.js';
 import { isCard, isLine, namesForStop } from './logic/messages.js';
 import { ModerationClient } from './moderation.js';
 import type { ChatRights } from './rights_types.js';

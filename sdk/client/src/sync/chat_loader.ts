@@ -94,7 +94,7 @@ export class ChatLoader {
     });
   }
 
-  /** Replaces the window by the newest page. Returns its start, if messages before it are skipped. */
+  /** Replaces the window by the newest page. Returns its start if that skips messages. */
   async readNewest(): Promise<number | undefined> {
     const { state } = this;
     let skip: number | undefined;

@@ -1,7 +1,6 @@
 // What the list of chats needs from the session, what it stores, and what it offers its parts.
 import type { ChatObserver, ConversationRow } from '../logic/chat_inputs.js';
 import type { Named } from '../logic/ids.js';
-import type { Selection } from '../logic/labels.js';
 import type { SavedPages, UnloadedChats, UnreadRow } from '../logic/unloaded_chats.js';
 import type { ChatId } from '../types.js';
 import type { ChatLoader } from './chat_loader.js';

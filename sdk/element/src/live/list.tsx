@@ -48,7 +48,7 @@ function Announcer({ messages }: { messages: readonly ChatMessage[] }) {
   );
 }
 
-/** The list is laid out from its end. So the browser follows new messages, and nothing is measured. */
+/** The list is laid out from its end. So the browser itself follows new messages. */
 function useFollowing({ id, watch }: LiveProps) {
   const { chat, attempt } = useSession();
   const { messages, hasOlder } = chat.timeline(id);
