@@ -186,7 +186,7 @@ lint_python() {
 # Only the interpreter of the system finds mypy and the libraries of its packages.
 check_python_types() {
   /usr/bin/python3 -m mypy --strict --no-error-summary --cache-dir build/lint/mypy \
-    sdk/python/jindou examples/school/app.py tests/e2e/libraries/typed_use.py
+    sdk/python/jindou examples/school/app.py examples/live-class/spin.py tests/e2e/libraries/typed_use.py
 }
 
 lint_scripts() {

@@ -1,0 +1,161 @@
+// <jindou-chat live>, and slow mode in the element. The first test runs examples/live-class.
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+
+import { assertAccessible } from '../support/accessibility.mjs';
+import { becomes, ChatTab, phone, sendAs, sendText, signerOptions } from '../support/chat_page.mjs';
+import { launchBrowser } from '../support/console.mjs';
+import { startAsOn, startProgram } from '../support/documented_node.mjs';
+import { HostSite } from '../support/host_page.mjs';
+import { python, pythonEnv, repository } from '../support/libraries.mjs';
+import { NodeProcess } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
+
+let node;
+let site;
+let browser;
+
+before(async () => {
+  node = await NodeProcess.start(...signerOptions, '--cluster.groups=4');
+  [site, browser] = await Promise.all([HostSite.start(node), launchBrowser()]);
+});
+
+after(async () => {
+  await browser?.close();
+  await site?.close();
+  await node.discard();
+});
+
+const inGroup = { channel_type: 2 };
+const css = 'body, h1 { margin: 0 } jindou-chat { height: 90vh }';
+
+async function say(tab, text) {
+  await tab.page.fill('[part=field]', text);
+  await tab.page.press('[part=field]', 'Enter');
+}
+
+async function choose(tab, text, item) {
+  await tab.act(text, 'More');
+  await tab.page.getByRole('menuitem', { name: item }).click();
+}
+
+test('a guest watches the example, and the coach deals with a rude viewer', async (t) => {
+  const { node: own, site: address } = await startAsOn(t, 'examples/live-class/README.md');
+  const [host, port] = address.split(':');
+  const app = startProgram(t, python,
+    ['-m', 'flask', '--app', join(repository, 'examples/live-class/spin.py'), 'run', '--host', host, '--port', port],
+    { env: { ...pythonEnv, JINDOU_DATA: own.dataFolder, JINDOU_API: `http://${own.http}`,
+      JINDOU_CLIENT_API: `http://${own.clientApi}` } });
+  await app.until(() => app.err.includes('Running on'), 'Flask');
+  const [guest, ben, coach] = await Promise.all([['', phone], ['login/ben'], ['login/coach']].map(async ([path, device]) => {
+    const tab = await ChatTab.open(t, browser, device);
+    await tab.page.goto(`http://${address}/${path}`);
+    await tab.shows('.watchers', '3 watching');
+    return tab;
+  }));
+  await guest.shows('.barrier', 'Log in to write');
+  await settleChats(own, [guest]);
+  const requests = guest.urls.length;
+
+  await say(coach, 'Welcome');
+  await say(coach, 'Warm up now');
+  await choose(coach, 'Warm up now', 'Pin the message');
+  await guest.shows('.pin-bar', 'Warm up now');
+  await coach.click('Go to the newest message');
+  await coach.click('Slow mode');
+  await coach.page.getByRole('combobox').selectOption('3600');
+  await coach.click('Close');
+  await say(ben, '<b>Boo</b>');
+  await ben.shows('[role=timer]', /write again in (60|59) min/);
+  await ben.page.fill('[part=field]', 'Again');
+  assert.ok(await ben.page.isDisabled('.send'));
+  await guest.shows('.message', 'Ben Wu<b>Boo</b>');
+  await guest.shows('.message', 'AdminCoach MayaWelcome');
+  await guest.view('live-guest');
+  await ben.view('live-slow');
+  await assertAccessible(guest.page);
+
+  await choose(coach, 'Boo', 'Silence Ben Wu');
+  await coach.shows('.toast', 'Silenced');
+  await choose(coach, 'Boo', 'Bar from the group');
+  await coach.click('Bar from the group', 'dialog');
+  await ben.shows('[role=status]', 'not open to viewers');
+  assert.deepEqual(await ben.texts(), []);
+  await coach.act('Boo', 'Recall');
+  await coach.click('Recall', 'dialog');
+  await guest.lacks('.message', 'Boo');
+  assert.deepEqual((await own.must('/channel/bars', { channel_id: 'spin', ...inGroup })).barred, ['ben']);
+  await settleChats(own, [guest]);
+  assert.deepEqual(guest.urls.slice(requests), []);
+  assert.deepEqual([guest, ben, coach].flatMap((x) => [...x.problems, ...x.printed]), []);
+});
+
+test('the list follows the newest message, pauses, and lets a viewer report and block', async (t) => {
+  await node.must('/channel/set', { channel_id: 'show', name: 'Show', admins: ['host'], public_read: 1 });
+  const tab = await site.open(t, browser,
+    { html: `<main><h1>Show</h1>${site.element('ann', 'live="show"')}</main>`, css }, phone);
+  await tab.shows('.barrier', 'You can only watch this chat.');
+  await settleChats(node, [tab]);
+  const requests = tab.urls.length;
+  for (let i = 1; i <= 110; i += 1)
+    await sendText(node, `u${i}`, 'show', `Text ${i}.`, inGroup);
+  const rude = { type: 1, content: `@u1 ${'Long\n'.repeat(50)}`, mention: { uids: ['u1'] }, reply: { message_seq: 1 } };
+  await sendAs(node, 'eve', 'show', JSON.stringify(rude), inGroup);
+  await sendText(node, 'eve', 'show', 'Last', inGroup);
+  await tab.endsWith('Last');
+  const isInView = (text) => tab.message(text).evaluate((x) => x.getBoundingClientRect().bottom <= globalThis.innerHeight
+    && x.getBoundingClientRect().top >= 0);
+  assert.deepEqual([(await tab.texts()).length, await isInView('Last'), await isInView('Text 110.')], [100, true, true]);
+  await settleChats(node, [tab]);
+  assert.deepEqual(tab.urls.slice(requests), []);
+
+  await tab.page.locator('.timeline').evaluate((x) => x.scrollBy(0, -1e6));
+  await tab.shows('.message', 'Text 1.');
+  await sendText(node, 'eve', 'show', 'Rude', inGroup);
+  await tab.shows('.follow', 'New messages (1)');
+  await tab.endsWith('Last');
+  await tab.view('live-paused');
+  await tab.page.click('.follow');
+  await tab.endsWith('Rude');
+  await becomes(() => isInView('Rude'), true);
+
+  await tab.message('Rude').tap();
+  await tab.view('live-actions');
+  await assertAccessible(tab.page);
+  await tab.act('Rude', 'Report');
+  await tab.page.getByLabel('Spam or fraud').check();
+  await tab.page.getByRole('switch').click();
+  await tab.click('Send report');
+  await tab.shows('.toast', 'Thank you');
+  await tab.lacks('.message', 'Rude');
+
+  await node.must('/channel/set', { channel_id: 'show', public_read: 0 });
+  await tab.shows('[role=status]', 'not open to viewers');
+  assert.deepEqual([await tab.texts(), tab.problems], [[], []]);
+});
+
+test('an administrator sets slow mode in an ordinary group, and the field of a member shows the wait', async (t) => {
+  await node.must('/channel/set', { channel_id: 'club', name: 'Club', admins: ['host'], members: ['ben'] });
+  const [admin, ben] = await Promise.all(['host', 'ben'].map((uid) =>
+    site.open(t, browser, { html: site.element(uid, 'group="club"'), css })));
+  await admin.click('Details');
+  await admin.page.getByLabel('Slow mode').selectOption('3600');
+  await becomes(() => ben.page.locator('jindou-chat').evaluate((x) => x.chat.summary({ id: 'club', type: 2 }).slowSeconds), 3600);
+  await admin.view('slow-setting');
+  await say(ben, 'First');
+  await ben.shows('[role=timer]', /write again in (60|59) min/);
+  await say(ben, 'Second');
+  await settleChats(node, [ben]);
+  assert.deepEqual([await ben.page.inputValue('textarea'), (await ben.texts()).at(-1)], ['Second', 'First']);
+
+  // A new page does not know the last message's time, so the node names the wait.
+  await ben.page.reload();
+  await say(ben, 'Third');
+  await ben.shows('.failure', 'too fast');
+  await ben.shows('[role=timer]', 'write again');
+  await admin.page.getByLabel('Slow mode').selectOption('0');
+  await ben.lacks('[role=timer]');
+  await ben.click('Try again');
+  await admin.endsWith('Third');
+});
