@@ -16,9 +16,9 @@ namespace {
 /// Most entries are of other commands, and need not be decoded.
 bool may_be_later_change(const record::head& x) {
   using enum command::op;
-  constexpr std::array all{control_put,   group_erase,    channel_put,
-                           flag_put,      group_freeze,   channel_disband,
-                           group_disband, messages_delete};
+  constexpr std::array all{control_put,   group_erase,     channel_put,
+                           flag_put,      group_freeze,    channel_disband,
+                           group_disband, messages_delete, group_put};
   return x.kind == record::kind::command
          && std::ranges::find(all, command::op{x.op}) != all.end();
 }
@@ -38,7 +38,14 @@ void later_changes::add(byte_span rec, std::uint64_t time_ms) {
   if (!decoded)
     return;
   now_ms_ = time_ms;
-  const auto* x = &*decoded;
+  const auto* whole = std::get_if<command::group_put>(&*decoded);
+  if (whole == nullptr)
+    return add_command(&*decoded);
+  for (const auto& step : command::steps_of(*whole))
+    add_command(&step);
+}
+
+void later_changes::add_command(const command::any* x) {
   using namespace command;
   if (const auto* put = std::get_if<control_put>(x);
       put != nullptr && starts_erasure_of_user(*put))

@@ -2,6 +2,7 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/command.hpp"
 
 #include <array>
 #include <cstddef>
@@ -57,6 +58,7 @@ public:
 
 private:
   void note(change_kind kind, const channel_key& subject, bool is_on);
+  void add_command(const command::any* x);
   void note_flags(const channel_key& subject, std::uint32_t written,
                   std::uint32_t raised);
 

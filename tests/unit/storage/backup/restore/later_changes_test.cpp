@@ -46,6 +46,13 @@ TEST_F(later_changes_test, lists_each_erasure_and_ban_once) {
   EXPECT_EQ(all.listed(), wanted);
 }
 
+TEST_F(later_changes_test, lists_the_steps_of_an_entry) {
+  const std::vector<command::any> steps{command::group_freeze{team, true}};
+  add(*command::with_steps({team}, steps));
+  const std::vector<later_change> wanted{{change_kind::frozen, team, 1}};
+  EXPECT_EQ(all.listed(), wanted);
+}
+
 TEST_F(later_changes_test, forgets_a_ban_that_was_lifted) {
   namespace bits = command::channel_flags;
   add(command::flag_put{ann, bits::ban, true});
