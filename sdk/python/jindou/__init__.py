@@ -2,6 +2,7 @@
 from ._client import AsyncJindou, Jindou
 from ._errors import JindouError, Outcome, StoppedError, WebhookError
 from ._groups import Group
+from ._invites import Invite, InvitePreview, InviteState
 from ._messages import Message
 from ._modes import Async, Sync
 from ._profiles import Profile
@@ -11,7 +12,8 @@ from ._users import ErasureState
 from ._webhooks import Reminder, UnreadChat, UnreadMessage, WebhookEvent
 
 __all__ = [
-    "Async", "AsyncJindou", "Choice", "ErasureState", "Group", "Jindou", "JindouError", "Message",
+    "Async", "AsyncJindou", "Choice", "ErasureState", "Group", "Invite", "InvitePreview",
+    "InviteState", "Jindou", "JindouError", "Message",
     "Outcome", "PressedButton", "Profile", "Reminder", "StoppedError", "Stream", "Sync",
     "UnreadChat", "UnreadMessage", "WebhookError", "WebhookEvent",
 ]

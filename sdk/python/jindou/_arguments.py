@@ -141,3 +141,9 @@ def check_can_log_in(uids: Iterable[str]) -> None:
         else:
             continue
         raise ValueError(f"{json.dumps(uid[:100], ensure_ascii=False)} cannot log in: a uid {rule}")
+
+
+def optional_seconds(name: str, value: object) -> int | None:
+    if value == math.inf:
+        raise ValueError(f"{name} must be a number of seconds")
+    return None if value is None else int(count_or(0, name, value))

@@ -13,6 +13,7 @@ from ._channels import SYSTEM_UID, address_of, reader_of
 from ._encoding import Json, secret_in, sign_jwt
 from ._files import Files
 from ._groups import Groups
+from ._invites import Invites
 from ._late_writes import is_harmless_if_late
 from ._messages import PAGE_SIZE, Message, check_message, message_of
 from ._modes import Async, Mode, Part, Sync, iterator, method
@@ -60,6 +61,7 @@ class Client(Part[Mode]):
         self.users: Users[Mode] = Users(mode, nodes)
         self.contacts: Contacts[Mode] = Contacts(mode, nodes)
         self.groups: Groups[Mode] = Groups(mode, nodes)
+        self.invites: Invites[Mode] = Invites(mode, nodes)
         self.files: Files[Mode] = Files(mode, nodes)
         self.webhooks: Webhooks[Mode] = Webhooks(mode, secrets)
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ._arguments import check_can_log_in, checked, count_or, is_never_stored, labels_in
-from ._arguments import optional_flag, read_once, uids_in
+from ._arguments import optional_flag, optional_seconds, read_once, uids_in
 from ._channels import group_channel
 from ._encoding import Json
 from ._errors import JindouError
@@ -45,6 +45,10 @@ class Group(Profile):
     version: int | None = None
     """It changes with the group, but not with its messages."""
     final_messages: bool = False
+    readers_react: bool = False
+    public_read: bool = False
+    public_write: bool = False
+    slow_seconds: int = 0
 
 
 def _users_in(owner: str | None, **lists: object) -> Json:
@@ -102,6 +106,8 @@ class Groups(Subject[Mode]):
         alert_observers: bool | None = None, notes: Iterable[str] | None = None,
         unread: bool | None = None, alert_again: bool | None = None,
         expected_version: int | None = None, final_messages: bool | None = None,
+        readers_react: bool | None = None, public_read: bool | None = None,
+        public_write: bool | None = None, slow_seconds: int | None = None,
     ) -> bool:
         """Creates or changes a group in one step, and returns True if it has written anything.
 
@@ -110,7 +116,8 @@ class Groups(Subject[Mode]):
 
         With `members`, everybody else is removed, except `admins` and `owner` of the same call,
         who become members too. With `admins`, every other administrator becomes a plain member.
-        A group needs no owner, and "" takes that role away.
+        A group needs no owner, and "" takes that role away. Omit `members` for a group that users
+        join by themselves.
 
         `observers` read the group, but plain members do not see them. A member among them stays
         a member. `labels` filter the lists of chats, and each member can read them. No user can
@@ -121,6 +128,10 @@ class Groups(Subject[Mode]):
         the staff of a second group, which is hidden from all other users. With `unread`, the
         members that this call adds get the chat unread, with one push. With `alert_again`, all
         observers get it so, if this call turns `alert_observers` on.
+
+        With `public_read`, every user of the group's tenant can watch it, and with `public_write`
+        also write. With `readers_react`, all members of a `read_only` group can react and vote.
+        A sender waits `slow_seconds` between two messages, but administrators do not wait.
 
         If the group differs and its `version` is not `expected_version`, the call fails with the
         code "version_conflict".
@@ -137,12 +148,14 @@ class Groups(Subject[Mode]):
             "admins_change_profile": admins_change_profile, "members_leave": members_leave,
             "owner_sets_roles": owner_sets_roles, "owner_disbands": owner_disbands,
             "succession": succession, "system_lines": system_lines,
-            "final_messages": final_messages}
+            "final_messages": final_messages, "readers_react": readers_react,
+            "public_read": public_read, "public_write": public_write}
         fields = {
             **channel, **profile_fields_of(name, picture, extra),
             **_users_in(owner, members=members, admins=admins, observers=observers, notes=notes),
             **{x: optional_flag(x, y) for x, y in flags.items()},
             "labels": None if labels is None else labels_in(labels),
+            "slow_seconds": optional_seconds("slow_seconds", slow_seconds),
             "expected_version": _version_in(expected_version)}
         async with Call(self._nodes) as call:
             return await _write_group(call, {x: y for x, y in fields.items() if y is not None})
@@ -162,7 +175,9 @@ class Groups(Subject[Mode]):
                 observers=x["observers"], labels=x["labels"], frozen=x["frozen"] == 1,
                 alert_observers=x["alert_observers"] == 1, notes=x["notes"],
                 notes_group=x.get("notes_group"), notes_of=x.get("notes_of"),
-                version=x.get("version"), final_messages=x["final_messages"] == 1)
+                version=x.get("version"), final_messages=x["final_messages"] == 1,
+                readers_react=x.get("readers_react") == 1, public_read=x.get("public_read") == 1,
+                public_write=x.get("public_write") == 1, slow_seconds=x.get("slow_seconds", 0))
 
     @iterator
     def list(self, prefix: str) -> AsyncIterator[str]:

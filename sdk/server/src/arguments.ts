@@ -136,3 +136,10 @@ export function checkCanLogIn(uid: string): void {
   if (uid.endsWith('____cmd')) reject('cannot end in ____cmd');
   if (utf8(uid).length > uidBytesMax) reject(`has at most ${uidBytesMax} bytes`);
 }
+
+/** JSON has no `Infinity`, so the node would take it as a missing field. */
+export function optionalSeconds(name: string, value: unknown): number | undefined {
+  const res = optionalCount(name, value);
+  if (res === Infinity) throw new TypeError(`${name} must be a number of seconds`);
+  return res;
+}

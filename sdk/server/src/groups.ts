@@ -1,5 +1,6 @@
 import { checkCanLogIn, checked, checkKeys, isNeverStored, optionalCount } from './arguments.js';
-import { optionalFlag, optionalLabels, optionalUids, readOnce, uidsIn } from './arguments.js';
+import { optionalFlag, optionalLabels, optionalSeconds, optionalUids } from './arguments.js';
+import { readOnce, uidsIn } from './arguments.js';
 import { type Channel, groupChannel } from './channels.js';
 import type { Json } from './encoding.js';
 import { hasCode, JindouError } from './errors.js';
@@ -16,7 +17,10 @@ export interface AddOptions {
 
 /** A field that you omit stays as it is. All flags are off in a new group. */
 export interface GroupOptions extends Partial<Profile>, AddOptions {
-  /** Everybody else is removed, except `admins` and `owner` of the same call. */
+  /**
+   * Everybody else is removed, except `admins` and `owner` of the same call. Omit it for a group
+   * that users join by themselves.
+   */
   members?: Iterable<string>;
   /** They become members too. Every other administrator becomes a plain member. */
   admins?: Iterable<string>;
@@ -38,6 +42,14 @@ export interface GroupOptions extends Partial<Profile>, AddOptions {
   finalMessages?: boolean;
   /** Only the owner and the administrators can write. */
   readOnly?: boolean;
+  /** In a group with `readOnly`, the other members can still react and vote. */
+  readersReact?: boolean;
+  /** Every user of the group's tenant can watch it and read its history. */
+  publicRead?: boolean;
+  /** With `publicRead`, watchers can also write and react. */
+  publicWrite?: boolean;
+  /** A sender waits this long between two messages, at most 3600. Administrators do not wait. */
+  slowSeconds?: number;
   /** Every user who knows the id can join. */
   open?: boolean;
   adminsChangeMembers?: boolean;
@@ -71,6 +83,10 @@ export interface Group extends Profile {
   frozen: boolean;
   finalMessages: boolean;
   readOnly: boolean;
+  readersReact: boolean;
+  publicRead: boolean;
+  publicWrite: boolean;
+  slowSeconds: number;
   disbanded: boolean;
   /** It changes with the group, but not with its messages. */
   version?: number;
@@ -98,6 +114,10 @@ interface GroupPage {
   frozen: number;
   final_messages: number;
   read_only: number;
+  readers_react?: number;
+  public_read?: number;
+  public_write?: number;
+  slow_seconds?: number;
   disband: number;
 }
 
@@ -114,6 +134,9 @@ const flagNames = {
   alertAgain: 'alert_again',
   unread: 'unread',
   readOnly: 'read_only',
+  readersReact: 'readers_react',
+  publicRead: 'public_read',
+  publicWrite: 'public_write',
   open: 'open',
   adminsChangeMembers: 'admins_change_members',
   adminsChangeProfile: 'admins_change_profile',
@@ -129,7 +152,7 @@ function requestOf(id: string, options: GroupOptions) {
   const channel = groupChannel(id);
   if (id.endsWith('____cmd')) throw new TypeError('this is not the id of a user or a group');
   const listKeys = ['members', 'admins', 'observers', 'labels', 'notes'] as const;
-  const otherKeys = ['owner', 'expectedVersion', ...Object.keys(flagNames)];
+  const otherKeys = ['owner', 'expectedVersion', 'slowSeconds', ...Object.keys(flagNames)];
   checkKeys(options, [...profileKeys, ...listKeys, ...otherKeys]);
   const lists = readOnce(options, [...listKeys]);
   const { owner } = options;
@@ -155,6 +178,7 @@ function requestOf(id: string, options: GroupOptions) {
     ...users,
     ...Object.fromEntries(flags),
     labels: optionalLabels('labels', lists.labels),
+    slow_seconds: optionalSeconds('slowSeconds', options.slowSeconds),
     expected_version: version,
   };
 }
@@ -220,6 +244,10 @@ export class Groups {
         frozen: group.frozen === 1,
         finalMessages: group.final_messages === 1,
         readOnly: group.read_only === 1,
+        readersReact: group.readers_react === 1,
+        publicRead: group.public_read === 1,
+        publicWrite: group.public_write === 1,
+        slowSeconds: group.slow_seconds ?? 0,
         disbanded: group.disband === 1,
         version: group.version,
         raw,

@@ -5,6 +5,7 @@ import { addressOf, type Target } from './channels.js';
 import { type Json, toJson } from './encoding.js';
 import { Files } from './files.js';
 import { Groups } from './groups.js';
+import { Invites } from './invites.js';
 import { isHarmlessIfLate } from './late_writes.js';
 import { checkMessage, history, type HistoryOptions, type Message, targetOf } from './messages.js';
 import { type Content, contentKeys, payloadOf } from './payloads.js';
@@ -21,6 +22,7 @@ export type { Chat, Target } from './channels.js';
 export { JindouError, type Outcome, StoppedError, WebhookError } from './errors.js';
 export type { UploadOptions } from './files.js';
 export type { AddOptions, Group, GroupOptions } from './groups.js';
+export type { Invite, InviteOptions, InvitePreview, InviteState } from './invites.js';
 export type { HistoryOptions, Message } from './messages.js';
 export type { Button, Content, ContentFields } from './payloads.js';
 export type { Profile } from './profiles.js';
@@ -30,7 +32,7 @@ export type { ChatOfId, EditOptions } from './stored.js';
 export type { EraseOptions, ErasureState } from './users.js';
 export type { Reminder, UnreadChat, UnreadMessage } from './webhooks.js';
 export type { WebhookEvent, WebhookHeaders, WebhookRequest } from './webhooks.js';
-export type { Contacts, Files, Groups, Stream, Users, Webhooks };
+export type { Contacts, Files, Groups, Invites, Stream, Users, Webhooks };
 
 /** Each secret can also be the whole content of its file. */
 export interface Options {
@@ -74,6 +76,7 @@ export class Jindou {
   readonly users: Users;
   readonly contacts: Contacts;
   readonly groups: Groups;
+  readonly invites: Invites;
   readonly files: Files;
   readonly webhooks: Webhooks;
   readonly #nodes: Nodes;
@@ -94,6 +97,7 @@ export class Jindou {
     this.users = new Users(nodes);
     this.contacts = new Contacts(nodes);
     this.groups = new Groups(nodes);
+    this.invites = new Invites(nodes);
     this.files = new Files(nodes);
     const secrets = [webhookSecret].flat().map((x) => secretIn('webhookSecret', x));
     this.webhooks = new Webhooks(secrets.filter(Boolean));

@@ -15,6 +15,7 @@ export const lateMsOf = (bytes: number) => writeMs + writeMsPerPart * Math.floor
 const harmless = `
   /channel/bars /channel/describe /channel/erase_status /channel/get /channel/list /channel/members
   /channel/messagesync /channel/messageupdates /channel/notes /channel/observers /channel/receipts
+  /channel/invites /invite/preview
   /channel/subscribers /conversation/channels /conversation/counts /conversation/drafts
   /conversation/page /conversation/search /conversation/sync /conversation/syncByChannels
   /conversation/unread /features /file/limits /file/link /import/state /message /message/choice

@@ -28,7 +28,8 @@ const wrong = {
 };
 
 const groupFlags = ['readOnly', 'open', 'adminsChangeMembers', 'adminsChangeProfile', 'membersLeave',
-  'ownerSetsRoles', 'ownerDisbands', 'succession', 'systemLines', 'frozen', 'finalMessages', 'alertObservers', 'unread'];
+  'ownerSetsRoles', 'ownerDisbands', 'succession', 'systemLines', 'frozen', 'finalMessages', 'alertObservers', 'unread',
+  'publicRead', 'publicWrite', 'readersReact'];
 const profile = { name: 'text', picture: 'text', extra: 'object' };
 const sending = { sender: 'optionalId', idempotencyKey: 'optionalId', redDot: 'flag', keepUnread: 'flag', replyTo: 'message' };
 const content = { text: 'text', payload: 'object', title: 'text', buttons: 'list' };
@@ -37,8 +38,9 @@ const where = { group: 'id', between: 'list' };
 /** Each method with options, and the kind of each option. */
 const optionsOf = (chat, group = 'team') => [
   [(x) => chat.groups.set(group, x), { ...profile, members: 'list', admins: 'list', owner: 'optionalId',
-    observers: 'list', notes: 'list', labels: 'list', ...Object.fromEntries(groupFlags.map((x) => [x, 'flag'])) }],
+    observers: 'list', notes: 'list', labels: 'list', slowSeconds: 'count', ...Object.fromEntries(groupFlags.map((x) => [x, 'flag'])) }],
   [(x) => chat.groups.add(group, ['ann'], x), { unread: 'flag' }],
+  [(x) => chat.invites.create(group, x), { expiresIn: 'count', needsApproval: 'flag' }],
   [(x) => chat.users.set('ann', x), profile],
   [(x) => chat.users.erase('ann', x), { keepBan: 'flag', keepReports: 'flag' }],
   [(x) => chat.token('ann', x), { name: 'text', picture: 'text', expiresIn: 'seconds', claims: 'object' }],

@@ -71,6 +71,35 @@ export const messageScenarios = {
     }
   },
 
+  async 'sets and reads the settings of a community'({ chat, named }) {
+    const group = named('community');
+    const settingsOf = ({ publicRead, publicWrite, readersReact, slowSeconds }) =>
+      ({ publicRead, publicWrite, readersReact, slowSeconds });
+    for (const [on, changes] of [[true, true], [true, false], [false, true]]) {
+      const settings = { publicRead: on, publicWrite: on, readersReact: on, slowSeconds: on ? 10 : 0 };
+      assert.equal(await chat.groups.set(group, settings), changes);
+      assert.deepEqual(settingsOf(await chat.groups.get(group)), settings);
+    }
+  },
+
+  async 'lets users join with a link'({ chat, named }) {
+    const [group, ann, ben] = ['club', 'ann', 'ben'].map(named);
+    await chat.groups.set(group, { name: 'Club' });
+    const { token, needsApproval } = await chat.invites.create(group, { expiresIn: 3600, needsApproval: true });
+    const { name, memberCount, state } = await chat.invites.preview(token, ann);
+    assert.deepEqual([needsApproval, name, memberCount, state], [true, 'Club', 0, 'invited']);
+    for (const uid of [ann, ben])
+      assert.equal(await chat.invites.accept(token, uid), 'requested');
+    assert.deepEqual(await chat.invites.requests(group), [ann, ben]);
+    await chat.invites.approve(group, ann);
+    await chat.invites.decline(group, ben);
+    assert.deepEqual((await chat.groups.get(group)).members, [ann]);
+    await assert.rejects(chat.invites.accept(token, ben), { code: 'barred' });
+    assert.deepEqual((await chat.invites.list(group)).map((x) => x.token), [token]);
+    await chat.invites.revoke(group, token);
+    await assert.rejects(chat.invites.preview(token), { code: 'invite_not_found' });
+  },
+
   async 'gives no choice for a changed offer, unless the edit keeps the presses'({ chat, login, named }) {
     const [group, ann] = ['offer', 'ann'].map(named);
     await chat.groups.add(group, [ann]);
