@@ -168,7 +168,7 @@ errc may_enter(const member_facts& x, bool is_barred) {
     return errc::not_found;
   if (x.subscribed)
     return errc::none;
-  if (is_barred || x.denied || x.observer)
+  if (is_barred || x.barred || x.denied || x.observer)
     return errc::denied;
   if (x.is_frozen())
     return errc::frozen;

@@ -52,7 +52,8 @@ const exempt = {
   'name the staff, which checkHiddenNotes tests': ['/channel/notes_set'],
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],
   'manage a group with all rights': ['/channel/set', '/channel/create', '/channel/role', '/channel/silence',
-    '/channel/join'],
+    '/channel/join', '/channel/request_answer'],
+  'take a link, which invites.test.mjs tests': ['/invite/preview', '/invite/join'],
   'serve only the manager, whose login_uid only names a chat': ['/file/delete'],
   'serve the moderators, which checkReportsAreHidden tests': ['/report/list', '/report/dismiss'],
   'end the run': ['/user/erase'],
@@ -82,7 +83,7 @@ test('every route that takes a user is covered', () => {
 });
 
 test('the read rule covers every route with a login_uid', () => {
-  const checkedElsewhere = ['/channel/join', '/report/create', '/file/forward', '/file/delete',
+  const checkedElsewhere = ['/channel/join', '/invite/preview', '/invite/join', '/report/create', '/file/forward', '/file/delete',
     '/channel/create', '/channel/get', '/channel/messageupdates', '/message/thread',
     '/file/link', '/file/upload', '/message/extra/sync', '/message/pins', '/reaction/set', '/reaction/sync'];
   const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])

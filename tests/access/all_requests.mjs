@@ -5,13 +5,17 @@ import { textPayload } from '../e2e/support/pushes.mjs';
 const each = (paths, bodies) => Object.fromEntries(paths.map((x) => [x, bodies]));
 const mentioning = (uid) => ({ mention: { uids: [uid] } });
 
+/** Returns a well-formed token of a link that nobody has made. */
+export const guessedToken = ({ channel_id }) => '0'.repeat(32) + Buffer.from(channel_id).toString('base64url');
+
 /** The calls that only read. Each entry returns the bodies of its requests. */
 export const reads = {
   ...each(['/route', '/features', '/file/limits', '/push/info', '/message/sync', '/user/blocks',
     '/user/blocked_groups', '/conversation/drafts'], () => [{}]),
-  ...each(['/channel/members', '/channel/observers', '/channel/receipts', '/channel/messagesync',
+  ...each(['/channel/members', '/channel/observers', '/channel/invites', '/channel/receipts', '/channel/messagesync',
     '/channel/messageupdates', '/message/extra/sync', '/message/pins', '/reaction/sync'], ({ of }) => [of]),
   '/channel/get': ({ of }, uid) => [{ channels: [of, { channel_id: uid, channel_type: 1, via: of }] }],
+  '/invite/preview': ({ of }) => [{ token: guessedToken(of) }],
   '/conversation/sync': () => [{ msg_count: 9 }, { msg_count: 9, cursor: '' }],
   '/conversation/page': ({ of }) => [{}, { channels: [of] }, { labels: ['open'], filter: 'unread' }],
   '/conversation/unread': () => [{ per_chat: 1, per_label: 1 }],
@@ -61,6 +65,10 @@ export const chatChanges = {
 };
 
 export const lastChanges = {
+  '/channel/invite_add': ({ of }) => [of],
+  '/channel/invite_remove': ({ of }) => [{ ...of, token: guessedToken(of) }],
+  '/channel/request_answer': ({ of }, member_uid) => [{ ...of, member_uid, approved: 1 }],
+  '/invite/join': ({ of }) => [{ token: guessedToken(of) }],
   '/channel/create': (_, uid) => [{ request_id: `with ${uid}`, subscribers: [uid] }],
   '/conversations/delete': ({ of }) => [of],
   '/user/revoke_jwts': () => [{}],

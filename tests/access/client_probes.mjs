@@ -1,5 +1,6 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
+import { guessedToken } from './all_requests.mjs';
 import {
   compareCounts, compareFoundChats, compareLink, comparePages, compareReader, compareSearch, compareUnread, compareUpload,
   deletion, edit, forwarding, hiddenBy, mayFollow, mayRecall, pinnedTexts, reaction, recentsOf, search, shown,
@@ -159,6 +160,12 @@ export const clientChannelProbes = {
   '/channel/silence': groupChange((uid) => ({ member_uid: uid, silenced: 0 })),
   '/channel/settings': groupChange(() => ({ open: 1 })),
   '/channel/join': groupChange(() => ({})),
+  '/channel/invite_add': groupChange(() => ({})),
+  '/channel/invites': groupChange(() => ({})),
+  '/channel/invite_remove': (w, path, uid, x) => groupChange(() => ({ token: guessedToken(keyFor(x, uid)) }))(w, path, uid, x),
+  '/channel/request_answer': groupChange((uid) => ({ member_uid: uid, approved: 1 })),
+  ...Object.fromEntries(['/invite/preview', '/invite/join'].map((name) => [name,
+    async (w, path, uid, x) => [(await w.client(uid, path, { token: guessedToken(x.key) })).status, 404]])),
   '/channel/delete': groupChange(() => ({})),
   '/channel/subscriber_add': groupChange((uid) => ({ subscribers: [uid] })),
   '/channel/subscriber_remove': groupChange((uid) => ({ subscribers: [uid] })),

@@ -122,8 +122,8 @@ export async function checkHiddenUsers(withThem, withoutThem) {
   const [calls, others] = [got, expected].map((x) => x.calls.map((one) => JSON.stringify(comparable(one))));
   assert.deepEqual(calls.filter((x, i) => x !== others[i]), others.filter((x, i) => x !== calls[i]));
 
-  // A request that always fails would compare nothing. Ann has no push service and no JWT.
-  assert.deepEqual(Object.keys(allCalls).filter((path) => !path.startsWith('/push/') && path !== '/user/revoke_jwts'
+  // A request that always fails would compare nothing. Ann has no push service, no JWT and no link.
+  assert.deepEqual(Object.keys(allCalls).filter((path) => !/^\/push\/|invite[_/]|request_answer/.test(path) && path !== '/user/revoke_jwts'
     && !got.calls.some((x) => x.path === path && x.status === 200)), []);
   assert.deepEqual(got.meanwhile.recvs.filter((x) => x.cmd === 'onlineStatus').map((x) => x.param.uid), [ben]);
   assert.deepEqual([ben, bob, oli].map((uid) => got.frames[`SEND ${uid}/1`].reason), [1, 13, 13]);

@@ -5,6 +5,7 @@
 #include "actors/http/api/edits/message_extras.hpp"
 #include "actors/http/api/edits/update_feed.hpp"
 #include "actors/http/api/files/file_requests.hpp"
+#include "actors/http/api/groups/group_request.hpp"
 #include "actors/http/api/import/import_requests.hpp"
 #include "actors/http/api/import/imported_state.hpp"
 #include "actors/http/api/json/json_member.hpp"

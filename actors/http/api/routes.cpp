@@ -21,7 +21,8 @@ std::span<const route> routes() {
           pin_routes(),         flag_routes(),          observer_routes(),
           bar_routes(),         group_erase_routes(),   id_list_routes(),
           thread_routes(),      choice_routes(),        stop_routes(),
-          notes_routes(),       whole_group_routes(),   settle_routes()})
+          notes_routes(),       whole_group_routes(),   invite_routes(),
+          settle_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

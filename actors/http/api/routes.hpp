@@ -26,6 +26,7 @@ std::span<const route> group_control_routes();
 std::span<const route> group_erase_routes();
 std::span<const route> id_list_routes();
 std::span<const route> import_routes();
+std::span<const route> invite_routes();
 std::span<const route> mark_routes();
 std::span<const route> message_routes();
 std::span<const route> move_routes();

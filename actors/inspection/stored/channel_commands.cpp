@@ -70,10 +70,6 @@ table stored_channel_table(const channel_key& key, const browsed& found,
                {"ban", flag_cell(x.flags, flags::ban)},
                {"disband", flag_cell(x.flags, flags::disband)},
                {"send_ban", flag_cell(x.flags, flags::send_ban)},
-               {"read_only", flag_cell(x.flags, flags::read_only)},
-               {"frozen", flag_cell(x.flags, flags::frozen)},
-               {"final_messages", flag_cell(x.flags, flags::final_messages)},
-               {"alert_observers", flag_cell(x.flags, flags::alerts_observers)},
                {"large", flag_cell(x.flags, flags::large)},
                {"allow_stranger", flag_cell(x.flags, flags::allow_stranger)},
                {"members", std::to_string(x.counts[0]), kind::number},
@@ -82,6 +78,8 @@ table stored_channel_table(const channel_key& key, const browsed& found,
                {"first_seq", unless_zero(x.first_seq), kind::number},
                {"last_seq", std::to_string(x.last_seq), kind::number},
                {"messages", std::to_string(x.messages), kind::number}};
+  for (const auto& one : flags::group_flags)
+    res.facts.push_back({std::string{one.name}, flag_cell(x.flags, one.bit)});
   add_retention_facts(res, found.retention, by_default);
   if (x.is_erased())
     res.notes.emplace_back("The group was erased. Only its id and its counters "

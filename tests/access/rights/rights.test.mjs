@@ -23,8 +23,11 @@ before(() => Promise.all(Object.entries(services).map(async ([name, options]) =>
 after(() => Promise.all(Object.values(nodes).map((x) => x.discard())));
 
 it('has a row for each call of the client API', async () => {
+  // They have the right `add_members`, or take a link. ../invites.test.mjs tests them.
+  const inviteCalls = ['/channel/invite_add', '/channel/invite_remove', '/channel/invites', '/channel/request_answer',
+    '/invite/preview', '/invite/join'];
   const paths = Object.keys({ ...reads, ...changes }).map((x) => x.split(' ')[0]).filter((x) => x.startsWith('/'));
-  assert.deepEqual([...new Set(paths), ...callsWithoutChat].sort(),
+  assert.deepEqual([...new Set(paths), ...callsWithoutChat, ...inviteCalls].sort(),
     Object.keys((await clientDescription(nodes.public)).paths).sort());
 });
 

@@ -65,6 +65,7 @@ test('each call has an example that gives the documented response', async (t) =>
   await login(t, 'ben');
   assert.deepEqual(new Set(calls.map((x) => x.path)),
     new Set(Object.keys(description.paths)), 'a call has an unknown tag');
+  let invite; // The token of a link is random.
   for (const call of calls) {
     const { method, path } = call;
     assert.ok(examplesOf(call).length > 0, `${path} has no example`);
@@ -73,7 +74,9 @@ test('each call has an example that gives the documented response', async (t) =>
       if (method === 'POST')
         Api.check(body, 'paths', path, 'post', 'requestBody', 'content',
           'application/json');
-      holds(await api.ok(target, body), response, path);
+      const found = await api.ok(target, path.includes('invite') && body.token ? { ...body, token: invite } : body);
+      invite = path === '/channel/invite_add' ? found.token : invite;
+      holds(found, response, path);
     }
   }
 });

@@ -49,7 +49,7 @@ it('tells an app which features are on', async () => {
   assert.deepEqual(await new ClientApi(node, 'app').ok('/features'), {
     catch_up: 1, edits: 1, edit_age_seconds: 86_400, files: 0, groups: 0, history: 'all', marks: 1,
     presence: 1, profiles: 1, reactions: 1, search: 1, blocks: 0, reports: 0, drafts: 1, privacy: 1,
-    group_controls: 0, group_roles: 1, member_lists: 1, rename: 1, closed: 0, only_contacts_add: 1,
+    group_controls: 0, group_roles: 1, invites: 1, member_lists: 1, rename: 1, closed: 0, only_contacts_add: 1,
     inbox_marks: 1, pins: 1, once: 1, keep_unread: 1, cards: 1, lines: 1, stream_stop: 1, threads: 1,
     card_versions: 1, team_inbox: 1, chats_by_id: 1, final_messages: 1, pressable_by: 1,
     uploaded_logos_only: 0, receipt_members_max: 100, uid: 'app' });

@@ -166,12 +166,12 @@ test('a listener who loses the right stops listening', async () => {
   }
 });
 
-test('only a data channel takes public_read, and other calls keep it', async () => {
+test('only a data channel or a group takes public_read, and other calls keep it', async () => {
   await flags('lasting', { public_read: 1, large: 1 });
   await node.must('/channel/info', { channel_id: 'lasting', channel_type: 7, ban: 0, send_ban: 0 });
   const { public_read, large } = (await flags('lasting')).data;
   assert.deepEqual([public_read, large], [1, 0]);
-  const { status, body } = await node.post('/channel/flags', { channel_id: 'team', channel_type: 2, public_read: 1 });
+  const { status, body } = await node.post('/channel/flags', { channel_id: 'team', channel_type: 5, public_read: 1 });
   assert.deepEqual([status, body.code], [400, 'invalid_request']);
 });
 

@@ -76,8 +76,10 @@ async function readUser(node, uid, ticket) {
 export async function readRecord(node, tenant) {
   const ticket = ticketOf(tenant);
   const changes = await Promise.all(changedSeqs.map((x) => ask(node, `message ${ticket.channel_id}/2 ${x}`, 'look')));
+  // The recorded responses are older than these settings.
+  const { public_read, public_write, readers_react, slow_seconds, ...group } = await node.must('/channel/describe', ticket);
   const out = {
-    group: await node.must('/channel/describe', ticket),
+    group,
     presses: await readPresses(node, ticket),
     changes: pick(changes, 'changed_by', 'operator_uid'),
   };

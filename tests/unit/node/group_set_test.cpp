@@ -36,6 +36,7 @@ protected:
 
   json call(const std::string& path, json fields = json::object()) {
     fields["channel_id"] = ticket.id;
+    fields["channel_type"] = ticket.type;
     return json::parse(post(path, fields.dump()).body);
   }
 
@@ -105,8 +106,10 @@ protected:
     for (const auto* list : {"members", "admins", "observers", "notes"})
       if (dice() % 2 == 0)
         res[list] = some();
-    for (const auto* flag : {"frozen", "read_only", "open", "members_leave",
-                             "alert_observers", "unread"})
+    for (const auto* flag :
+         {"frozen", "read_only", "open", "members_leave", "alert_observers",
+          "unread", "final_messages", "public_read", "public_write",
+          "readers_react", "slow_seconds"})
       if (dice() % 3 == 0)
         res[flag] = dice() % 2;
     if (const auto owners = some(); dice() % 3 == 0)
@@ -240,8 +243,65 @@ TEST_F(group_set_test, gives_each_change_of_an_entry_its_own_event) {
   std::set<change_number> events;
   for (const auto& x : rows<keyed::channel_event_row>())
     events.insert(x.event);
-  EXPECT_EQ(events.size(), 26U);
+  EXPECT_EQ(events.size(), 25U);
   EXPECT_LE(*events.rbegin(), last_change_of(node.replica().mark().applied));
+}
+
+TEST_F(group_set_test, changes_all_settings_or_none_after_a_crash) {
+  const json all{{"final_messages", 1}, {"alert_observers", 1},
+                 {"labels", {"x"}},     {"frozen", 1},
+                 {"members_leave", 1},  {"read_only", 1},
+                 {"public_read", 1},    {"slow_seconds", 9}};
+  for (const int writes : {0, 1}) {
+    begin();
+    auto expected = call("/channel/describe");
+    node.stop_after(writes);
+    call("/channel/settings", all);
+    node.restart();
+    const auto after = call("/channel/describe");
+    if (writes != 0)
+      expected.update(all);
+    expected["version"] = after["version"];
+    EXPECT_EQ(after, expected);
+  }
+}
+
+TEST_F(group_set_test, changes_no_setting_if_one_of_them_is_rejected) {
+  EXPECT_EQ(call("/channel/settings", {{"public_read", 1}})["code"],
+            "not_allowed");
+  begin();
+  node.apply(command::channel_disband{ticket});
+  EXPECT_EQ(call("/channel/settings", {{"frozen", 1}, {"open", 1}})["code"],
+            "not_allowed");
+  EXPECT_EQ(call("/channel/describe")["frozen"], 0);
+  call("/channel/settings", {{"frozen", 1}});
+  EXPECT_EQ(call("/channel/describe")["frozen"], 1);
+}
+
+TEST_F(group_set_test, changes_the_flags_of_a_group_in_one_entry) {
+  begin();
+  const auto applied = node.replica().mark().applied;
+  const auto got
+    = call("/channel/flags", {{"ban", 1}, {"large", 0}, {"public_read", 1}});
+  EXPECT_EQ(got["data"]["ban"], 1);
+  EXPECT_EQ(got["data"]["public_read"], 1);
+  EXPECT_EQ(node.replica().mark().applied, applied + 1);
+}
+
+TEST_F(group_set_test, bars_no_user_who_has_joined_also_in_a_large_change) {
+  uid_list many;
+  for (int i = 0; i < 1'001; ++i)
+    many.push_back("u" + std::to_string(i));
+  for (const auto& members : {uid_list{"cat"}, many}) {
+    node.reset();
+    set({{"members", {"ben"}}, {"open", 1}});
+    node.apply(command::group_join{ticket, "ann"});
+    EXPECT_EQ(set({{"members", members}})["atomic"], members != many ? 1 : 0);
+    const auto back = node.apply(command::group_join{ticket, "ann"});
+    EXPECT_EQ(back.changed, 1U);
+    EXPECT_EQ(node.apply(command::group_join{ticket, "ben"}).error,
+              errc::denied);
+  }
 }
 
 TEST_F(group_set_test, rejects_an_entry_with_a_step_of_another_group) {

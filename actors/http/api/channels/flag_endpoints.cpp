@@ -1,10 +1,16 @@
+#include "actors/http/api/groups/group_writes.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_requests.hpp"
 #include "actors/node_api/access/kept_bans.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
 
 // Changes single flags of a channel. A field of /channel/info would be unsafe:
 // a node of an earlier release would ignore it, and clear the other flags.
@@ -13,65 +19,71 @@ namespace jindou::actors::http {
 
 namespace {
 
-struct named_channel_flag {
-  std::string_view name;
-  std::uint32_t bit;
+namespace flags = command::channel_flags;
+
+/// The flags that all types of channels have, and `public_read`.
+constexpr flags::group_flag changeable_flags[]{
+  {"ban", flags::ban},
+  {"send_ban", flags::send_ban},
+  {"disband", flags::disband},
+  {"large", flags::large},
+  {"allow_stranger", flags::allow_stranger},
+  *std::ranges::find(flags::group_flags, flags::public_read,
+                     &flags::group_flag::bit),
 };
 
-constexpr named_channel_flag changeable_flags[]{
-  {"ban", command::channel_flags::ban},
-  {"send_ban", command::channel_flags::send_ban},
-  {"disband", command::channel_flags::disband},
-  {"large", command::channel_flags::large},
-  {"allow_stranger", command::channel_flags::allow_stranger},
-  {"public_read", command::channel_flags::public_read},
-};
-
-struct flag_changes {
-  channel_order order;
-  /// The flag `ban`, if the channel is a user.
-  bool bans_user = false;
-  std::uint32_t cleared_of_user = 0;
-};
-
-flag_changes parse_flag_changes(json_fields& x) {
-  const auto key = read_channel(x);
-  x.refuse_if(is_blank(key.id), "channel_id must not be empty");
-  x.refuse_if(key.type == 0, "channel_type must not be 0");
+group_request parse_flag_changes(json_fields& x) {
+  group_request res{read_named_channel(x)};
+  const auto& key = res.channel;
   x.refuse_if(is_command_channel(key.id), "channel_id must not end in ____cmd");
-  flag_changes res{{key, event_type::channel_update, {}, {}}};
-  command::flags_put switches{key};
-  for (const auto& [name, bit] : changeable_flags) {
-    const auto on = read_setting(x, name);
-    if (on && (bit & command::channel_flags::switches) == 0) {
-      res.order.commands.emplace_back(command::flag_put{key, bit, *on});
-    } else if (on) {
-      switches.mask |= bit;
-      switches.values |= *on ? bit : 0;
-    }
-  }
-  x.refuse_if(x.flag("public_read") && key.type != channel_type::data,
-              "public_read needs channel_type 7 (data)");
-  if (switches.mask != 0)
-    res.order.commands.emplace_back(std::move(switches));
-  if (key.type != channel_type::person)
-    return res;
-  res.bans_user = x.flag("ban");
-  for (const auto& [name, bit] : changeable_flags)
-    res.cleared_of_user |= x.optional_flag(name) == false ? bit : 0;
+  for (const auto& one : changeable_flags)
+    if (const auto on = read_setting(x, one.name))
+      (*on ? res.flags_on : res.flags_off) |= one.bit;
+  x.refuse_if((res.flags_on & flags::switches) != 0
+                && key.type != channel_type::data
+                && key.type != channel_type::group,
+              "public_read needs channel_type 2 (group) or 7 (data)");
   return res;
 }
 
+/// It also writes a flag that does not change, because that clears its mark.
+/// Only a group has an entry for several commands. In another channel, the
+/// flags go on first, so that a failure lifts no ban without its replacement.
+result<std::vector<command::any>> commands_for(const group_request& x,
+                                               bool has_switches) {
+  std::vector<command::any> res;
+  if (const auto on = x.flags_on & ~flags::switches; on != 0)
+    res.emplace_back(command::flag_put{x.channel, on, true});
+  if (const auto off = x.flags_off & ~flags::switches; off != 0)
+    res.emplace_back(command::flag_put{x.channel, off, false});
+  if (const auto mask = (x.flags_on | x.flags_off) & flags::switches;
+      mask != 0 && has_switches)
+    res.emplace_back(command::flags_put{x.channel, mask, x.flags_on & mask});
+  if (res.size() < 2 || x.channel.type != channel_type::group)
+    return res;
+  auto entry = command::with_steps({x.channel}, res);
+  if (!entry)
+    return entry.error();
+  return std::vector<command::any>{*std::move(entry)};
+}
+
 /// Returns the flags after the change.
-waiting<result<std::uint32_t>> change_flags(http_call& call, flag_changes x) {
-  const auto channel = x.order.channel;
-  if (x.cleared_of_user != 0)
+waiting<result<std::uint32_t>> change_flags(http_call& call,
+                                            const group_request& x) {
+  const auto& channel = x.channel;
+  const auto is_user = channel.type == channel_type::person;
+  auto commands = commands_for(x, call.is_upgraded());
+  if (!commands)
+    co_return commands.error();
+  if (is_user && x.flags_off != 0)
     if (const auto lifted
-        = co_await lift_kept_bans(call, channel.id, x.cleared_of_user);
+        = co_await lift_kept_bans(call, channel.id, x.flags_off);
         !lifted)
       co_return lifted.error();
-  auto done = co_await carry_out(call, std::move(x.order));
-  if (done && x.bans_user)
+  channel_order order{
+    channel, event_type::channel_update, *std::move(commands), {}};
+  auto done = co_await carry_out(call, std::move(order));
+  if (done && is_user && (x.flags_on & flags::ban) != 0)
     done = co_await end_banned_sessions(call, channel.id);
   if (!done)
     co_return done.error();
@@ -79,26 +91,30 @@ waiting<result<std::uint32_t>> change_flags(http_call& call, flag_changes x) {
   if (!view)
     co_return view.error();
   result<std::uint32_t> kept = 0U;
-  if (channel.type == channel_type::person)
+  if (is_user)
     kept = co_await read_kept_bans(call, channel.id);
   if (!kept)
     co_return kept.error();
   co_return view->flags | *kept;
 }
 
-std::string channel_flags_json(std::uint32_t flags) {
+json_response put_flags(http_call& call, group_request x) {
+  if (auto why = objection_to_change(call, x))
+    co_return *std::move(why);
+  const auto after = co_await change_flags(call, x);
+  if (!after)
+    co_return error_of(after.error(), call.options.node);
   json_object res;
-  for (const auto& [name, bit] : changeable_flags)
-    res.number(name, (flags & bit) != 0 ? 1 : 0);
-  return ok_with(res.end());
+  for (const auto& one : changeable_flags)
+    res.number(one.name, (*after & one.bit) != 0 ? 1 : 0);
+  co_return ok_with(res.end());
 }
 
 } // namespace
 
 std::span<const route> flag_routes() {
   static constexpr route rows[]{
-    route::write("/channel/flags",
-                 steps<parse_flag_changes, change_flags, channel_flags_json>)
+    route::write("/channel/flags", steps<parse_flag_changes, put_flags>)
       .coded(),
   };
   return rows;

@@ -9,12 +9,14 @@
 #include "actors/node_api/reads.hpp"
 #include "messages/metrics/counter.hpp"
 
+#include <array>
+#include <bit>
 #include <chrono>
 #include <optional>
 #include <utility>
 
-// The calls that set and read a whole group. Only the manager has them, because
-// even the version would reveal changes of the observers and the notes.
+// The calls that set and read a whole group. Users have only /channel/settings,
+// because even the version would reveal changes of the observers and the notes.
 
 namespace jindou::actors::http {
 
@@ -44,7 +46,8 @@ waiting<result<group_state>> read_for_request(http_call& call,
   co_return res;
 }
 
-/// One call of /channel/set. Each *round* reads, plans and writes.
+/// One call of /channel/set or /channel/settings. Each *round* reads, plans and
+/// writes.
 class group_setter {
 public:
   /// It has no value if another call has changed the group meanwhile.
@@ -59,8 +62,6 @@ public:
     const auto before = co_await read_for_request(call_, request_);
     if (!before)
       co_return failure(before.error());
-    if (auto why = objection_to_options())
-      co_return *std::move(why);
     const auto plan = plan_group(
       request_, *before, call_.options.config->client_api.group_lines_on);
     if (!plan)
@@ -74,13 +75,6 @@ public:
   }
 
 private:
-  std::optional<api_error> objection_to_options() const {
-    if ((request_.flags_on & command::channel_flags::open) != 0
-        && call_.options.config->client_api.closed_on)
-      return no_open_groups();
-    return std::nullopt;
-  }
-
   /// This call can be the retry of one that has failed after its entry.
   waiting<outcome> finish_earlier_call(const group_state& group) {
     if (group.has_due_alerts && !request_.is_dry_run)
@@ -93,6 +87,10 @@ private:
   waiting<outcome> write(const group_state& before, const group_plan& plan) {
     const auto& group = request_.channel;
     auto entry = entry_for_plan(call_, group, before, plan);
+    // One step cannot stop halfway. Without a version, users who keep joining
+    // cannot make it fail.
+    if (entry && request_.has_only_settings && plan.steps.size() == 1)
+      entry->read_version = command::group_put::any_version;
     if (!entry && request_.expected_version)
       co_return counted(social_error_of(
         errc::too_large,
@@ -122,6 +120,8 @@ private:
   }
 
   outcome success(const group_state& x, bool is_atomic) const {
+    if (request_.has_only_settings)
+      return std::optional{http_answer{200, ok_json()}};
     return std::optional{http_answer{
       200, json_object{}
              .number("changed", has_changed_ || has_stepped_ ? 1 : 0)
@@ -145,7 +145,7 @@ private:
   outcome failure(errc e) const {
     if (e == errc::version_conflict)
       return std::optional<http_answer>{};
-    if (e == errc::not_allowed)
+    if (e == errc::not_allowed && !request_.has_only_settings)
       return notes_id_taken();
     return social_failure(call_, e);
   }
@@ -168,6 +168,8 @@ private:
 waiting<api_result> set_whole_group(http_call& call, group_request request) {
   constexpr std::int64_t rounds_max = 50;
   constexpr std::int64_t pause_us_per_round = 4'000;
+  if (auto why = objection_to_change(call, request))
+    co_return *std::move(why);
   // The change of an earlier attempt may not be visible on all nodes yet.
   if (!request.is_dry_run)
     call.note_change(data_owner::channel(request.channel));
@@ -184,6 +186,27 @@ waiting<api_result> set_whole_group(http_call& call, group_request request) {
   co_return api_error{503, "conflict", "other calls keep changing the group"};
 }
 
+prepared<group_request> classify_settings(http_call& call, group_request x) {
+  x.by = acting_user(call);
+  if (call.caller.is_user()
+      && ((x.flags_on | x.flags_off) & command::channel_flags::open) != 0)
+    call.action = policy::action::set_open;
+  co_return x;
+}
+
+constexpr auto administrator_fields = [] {
+  using namespace command::channel_flags;
+  constexpr std::size_t others = 3;
+  std::array<user_field,
+             others + std::popcount(settable_by(setter::administrators))>
+    res{{{"channel_id"}, {"channel_type"}, {"slow_seconds"}}};
+  auto next = others;
+  for (const auto& x : group_flags)
+    if (x.set_by == setter::administrators)
+      res.at(next++) = {x.name};
+  return res;
+}();
+
 json_response describe_whole_group(http_call& call, fetch_group query) {
   const auto found = co_await call.read(query);
   if (!found)
@@ -198,6 +221,11 @@ std::span<const route> whole_group_routes() {
     route::write("/channel/set", steps<parse_group_request, set_whole_group>)
       .coded()
       .with_large_body(),
+    route::write(
+      "/channel/settings",
+      prepared_steps<parse_group_settings, classify_settings, set_whole_group>)
+      .coded()
+      .for_users(policy::action::set_read_only, administrator_fields),
     route::read("/channel/describe",
                 steps<parse_group_page, describe_whole_group>)
       .coded(),

@@ -1,7 +1,7 @@
 #include "actors/http/api/groups/group_json.hpp"
 
-#include "actors/http/api/groups/group_request.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/basics/channel_flags.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/users/group_rule_names.hpp"
 #include "messages/users/labels.hpp"
@@ -30,8 +30,9 @@ void add_group_settings(json_object& to, const member_facts& x,
                         const option_values& options) {
   const auto hidden
     = options.client_api.closed_on ? command::channel_flags::open : 0;
-  for (const auto& one : group_switches())
-    to.number(one.name, (x.flags & ~hidden & one.flag) != 0 ? 1 : 0);
+  for (const auto& one : command::channel_flags::group_flags)
+    to.number(one.name, (x.flags & ~hidden & one.bit) != 0 ? 1 : 0);
+  to.number("slow_seconds", x.slow_seconds);
   for (const auto& one : named_group_rules)
     to.number(one.name,
               one.holds_in(x, options.client_api.group_lines_on) ? 1 : 0);

@@ -1,5 +1,6 @@
 #include "actors/http/api/groups/group_plan.hpp"
 
+#include "actors/http/api/groups/group_objections.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/social/social_requests.hpp"
@@ -17,6 +18,8 @@
 namespace jindou::actors::http {
 
 namespace {
+
+namespace flags = command::channel_flags;
 
 /// It is sorted, and has each uid once.
 using uid_set = std::vector<std::string>;
@@ -70,11 +73,14 @@ void put_wanted_lists(const group_request& x, group_state& to) {
   std::erase_if(to.admins, has_left);
 }
 
-/// A rule that already holds by default gets no stored value.
+/// /channel/set stores no value for a rule that already holds by default.
 keyed::chosen_rules changed_group_rules(const group_request& x,
                                         const member_facts& group,
                                         bool lines_on) {
   auto res = x.rules;
+  if (const auto old = group.rules.value_or(keyed::chosen_rules{});
+      x.has_only_settings)
+    return {res.on & ~old.on, res.off & ~old.off};
   for (const auto& one : named_group_rules)
     (one.holds_in(group, lines_on) ? res.on : res.off)
       &= ~static_cast<std::uint32_t>(one.rule);
@@ -104,13 +110,13 @@ public:
         profile_{x.channel, {}, changed_group_profile(x, before.profile)},
         rules_(changed_group_rules(x, before.facts, lines_on)),
         plan_{before} {
-    namespace flags = command::channel_flags;
     put_wanted_lists(x, after_);
     after_.profile = changed_profile(before.profile, profile_);
     after_.labels = x.labels.value_or(before.labels);
     auto& facts = after_.facts;
     facts.flags = (facts.flags & ~x.flags_off) | x.flags_on | flags::exists
                   | (after_.staff.empty() ? 0 : flags::has_notes);
+    facts.slow_seconds = x.slow_seconds.value_or(facts.slow_seconds);
     if (rules_ != keyed::chosen_rules{})
       facts.rules
         = facts.rules.value_or(keyed::chosen_rules{}).followed_by(rules_);
@@ -119,10 +125,8 @@ public:
   }
 
   std::optional<api_error> objection() const {
-    if (before_.facts.is_disbanded())
-      return api_error{409, "channel_disbanded", "the group is disbanded"};
-    if (command::channel_flags::is_erasing(before_.facts.flags))
-      return unavailable_for(errc::group_erasing);
+    if (auto why = objection_of_group(request_, before_.facts))
+      return why;
     if (after_.observers.size() > keyed::observer_row::observers_max)
       return invalid_list("a group has at most 500 observers");
     if (after_.admins.size() > keyed::role_row::administrators_max)
@@ -134,12 +138,13 @@ public:
   }
 
   group_plan plan() && {
-    namespace flags = command::channel_flags;
-    if ((before_.facts.flags & flags::exists) == 0)
+    if (turns_on(flags::exists) && !request_.has_only_settings)
       add(command::channel_put{group_, flags::exists, true});
     // Freezing is the first change and lifting it is the last, so no failure
-    // lets a user write.
-    add_switches(request_.flags_on & flags::frozen);
+    // lets a user write. For the same reason, the switches go off early and on
+    // late.
+    add_released<command::group_freeze>(request_.flags_on & flags::frozen);
+    add_switches(request_.flags_off, changed_slow_mode());
     // Staff read the notes while they can read the group. So their list shrinks
     // before the group gains users, and grows after it has lost users.
     const auto kept_staff = uids_in_both(before_.staff, after_.staff);
@@ -150,8 +155,10 @@ public:
     if (kept_staff != after_.staff)
       add(command::staff_put{group_, after_.staff});
     // It comes late, so that it also reaches a former member who now observes.
-    add_switches(plan_.alerts_again ? flags::alerts_observers : 0);
-    add_switches(request_.flags_off & flags::frozen);
+    if (plan_.alerts_again)
+      add_released<command::alerts_put>(flags::alerts_observers);
+    add_switches(request_.flags_on, std::nullopt);
+    add_released<command::group_freeze>(request_.flags_off & flags::frozen);
     return std::move(plan_);
   }
 
@@ -192,26 +199,53 @@ private:
     plan_.steps.push_back(std::move(x));
   }
 
-  /// Adds the commands for those of `flags` that change.
-  void add_switches(std::uint32_t flags) {
-    for (const auto& one : group_switches())
-      if ((flags & one.flag & (before_.facts.flags ^ after_.facts.flags)) != 0)
-        add(one.put(group_, turns_on(one.flag)));
+  /// It has no value unless the flag changes.
+  std::optional<bool> change_of(std::uint32_t flag) const {
+    if (((before_.facts.flags ^ after_.facts.flags) & flag) == 0)
+      return std::nullopt;
+    return turns_on(flag);
+  }
+
+  std::optional<std::uint32_t> changed_slow_mode() const {
+    return request_.slow_seconds != before_.facts.slow_seconds
+             ? request_.slow_seconds
+             : std::nullopt;
+  }
+
+  /// Adds the one command of all new flags, for those of `some` that change.
+  void add_switches(std::uint32_t some, std::optional<std::uint32_t> slow) {
+    const auto mask
+      = some & flags::switches & (before_.facts.flags ^ after_.facts.flags);
+    if (mask != 0 || slow)
+      add(command::flags_put{group_, mask, after_.facts.flags & mask,
+                             request_.by, slow});
+  }
+
+  /// An older flag keeps its own command, so that it works before an upgrade is
+  /// finalized.
+  template <class Command>
+  void add_released(std::uint32_t flag) {
+    if (const auto on = change_of(flag))
+      add(Command{group_, *on});
   }
 
   /// The name comes before the rules, so that no system line calls a new group
   /// renamed. The settings come before the members, so that nobody can write in
   /// a new read-only group.
   void add_description() {
-    namespace flags = command::channel_flags;
     if (profile_.change != command::profile_change{})
       add(profile_);
-    add_switches(request_.flags_off & flags::alerts_observers);
+    add_released<command::alerts_put>(request_.flags_off
+                                      & flags::alerts_observers);
     if (after_.labels != before_.labels)
       add(command::labels_put{group_, after_.labels});
     if (rules_ != keyed::chosen_rules{})
       add(command::group_rules_put{group_, rules_});
-    add_switches(~(flags::frozen | flags::alerts_observers));
+    add_released<command::finality_put>(flags::final_messages);
+    if (change_of(flags::read_only | flags::open).has_value())
+      add(command::group_settings{group_, request_.by,
+                                  change_of(flags::read_only),
+                                  change_of(flags::open)});
   }
 
   void add_moves() {
@@ -226,8 +260,8 @@ private:
     // The alert must not reach the users above. New observers need it to get
     // the chat unread.
     if (!plan_.alerts_again)
-      add_switches(request_.flags_on
-                   & command::channel_flags::alerts_observers);
+      add_released<command::alerts_put>(request_.flags_on
+                                        & flags::alerts_observers);
     // An observer leaves the members before a new member can see them. Only the
     // owner waits for the roles, so that nobody else inherits the group.
     const auto late = uids_in_both(observing, owner_as_set(before_.owner));

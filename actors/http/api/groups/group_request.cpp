@@ -3,8 +3,10 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/social/social_requests.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/options.hpp"
 #include "messages/tables/group_labels_row.hpp"
 #include "messages/users/group_rule_names.hpp"
+#include "messages/users/tenants.hpp"
 
 #include <algorithm>
 #include <array>
@@ -13,40 +15,16 @@ namespace jindou::actors::http {
 
 namespace {
 
-template <class Command>
-command::any switch_command(const channel_key& group, bool on) {
-  return Command{group, on};
-}
-
-template <std::optional<bool> command::group_settings::* Setting>
-command::any setting_command(const channel_key& group, bool on) {
-  command::group_settings res{group, {}};
-  res.*Setting = on;
-  return res;
-}
-
-/// One row lets /channel/set take a flag, and both calls return it.
-constexpr auto all_group_switches = std::to_array<group_switch>({
-  {"frozen", command::channel_flags::frozen,
-   switch_command<command::group_freeze>},
-  {"final_messages", command::channel_flags::final_messages,
-   switch_command<command::finality_put>},
-  {"alert_observers", command::channel_flags::alerts_observers,
-   switch_command<command::alerts_put>},
-  {"read_only", command::channel_flags::read_only,
-   setting_command<&command::group_settings::read_only>},
-  {"open", command::channel_flags::open,
-   setting_command<&command::group_settings::open>},
-});
+using command::channel_flags::group_flag;
+using command::channel_flags::group_flags;
 
 bool is_field_of_group(std::string_view name) {
   constexpr auto plain = std::to_array<std::string_view>(
     {"channel_id", "channel_type", "name", "logo", "extra", "members", "admins",
      "owner", "observers", "notes", "labels", "unread", "alert_again",
-     "expected_version", "dry_run"});
+     "expected_version", "dry_run", "slow_seconds"});
   return std::ranges::count(plain, name) != 0
-         || std::ranges::count(all_group_switches, name, &group_switch::name)
-              != 0
+         || std::ranges::count(group_flags, name, &group_flag::name) != 0
          || std::ranges::count(named_group_rules, name, &named_group_rule::name)
               != 0;
 }
@@ -102,16 +80,16 @@ void read_group_settings(json_fields& x, group_request& to) {
   for (const auto& [rule, name] : named_group_rules)
     if (const auto on = read_setting(x, name))
       (*on ? to.rules.on : to.rules.off) |= static_cast<std::uint32_t>(rule);
-  for (const auto& one : all_group_switches)
+  for (const auto& one : group_flags)
     if (const auto on = read_setting(x, one.name))
-      (*on ? to.flags_on : to.flags_off) |= one.flag;
+      (*on ? to.flags_on : to.flags_off) |= one.bit;
+  if (!x.json("slow_seconds", SIZE_MAX).empty())
+    to.slow_seconds = static_cast<std::uint32_t>(
+      x.number("slow_seconds", 0, keyed::slow_mode_row::seconds_max));
+  to.labels = read_label_list(x, keyed::group_labels_row::labels_max);
 }
 
 } // namespace
-
-std::span<const group_switch> group_switches() {
-  return all_group_switches;
-}
 
 group_request parse_group_request(json_fields& x) {
   need_fields_of_group(x);
@@ -120,13 +98,33 @@ group_request parse_group_request(json_fields& x) {
               "channel_id must not contain @, # or &");
   read_group_lists(x, res);
   read_group_settings(x, res);
-  res.labels = read_label_list(x, keyed::group_labels_row::labels_max);
   res.unread = read_setting(x, "unread").value_or(false);
   res.alert_again = read_setting(x, "alert_again").value_or(false);
   res.is_dry_run = read_setting(x, "dry_run").value_or(false);
   if (!x.json("expected_version", SIZE_MAX).empty())
     res.expected_version = x.number("expected_version", 0, INT64_MAX);
   return res;
+}
+
+group_request parse_group_settings(json_fields& x) {
+  group_request res{.channel = read_named_channel(x),
+                    .has_only_settings = true};
+  read_group_settings(x, res);
+  return res;
+}
+
+std::optional<api_error> objection_to_flags(const option_values& options,
+                                            const channel_key& channel,
+                                            std::uint32_t on) {
+  namespace flags = command::channel_flags;
+  if ((on & flags::open) != 0 && options.client_api.closed_on)
+    return not_allowed("no group can be open, because client-api.closed-on is "
+                       "on");
+  if ((on & flags::public_read) != 0 && has_tenants(options)
+      && tenant_of(options, channel.id).empty())
+    return not_allowed("the id of a public channel must begin with its tenant "
+                       "and client-api.tenant-separator");
+  return std::nullopt;
 }
 
 fetch_group parse_group_page(json_fields& x) {

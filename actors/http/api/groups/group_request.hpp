@@ -6,27 +6,17 @@
 
 #include <cstdint>
 #include <optional>
-#include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
-/// The requests of /channel/set and /channel/describe. Pure.
+namespace jindou {
+struct option_values;
+} // namespace jindou
+
+/// The requests of /channel/set, /channel/settings and /channel/describe. Pure.
 namespace jindou::actors::http {
 
-/// A setting that is one of the `channel_flags`.
-struct group_switch {
-  /// The field of the request and of the response.
-  std::string_view name;
-  std::uint32_t flag = 0;
-  /// Returns the command that turns it on or off.
-  command::any (*put)(const channel_key& group, bool on) = nullptr;
-};
-
-/// The other settings are the `named_group_rules`.
-std::span<const group_switch> group_switches();
-
-/// POST /channel/set. A field without a value stays as it is.
+/// A change of a group. A field without a value stays as it is.
 struct group_request {
   /// It is sorted, and has each uid once.
   using list = std::optional<std::vector<std::string>>;
@@ -41,9 +31,15 @@ struct group_request {
   list staff = {};
   std::optional<std::string> labels = {};
   keyed::chosen_rules rules = {};
-  /// The flags of the `group_switches` to turn on, and to turn off.
+  /// The `group_flags` to turn on, and to turn off.
   std::uint32_t flags_on = 0;
   std::uint32_t flags_off = 0;
+  std::optional<std::uint32_t> slow_seconds = {};
+  /// The user who changes the settings, or "" for the back end.
+  std::string by = {};
+  /// True for /channel/settings, which creates no group. It can still freeze,
+  /// label or close a disbanded one.
+  bool has_only_settings = false;
   bool unread = false;
   bool alert_again = false;
   std::optional<std::uint64_t> expected_version = {};
@@ -51,7 +47,16 @@ struct group_request {
   bool is_dry_run = false;
 };
 
+/// POST /channel/set.
 group_request parse_group_request(json_fields& x);
+
+/// POST /channel/settings. The action fills in `by`.
+group_request parse_group_settings(json_fields& x);
+
+/// Returns an error if the options forbid one of the flags `on` for a channel.
+std::optional<api_error> objection_to_flags(const option_values& options,
+                                            const channel_key& channel,
+                                            std::uint32_t on);
 
 /// POST /channel/describe.
 fetch_group parse_group_page(json_fields& x);

@@ -73,6 +73,19 @@ std::size_t steps_of_one_order(std::span<const command::any> steps) {
   return std::ranges::find_if(steps, is_other) - steps.begin();
 }
 
+/// Only a `group_put` can alert again, and only its removals spare the users
+/// who have joined by themselves.
+command::any as_own_entry(const http_call& call, const channel_key& group,
+                          const group_plan& plan, const command::any& x) {
+  const auto again
+    = plan.alerts_again && std::holds_alternative<command::alerts_put>(x);
+  if (!again && !std::holds_alternative<command::members_remove>(x))
+    return x;
+  auto entry
+    = entry_of_steps(call, {.channel = group, .alerts_again = again}, {&x, 1});
+  return entry ? command::any{*std::move(entry)} : x;
+}
+
 waiting<result<void>> open_unread_for_step(http_call& call, command::any x) {
   if (const auto* assign = std::get_if<command::members_assign>(&x))
     co_return co_await open_unread(call, *assign);
@@ -107,6 +120,17 @@ bool shows_other_change(const command::any& step, errc e) {
 }
 
 } // namespace
+
+/// The Raft host does not see a new command that is a step of an old one. No
+/// group has such a setting yet, so a request can still turn it off.
+std::optional<api_error> objection_to_change(const http_call& call,
+                                             const group_request& x) {
+  const auto is_new = (x.flags_on & command::channel_flags::switches) != 0
+                      || x.slow_seconds.value_or(0) != 0;
+  if (is_new && !call.is_upgraded())
+    return error_of(errc::needs_upgrade);
+  return objection_to_flags(*call.options.config, x.channel, x.flags_on);
+}
 
 std::optional<command::group_put> entry_for_plan(const http_call& call,
                                                  const channel_key& group,
@@ -150,15 +174,10 @@ waiting<result<group_state>> write_in_steps(http_call& call, channel_key group,
   for (std::span left{plan.steps}; !left.empty();) {
     const auto some = left.first(steps_of_one_order(left));
     left = left.subspan(some.size());
-    std::vector steps(some.begin(), some.end());
-    // Only a `group_put` can alert again.
-    if (plan.alerts_again && std::get_if<command::alerts_put>(some.data())) {
-      auto entry
-        = entry_of_steps(call, {.channel = group, .alerts_again = true}, some);
-      if (!entry)
-        co_return entry.error();
-      steps.front() = *std::move(entry);
-    }
+    std::vector<command::any> steps;
+    steps.reserve(some.size());
+    for (const auto& x : some)
+      steps.push_back(as_own_entry(call, group, plan, x));
     call.renew_deadline();
     call.access = {}; // The step before can have changed these facts.
     if (auto done = co_await write_steps(call, group, std::move(steps)); !done)

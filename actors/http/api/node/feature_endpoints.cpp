@@ -1,5 +1,6 @@
 #include "actors/basics/moderation/back_end_types.hpp"
 #include "actors/basics/moderation/send_rules.hpp"
+#include "actors/http/api/groups/invite_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/policy/number_ranges.hpp"
@@ -76,6 +77,7 @@ std::string features_json(const http_call& call) {
     .number("group_controls", bit(config->client_api.groups_on))
     .number("groups", bit(config->client_api.groups_on))
     .text("history", config->client_api.history)
+    .number("invites", bit(call.is_upgraded() && users_make_invites(*config)))
     .number("member_lists", bit(config->client_api.member_lists_on))
     .number("presence", bit(config->client_api.watches_max != 0))
     .number("receipt_members_max", config->receipts.members_max)

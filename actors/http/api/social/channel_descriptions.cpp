@@ -41,6 +41,8 @@ struct channel_description {
   bool user_exists = false;
   /// The user may watch the group, and is neither a member nor an observer.
   bool only_watches = false;
+  /// It is only read for a user who may answer them.
+  std::size_t join_requests = 0;
 };
 
 using channel_descriptions = std::vector<channel_description>;
@@ -137,6 +139,26 @@ waiting<errc> add_existence_to(http_call& call, channel_descriptions& all) {
   co_return errc::none;
 }
 
+waiting<errc> add_requests_to(http_call& call, channel_descriptions& all) {
+  const auto now = static_cast<std::uint64_t>(call.options.port->cluster_ms());
+  std::vector<channel_description*> groups;
+  std::vector<fetch_invites> queries;
+  for (auto& x : all)
+    if (may_change_members(x.facts) == errc::none) {
+      groups.push_back(&x);
+      queries.push_back({x.of.stored, {}, now});
+    }
+  if (queries.empty())
+    co_return errc::none;
+  const auto found = co_await call.read_all(std::move(queries));
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    if (!found[i])
+      co_return found[i].error();
+    groups[i]->join_requests = found[i]->requests.size();
+  }
+  co_return errc::none;
+}
+
 bool is_labelled(const member_facts& x) {
   return (x.flags & command::channel_flags::labelled) != 0;
 }
@@ -216,6 +238,22 @@ void add_rules_and_roles(const http_call& call, const channel_description& x,
   to.text("owner_uid", owner).array("admin_uids", administrators, json_text);
 }
 
+void add_settings(const http_call& call, const channel_description& x,
+                  json_object& to) {
+  namespace flags = command::channel_flags;
+  const auto hidden
+    = call.options.config->client_api.closed_on ? flags::open : 0;
+  for (const auto& one : flags::group_flags)
+    if (const auto on = flag_bit_in(x.facts, one.bit & ~hidden);
+        one.in_profile == flags::shown::always
+        || (one.in_profile == flags::shown::if_set && on != 0))
+      to.number(one.name, on);
+  if (x.facts.slow_seconds != 0)
+    to.number("slow_seconds", x.facts.slow_seconds);
+  if (x.join_requests != 0)
+    to.number("join_requests", x.join_requests);
+}
+
 /// A plain member must not learn that the group has observers.
 void add_observation(const http_call& call, const channel_description& x,
                      json_object& to) {
@@ -246,18 +284,12 @@ std::string description_json(const http_call& call, const logo_links& links,
     .number("member_count", chat ? 0 : x.facts.member_count)
     .number("user_group", bit(x.facts.user_group))
     .number("disband", flag_bit_in(x.facts, flags::disband))
-    .number("read_only", flag_bit_in(x.facts, flags::read_only))
-    .number("open", bit(x.facts.is_open()
-                        && !call.options.config->client_api.closed_on))
     .number("role", static_cast<unsigned>(x.facts.role))
     .number("silenced", bit(!chat && x.facts.denied))
     .number("mute", bit(x.settings.mute || x.gets_no_alerts))
     .number("stick", bit(x.settings.stick))
     .text("draft", x.settings.draft);
-  if (x.facts.is_frozen())
-    res.number("frozen", 1);
-  if (x.facts.has_final_messages())
-    res.number("final_messages", 1);
+  add_settings(call, x, res);
   if (x.of.stored.type == channel_type::group)
     add_rules_and_roles(call, x, res);
   if (x.user_exists)
@@ -315,6 +347,8 @@ json_response describe_channels(http_call& call, channels_request request) {
         e != errc::none)
       co_return social_failure(call, e);
   if (auto e = co_await add_notes_to(call, request.uid, *all); e != errc::none)
+    co_return social_failure(call, e);
+  if (auto e = co_await add_requests_to(call, *all); e != errc::none)
     co_return social_failure(call, e);
   if (auto e = co_await add_existence_to(call, *all); e != errc::none)
     co_return social_failure(call, e);

@@ -65,6 +65,12 @@ struct member_preview {
     add(x.uids);
   }
 
+  void operator()(const command::group_put& x) {
+    for (const auto& step : command::steps_of(x))
+      if (const auto* some = std::get_if<command::members_remove>(&step))
+        (*this)(*some);
+  }
+
   void operator()(const command::members_assign& x) {
     add(x.uids);
   }

@@ -4,8 +4,6 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/tables/group_labels_row.hpp"
-#include "messages/users/group_rule_names.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/users/social_rules.hpp"
 #include "messages/wire/json_reader.hpp"
@@ -52,14 +50,6 @@ bool is_portable_json(std::string_view json) {
   return wire::read_json(json, check).is == wire::json_extent::verdict::good;
 }
 
-/// Reads a channel under the id that the request gives it.
-channel_key read_named_channel(json_fields& x) {
-  auto res = read_channel(x);
-  x.refuse_if(is_blank(res.id), "channel_id must not be empty");
-  x.refuse_if(res.type == 0, "channel_type must not be 0");
-  return res;
-}
-
 /// True if the channel is a command channel, or names both users of a chat.
 bool cannot_have_profile(const channel_key& x) {
   return is_command_channel(x.id)
@@ -74,12 +64,6 @@ channel_key read_via(json_fields& x, const std::string& uid) {
   if (is_blank(named.id) || named.type == 0 || cannot_have_profile(named))
     return {};
   return stored_channel(std::move(named), uid, channel_use::read);
-}
-
-void need_valid_uid(json_fields& x, std::string_view uid) {
-  x.refuse_if(has_special_characters(uid) || !is_speakable(uid),
-              "a uid must not contain @, #, & or control characters, nor end "
-              "in ____cmd");
 }
 
 /// Reads `subscribers`, and returns each uid once.
@@ -97,6 +81,19 @@ std::vector<std::string> read_group_members(json_fields& x,
 }
 
 } // namespace
+
+channel_key read_named_channel(json_fields& x) {
+  auto res = read_channel(x);
+  x.refuse_if(is_blank(res.id), "channel_id must not be empty");
+  x.refuse_if(res.type == 0, "channel_type must not be 0");
+  return res;
+}
+
+void need_valid_uid(json_fields& x, std::string_view uid) {
+  x.refuse_if(has_special_characters(uid) || !is_speakable(uid),
+              "a uid must not contain @, #, & or control characters, nor end "
+              "in ____cmd");
+}
 
 command::profile_change read_profile(json_fields& x) {
   command::profile_change res;
@@ -200,31 +197,6 @@ command::group_silence parse_group_silence(json_fields& x) {
   return res;
 }
 
-group_settings_request parse_group_settings(json_fields& x) {
-  group_settings_request res{{read_named_channel(x),
-                              {},
-                              read_setting(x, "read_only"),
-                              read_setting(x, "open")}};
-  for (const auto& [rule, name] : named_group_rules)
-    if (const auto on = read_setting(x, name))
-      (*on ? res.rules.on : res.rules.off) |= static_cast<std::uint32_t>(rule);
-  x.refuse_if(x.is_from_user() && res.rules != keyed::chosen_rules{},
-              "only the back end can change the rules of a group");
-  res.frozen = read_setting(x, "frozen");
-  x.refuse_if(x.is_from_user() && res.frozen.has_value(),
-              "only the back end can set frozen");
-  res.final_messages = read_setting(x, "final_messages");
-  x.refuse_if(x.is_from_user() && res.final_messages.has_value(),
-              "only the back end can set final_messages");
-  res.labels = read_label_list(x, keyed::group_labels_row::labels_max);
-  x.refuse_if(x.is_from_user() && res.labels,
-              "only the back end can change the labels of a group");
-  res.alert_observers = read_setting(x, "alert_observers");
-  x.refuse_if(x.is_from_user() && res.alert_observers.has_value(),
-              "only the back end can set alert_observers");
-  return res;
-}
-
 command::group_join parse_group_join(json_fields& x) {
   command::group_join res{read_named_channel(x), needed_user(x, "login_uid")};
   need_valid_uid(x, res.uid);
@@ -297,11 +269,6 @@ api_error social_error_of(errc e, std::string_view limit) {
       return {409, "limit_reached", std::string{limit}};
     return unavailable_for(e);
   }
-}
-
-api_error no_open_groups() {
-  return not_allowed("no group can be open, because client-api.closed-on is "
-                     "on");
 }
 
 api_error notes_id_taken() {

@@ -16,6 +16,12 @@ namespace jindou::actors::http {
 /// The maximum number of channels in /channel/get, and of members in one page.
 constexpr std::size_t social_rows_max = 100;
 
+/// Reads a channel under the id that the request gives it.
+channel_key read_named_channel(json_fields& x);
+
+/// Rejects a uid that cannot log in.
+void need_valid_uid(json_fields& x, std::string_view uid);
+
 /// Reads `name`, `logo` and `extra`.
 command::profile_change read_profile(json_fields& x);
 
@@ -60,19 +66,6 @@ command::group_remove parse_group_remove(json_fields& x);
 /// POST /channel/role.
 command::role_put parse_role(json_fields& x);
 
-/// POST /channel/settings.
-struct group_settings_request {
-  command::group_settings flags;
-  /// The client API rejects their fields.
-  keyed::chosen_rules rules = {};
-  std::optional<bool> frozen = {};
-  std::optional<std::string> labels = {};
-  std::optional<bool> alert_observers = {};
-  std::optional<bool> final_messages = {};
-};
-
-group_settings_request parse_group_settings(json_fields& x);
-
 /// POST /channel/silence and /channel/join.
 command::group_silence parse_group_silence(json_fields& x);
 command::group_join parse_group_join(json_fields& x);
@@ -96,9 +89,7 @@ settings_request parse_settings(json_fields& x);
 /// the node. `limit` is the sentence for `errc::too_large`.
 api_error social_error_of(errc e, std::string_view limit = {});
 
-/// Return the errors for a group that `client-api.closed-on` keeps closed, and
-/// for a ticket whose notes cannot get their id.
-api_error no_open_groups();
+/// Returns the error for a ticket whose notes cannot get their id.
 api_error notes_id_taken();
 
 /// Moves the users in `first` to the first command of a reset of subscribers.

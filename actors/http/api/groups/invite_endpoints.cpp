@@ -1,0 +1,271 @@
+#include "actors/http/api/files/logo_links.hpp"
+#include "actors/http/api/groups/invite_rules.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/groups/social_reads.hpp"
+#include "messages/system/crypto.hpp"
+#include "messages/users/tenants.hpp"
+
+#include <algorithm>
+#include <utility>
+
+// The calls that make and use invitation links.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using keyed::invite_row;
+using keyed::join_request_row;
+
+constexpr std::uint64_t ms_per_s = 1'000;
+
+std::uint64_t invite_time(const http_call& call) {
+  return static_cast<std::uint64_t>(call.options.port->cluster_ms());
+}
+
+// -- for administrators -------------------------------------------------------
+
+api_error inviter_failure(http_call& call, errc e, std::string_view limit) {
+  if (e == errc::unsupported)
+    return not_allowed("only a group that exists has links");
+  if (e == errc::not_found)
+    return {404, "request_not_found", "no request of this user waits"};
+  return social_failure(call, e, limit);
+}
+
+std::string invite_json(const invite_row& x) {
+  return json_object{}
+    .text("token", token_of(x.channel, x.secret))
+    .number("expires_at", x.expires_at / ms_per_s)
+    .number("needs_approval", x.needs_approval ? 1 : 0)
+    .text("made_by", x.maker)
+    .end();
+}
+
+/// Returns "" unless the tenant of a link can depend on the owner.
+waiting<result<std::string>> read_tenant_owner(http_call& call,
+                                               channel_key group) {
+  if (!has_tenants(*call.options.config))
+    co_return std::string{};
+  const auto roles = co_await read_roles(call, std::move(group));
+  if (!roles)
+    co_return roles.error();
+  const auto owner = std::ranges::find(*roles, keyed::member_role::owner,
+                                       &keyed::role_row::role);
+  co_return owner == roles->end() ? std::string{} : owner->uid;
+}
+
+json_response add_invite(http_call& call, new_invite x) {
+  const auto owner = co_await read_tenant_owner(call, x.channel);
+  if (!owner)
+    co_return social_failure(call, owner.error());
+  const auto by = acting_user(call);
+  const auto tenant
+    = tenant_of_invite(*call.options.config, x.channel, by, *owner);
+  if (!tenant)
+    co_return tenant.error();
+  const invite_row link{
+    x.channel, random_hex(invite_row::secret_bytes / 2),      by,
+    *tenant,   invite_time(call) + (x.lifetime_s * ms_per_s), x.needs_approval};
+  fetch_invites query{x.channel, {}, invite_time(call)};
+  const auto old = co_await call.read(std::move(query));
+  if (!old)
+    co_return social_failure(call, old.error());
+  if (const auto* same = repeated_invite(*old, link))
+    co_return invite_json(*same);
+  std::vector<command::any> one;
+  one.emplace_back(command::invite_put{x.channel, by, link.secret, link.tenant,
+                                       link.expires_at, link.needs_approval});
+  const auto done
+    = first_error(co_await call.propose(data_owner::channel(x.channel), one));
+  if (!done)
+    co_return inviter_failure(call, done.error(),
+                              "a group has at most 20 links. Revoke one first");
+  co_return invite_json(link);
+}
+
+json_response remove_invite(http_call& call, command::invite_drop x) {
+  x.by = acting_user(call);
+  const auto owner = data_owner::channel(x.channel);
+  co_return co_await propose_change(call, owner, std::move(x));
+}
+
+/// A user who asks to join shows the own name, also in a closed service.
+json_response list_invites(http_call& call, channel_key group) {
+  fetch_invites query{std::move(group), {}, invite_time(call)};
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return social_failure(call, found.error());
+  std::ranges::stable_sort(found->links, {}, &invite_row::expires_at);
+  auto& requests = found->requests;
+  const auto count = requests.size();
+  std::ranges::stable_sort(requests, {}, &join_request_row::time);
+  requests.resize(std::min(count, social_rows_max));
+  std::vector<channel_key> users;
+  users.reserve(requests.size());
+  for (const auto& x : requests)
+    users.push_back({channel_type::person, x.uid});
+  const auto profiles = co_await read_profiles(call, std::move(users));
+  if (!profiles)
+    co_return social_failure(call, profiles.error());
+  auto profile = profiles->begin();
+  const auto request_json = [&profile](const join_request_row& x) {
+    return json_object{}
+      .text("uid", x.uid)
+      .text("name", (profile++)->name)
+      .number("created_at", x.time / ms_per_s)
+      .end();
+  };
+  co_return json_object{}
+    .array("invites", found->links, invite_json)
+    .array("requests", requests, request_json)
+    .number("request_count", count)
+    .end();
+}
+
+json_response answer_request(http_call& call, command::join_request_end x) {
+  x.by = acting_user(call);
+  const auto event
+    = x.approved ? event_type::subscriber_add : event_type::channel_update;
+  if (const auto done = co_await change_group(call, x.channel, event, x); !done)
+    co_return inviter_failure(call, done.error(), "the group is full");
+  co_return ok_json();
+}
+
+// -- for the user who has a link ----------------------------------------------
+
+/// It is the same for all causes, so it reveals no group of another tenant.
+api_error invite_not_found() {
+  return {404, "invite_not_found",
+          "the link is wrong, has expired or was revoked"};
+}
+
+api_error entry_failure(http_call& call, errc e, std::string_view limit = {}) {
+  if (e == errc::not_found || e == errc::group_erasing)
+    return invite_not_found();
+  if (e == errc::denied)
+    return {403, "barred", "the user cannot join this group"};
+  return social_failure(call, e, limit);
+}
+
+struct opened_invite {
+  invite_row link;
+  member_facts facts;
+  bool has_asked = false;
+};
+
+waiting<result<opened_invite>> open_invite(http_call& call,
+                                           const invite_use& x) {
+  if (x.token.secret.empty())
+    co_return errc::not_found;
+  fetch_invites query{x.token.group, x.uid, invite_time(call)};
+  const auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  const auto* link = usable_invite(*call.options.config, *found, x);
+  if (link == nullptr)
+    co_return errc::not_found;
+  if (may_enter(found->facts, found->is_barred) == errc::denied)
+    co_return errc::denied;
+  co_return opened_invite{*link, found->facts,
+                          !x.uid.empty() && !found->requests.empty()};
+}
+
+json_object& add_entry_state(json_object& to, const opened_invite& x) {
+  const auto* state = x.has_asked ? "requested" : "invited";
+  return to.text("channel_id", x.link.channel.id)
+    .number("channel_type", x.link.channel.type)
+    .text("state", x.facts.subscribed ? "member" : state);
+}
+
+json_response preview_invite(http_call& call, invite_use x) {
+  const auto found = co_await open_invite(call, x);
+  if (!found)
+    co_return entry_failure(call, found.error());
+  std::vector<channel_key> one{x.token.group};
+  const auto profiles = co_await read_profiles(call, std::move(one));
+  if (!profiles)
+    co_return social_failure(call, profiles.error());
+  const auto links = co_await read_logo_links(call, *profiles);
+  if (!links)
+    co_return social_failure(call, links.error());
+  json_object res;
+  add_entry_state(res, *found)
+    .text("name", profiles->front().name)
+    .text("logo", profiles->front().logo);
+  links->add_to(res, x.token.group);
+  co_return res.number("member_count", found->facts.member_count)
+    .number("needs_approval", found->link.needs_approval ? 1 : 0)
+    .number("expires_at", found->link.expires_at / ms_per_s)
+    .end();
+}
+
+/// Adds the user, or stores the request.
+waiting<result<void>> enter_group(http_call& call, const invite_use& x,
+                                  opened_invite& to) {
+  const auto& [group, secret] = x.token;
+  if (to.facts.subscribed || (to.has_asked && to.link.needs_approval))
+    co_return result<void>{};
+  if (!to.link.needs_approval) {
+    to.facts.subscribed = true;
+    command::any join = command::invite_join{group, x.uid, secret};
+    co_return co_await change_group(call, group, event_type::subscriber_add,
+                                    std::move(join));
+  }
+  to.has_asked = true;
+  std::vector<command::any> one;
+  one.emplace_back(command::join_request_put{group, x.uid, secret});
+  co_return first_error(co_await call.propose(data_owner::channel(group), one));
+}
+
+json_response join_by_invite(http_call& call, invite_use x) {
+  auto found = co_await open_invite(call, x);
+  if (!found)
+    co_return entry_failure(call, found.error());
+  if (const auto done = co_await enter_group(call, x, *found); !done)
+    co_return entry_failure(call, done.error(),
+                            "the group is full, or 1000 requests wait");
+  json_object res;
+  co_return add_entry_state(res, *found).end();
+}
+
+constexpr user_field new_invite_fields[]{
+  {"channel_id"}, {"channel_type"}, {"expires_in"}, {"needs_approval"}};
+constexpr user_field old_invite_fields[]{
+  {"channel_id"}, {"channel_type"}, {"token"}};
+constexpr user_field request_answer_fields[]{
+  {"channel_id"}, {"channel_type"}, {"member_uid"}, {"approved"}};
+constexpr user_field invite_use_fields[]{{"token"}};
+
+} // namespace
+
+std::span<const route> invite_routes() {
+  constexpr auto invite = policy::action::add_members;
+  static constexpr route rows[]{
+    route::write("/channel/invite_add", steps<parse_new_invite, add_invite>)
+      .coded()
+      .for_users(invite, new_invite_fields),
+    route::write("/channel/invite_remove",
+                 steps<parse_invite_drop, remove_invite>)
+      .coded()
+      .for_users(invite, old_invite_fields),
+    route::read("/channel/invites", steps<read_named_channel, list_invites>)
+      .coded()
+      .for_users(invite, channel_fields),
+    route::write("/channel/request_answer",
+                 steps<parse_request_answer, answer_request>)
+      .coded()
+      .for_users(invite, request_answer_fields),
+    route::read("/invite/preview", steps<parse_invite_preview, preview_invite>)
+      .coded()
+      .for_users(policy::action::own_data, invite_use_fields),
+    route::write("/invite/join", steps<parse_invite_join, join_by_invite>)
+      .coded()
+      .for_users(policy::action::own_data, invite_use_fields),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http
