@@ -122,7 +122,7 @@ waiting<table> with_push(shell_call& call, table res) {
     co_return res;
   std::string_view cause = has_one_off ? "provider_off" : "no_device";
   if (!providers || providers->has_one_on)
-    cause = co_await cause_in_store(call, x);
+    cause = co_await cause_in_store(call, x, true);
   add_push_answer(res, cause.empty() ? "unknown" : "skipped",
                   cause.empty() ? "no_record" : cause);
   co_return res;

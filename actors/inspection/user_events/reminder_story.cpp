@@ -112,7 +112,7 @@ waiting<reminder_answer> stored_answer(shell_call& call, asked_message x) {
   fetch_push_facts query;
   query.questions.push_back({x.uid, x.channel});
   const auto facts = co_await call.read(std::move(query));
-  const std::string cause{co_await cause_in_store(call, x)};
+  const std::string cause{co_await cause_in_store(call, x, false)};
   if (!rows || !facts || facts->front().error != errc::none)
     co_return reminder_answer{"unknown", "unavailable"};
   const auto row = rows->empty() ? reminder_row{}

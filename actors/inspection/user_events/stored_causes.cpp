@@ -40,7 +40,8 @@ waiting<std::string_view> cause_in_message(shell_call& call, asked_message x) {
                                                             : "not_pushable";
 }
 
-waiting<std::string_view> cause_in_store(shell_call& call, asked_message x) {
+waiting<std::string_view> cause_in_store(shell_call& call, asked_message x,
+                                         bool with_posts) {
   access_case own{x.uid, x.channel};
   const auto alerts = co_await ask_policy(call, own, policy::action::get_alerts,
                                           *call.of.config);
@@ -65,7 +66,10 @@ waiting<std::string_view> cause_in_store(shell_call& call, asked_message x) {
     co_return "";
   if (arrival.is_quiet)
     co_return "quiet_press";
-  co_return own.facts.member.member_count > call.of.config->push.members_max
+  const auto& group = own.facts.member;
+  if (with_posts && (group.flags & command::channel_flags::read_only) != 0)
+    co_return "";
+  co_return group.member_count > call.of.config->push.members_max
     ? "large_group"
     : "";
 }

@@ -23,8 +23,10 @@ std::optional<asked_message> asked_message_of(const request& asked,
 /// Returns why a feed never considers the message for the user, or "".
 waiting<std::string_view> cause_in_message(shell_call& call, asked_message x);
 
-/// Returns what in the store explains now that no event exists, or "".
-waiting<std::string_view> cause_in_store(shell_call& call, asked_message x);
+/// Returns what in the store explains now that no event exists, or "". With
+/// `with_posts`, each message of a large read-only group reaches its members.
+waiting<std::string_view> cause_in_store(shell_call& call, asked_message x,
+                                         bool with_posts);
 
 /// Adds to the response of `why` whether the user is an alerted observer, and
 /// which announcement has covered the message.

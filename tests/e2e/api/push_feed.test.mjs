@@ -215,6 +215,18 @@ describe('a mention', { concurrency: true }, () => {
   });
 });
 
+it('pushes a post in a large read-only group to each reader who has not muted it', async () => {
+  const [reader, quiet] = await Promise.all(['reader', 'muter'].map((x) => userWith(x)));
+  const club = await groupOf('ann', 'reader', 'muter', ...Array.from({ length: 60 }, (_, i) => `fan${i}`));
+  await mute(quiet, club);
+  await explained(node, await say(node, 'ann', club, 'talk'), 'reader', 'large_group');
+  await node.must('/channel/settings', { ...club, read_only: 1 });
+  const post = await say(node, 'ann', club, 'news');
+  assert.equal((await reader.device.next()).body, 'news');
+  await explained(node, post, 'muter', 'muted');
+  assert.equal(quiet.device.requests.length, 0);
+});
+
 describe('a streamed answer', () => {
   it('rings once at its end, also if the user has seen its start', async () => {
     const users = await Promise.all(['away', 'left', 'locked'].map((x) => userWith(x)));
@@ -381,18 +393,6 @@ describe('no push', { concurrency: true }, () => {
     await eventually(async () => await erasedSkips() > skips, 'the check of the sender');
     assert.ok((await causesOf(user.uid)).every((x) => x === 'retried'));
     assert.equal(user.device.requests.length, 1);
-  });
-
-  it('comes from a large group with a post, unless the reader has muted it', async () => {
-    const [reader, quiet] = await Promise.all(['reader', 'muter'].map((x) => userWith(x)));
-    const club = await groupOf('ann', 'reader', 'muter', ...Array.from({ length: 60 }, (_, i) => `fan${i}`));
-    await mute(quiet, club);
-    await explained(node, await say(node, 'ann', club, 'talk'), 'reader', 'large_group');
-    await node.must('/channel/settings', { ...club, read_only: 1 });
-    const post = await say(node, 'ann', club, 'news');
-    assert.equal((await reader.device.next()).body, 'news');
-    await explained(node, post, 'muter', 'muted');
-    assert.equal(quiet.device.requests.length, 0);
   });
 
   it('comes from a muted chat or a large group, unless the user is mentioned by uid', async () => {
