@@ -1,6 +1,7 @@
 #include "apps/bench/commands.hpp"
 
 #include "apps/bench/brokers/broker_load.hpp"
+#include "apps/bench/live/live_load.hpp"
 #include "apps/bench/network/chat.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "apps/bench/network/echo.hpp"
@@ -387,6 +388,7 @@ void add_commands(CLI::App& app, int& code) {
   add_pairs(app, code);
   add_fanout(app, code);
   add_chat(app, code);
+  add_live(app, code);
   add_idle(app, code);
   add_logins(app, code);
   add_history(app, code);

@@ -41,6 +41,21 @@ is_ready() {
   [[ $line == *' 200 '* ]]
 }
 
+# Waits until the process $1, which writes to $work/log, listens on port $2.
+await_port() {
+  for _ in $(seq 100); do
+    if { exec 3<>"/dev/tcp/127.0.0.1/$2"; } 2>/dev/null; then
+      exec 3>&-
+      return 0
+    fi
+    kill -0 "$1" 2>/dev/null || break
+    sleep 0.1
+  done
+  tail -n 5 "$work/log" >&2
+  echo "no server on port $2" >&2
+  exit 1
+}
+
 # Starts a node with $node_arguments and waits until it is ready.
 launch_node() {
   "${run_slowly[@]}" "$node_program" "${node_arguments[@]}" \

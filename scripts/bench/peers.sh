@@ -40,21 +40,6 @@ stop_server() {
 trap 'stop_server; stop_node; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
-# Waits until something listens on port $1.
-await() {
-  for _ in $(seq 100); do
-    if { exec 3<>"/dev/tcp/127.0.0.1/$1"; } 2>/dev/null; then
-      exec 3>&-
-      return 0
-    fi
-    kill -0 "$server" 2>/dev/null || break
-    sleep 0.1
-  done
-  tail -n 5 "$work/log" >&2
-  echo "peers.sh: no server on port $1" >&2
-  exit 1
-}
-
 start_mosquitto() {
   port=$((20000 + RANDOM % 10000))
   # Defaults, but for bounds that would throw messages away.
@@ -64,14 +49,14 @@ start_mosquitto() {
     >"$work/mosquitto.conf"
   mosquitto -c "$work/mosquitto.conf" >"$work/log" 2>&1 &
   server=$!
-  await "$port"
+  await_port "$server" "$port"
 }
 
 start_nats() {
   port=$((20000 + RANDOM % 10000))
   nats-server -a 127.0.0.1 -p "$port" >"$work/log" 2>&1 &
   server=$!
-  await "$port"
+  await_port "$server" "$port"
 }
 
 start_jindou() {

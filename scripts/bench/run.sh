@@ -30,6 +30,7 @@ group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,00
 instructions    instructions.sh  Instructions per message. Argument: --save
 labels          labels.sh        The first page and the count of an agent with 20,000 chats, by label
 live-page       live-page.sh     The main thread and the memory of the element in a live chat
+live            live.sh          A live chat with 10,000 viewers. CENTRIFUGO=PROGRAM compares with that server
 many-cores      many-cores.sh    The highest rate of the whole product on 32 simulated cores, and its limit
 overload        overload.sh      Three times the capacity of a node, for 60 s
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json

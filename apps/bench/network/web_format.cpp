@@ -1,6 +1,6 @@
 #include "apps/bench/network/web_format.hpp"
 
-#include "actors/basics/net/websocket_framing.hpp"
+#include "apps/bench/network/web_frames.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/wire/base64.hpp"
 
@@ -13,43 +13,9 @@ namespace jindou::bench {
 
 namespace {
 
-namespace websocket = actors::websocket;
-
-constexpr std::string_view upgrade_request
-  = "GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n"
-    "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
-    "Sec-WebSocket-Key: MDEyMzQ1Njc4OWFiY2RlZg==\r\n\r\n";
-
-void append_text(std::string_view x, byte_vector& out) {
-  out.insert(out.end(), as_bytes(x).begin(), as_bytes(x).end());
-}
-
 template <class Number>
 void read_member(std::string_view text, std::string_view name, Number& to) {
   to = leading_number<Number>(json_member(text, name)).value_or(0);
-}
-
-std::string json_rpc_text(const wire::frame& f) {
-  if (const auto* x = std::get_if<wire::recvack_frame>(&f))
-    return fmt::format(
-      R"({{"method":"recvack","params":{{"header":{{"noPersist":false,)"
-      R"("redDot":true,"syncOnce":false}},"messageId":"{}",)"
-      R"("messageSeq":{}}}}})",
-      x->message_id, x->message_seq);
-  if (const auto* x = std::get_if<wire::send_frame>(&f))
-    return fmt::format(
-      R"({{"id":"{}","method":"send","params":{{"header":{{"noPersist":{},)"
-      R"("redDot":{}}},"channelId":"{}","channelType":{},"clientMsgNo":"{}",)"
-      R"("payload":"{}"}}}})",
-      x->client_seq, x->flags.no_persist, x->flags.red_dot, x->channel_id,
-      x->channel_type, x->client_msg_no,
-      wire::base64_encode(as_bytes(x->payload)));
-  if (const auto* x = std::get_if<wire::connect_frame>(&f))
-    return fmt::format(
-      R"({{"id":"connect","method":"connect","params":{{"uid":"{}",)"
-      R"("token":"{}","deviceFlag":1,"deviceId":"{}"}}}})",
-      x->uid, x->token, x->device_id);
-  return R"({"id":"ping","method":"ping"})";
 }
 
 void take_recv(std::string_view text,
@@ -89,6 +55,29 @@ void take_text(std::string_view text,
 
 } // namespace
 
+std::string json_rpc_text(const wire::frame& f) {
+  if (const auto* x = std::get_if<wire::recvack_frame>(&f))
+    return fmt::format(
+      R"({{"method":"recvack","params":{{"header":{{"noPersist":false,)"
+      R"("redDot":true,"syncOnce":false}},"messageId":"{}",)"
+      R"("messageSeq":{}}}}})",
+      x->message_id, x->message_seq);
+  if (const auto* x = std::get_if<wire::send_frame>(&f))
+    return fmt::format(
+      R"({{"id":"{}","method":"send","params":{{"header":{{"noPersist":{},)"
+      R"("redDot":{}}},"channelId":"{}","channelType":{},"clientMsgNo":"{}",)"
+      R"("payload":"{}"}}}})",
+      x->client_seq, x->flags.no_persist, x->flags.red_dot, x->channel_id,
+      x->channel_type, x->client_msg_no,
+      wire::base64_encode(as_bytes(x->payload)));
+  if (const auto* x = std::get_if<wire::connect_frame>(&f))
+    return fmt::format(
+      R"({{"id":"connect","method":"connect","params":{{"uid":"{}",)"
+      R"("token":"{}","deviceFlag":1,"deviceId":"{}"}}}})",
+      x->uid, x->token, x->device_id);
+  return R"({"id":"ping","method":"ping"})";
+}
+
 std::string_view json_member(std::string_view text, std::string_view name) {
   const auto at = text.find(name);
   if (at == std::string_view::npos)
@@ -104,7 +93,7 @@ void web_format::encode(const wire::frame& f, byte_vector& out) {
   if (ack != nullptr && ack->flags.no_persist)
     return;
   if (std::holds_alternative<wire::connect_frame>(f))
-    append_text(upgrade_request, out);
+    append_web_upgrade(out);
   waiting_ += (waiting_.empty() ? "" : "\n") + json_rpc_text(f);
   if (ack == nullptr || ++waiting_acks_ == waiting_acks_max)
     encode_waiting(out);
@@ -113,40 +102,20 @@ void web_format::encode(const wire::frame& f, byte_vector& out) {
 void web_format::encode_waiting(byte_vector& out) {
   if (waiting_.empty())
     return;
-  const auto text = std::exchange(waiting_, {});
+  append_web_text(std::exchange(waiting_, {}), out);
   waiting_acks_ = 0;
-  const auto head = out.size();
-  // A mask of zeros changes no byte, and costs the node as much as any other.
-  constexpr std::size_t mask_bytes = 4;
-  out.resize(head + websocket::head_size(text.size()) + mask_bytes);
-  websocket::write_head(websocket::opcode::text, text.size(), &out[head]);
-  out[head + 1] |= std::byte{0x80};
-  append_text(text, out);
 }
 
-/// The node sends the benchmark no fragments, and no text of 64 KiB or more.
 std::size_t
 web_format::decode(byte_span input,
                    const std::function<void(const wire::frame&)>& take) {
   auto rest = as_text(input);
-  if (!upgraded_) {
-    const auto end = rest.find("\r\n\r\n");
-    if (end == std::string_view::npos)
-      return 0;
-    rest.remove_prefix(end + 4);
-    upgraded_ = true;
-  }
-  const auto byte_at = [&rest](std::size_t i) -> std::size_t {
-    return i < rest.size() ? static_cast<unsigned char>(rest[i]) : 0;
-  };
-  for (;;) {
-    const std::size_t head = byte_at(1) < 126 ? 2 : 4;
-    const auto size = head == 2 ? byte_at(1) : (byte_at(2) << 8) + byte_at(3);
-    if (rest.size() < head + size)
-      return input.size() - rest.size();
-    take_text(rest.substr(head, size), take);
-    rest.remove_prefix(head + size);
-  }
+  upgraded_ = upgraded_ || take_web_upgrade(rest);
+  if (!upgraded_)
+    return 0;
+  while (const auto text = take_web_frame(rest))
+    take_text(*text, take);
+  return input.size() - rest.size();
 }
 
 } // namespace jindou::bench

@@ -12,6 +12,9 @@ namespace jindou::bench {
 /// texts. Shape: `name` has its quotes and the colon. The value has no escapes.
 std::string_view json_member(std::string_view text, std::string_view name);
 
+/// Returns the request for a CONNECT, a SEND or a RECVACK, or else for a PING.
+std::string json_rpc_text(const wire::frame& f);
+
 /// JSON-RPC over a WebSocket, with the texts that `@jindou/client` sends. As
 /// that client, it acknowledges only stored messages, and holds the RECVACKs
 /// back until the next frame.
