@@ -44,6 +44,7 @@ pusher_actor::behavior_type plain_counter(plain_pointer self,
   self->state.stats = std::move(stats);
   return {
     [self](const push_delivery_ptr&) { self->state.on_push(); },
+    [](atom::slice) {},
     [](atom::status) { return std::string{}; },
   };
 }
@@ -54,6 +55,7 @@ pusher_actor::behavior_type resident_counter(resident self, metrics_ptr stats) {
     [self](const push_delivery_ptr&) {
       self->guarded(1, [&] { self->state.on_push(); });
     },
+    [](atom::slice) {},
     [](atom::status) { return std::string{}; },
   };
 }

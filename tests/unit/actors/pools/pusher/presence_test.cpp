@@ -25,6 +25,7 @@ protected:
     session_identity who;
     who.uid = std::move(uid);
     who.level = level;
+    who.version = wire::latest_version;
     x->establish(who);
     logins.add(x);
   }
@@ -64,6 +65,7 @@ TEST_F(presence_test, mobile_sdk_gets_events_only_after_an_opt_in) {
   auto phone = std::make_shared<test::recording_session>(3, io);
   session_identity who;
   who.uid = "cat";
+  who.version = wire::latest_version;
   who.without_streams = true;
   phone->establish(who);
   logins.add(phone);
