@@ -175,9 +175,14 @@ std::vector<unacked_recv> session_port::take_due(std::int64_t before_ms,
 
 session_load session_port::load() const {
   std::lock_guard guard{mx_};
-  return {
-    outbox_.weight(), unacked_.size(), window_.size(), 0, 0, in_.load(), out_,
-    outbox_.passed()};
+  return {outbox_.weight() + watched_.weight(),
+          unacked_.size(),
+          window_.size(),
+          0,
+          0,
+          in_.load(),
+          out_,
+          outbox_.passed()};
 }
 
 /// Releases the lock and wakes the I/O thread, unless a wake-up is pending.

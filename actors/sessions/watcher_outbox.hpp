@@ -35,6 +35,11 @@ public:
   /// Moves all blocks to the end of `to`.
   void take(std::vector<shared_bytes>& to);
 
+  /// Returns the weight of the waiting blocks, as `outbox` counts it.
+  std::size_t weight() const {
+    return weight_;
+  }
+
 private:
   void keep(watched_frames x);
   void skip(std::int64_t now_ms);

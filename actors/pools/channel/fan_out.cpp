@@ -120,7 +120,14 @@ void fan_out::begin_gathering(std::shared_ptr<push_content> content) {
 void fan_out::flush(channel_lists& to) {
   if (gathered_)
     push_gathered(to);
-  if (const auto count = gathering_->load(); count % 2 != 0)
+  end_gathering(to);
+}
+
+/// Pushes that wait for a round still count as gathered.
+void fan_out::end_gathering(channel_lists& of) {
+  const auto* watchers = of.listeners();
+  if (const auto count = gathering_->load();
+      count % 2 != 0 && (watchers == nullptr || !watchers->due_ms()))
     gathering_->store(count + 1, std::memory_order_release);
 }
 
@@ -152,6 +159,7 @@ void fan_out::push_round(channel_lists& to) {
     auto lane = first_lane_;
     for (auto& part : watchers->take_round(now))
       push_round_part(std::move(part), lane++);
+    end_gathering(to);
   }
   if (const auto next_ms = watchers->due_ms(); next_ms && now >= timer_ms_) {
     timer_ms_ = std::max(*next_ms, now + 1);

@@ -85,6 +85,7 @@ private:
 
   bool fits(const kind& x) const;
   void begin_gathering(std::shared_ptr<push_content> content);
+  void end_gathering(channel_lists& of);
   void push_gathered(channel_lists& to);
   void push_in_pieces(push_batch all);
   void push_part(push_batch part, std::int64_t places = 1);

@@ -70,6 +70,7 @@ TEST_F(gateway_watcher_test, writes_all_slices_of_a_large_audience) {
     all.back()->offer(message(1, 10));
     all.back()->offer(message(2, 10));
   }
+  EXPECT_GT(all.back()->load().outbox_bytes, 0U);
   all.front()->io().wake_watchers(all);
   for (auto& x : clients) {
     EXPECT_EQ(next_of(x), 1U);

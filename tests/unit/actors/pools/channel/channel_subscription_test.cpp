@@ -278,8 +278,11 @@ TEST_F(channel_subscription_test, has_one_round_in_flight) {
     settled(send("boss", feed, {message(text)}, true));
   pass(1'000);
   EXPECT_EQ(pushed_texts(), uids{"1"});
+  const auto queue = channels->find(directory_key(feed)).lease;
+  EXPECT_EQ(queue->gathering % 2, 1U) << "the shell's `settle` waits for that";
   held_pushes.at(0)->answer(errc::none);
   pass(1);
+  EXPECT_EQ(queue->gathering % 2, 0U);
   EXPECT_EQ(pushed_texts(), (uids{"1", "2", "3"}));
 }
 
