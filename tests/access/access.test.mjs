@@ -85,7 +85,7 @@ test('every route that takes a user is covered', () => {
 test('the read rule covers every route with a login_uid', () => {
   const checkedElsewhere = ['/channel/join', '/invite/preview', '/invite/join', '/report/create', '/file/forward', '/file/delete',
     '/channel/create', '/channel/get', '/channel/messageupdates', '/message/thread',
-    '/file/link', '/file/upload', '/message/extra/sync', '/message/pins', '/reaction/set', '/reaction/sync'];
+    '/file/link', '/file/upload', '/message/extra/sync', '/message/pins', '/poll/vote', '/reaction/set', '/reaction/sync'];
   const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])
     .some(({ parameters, requestBody }) => fieldsIn([parameters, requestBody]).includes('login_uid')));
   assert.deepEqual(described.sort(), [...Object.keys(readRuleProbes), ...checkedElsewhere].sort());

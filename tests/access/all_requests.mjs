@@ -24,6 +24,7 @@ export const reads = {
   '/message/search': ({ of }, uid) => [{ ...of, payload: { content: 'text' } },
     { from_uid: uid, payload: { content: 'text' } }],
   '/messages': ({ of, message_id }) => [{ ...of, message_ids: [message_id] }],
+  ...each(['/reaction/list', '/poll/voters'], ({ of, message_id, pollId = message_id }) => [{ ...of, message_id: pollId }]),
   '/message/thread': ({ of, message_seq }) => [{ ...of, message_seq }],
   '/file/link': ({ of, key }) => [{ ...of, keys: [key] }],
 };
@@ -49,6 +50,8 @@ export const chatChanges = {
     [{ ...of, key, from_channel_id: of.channel_id, from_channel_type: of.channel_type }],
   '/reaction/set': ({ of, message_id }, member_uid) =>
     [{ ...of, message_id, emoji: '👍' }, { ...of, message_id, emoji: '', member_uid }],
+  '/poll/vote': ({ of, message_id, pollId = message_id }) => [{ ...of, message_id: pollId, options: [0] }],
+  '/poll/close': ({ of, message_id, pollId = message_id }) => [{ ...of, message_id: pollId }],
   '/message/stop': ({ of, streamId }) => [{ ...of, message_id: streamId }],
   '/message/pin': ({ of, message_id }) => [{ ...of, message_id }],
   '/message/update': ({ of, message_id }, uid) => [{ ...of, message_id, request_id: uid, expected_version: '0',

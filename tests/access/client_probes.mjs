@@ -117,6 +117,10 @@ export const clientChannelProbes = {
   },
   '/reaction/sync': async (w, path, uid, x) => [
     (await w.client(uid, path, keyFor(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  ...Object.fromEntries([['/reaction/list'], ['/poll/voters'], ['/poll/close'], ['/poll/vote', { options: [0] }]]
+    .map(([call, more]) => [call, async (w, path, uid, x) => [
+      (await w.client(uid, path, { ...keyFor(x, uid), message_id: x.mayRead(uid) ? '1' : x.editableId, ...more })).status,
+      x.mayRead(uid) ? 404 : 403]])),
   '/reaction/set': async (w, path, uid, x) => [
     (await w.client(uid, path, { ...keyFor(x, uid), ...reaction(x, x.mayRead(uid)) })).status,
     x.mayRead(uid) ? 404 : 403],

@@ -34,7 +34,8 @@ export async function filledChat(node, uid, of) {
   const { message_seq } = await node.must('/message', { ...of, login_uid: uid, message_id });
   const stream = await say(node, uid, of, '', { client_msg_no: 'stream', is_stream: 1,
     payload: textPayload('', { reply: { message_id, message_seq }, stoppable_by: [ann, bob, eva, oli] }) });
-  return { of, key: upload.key, message_id, message_seq, streamId: stream.message_id };
+  const poll = await say(node, uid, of, '', { client_msg_no: 'poll', payload: textPayload('poll text', { poll: { options: ['a', 'b'] } }) });
+  return { of, key: upload.key, message_id, message_seq, streamId: stream.message_id, pollId: poll.message_id };
 }
 
 /** Makes what both nodes have. Returns the ticket, Ann's own group, and her chat with Ben. */

@@ -177,6 +177,9 @@ export const readRuleProbes = Object.fromEntries(Object.entries({
   '/message/pin': (x) => ({ message_id: x.lastId }),
   '/message/stop': (x) => stop(x, false),
   '/message/choice': press,
+  '/reaction/list': (x) => ({ message_id: x.editableId }),
+  '/poll/voters': (x) => ({ message_id: x.editableId }),
+  '/poll/close': (x) => ({ message_id: x.editableId }),
   '/retention/set': () => ({ max_count: 1 }),
   '/retention/clear': () => ({}),
   '/retention/get': () => ({}),
@@ -235,6 +238,11 @@ export const channelProbes = {
   },
   '/reaction/sync': async (w, path, uid, x) => [
     (await w.post(path, named(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  ...Object.fromEntries(['/reaction/list', '/poll/voters', '/poll/close'].map((call) => [call, async (w, path, uid, x) => [
+    (await w.post(path, { ...named(x, uid), message_id: mayChange(x, uid) ? '1' : x.editableId })).status,
+    mayChange(x, uid) ? 404 : 403]])),
+  '/poll/vote': async (w, path, uid, x) => [
+    (await w.post(path, { ...named(x, uid), message_id: x.editableId, options: [0] })).status, x.mayRead(uid) ? 404 : 403],
   '/reaction/set': async (w, path, uid, x) => [
     (await w.post(path, { ...named(x, uid), ...reaction(x, x.mayRead(uid)) })).status,
     x.mayRead(uid) ? 404 : 403],

@@ -37,12 +37,15 @@ export async function storeHistory(node) {
   for (const { message_idstr: message_id } of await node.history(heavyUid, large.channel_id, 2, 20))
     await node.must('/message/pin', { ...large, message_id });
   const [edited, popular] = [await newest(own), await newest(large)];
+  const { message_idstr: poll } = await send(large, JSON.stringify({ type: 1, content: '?', poll: { options: ['a', 'b'] } }));
+  const { message_idstr: closed } = await send(large, JSON.stringify({ type: 1, content: '?', poll: { options: ['a', 'b'] } }));
   for (const first of range(5))
     await Promise.all(members.slice(100 * first, 100 * (first + 1)).map(async (uid) => {
       await node.must('/reaction/set', { login_uid: uid, ...large, message_id: popular, emoji: '👍' });
+      await node.must('/poll/vote', { login_uid: uid, ...large, message_id: poll, options: [0] });
       await send(person(heavyUid), first === 0 ? largePayload : smallPayload, uid);
     }));
-  return { own, edited, popular, streamed: stream.data.message_idstr };
+  return { own, edited, popular, poll, closed, streamed: stream.data.message_idstr };
 }
 
 const readsOf = (x) => ({
@@ -64,6 +67,8 @@ const readsOf = (x) => ({
   '/message/pins': () => large,
   '/message/thread': () => ({ ...large, message_seq: 1, limit: 100 }),
   '/reaction/sync': () => ({ ...large, seq: 0, limit: 100 }),
+  '/reaction/list': () => ({ ...large, message_id: x.popular }),
+  '/poll/voters': () => ({ ...large, message_id: x.poll }),
   '/channel/receipts': () => large,
   '/channel/get': () => ({ channels: members.slice(0, 100).map(person) }),
   '/channel/observers': () => x.own,
@@ -90,6 +95,8 @@ const chatWritesOf = (x) => ({
   '/message/pin': (n) => ({ ...x.own, message_id: x.edited, pinned: 1 - n % 2 }),
   '/message/stop': () => ({ ...person(members[0]), message_id: x.streamed }),
   '/reaction/set': (n) => ({ ...large, message_id: x.popular, emoji: n % 2 === 0 ? '🎉' : '👍' }),
+  '/poll/vote': (n) => ({ ...large, message_id: x.poll, options: [n % 2] }),
+  '/poll/close': () => ({ ...large, message_id: x.closed }),
   '/report/create': () => ({ ...person(members[0]), reason: 'spam', note: 'x'.repeat(1_024) }),
   '/user/block': (n) => ({ target_uid: members[499], blocked: 1 - n % 2 }),
   '/user/block_group': (n) => ({ ...large, blocked: 1 - n % 2 }),

@@ -1,6 +1,5 @@
 import { ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
-import { InboxClient } from './inbox.js';
 import { roles } from './logic/access.js';
 import { cleanName, payloadWithoutKey } from './logic/attachments.js';
 import { dataOf } from './logic/file_data.js';
@@ -9,6 +8,7 @@ import { checkedLabels, labelsField } from './logic/labels.js';
 import { messageOfRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
 import { bytesOf, commandType, replyTo, textFields, textType, toBase64 } from './logic/payloads.js';
+import { PollClient } from './polls.js';
 import type { FindOptions, FoundChats, SearchOptions, SearchPage } from './search_types.js';
 import { cancelled } from './storage/waiting_files.js';
 import { findChats } from './sync/chat_search.js';
@@ -33,7 +33,7 @@ import type { GroupWatch } from './watch_types.js';
 const searchRows = 20;
 
 /** The actions of `Chat`. */
-export class Client extends InboxClient implements Chat {
+export class Client extends PollClient implements Chat {
   /** The last `createGroup`, until it succeeds. After a failure, the node can have the group. */
   private creation?: { of: string; requestId: string };
 
@@ -147,7 +147,14 @@ export class Client extends InboxClient implements Chat {
       });
     const { payload, stream, choice } = message;
     const isPress = choice && payload?.type === textType;
-    if (!payload || stream || isPress || this.isCard(message) || this.isLine(message))
+    if (
+      !payload ||
+      stream ||
+      isPress ||
+      payload.poll ||
+      this.isCard(message) ||
+      this.isLine(message)
+    )
       return this.send(chat, message.text);
     const copy: Record<string, unknown> = { ...payload, reply: undefined, mention: undefined };
     if (message.file) await allow(message.file.key);

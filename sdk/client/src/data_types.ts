@@ -39,6 +39,8 @@ export interface MessageRef {
 export interface Reaction {
   readonly emoji: string;
   readonly uids: readonly string[];
+  /** If it is set, `uids` has at most this user. `loadReactions` then pages through the others. */
+  readonly count?: number;
 }
 
 /** The uids of the other members, by how far a message has come. Each is in one list. */
@@ -210,6 +212,8 @@ export interface Profile {
   readonly hidePresence: boolean;
   /** Is true if only the owner and the administrators can write in the group. */
   readonly readOnly: boolean;
+  /** Is true if the others can still react and vote there. */
+  readonly readersReact: boolean;
   /** Is true if users can join the group by themselves. */
   readonly open: boolean;
   /** Is true if this user may not write in the group. */

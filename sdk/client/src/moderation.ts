@@ -79,12 +79,13 @@ export class ModerationClient implements Moderation {
     this.session.list.request(group);
   }
 
-  async changeGroup(group: ChatId, { readOnly, open, slowSeconds }: GroupChanges): Promise<void> {
+  async changeGroup(group: ChatId, changes: GroupChanges): Promise<void> {
+    const { readOnly, readersReact, open, slowSeconds } = changes;
     await this.session.api.call('/channel/settings', {
       ...named(group),
       read_only: flag(readOnly),
       open: flag(open),
-      ...{ slow_seconds: slowSeconds },
+      ...{ slow_seconds: slowSeconds, readers_react: flag(readersReact) },
     });
     this.session.directory.profileChanged(group);
   }

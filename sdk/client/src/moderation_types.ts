@@ -57,7 +57,9 @@ export interface Privacy {
   readonly onlyContactsAdd: boolean;
 }
 
-export type GroupChanges = Partial<Pick<Profile, 'readOnly' | 'open' | 'slowSeconds'>>;
+export type GroupChanges = Partial<
+  Pick<Profile, 'readOnly' | 'readersReact' | 'open' | 'slowSeconds'>
+>;
 
 /** What a user can do against others, and what the owner of a group can do. */
 export interface Moderation {

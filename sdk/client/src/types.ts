@@ -24,6 +24,7 @@ import type {
 import type { FileBytes, FileGetters, FileOptions, UploadOptions } from './file_types.js';
 import type { ChatLists, PinnedMessages } from './inbox_types.js';
 import type { Moderation } from './moderation_types.js';
+import type { PollsAndReactions } from './poll_types.js';
 import type { RightGetters } from './rights_types.js';
 import type { Searches } from './search_types.js';
 import type { LiveChats } from './watch_types.js';
@@ -31,6 +32,7 @@ import type { LiveChats } from './watch_types.js';
 export type * from './data_types.js';
 export type * from './file_types.js';
 export type * from './option_types.js';
+export type * from './poll_types.js';
 
 /**
  * `no_news` is for an own message, one of a blocked user, and a quiet press. `observed` and `muted`
@@ -43,7 +45,7 @@ export interface Events {
   message: ChatMessage;
   /** A stored message was edited or recalled, or its stream has changed. */
   update: ChatMessage;
-  /** The reactions to the message `seq` have changed. Get them with `reactions`. */
+  /** The reactions or the votes of the message `seq` have changed. Call `reactions` or `poll`. */
   reaction: { readonly chat: ChatId; readonly seq: number };
   /** The user has left a chat, was removed from it or has deleted it, or the group was erased. */
   removed: ChatId;
@@ -73,7 +75,15 @@ export interface Events {
  * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
  */
 export interface Chat
-  extends ChatLists, Moderation, RightGetters, Searches, FileGetters, PinnedMessages, LiveChats {
+  extends
+    ChatLists,
+    Moderation,
+    RightGetters,
+    Searches,
+    FileGetters,
+    PinnedMessages,
+    LiveChats,
+    PollsAndReactions {
   /** Is empty until the first token has arrived, and can change once when the node names it. */
   readonly uid: string;
   readonly status: Status;

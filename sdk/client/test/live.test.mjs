@@ -122,6 +122,19 @@ it('takes edits, recalls, pins and settings from the events alone', async (t) =>
   assert.deepEqual([chat.rights(spin).send, chat.rights(spin).react, node.traffic()], ['read_only', 'allowed', []]);
 });
 
+it('takes the totals of 20,000 votes and reactions from the events alone', async (t) => {
+  const node = new LiveNode(t);
+  const { chat } = await node.watch();
+  node.say(1, { payload: base64('{"type":1,"content":"When?","poll":{"options":["a","b"]}}') });
+  for (const seq of [7000, 14_000, 20_000]) {
+    node.state({ totals: { after_seq: seq - 7000, seq, polls: [{ message_seq: 1, seq, counts: [seq, 0], voters: seq }],
+      counts: [{ message_seq: 1, reaction_seq: seq, reaction_counts: [{ emoji: 'x', count: seq }] }] } });
+    await node.pass(3000);
+  }
+  const [x] = chat.timeline(spin).messages;
+  assert.deepEqual([chat.poll(x).voters, chat.reactions(x), node.traffic()], [20_000, [{ emoji: 'x', uids: [], count: 20_000 }], []]);
+});
+
 it('reads one page after a reconnect, a skip and a lasting gap, and announces each message once', async (t) => {
   const node = new LiveNode(t);
   const { chat, watch, shown } = await node.watch({ watchOnly: true });

@@ -5,6 +5,7 @@ from ._groups import Group
 from ._invites import Invite, InvitePreview, InviteState
 from ._messages import Message
 from ._modes import Async, Sync
+from ._polls import PollResult, PollTotals
 from ._profiles import Profile
 from ._replies import Choice, PressedButton
 from ._stream import Stream
@@ -13,7 +14,7 @@ from ._webhooks import Reminder, UnreadChat, UnreadMessage, WebhookEvent
 
 __all__ = [
     "Async", "AsyncJindou", "Choice", "ErasureState", "Group", "Invite", "InvitePreview",
-    "InviteState", "Jindou", "JindouError", "Message",
+    "InviteState", "Jindou", "JindouError", "Message", "PollResult", "PollTotals",
     "Outcome", "PressedButton", "Profile", "Reminder", "StoppedError", "Stream", "Sync",
     "UnreadChat", "UnreadMessage", "WebhookError", "WebhookEvent",
 ]

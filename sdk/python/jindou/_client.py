@@ -18,6 +18,7 @@ from ._late_writes import is_harmless_if_late
 from ._messages import PAGE_SIZE, Message, check_message, message_of
 from ._modes import Async, Mode, Part, Sync, iterator, method
 from ._payloads import Buttons, fields_of, line_of, payload_of
+from ._polls import PollTotals
 from ._replies import Choice, choice_of, thread_of
 from ._sending import Outgoing, parent_of
 from ._stored import Stored
@@ -102,7 +103,8 @@ class Client(Part[Mode]):
                    payload: Mapping[str, Any] | None = None, idempotency_key: str | None = None,
                    red_dot: bool = True, keep_unread: bool = False, buttons: Buttons | None = None,
                    title: str | None = None, reply_to: Message | str | None = None,
-                   pressable_by: Iterable[str] | None = None) -> str:
+                   pressable_by: Iterable[str] | None = None,
+                   poll: Mapping[str, Any] | None = None) -> str:
         """Stores and delivers a message, and returns its id.
 
         It goes to a `group`, or from `sender` `to` one user. In a group, the system can send.
@@ -113,13 +115,16 @@ class Client(Part[Mode]):
         "label", and either an "id" or a "url". Only the users in `pressable_by` may answer it, if
         you give that list. All readers of the chat can see the list.
 
+        `poll` makes the message a poll, whose question is `text`. It has 2 to 10 "options", and
+        can have "multiple", "anonymous" and the datetime "closes_at". A poll cannot be edited.
+
         A message with the same chat, sender, `idempotency_key` and content is stored once.
         Without `red_dot`, it causes no push notification and no reminder. `keep_unread` leaves
         the sender's own unread messages unread. Use it for automatic replies.
         """
         fields = fields_of(text, buttons, title, pressable_by)
         return await Outgoing(
-            address_of(group, to, sender), payload_of(payload, fields),
+            address_of(group, to, sender), payload_of(payload, fields, poll),
             idempotency_key, red_dot, keep_unread, feature=None if buttons is None else "cards",
             parent=parent_of(reply_to, group, to, sender)).send(self._nodes)
 
@@ -246,6 +251,18 @@ class Client(Part[Mode]):
                     between: Sequence[str] | None = None) -> None:
         """Removes the pin of a message. It also succeeds if there is none."""
         await Stored(message, group, between).pin(self._nodes, False)
+
+    @method
+    async def poll(self, message: Message | str, *, group: str | None = None,
+                   between: Sequence[str] | None = None) -> PollTotals | None:
+        """Reads the present totals of a poll. It gives None for another message."""
+        return await Stored(message, group, between).poll(self._nodes)
+
+    @method
+    async def close_poll(self, message: Message | str, *, group: str | None = None,
+                         between: Sequence[str] | None = None) -> PollTotals:
+        """Ends a poll, and returns its result. It also succeeds if the poll is closed."""
+        return await Stored(message, group, between).close_poll(self._nodes)
 
     @method
     async def call(self, path: str, body: Mapping[str, Any] | Sequence[Any] | None = None, *,

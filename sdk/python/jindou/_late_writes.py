@@ -14,7 +14,8 @@ HARMLESS = """
   /conversation/page /conversation/search /conversation/sync /conversation/syncByChannels
   /conversation/unread /features /file/limits /file/link /import/state /message /message/choice
   /message/eventsync /message/extra/sync /message/pins /message/send /message/sendbatch
-  /message/thread /messages /plugins/wk.plugin.search/usersearch /push/info /reaction/sync
+  /message/thread /messages /plugins/wk.plugin.search/usersearch /poll/close /poll/voters
+  /push/info /reaction/list /reaction/sync
   /report/get /report/list /retention/get /route/batch /settle /user/blocked_groups /user/blocks
   /user/erase_status /user/export /user/list /user/onlinestatus /user/presence""".split()
 

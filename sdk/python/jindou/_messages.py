@@ -4,6 +4,7 @@ from datetime import datetime, timezone
 
 from ._channels import GROUP, PERSON, SYSTEM_UID, address_of
 from ._encoding import Json, object_in
+from ._polls import PollTotals, totals_of
 
 PAGE_SIZE = 100
 STREAM_BIT = 2
@@ -45,6 +46,8 @@ class Message:
 
     An edit can have ended the press since, so call `choice` before you act.
     """
+    poll: PollTotals | None = None
+    """The totals, if the message is a poll. A webhook does not have them."""
 
 
 def payload_in(row: Json) -> Json | None:
@@ -78,6 +81,7 @@ def message_of(row: Json) -> Message:
         reply_count=row.get("reply_count", 0),
         notes_of=row.get("notes_of"),
         press_verdict=row.get("press_verdict"),
+        poll=totals_of(row["poll"]) if "poll" in row else None,
         raw=row)
 
 

@@ -1,4 +1,4 @@
-"""Builds the payloads of texts, cards and status lines."""
+"""Builds the payloads of texts, cards, polls and status lines."""
 import base64
 import json
 import re
@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from ._arguments import checked, optional_object, optional_text, uids_in
 from ._encoding import Json, to_json
+from ._polls import checked_label, checked_poll
 
 # Each has a "label", and either an "id" or a "url".
 Buttons = Sequence[Mapping[str, str]]
@@ -16,7 +17,6 @@ CARD_TYPE = 1200
 
 BUTTONS_MAX = 10
 PRESSERS_MAX = 1000
-LABEL_LENGTH_MAX = 80
 BUTTON_ID_BYTES_MAX = 64
 
 
@@ -25,9 +25,7 @@ def _checked_button(name: str, fields: object) -> Json:
         raise TypeError(f"{name} must be a dict")
     if unknown := [x for x in fields if x not in ("id", "label", "url")]:
         raise TypeError(f"unknown option {unknown[0]}. It can be: id, label, url")
-    label = checked(f"the label of {name}", fields.get("label"))
-    if len(label) > LABEL_LENGTH_MAX:
-        raise ValueError(f"the label of {name} has more than {LABEL_LENGTH_MAX} characters")
+    label = checked_label(f"the label of {name}", fields.get("label"))
     if (fields.get("id") is None) == (fields.get("url") is None):
         raise TypeError(f"{name} needs either an id or a url")
     if fields.get("id") is None:
@@ -85,10 +83,16 @@ def with_fields(payload: Json | None, fields: Json) -> Json:
     return whole
 
 
-def payload_of(payload: object, fields: Json) -> Json:
+def payload_of(payload: object, fields: Json, poll: object = None) -> Json:
     if payload is None and "content" not in fields:
         raise TypeError("give a string as text, or a payload")
-    return with_fields(optional_object("payload", payload), fields)
+    whole = with_fields(optional_object("payload", payload), fields)
+    if poll is not None:
+        whole["poll"] = checked_poll(poll)
+        checked("the text of a poll", whole.get("content"))
+        if whole.get("type") != TEXT_TYPE:
+            raise TypeError("only a text can have a poll")
+    return whole
 
 
 def line_of(text: str) -> Json:

@@ -10,6 +10,7 @@ from ._errors import JindouError
 from ._features import need_feature
 from ._messages import STREAM_BIT, Message, message_of
 from ._payloads import encode_payload, with_fields
+from ._polls import PollTotals, totals_of
 from ._transport import Call, Nodes
 
 
@@ -73,6 +74,15 @@ class Stored:
             # A pin is removed with its message.
             if is_pinned or error.code != "message_not_found":
                 raise
+
+    async def poll(self, nodes: Nodes) -> PollTotals | None:
+        async with Call(nodes) as call:
+            return (await self._read(call)).poll
+
+    async def close_poll(self, nodes: Nodes) -> PollTotals:
+        async with Call(nodes) as call:
+            body = {**self.chat, "message_id": self.id}
+            return totals_of((await call.request("harmless", "/poll/close", body))["poll"])
 
     async def _read(self, call: Call, may_be_recalled: bool = False) -> Message:
         page = await call.read("/messages", {

@@ -12,6 +12,7 @@ from ._encoding import Json, parse_json
 from ._errors import WebhookError
 from ._messages import Message, message_of, payload_in, time_of
 from ._modes import Mode, Part, Sync, method
+from ._polls import PollResult
 
 AGE_SECONDS_MAX = 300
 
@@ -72,6 +73,8 @@ class WebhookEvent:
     """Only "msg.unread" has it."""
     raw: Any = field(repr=False)
     """The body as the node has sent it."""
+    polls: list[PollResult] | None = None
+    """Only "poll.closed" has them."""
 
 
 def _chat_of(row: Json) -> UnreadChat:
@@ -95,7 +98,12 @@ def _event_of(name: str, raw: Any) -> WebhookEvent:
     if name == "msg.unread" and isinstance(raw, dict) and "chats" in raw:
         chats = [_chat_of(x) for x in raw["chats"]]
         return WebhookEvent(name, [], Reminder(raw["id"], raw["uid"], raw["name"], chats), raw)
-    if name in ("msg.notify", "msg.unread"):
+    if name == "poll.closed" and isinstance(raw, list) and all(
+            isinstance(x, dict) and "voters" in x for x in raw):
+        return WebhookEvent(name, [], None, raw, [PollResult(
+            x["counts"], x["voters"], True, x["message_idstr"],
+            x["channel_id"] if x["channel_type"] == GROUP else None) for x in raw])
+    if name in ("msg.notify", "msg.unread", "poll.closed"):
         raise WebhookError(f"the body is not that of {name}")
     return WebhookEvent(name, [], None, raw)
 

@@ -9,10 +9,19 @@ import { Invites } from './invites.js';
 import { isHarmlessIfLate } from './late_writes.js';
 import { checkMessage, history, type HistoryOptions, type Message, targetOf } from './messages.js';
 import { type Content, contentKeys, payloadOf } from './payloads.js';
+import { type PollRow, type PollTotals, totalsOf } from './polls.js';
 import { type Choice, choiceOf, thread } from './replies.js';
 import { randomId, secretIn, signJwt } from './secrets.js';
 import { type LineOptions, sendKeys, sendLine, sendMessage, type SendOptions } from './sending.js';
-import { type ChatOfId, edit, type EditOptions, pin, placeOf, recall } from './stored.js';
+import {
+  type ChatOfId,
+  edit,
+  type EditOptions,
+  pin,
+  placeOf,
+  readMessage,
+  recall,
+} from './stored.js';
 import { Stream } from './stream.js';
 import { Nodes } from './transport.js';
 import { Contacts, Users } from './users.js';
@@ -25,6 +34,7 @@ export type { AddOptions, Group, GroupOptions } from './groups.js';
 export type { Invite, InviteOptions, InvitePreview, InviteState } from './invites.js';
 export type { HistoryOptions, Message } from './messages.js';
 export type { Button, Content, ContentFields } from './payloads.js';
+export type { NewPoll, PollResult, PollTotals } from './polls.js';
 export type { Profile } from './profiles.js';
 export type { Choice } from './replies.js';
 export type { LineOptions, SendOptions } from './sending.js';
@@ -131,7 +141,7 @@ export class Jindou {
 
   /** Stores and delivers a message, and returns its id. */
   async send(options: Target & Content & SendOptions): Promise<string> {
-    checkKeys(options, [...sendKeys, ...contentKeys]);
+    checkKeys(options, [...sendKeys, ...contentKeys, 'poll']);
     const feature = options.buttons && 'cards';
     return (await sendMessage(this.#nodes, options, payloadOf(options), feature)).id;
   }
@@ -195,6 +205,22 @@ export class Jindou {
   /** Removes the pin of a message. It also succeeds if there is none. */
   async unpin(message: Message | string, chat: ChatOfId = {}): Promise<void> {
     await pin(this.#nodes, placeOf(message, chat), false);
+  }
+
+  /** Reads the present totals of a poll. It gives nothing for another message. */
+  async poll(message: Message | string, chat: ChatOfId = {}): Promise<PollTotals | undefined> {
+    const place = placeOf(message, chat);
+    return (await this.#nodes.run((call) => readMessage(call, place))).poll;
+  }
+
+  /** Ends a poll, and returns its result. It also succeeds if the poll is closed. */
+  async closePoll(message: Message | string, chat: ChatOfId = {}): Promise<PollTotals> {
+    const place = placeOf(message, chat);
+    const body = { ...place.chat, message_id: place.id };
+    const { poll } = await this.#nodes.run((call) =>
+      call.request<{ poll: PollRow }>('harmless', '/poll/close', body),
+    );
+    return totalsOf(poll);
   }
 
   /**

@@ -2,6 +2,7 @@ import { checkKeys, optionalCount, optionalFlag } from './arguments.js';
 import { type Channel, type Chat, groupType, personType, readerOf } from './channels.js';
 import { systemUid, type Target } from './channels.js';
 import { isObject, type Json, objectIn, textInBase64 } from './encoding.js';
+import { type PollRow, type PollTotals, totalsOf } from './polls.js';
 import type { Nodes } from './transport.js';
 
 export interface Message {
@@ -35,6 +36,8 @@ export interface Message {
    * have ended the press since, so call `choice` before you act.
    */
   pressVerdict?: string;
+  /** The totals, if the message is a poll. A webhook does not have them. */
+  poll?: PollTotals;
   /** The message as the node has sent it. */
   raw: Json;
 }
@@ -64,6 +67,7 @@ export interface MessageRow extends Channel, Json {
   reply_count?: number;
   notes_of?: string;
   press_verdict?: string;
+  poll?: PollRow;
   is_deleted?: number;
 }
 
@@ -93,6 +97,7 @@ export function messageOf(row: MessageRow): Message {
     replyCount: row.reply_count ?? 0,
     notesOf: row.notes_of,
     pressVerdict: row.press_verdict,
+    ...(row.poll && { poll: totalsOf(row.poll) }),
     raw: row,
   };
 }

@@ -1,7 +1,8 @@
-// Builds the payloads of texts, cards and status lines.
+// Builds the payloads of texts, cards, polls and status lines.
 import { checked, checkedObject, checkKeys, optionalObject } from './arguments.js';
 import { optionalText, optionalUids } from './arguments.js';
 import { type Json, toBase64, toJson, utf8 } from './encoding.js';
+import { checkedLabel, checkedPoll, type NewPoll } from './polls.js';
 
 /** A press of a button with an `id` is a message. A button with a `url` only opens that link. */
 export type Button =
@@ -19,7 +20,14 @@ export interface ContentFields {
   pressableBy?: Iterable<string>;
 }
 
-export type Content = ContentFields & ({ text: string } | { text?: undefined; payload: Json });
+interface PollField {
+  /** Makes the message a poll, whose question is `text`. It cannot be edited. */
+  poll?: NewPoll;
+}
+
+export type Content = ContentFields &
+  PollField &
+  ({ text: string } | { text?: undefined; payload: Json });
 
 export const contentKeys = ['text', 'payload', 'buttons', 'title', 'pressableBy'];
 
@@ -29,16 +37,13 @@ const cardType = 1200;
 
 const buttonsMax = 10;
 const pressersMax = 1000;
-const labelLengthMax = 80;
 export const buttonIdBytesMax = 64;
 
 function checkedButton(value: unknown, index: number): Button {
   const name = `buttons[${index}]`;
   const fields = checkedObject(name, value);
   checkKeys(fields, ['id', 'label', 'url']);
-  const label = checked(`the label of ${name}`, fields.label);
-  if ([...label].length > labelLengthMax)
-    throw new TypeError(`the label of ${name} has more than ${labelLengthMax} characters`);
+  const label = checkedLabel(`the label of ${name}`, fields.label);
   if ((fields.id === undefined) === (fields.url === undefined))
     throw new TypeError(`${name} needs either an id or a url`);
   if (fields.id === undefined) {
@@ -99,6 +104,12 @@ export function payloadOf(content: Content): Json {
   const fields = fieldsOf(content);
   if (content.text === undefined && !content.payload)
     throw new TypeError('give a string as text, or a payload');
+  if (content.poll !== undefined) {
+    const all = withFields(content.payload, { ...fields, poll: checkedPoll(content.poll) });
+    checked('the text of a poll', all.content);
+    if (all.type === textType) return all;
+    throw new TypeError('only a text can have a poll');
+  }
   // A payload alone is not copied, because its class can have a method `toJSON`.
   if (content.payload && Object.keys(fields).length === 0) return content.payload;
   return withFields(content.payload, fields);

@@ -4,6 +4,7 @@ import { isObject, type Json, objectIn, parseJson, textIn, textInBase64 } from '
 import { utf8 } from './encoding.js';
 import { WebhookError } from './errors.js';
 import { type Message, messageOf, type MessageRow } from './messages.js';
+import { type PollResult, type PollRow, totalsOf } from './polls.js';
 import { isSigned } from './secrets.js';
 
 export interface WebhookEvent {
@@ -13,6 +14,8 @@ export interface WebhookEvent {
   messages: Message[];
   /** Only `msg.unread` has it. */
   reminder?: Reminder;
+  /** Only `poll.closed` has them. */
+  polls?: PollResult[];
   /** The body as the node has sent it. */
   raw: unknown;
 }
@@ -100,6 +103,12 @@ const chatOf = (x: ChatRow): UnreadChat => ({
   })),
 });
 
+const resultOf = (x: MessageRow & PollRow): PollResult => ({
+  id: x.message_idstr,
+  group: x.channel_type === groupType ? x.channel_id : undefined,
+  ...totalsOf(x),
+});
+
 /** The signature does not cover the name, so the body must fit it. */
 function eventOf(name: string, raw: unknown): WebhookEvent {
   const isNew = (x: unknown) => isObject(x) && 'header' in x && !('device_id' in x);
@@ -110,7 +119,10 @@ function eventOf(name: string, raw: unknown): WebhookEvent {
     const reminder = { id: row.id, uid: row.uid, name: row.name, chats: row.chats.map(chatOf) };
     return { name, messages: [], reminder, raw };
   }
-  if (name === 'msg.notify' || name === 'msg.unread')
+  const isResult = (x: unknown) => isObject(x) && 'voters' in x;
+  if (name === 'poll.closed' && Array.isArray(raw) && raw.every(isResult))
+    return { name, messages: [], polls: (raw as (MessageRow & PollRow)[]).map(resultOf), raw };
+  if (['msg.notify', 'msg.unread', 'poll.closed'].includes(name))
     throw new WebhookError(`the body is not that of ${name}`);
   return { name, messages: [], raw };
 }

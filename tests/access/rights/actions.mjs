@@ -16,6 +16,10 @@ const none = () => ({});
 const message = ({ message_id }) => ({ message_id });
 const filled = (chat, uid) => chat.filled[uid] ?? chat.message_id;
 const ownMessage = async (node, { of }, uid) => (await say(node, uid, of, 'Mine')).message_id;
+const pollOf = async (node, of, uid) =>
+  (await say(node, uid, of, '', { payload: textPayload('When?', { poll: { options: ['Now', 'Later'] } }) })).message_id;
+const otherPoll = (node, { author, ofAuthor }) => pollOf(node, ofAuthor, author);
+const poll = (chat, uid) => ({ message_id: filled(chat, uid) });
 const names = (rows, { of }) => rows.some((x) => x.channel_id === of.channel_id);
 const origin = ({ of, key }) => ({ from_channel_id: of.channel_id, from_channel_type: of.channel_type, key });
 
@@ -32,6 +36,7 @@ export const reads = {
   '/message/extra/sync': { body: none },
   '/message/pins': { body: none },
   '/reaction/sync': { body: none },
+  '/reaction/list': { body: message },
   '/message/search': { body: () => ({ payload: { content: 'Hello' } }), shows: (x) => x.messages.length > 0 },
   '/message/search all chats': { whole: () => ({ payload: { content: 'Hello' } }), shows: (x) => x.messages.length > 0 },
   '/conversation/sync': { whole: () => ({ msg_count: 1 }), shows: names },
@@ -92,6 +97,10 @@ export const changes = {
     fill: (node, chat, login_uid) => node.post('/reaction/set', { ...chat.of, ...message(chat), login_uid, emoji: '👍' }) },
   '/reaction/set remove other': { body: (chat) => ({ ...message(chat), emoji: '', member_uid: chat.author }),
     right: 'recall_any' },
+  '/poll/vote': { fill: otherPoll, body: (chat, uid) => ({ ...poll(chat, uid), options: [0] }), right: 'react' },
+  '/poll/voters': { fill: otherPoll, body: poll },
+  '/poll/close own': { fill: (node, { of }, uid) => pollOf(node, of, uid), body: poll, right: 'react' },
+  '/poll/close other': { fill: otherPoll, body: poll, right: 'recall_any' },
   '/message/update own': { fill: ownMessage, right: 'edit',
     body: (chat, uid) => ({ message_id: filled(chat, uid), request_id: uid, expected_version: '0',
       expected_content_epoch: '0', payload: textPayload('New') }) },

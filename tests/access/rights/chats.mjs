@@ -84,6 +84,8 @@ const withoutRank = ['member', 'former', 'denied', 'bot', 'stranger', 'system'];
 export const states = {
   open: { steps: [allRules] },
   'read-only': { like: 'open', steps: [allRules, readOnly] },
+  'read-only, readers react': { like: 'read-only', steps: [allRules, readOnly, settings({ readers_react: 1 })],
+    only: ['admin', 'member', 'observer', 'denied', 'stranger'] },
   frozen: { like: 'open', steps: [allRules, frozen] },
   'final messages': { like: 'open', steps: [allRules, settings({ final_messages: 1 })] },
   banned: { like: 'open', steps: [allRules, banned] },

@@ -14,6 +14,7 @@ import { InterruptedCalls } from './interrupted_calls.mjs';
 import { Channel, Model } from './model.mjs';
 import { TicketNotes } from './notes.mjs';
 import { deck, Operations } from './operations.mjs';
+import { Polls } from './polls.mjs';
 import { Records } from './records.mjs';
 import { markersIn, ownText } from './texts.mjs';
 import { compareThreads } from './threads.mjs';
@@ -29,7 +30,8 @@ const cases = ['new labels', 'an unread chat in a filter by labels', 'a member b
   'a SEND to a frozen group on each node', 'the erasure of a group with messages', 'the reuse of an id',
   'a recalled root', 'a recalled reply', 'the reply of an erased user', 'a root that retention has hidden',
   'a purged thread', 'replies before and after a join', 'a press that is first', 'a press that is late',
-  'a press that is not_named', 'a change of a final message', 'a change after the end of a record'];
+  'a press that is not_named', 'a change of a final message', 'a change after the end of a record',
+  'stored totals of reactions'];
 
 /** The failures. Each gets a promise for the end of the round's operations. */
 const failures = {
@@ -99,6 +101,7 @@ export class Run {
     this.interrupted = new InterruptedCalls(this);
     this.notes = new TicketNotes(this);
     this.records = new Records(this);
+    this.polls = new Polls(this);
   }
 
   async restart(node) {
@@ -121,6 +124,7 @@ export class Run {
     await this.abandoned.setUp();
     await this.notes.setUp();
     await this.records.setUp();
+    await this.polls.setUp();
   }
 
   /** Adds a user to the groups, and opens a chat with each earlier user. */
@@ -194,7 +198,7 @@ export class Run {
       }
     }));
     const start = this.done + dice.between(0.1, 0.6) * open.length * deck.length;
-    return this.withFailure(`round ${number}`, Promise.all([work, this.notes.round(), this.records.round()]), eventually(() =>
+    return this.withFailure(`round ${number}`, Promise.all([work, this.notes.round(), this.records.round(), this.polls.round()]), eventually(() =>
       this.done >= start || this.driver.stopped, 'the operations', 120_000));
   }
 
@@ -231,7 +235,7 @@ export class Run {
     for (const from of [reader, uid].filter((x) => other.channel.readers.includes(x)))
       await other.postReply(from);
     const work = (async () => {
-      await Promise.all([this.eraseUser(uid), operations.erase(), this.notes.erase()]);
+      await Promise.all([this.eraseUser(uid), operations.erase(), this.notes.erase(), this.polls.erase()]);
       // The user's erasure can take reaction numbers before the group's erasure, and still end after it.
       group.mayHaveSkipped = true;
       await operations.reuse(reader);
@@ -260,6 +264,7 @@ export class Run {
     await this.abandoned.compare();
     await this.notes.compare();
     await this.records.compare();
+    await this.polls.compare();
   }
 
   /** Checks that removed texts leave all files, and that nothing else does. */

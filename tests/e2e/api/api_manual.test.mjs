@@ -61,11 +61,19 @@ test('each field has one plain type, so that code generators work', () => {
   });
 });
 
+/** An import makes no poll, so the examples of polls cannot know the id of theirs. */
+async function newPoll({ channel_id }) {
+  await api.ok('/channel/set', { channel_id, members: ['vic'] });
+  const payload = { type: 1, content: 'When?', poll: { options: ['Monday', 'Friday'] } };
+  return (await api.ok('/message/send', { ...group(channel_id), payload })).data.message_idstr;
+}
+
 test('each call has an example that gives the documented response', async (t) => {
   await login(t, 'ben');
   assert.deepEqual(new Set(calls.map((x) => x.path)),
     new Set(Object.keys(description.paths)), 'a call has an unknown tag');
   let invite; // The token of a link is random.
+  let pollId;
   for (const call of calls) {
     const { method, path } = call;
     assert.ok(examplesOf(call).length > 0, `${path} has no example`);
@@ -74,7 +82,8 @@ test('each call has an example that gives the documented response', async (t) =>
       if (method === 'POST')
         Api.check(body, 'paths', path, 'post', 'requestBody', 'content',
           'application/json');
-      const found = await api.ok(target, path.includes('invite') && body.token ? { ...body, token: invite } : body);
+      const poll = path.startsWith('/poll/') && { ...body, message_id: pollId ??= await newPoll(body) };
+      const found = await api.ok(target, path.includes('invite') && body.token ? { ...body, token: invite } : poll || body);
       invite = path === '/channel/invite_add' ? found.token : invite;
       holds(found, response, path);
     }

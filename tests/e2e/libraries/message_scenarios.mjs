@@ -45,6 +45,19 @@ export const messageScenarios = {
     assert.deepEqual(await choices(), Array(4).fill(undefined));
   },
 
+  async 'sends a poll, reads its totals, and closes it'({ chat, node, named }) {
+    const [group, ann] = ['club', 'ann'].map(named);
+    await chat.groups.add(group, [ann]);
+    const id = await chat.send({ group, text: 'When?', poll: { options: ['Monday', 'Friday'], multiple: true } });
+    await node.must('/poll/vote', { channel_id: group, channel_type: 2, message_id: id, login_uid: ann, options: [1] });
+    assert.deepEqual(await chat.poll(id, { group }), { counts: [0, 1], voters: 1, closed: false });
+    assert.deepEqual(await chat.closePoll(await newestOf(chat, { group })), { counts: [0, 1], voters: 1, closed: true });
+    assert.equal(await chat.poll(await chat.send({ group, text: 'Thanks' }), { group }), undefined);
+    for (const [more, error] of [[{ poll: { options: ['One'] } }, /2 to 10 options/], [{ text: ' ' }, /the text of a poll/],
+      [{ poll: { options: ['One', 'x'.repeat(81)] } }, /80 characters/], [{ buttons: [yes] }, /only a text/]])
+      await assert.rejects(async () => chat.send({ group, text: 'When?', poll: { options: ['a', 'b'] }, ...more }), error);
+  },
+
   async 'lets only the named users answer a card'({ chat, login, named }) {
     const [group, ann, ben] = ['approval', 'ann', 'ben'].map(named);
     await chat.groups.add(group, [ann, ben]);

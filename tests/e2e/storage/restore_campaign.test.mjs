@@ -1,4 +1,4 @@
-// Restores random moments of a load with edits, recalls, erasures, files and kills, and compares
+// Restores random moments of a load with edits, recalls, votes, erasures, files and kills, and compares
 // each with a model. `make restore-campaign` runs it for longer, with these variables:
 //   JINDOU_RESTORE_STEPS, JINDOU_RESTORE_MOMENTS  the numbers of changes and of restores
 //   JINDOU_RESTORE_BUCKET  stand-in or weed: restore from an off-site copy, which has outages
@@ -134,7 +134,7 @@ class Service {
   /** Returns one round of changes, in random order. So even a short run has each kind. */
   round() {
     const { load } = this;
-    const all = [[24, () => load.send()], [10, () => load.edit()], [8, () => load.recall()],
+    const all = [[16, () => load.send()], [8, () => load.edit()], [6, () => load.recall()], [6, () => load.react()], [6, () => load.vote()],
       [isCluster ? 0 : 12, () => load.sendFile()], [2, () => load.eraseUser()], [1, () => load.eraseGroup()],
       [2, () => this.kill()], [1, () => this.restart()], [this.bucket ? 2 : 0, () => this.toggleOutage()]]
       .flatMap(([count, change]) => Array(count).fill(change));

@@ -6,7 +6,8 @@ import { eventually } from './node_process.mjs';
 
 /**
  * @typedef {import('./node_process.mjs').NodeProcess} NodeProcess
- * @typedef {{ id: string, from: string, text: string, file?: string }} Shown
+ * @typedef {{ id: string, from: string, text: string, file?: string, reactions?: Record<string, string>,
+ *   votes?: Record<string, number> }} Shown
  * @typedef {Record<string, Shown[]>} Chats The messages of each group. An erased one has none.
  */
 
@@ -33,10 +34,17 @@ export async function readChats(node, ids) {
     const { files } = await node.must('/file/link', { ...group(id), login_uid: 'reader', keys: [key] });
     return (await fetch(files[0].url)).text();
   };
+  const votesOf = async (id, { message_idstr: message_id, poll }) => {
+    const { voters } = await node.must('/poll/voters', { ...group(id), message_id });
+    assert.deepEqual(poll.counts, [0, 1].map((i) => voters.filter((x) => x.options.includes(i)).length));
+    return Object.fromEntries(voters.map((x) => [x.uid, x.options[0]]));
+  };
   const shown = async (id, x) => {
     const text = atob(x.payload);
     const { key } = JSON.parse(text);
-    return { id: x.message_idstr, from: x.from_uid, text, ...key && { file: await fileOf(id, key) } };
+    return { id: x.message_idstr, from: x.from_uid, text, ...key && { file: await fileOf(id, key) },
+      ...x.reactions && { reactions: Object.fromEntries(x.reactions.map((y) => [y.uid, y.emoji])) },
+      ...x.poll && { votes: await votesOf(id, x) } };
   };
   // An erased group has no members, so the node rejects its reader.
   const historyOf = (id) => node.history('reader', id, 2)
@@ -85,9 +93,9 @@ export class ModelledChats {
     return JSON.stringify({ type: 1, content: `text ${++this.count}`, ...more });
   }
 
-  /** @param {{ key?: string, file?: string }} attached */
-  async send(id = this.pick(this.groups), from = this.pick(this.users), { key, file } = {}) {
-    const text = this.nextText({ key });
+  /** @param {{ key?: string, file?: string, poll?: object }} attached */
+  async send(id = this.pick(this.groups), from = this.pick(this.users), { key, file, poll } = {}) {
+    const text = this.nextText({ key, poll });
     const { data } = await this.node.must('/message/send', { ...group(id), from_uid: from, payload: btoa(text) });
     const x = { id: data.message_idstr, from, text, ...file && { file } };
     this.chats[id].push(x);
@@ -110,8 +118,33 @@ export class ModelledChats {
     return { id, x: this.pick(this.chats[id]) };
   }
 
+  async react() {
+    const { id, x } = await this.anyMessage();
+    const [login_uid, emoji] = [this.pick(this.users), this.pick(['a', 'b'])];
+    await this.node.must('/reaction/set', { ...group(id), message_id: x.id, login_uid, emoji });
+    x.reactions = { ...x.reactions, [login_uid]: emoji };
+  }
+
+  /** It first sends a poll if the group has none. Before `upgrade finalize`, that stays a text. */
+  async vote() {
+    const id = this.pick(this.groups);
+    if (!this.chats[id].some((x) => x.votes)) {
+      await this.send(id, undefined, { poll: { options: ['Yes', 'No'] } });
+      if ((await this.node.must('/messages', { ...group(id), message_ids: [this.chats[id].at(-1).id] })).messages[0].poll)
+        this.chats[id].at(-1).votes = {};
+    }
+    const x = this.chats[id].find((y) => y.votes);
+    const [login_uid, option] = [this.pick(this.users), this.pick([0, 1])];
+    if (!x)
+      return;
+    await this.node.must('/poll/vote', { ...group(id), message_id: x.id, login_uid, options: [option] });
+    x.votes[login_uid] = option;
+  }
+
   async edit() {
     const { id, x } = await this.anyMessage();
+    if (x.text.includes('"poll"'))
+      return;
     const version = this.versions.get(x.id) ?? 0;
     this.versions.set(x.id, version + 1);
     x.text = this.nextText();
@@ -133,6 +166,12 @@ export class ModelledChats {
     this.users = this.users.filter((x) => x !== uid);
     for (const id of this.groups)
       this.chats[id] = this.chats[id].filter((x) => x.from !== uid);
+    for (const x of Object.values(this.chats).flat()) {
+      delete x.votes?.[uid];
+      delete x.reactions?.[uid];
+      if (Object.keys(x.reactions ?? {}).length === 0)
+        delete x.reactions;
+    }
     await this.addUser();
   }
 

@@ -58,7 +58,9 @@ struct message_rows_test : testing::Test, revision_world {
     const std::string mentions_of_all(1, '\0');
     const auto files = picture_of("ann") + ' ';
     accept(*edit_of(a, at(seq), {"new", 0, "edit", mentions_of_all, files}));
-    accept(command::reaction_put{a, seq, 70 + seq, "ann", "x"});
+    // The message gets stored totals, so only its poll is in the feed.
+    const auto put = run(command::reaction_put{a, seq, 70 + seq, "ann", "x"});
+    node.replica().rows().drop<keyed::reaction_feed_row>(a, put.changed);
     accept(command::pin_put{a, seq, 70 + seq, "ann", true});
     node.replica().rows().put(keyed::poll_row{a, seq});
     accept(command::poll_close{a, seq});

@@ -24,8 +24,8 @@ std::string mentioned_in(std::string_view payload) {
 
 /// The channel has the messages 1 to 3, and the members ann, ben and cat.
 struct reaction_rules_test : testing::Test, revision_world {
-  reaction_rules_test() {
-    raise_level();
+  explicit reaction_rules_test(feature_level level = newest_feature_level) {
+    node.run(node.make.level(level));
     for (int i = 1; i <= 3; ++i)
       send("a", i);
     run(command::members_add{
@@ -108,6 +108,12 @@ struct reaction_rules_test : testing::Test, revision_world {
   }
 };
 
+struct reaction_limit_test : reaction_rules_test {
+  reaction_limit_test() : reaction_rules_test(ninth_feature_level) {
+    // nop
+  }
+};
+
 } // namespace
 
 TEST(mentions_test, reads_only_the_member_of_the_outermost_object) {
@@ -173,7 +179,7 @@ TEST_F(reaction_rules_test, names_the_chat_in_the_catch_up_only_for_a_change) {
   EXPECT_FALSE(has_news(before + 1));
 }
 
-TEST_F(reaction_rules_test, limits_a_message_to_1000_present_reactions) {
+TEST_F(reaction_limit_test, takes_1000_present_reactions_below_level_10) {
   for (int i = 0; i < 1'000; ++i)
     ASSERT_EQ(react(1, "u" + std::to_string(i), "x").error, errc::none);
   EXPECT_EQ(react(1, "ann", "x").error, errc::too_large);

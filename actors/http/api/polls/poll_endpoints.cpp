@@ -158,9 +158,11 @@ std::span<const route> poll_routes() {
                  prepared_steps<read_feedback_target, check_close,
                                 change_poll<command::poll_close>>)
       .coded()
+      .with_reader()
       .for_users(policy::action::react, close_fields),
     route::read("/poll/voters", steps<parse_feedback_list, list_voters>)
       .coded()
+      .with_reader()
       .for_users(policy::action::watch, feedback_list_fields),
   };
   return rows;

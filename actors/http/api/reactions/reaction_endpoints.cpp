@@ -144,6 +144,7 @@ std::span<const route> reaction_routes() {
       .for_users(policy::action::watch, reaction_feed_fields),
     route::read("/reaction/list", steps<parse_feedback_list, list_reactions>)
       .coded()
+      .with_reader()
       .for_users(policy::action::watch, feedback_list_fields),
   };
   return rows;

@@ -63,11 +63,11 @@ export class Models {
       status: statuses[x.state],
       streamText: x.stream && x.text,
       content,
-      reactions: reactions.map(({ emoji, uids }, i) =>
+      reactions: reactions.map(({ emoji, uids, count = uids.length }, i) =>
         Object.assign(new this.library.Reaction(), {
           seq: String(i),
           emoji,
-          count: uids.length,
+          count,
           users: uids.map((uid) => ({ uid })),
         }),
       ),

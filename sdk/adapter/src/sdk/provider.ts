@@ -4,7 +4,7 @@ import type { ClientApi } from '../../../client/src/api.js';
 import { chatKey, named, personType } from '../../../client/src/logic/ids.js';
 import { messageOfRow } from '../../../client/src/logic/messages.js';
 import { commandType } from '../../../client/src/logic/payloads.js';
-import { grouped } from '../../../client/src/logic/reactions.js';
+import { reactionsIn } from '../../../client/src/logic/reactions.js';
 import { pageRowsMax, towardNewer } from '../../../client/src/sync/chat_loader.js';
 import type { ChatList } from '../../../client/src/sync/chat_list.js';
 import type { Directory } from '../../../client/src/sync/directory.js';
@@ -219,7 +219,7 @@ export class Provider {
         limit: Math.min(left, pageRowsMax),
       });
       const rows = (page.messages ?? []).map((x) => messageOfRow(chat, x, api.uid));
-      page.messages?.forEach((x) => reactions.set(x.message_seq, grouped(x.reactions ?? [])));
+      page.messages?.forEach((x) => reactions.set(x.message_seq, reactionsIn(x)));
       const shown = rows.filter((x) => !x.flags.command);
       messages.push(...shown);
       shown.forEach((x) => this.sources.directory.met(x.from, chat));

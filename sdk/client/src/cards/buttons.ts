@@ -11,6 +11,10 @@ export type CardButton =
   | { readonly label: string; readonly id: string; readonly url?: undefined }
   | { readonly label: string; readonly url: string; readonly id?: undefined };
 
+/** The option of a poll has the same rule. */
+export const isLabel = (x: unknown): x is string =>
+  typeof x === 'string' && !!x.trim() && [...x].length <= labelLengthMax;
+
 /** Returns the valid entries of the field `buttons`. */
 export function buttonsIn(entries: readonly unknown[]): CardButton[] {
   const buttons: CardButton[] = [];
@@ -18,7 +22,7 @@ export function buttonsIn(entries: readonly unknown[]): CardButton[] {
     id !== '' && utf8(id).length <= idBytesMax && !buttons.some((x) => x.id === id);
   for (const entry of entries.slice(0, entriesMax)) {
     const { label, id, url } = (entry ?? {}) as Record<string, unknown>;
-    if (typeof label !== 'string' || !label.trim() || [...label].length > labelLengthMax) continue;
+    if (!isLabel(label)) continue;
     if (typeof url === 'string') buttons.push({ label, url });
     else if (typeof id === 'string' && isFree(id)) buttons.push({ label, id });
   }

@@ -51,8 +51,8 @@ export class Blocks {
     const shown =
       this.reactions.get(reactions) ??
       reactions
-        .map(({ emoji, uids }) => ({ emoji, uids: uids.filter((x) => !this.has(x)) }))
-        .filter((x) => x.uids.length > 0);
+        .map((one) => ({ ...one, uids: one.uids.filter((x) => !this.has(x)) }))
+        .filter((x) => x.count ?? x.uids.length > 0);
     this.reactions.set(reactions, shown);
     return shown;
   }

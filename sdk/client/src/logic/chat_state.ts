@@ -36,7 +36,7 @@ export class ChatState {
   readonly typing = new Typing();
   readonly marks = new OwnMarks();
   readonly receipts = new Receipts();
-  readonly reactions = new Reactions();
+  readonly reactions = new Reactions(() => this.observer.uid());
   readonly mentions = new Mentions();
   readonly inbox = new ChatMarks();
   readonly pins = new Pins();
@@ -133,8 +133,9 @@ export class ChatState {
 
   /** The same for a complete row. It also takes the reactions and the stream. */
   read(row: MessageRow, inOrder = true): ChatMessage {
-    row.reactions?.forEach((x) => this.reactions.apply(x));
-    return this.withOwnKey(this.streams.complete(this.convert(row, inOrder), streamTextOf(row)));
+    const message = this.convert(row, inOrder);
+    this.reactions.read(row, !!message.payload?.poll);
+    return this.withOwnKey(this.streams.complete(message, streamTextOf(row)));
   }
 
   /** Begins to announce messages after `seq`, which a response has named. */

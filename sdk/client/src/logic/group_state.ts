@@ -35,6 +35,7 @@ export const profileAfter = (known: Profile, x: GroupState): Profile => ({
   publicWrite: !!x.public_write,
   slowSeconds: x.slow_seconds,
   readOnly: !!x.read_only,
+  readersReact: !!x.readers_react,
   frozen: !!x.frozen,
   finalMessages: !!x.final_messages,
   disbanded: !!x.disband,

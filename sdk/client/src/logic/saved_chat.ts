@@ -27,6 +27,8 @@ export function saveChat(state: ChatState, count: number) {
     fallback: state.preview.newest?.recalled ? state.preview.fallback : undefined,
     mentions: state.mentions.after(unread.readTo),
     reactions: messages?.flatMap((x) => reactions.rowsOf(x.seq)),
+    counts: messages?.flatMap((x) => reactions.countsOf(x.seq) ?? []),
+    polls: messages && [...reactions.polls.rows].filter(([seq]) => seq >= (messages[0]?.seq ?? 0)),
     replies: messages && [...state.replies.notes].filter(([seq]) => seq >= (messages[0]?.seq ?? 0)),
     numbers: [
       sequencer.released,
@@ -82,6 +84,8 @@ export function restoreChat(state: ChatState, saved: SavedChat): void {
     const first = saved.messages[0]?.seq ?? released + 1;
     state.window.replace(saved.messages, first > hiddenTo + 1, released);
     saved.reactions?.forEach((x) => reactions.apply(x));
+    saved.counts?.forEach((x) => reactions.count(x, false));
+    saved.polls?.forEach(([seq, x]) => reactions.polls.rows.set(seq, x));
     reactions.stale = true;
     // Version 0.7.0 has not saved them.
     state.replies.notes = new Map(

@@ -45,6 +45,7 @@ export function thingsOf(path: string, body: Body): string[] {
       return [nameOf(path, body)];
     case '/message/update':
     case '/message/pin':
+    case '/poll/vote':
     case '/reaction/set':
       return [nameOf(path, body, String(body.message_id))];
     default:

@@ -2,6 +2,7 @@ import type { Watching } from '../link/link.js';
 import { type GroupState, takeChange, takePins } from '../logic/group_state.js';
 import { chatOf, groupType, type Named } from '../logic/ids.js';
 import type { Notice } from '../logic/notices.js';
+import { takeTotals } from '../logic/reaction_notices.js';
 import type { StorageHost } from '../storage/storage_host.js';
 import type { ChatId, Payload } from '../types.js';
 import type { GroupWatch } from '../watch_types.js';
@@ -142,6 +143,7 @@ export class Crowds {
     this.host.directory.takeState(chat, event);
     this.inOrder(chat, ({ state }) => {
       takePins(state, event, this.host.api.nodeTime());
+      takeTotals(state, event.totals);
     });
   }
 

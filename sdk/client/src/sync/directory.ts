@@ -16,7 +16,9 @@ import { type Host, Job } from './job.js';
 const membersMax = 10_000;
 
 export type ProfileRow = CallResponse<'/channel/get'>['channels'][number] &
-  Partial<Record<'watcher' | 'crowd' | 'public_read' | 'public_write' | 'slow_seconds', number>>;
+  Partial<Record<'watcher' | 'crowd' | 'public_read' | 'public_write' | 'slow_seconds', number>> & {
+    readers_react?: number;
+  };
 
 type MemberRow = CallResponse<'/channel/members'>['members'][number];
 
@@ -43,6 +45,7 @@ const unnamed = (chat: ChatId): Profile => ({
   memberCount: 0,
   hidePresence: false,
   readOnly: false,
+  readersReact: false,
   open: false,
   silenced: false,
   disbanded: false,
@@ -60,6 +63,7 @@ const profileOf = (row: ProfileRow): Profile => ({
   extra: row.extra,
   hidePresence: !!row.hide_presence,
   readOnly: !!row.read_only,
+  readersReact: !!row.readers_react,
   open: !!row.open,
   silenced: !!row.silenced,
   disbanded: !!row.disband,

@@ -1,6 +1,7 @@
 import { type ClientApi, isFinal } from '../api.js';
 import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
+import { applyTotals } from '../logic/reaction_notices.js';
 import { type Host, Job } from './job.js';
 
 /** The calls of the chat that the reactions must keep their order with. */
@@ -112,19 +113,27 @@ export class FeedbackLoader {
 
   private async followReactions(): Promise<void> {
     const { state } = this;
+    const { reactions } = state;
     for (let more = true; more;) {
       const page = await this.api.call('/reaction/sync', {
         ...named(state.chat),
-        seq: state.reactions.position,
+        seq: reactions.position,
       });
-      if (page.reset) state.reactions.dropThrough(Infinity);
+      if (page.reset) reactions.dropThrough(Infinity);
+      applyTotals(state, page, true);
       page.reactions.filter((x) => x.uid).forEach((x) => state.react(x));
-      // A row without a uid says that an erased user had reacted, but not which user.
-      const erased = [...new Set(page.reactions.filter((x) => !x.uid).map((x) => x.message_seq))];
-      erased.forEach((x) => state.reactions.drop(x));
-      if (erased.length > 0) await this.history.reread(erased);
-      erased.forEach((x) => state.announceReactions(x));
-      state.reactions.position = page.seq;
+      // A row without a uid says that an erased user had reacted, but not which user. And no row
+      // says which of the counts of a message must fall.
+      const unclear = page.reactions
+        .filter((x) => !page.counts?.some((y) => y.message_seq === x.message_seq))
+        .filter(
+          (x) => !x.uid || x.seq > (reactions.countsOf(x.message_seq)?.reaction_seq ?? x.seq),
+        );
+      const seqs = [...new Set(unclear.map((x) => x.message_seq))];
+      seqs.forEach((x) => reactions.dropRows(x));
+      if (seqs.length > 0) await this.history.reread(seqs);
+      seqs.forEach((x) => state.announceReactions(x));
+      reactions.position = page.seq;
       more = page.more === 1;
     }
   }

@@ -44,6 +44,7 @@ export const isEditable = (x: ChatMessage) =>
   x.state === 'sent' &&
   !x.stream &&
   x.choice === undefined &&
+  !(x.payload?.poll && x.version === 0) &&
   (isText(x) || (!!x.file && x.text !== ''));
 
 const isStanding = (x: ChatMessage) => x.state === 'sent' && !x.recalled;

@@ -2,6 +2,7 @@ import { ChatError, type ChatId, chatKey, type ChatMessage } from '@jindou/clien
 import type { Thread } from '@jindou/client/threads';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
+import { PollButton } from '../dialogs/new_poll';
 import { useSession } from '../frame/session';
 import { isComposing } from '../frame/shortcuts';
 import { Boundary, Broken } from '../parts/boundary';
@@ -101,6 +102,7 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
   const hasVoice =
     canSend && can.profiles && has('voice') && canRecord() && chat.fileBytesMax() > 0;
   const isNote = !!chat.summary(id).notesOf;
+  const mayAsk = hasUser && can.profiles && has('polls') && id.type === 2 && !thread;
   const purpose = isCaption ? 'addCaption' : thread ? 'writeInThread' : 'write';
   const prompt = t(!hasUser ? 'connecting' : isNote ? 'writeNote' : purpose);
 
@@ -293,6 +295,7 @@ function Composer({ id, opensChat, thread, target, onTarget }: Props) {
           }}
         />
         {hasUser && has('emojis') && <EmojiButton onClose={insert} />}
+        {mayAsk && !text && !shown && !hasFiles && <PollButton id={id} />}
         {offered && !editing && <AttachButton onFiles={attach} />}
         {hasVoice && !text && !hasFiles && !editing ? (
           <IconButton

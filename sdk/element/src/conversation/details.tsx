@@ -32,7 +32,7 @@ const item = (icon: IconName, text: string, run: () => void, kind = 'danger') =>
 /** What the owner and the administrators can change. */
 function GroupSettings({ id }: { id: ChatId }) {
   const { chat, t, dialog, attempt } = useSession();
-  const { readOnly, open } = chat.summary(id);
+  const { readOnly, readersReact, open } = chat.summary(id);
   return (
     <>
       {may(chat, id, 'changeProfile') &&
@@ -43,6 +43,14 @@ function GroupSettings({ id }: { id: ChatId }) {
           on={readOnly}
           onChange={(on) => attempt(chat.changeGroup(id, { readOnly: on }))}>
           {t('readOnly')}
+        </Switch>
+      )}
+      {may(chat, id, 'setReadOnly') && readOnly && (
+        <Switch
+          icon="smile"
+          on={readersReact}
+          onChange={(on) => attempt(chat.changeGroup(id, { readersReact: on }))}>
+          {t('readersReact')}
         </Switch>
       )}
       {may(chat, id, 'setOpen') && (

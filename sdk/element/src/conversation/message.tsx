@@ -13,6 +13,7 @@ import { ActionButtons, actionsOf, keysOf, removingActionsOf, type Rights } from
 import { Card } from './card';
 import { Content } from './content';
 import { focusMessage } from './focus';
+import { Poll } from './poll';
 import type { Press } from './presses';
 import { Quote } from './quote';
 import { EmojiPicker, Reactions } from './reactions';
@@ -123,6 +124,7 @@ function render(session: Session, props: Props, { custom, stream, picking, pick 
       {/* It comes first, so that nobody reads or hears only the answer. */}
       {verdict && <span class="verdict">{verdict}</span>}
       {slot ? <slot name={slot} /> : <Content message={{ ...x, blocked: false }} url={props.url} />}
+      {!slot && !!x.payload?.poll && <Poll message={x} />}
       <Marks {...props} stream={stream} />
     </>
   );

@@ -2,16 +2,15 @@
 import type { Chat, ChatMessage } from '@jindou/client';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
+import { UsersDialog } from '../dialogs/users';
 import { useLayer } from '../frame/layers';
 import { type Session, useSession } from '../frame/session';
 import { directedKey } from '../frame/shortcuts';
-import { rowsOf } from '../parts/boundary';
-import { Dialog, useFailure } from '../parts/dialog';
+import { Dialog } from '../parts/dialog';
 import { onEscape } from '../parts/escape';
 import { IconButton } from '../parts/icon';
-import { PersonRow } from '../parts/person_row';
 import { useChanges } from '../store';
-import { dotted, handleOf, nameOf } from '../text/names';
+import { nameOf } from '../text/names';
 import { isolated, oneLine } from '../text/plain';
 import { EmojiGrid } from './emoji_picker';
 import { focusMessage } from './focus';
@@ -30,50 +29,31 @@ const ownEmoji = (chat: Chat, message: ChatMessage) =>
 const toggle = ({ chat, attempt }: Session, message: ChatMessage, emoji: string) =>
   attempt(chat.react(message, emoji === ownEmoji(chat, message) ? '' : emoji));
 
-/** Lets the owner and the administrators of a group remove the reactions of others. */
-function ReactionList({ message }: { message: ChatMessage }) {
-  const session = useSession();
-  const { chat, t } = session;
-  const { problem, run } = useFailure();
-  const all = chat
-    .reactions(message)
-    .flatMap(({ emoji, uids }) => uids.map((uid) => ({ emoji, uid })));
-  return (
-    <Dialog title={t('removeReaction')}>
-      <ul class="people">
-        {rowsOf(
-          all,
-          (x) => x.uid,
-          ({ emoji, uid }) => (
-            <PersonRow
-              id={uid}
-              profile={chat.profile(uid, message.chat)}
-              subtitle={dotted(emoji, handleOf(session, uid))}
-              action={t('remove')}
-              onClick={() => run(chat.removeReaction(message, uid))}
-            />
-          ),
-        )}
-      </ul>
-      {problem}
-    </Dialog>
-  );
+/** The owner and the administrators of a group can also remove the reactions of others there. */
+function showUsers({ chat, t, dialog }: Session, message: ChatMessage, mayRemove: boolean) {
+  const load = async (next?: string) => {
+    const page = await chat.loadReactions(message, next);
+    return { ...page, users: page.users.map((x) => ({ ...x, text: x.emoji })) };
+  };
+  const remove = mayRemove ? (uid: string) => chat.removeReaction(message, uid) : undefined;
+  const title = t(mayRemove ? 'removeReaction' : 'whoReacted');
+  dialog.set(() => <UsersDialog title={title} via={message.chat} load={load} remove={remove} />);
 }
 
 export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRemove: boolean }) {
   const session = useSession();
-  const { chat, can, t, has, dialog } = session;
+  const { chat, can, t, has } = session;
   useChanges(chat);
   const own = ownEmoji(chat, message);
   const shown = chat.reactions(message).filter((x, i) => i < kindsMax || x.emoji === own);
   return (
     <div class="reactions">
-      {shown.map(({ emoji, uids }) => {
+      {shown.map(({ emoji, uids, count = uids.length }) => {
         const names =
           uids
             .slice(0, namesMax)
             .map((x) => isolated(nameOf(session, x, message.chat), t.dir))
-            .join(t('comma')) + (uids.length > namesMax ? '…' : '');
+            .join(t('comma')) + (count > Math.min(uids.length, namesMax) ? '…' : '');
         return (
           <button
             key={emoji}
@@ -81,19 +61,19 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
             part="reaction"
             aria-pressed={emoji === own}
             title={names}
-            aria-label={`${emoji} ${uids.length} ${names}`}
+            aria-label={`${emoji} ${count} ${names}`}
             disabled={!can.profiles || !has('reactions') || !may(chat, message.chat, 'react')}
             onClick={() => toggle(session, message, emoji)}>
             <bdi>{oneLine(emoji)}</bdi>
-            {t.number(uids.length)}
+            {t.number(count)}
           </button>
         );
       })}
-      {mayRemove && (
+      {(mayRemove || shown.some((x) => x.count ?? x.uids.length > namesMax)) && (
         <IconButton
-          icon="close"
-          label={t('removeReaction')}
-          onClick={() => dialog.set(() => <ReactionList message={message} />)}
+          icon={mayRemove ? 'close' : 'list'}
+          label={t(mayRemove ? 'removeReaction' : 'whoReacted')}
+          onClick={() => showUsers(session, message, mayRemove)}
         />
       )}
     </div>

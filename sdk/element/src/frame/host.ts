@@ -28,6 +28,7 @@ export const features = [
   'mark-unread',
   'new-chat',
   'pins',
+  'polls',
   'reactions',
   'replies',
   'reports',

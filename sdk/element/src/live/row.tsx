@@ -7,6 +7,7 @@ import { Content } from '../conversation/content';
 import { focusMessage } from '../conversation/focus';
 import { Sender } from '../conversation/message';
 import { rightsIn } from '../conversation/message_rights';
+import { Poll } from '../conversation/poll';
 import { EmojiPicker, Reactions } from '../conversation/reactions';
 import { LineWords } from '../conversation/system_line';
 import type { Target } from '../conversation/target';
@@ -104,6 +105,7 @@ function Row({ message: x, place, isChosen, tabStop, onTarget }: Props) {
         {custom?.box ? <slot name={custom.box.slot} /> : <Body message={x} />}
         {x.edited && <span class="hint"> ({t('edited')})</span>}
       </div>
+      {!custom?.box && !x.blocked && !!x.payload?.poll && <Poll message={x} />}
       {chat.reactions(x).length > 0 && <Reactions message={x} mayRemove={false} />}
       {x.state !== 'sent' && <Unsent message={x} onTarget={onTarget} />}
       {picking && <EmojiPicker message={x} onClose={() => pick(false)} />}

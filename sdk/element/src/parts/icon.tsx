@@ -54,6 +54,7 @@ const paths = {
   pin: 'M8 4h8M9.5 4v6L6.5 15h11l-3-5V4M12 15v6',
   play: 'M8.5 5.5v13L19 12z',
   plus: 'M12 5v14M5 12h14',
+  poll: 'M6 20v-8M12 20V4M18 20v-11',
   reply: 'M9 6l-5 5l5 5M4 11h10a6 6 0 0 1 6 6v1',
   search: lens,
   send: 'M12 19V5M6 11l6-6l6 6',

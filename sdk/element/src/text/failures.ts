@@ -26,6 +26,8 @@ const ofCodes = new Map<string, Label>([
   ['unsupported_picture', 'unsupportedPicture'],
   ['not_a_picture', 'notAPicture'],
   ['message_not_found', 'messageGone'],
+  ['poll_closed', 'pollClosed'],
+  ['poll_not_found', 'messageGone'],
   ['user_banned', 'banned'],
   ['unavailable', 'serverFailed'],
 ]);

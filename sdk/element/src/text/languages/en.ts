@@ -203,6 +203,24 @@ export default {
   writeInThread: 'Reply in the thread',
   rootMissing: 'The first message is not available',
 
+  // Polls, and the readers of announcements
+  newPoll: 'New poll',
+  pollQuestion: 'Question',
+  pollOptions: 'Options',
+  pollMultiple: 'Several answers',
+  pollAnonymous: 'Anonymous',
+  pollNamed: 'Names are visible',
+  pollEnd: 'End (optional)',
+  pollEnds: 'Ends {0}',
+  pollClosed: 'The poll has ended.',
+  closePoll: 'End the poll',
+  closePollQuestion: 'Nobody can vote after this.',
+  pollLacks: 'A poll needs a question and two options.',
+  pollEndPassed: 'The end must be in the future.',
+  whoReacted: 'Who has reacted',
+  readersReact: 'Readers can react and vote',
+  voteCount: { one: '{0} vote', other: '{0} votes' },
+
   // The internal notes of a ticket, and the numbers of a tab
   notes: 'Internal notes',
   note: 'Internal note',
