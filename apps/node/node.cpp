@@ -228,8 +228,8 @@ node::request node::impl::poll() {
   }
   if (requested_ != request::exit && member_ && member_->needs_large_pages()) {
     spdlog::info("[store-pages-enlarged] node restarts inside this process to "
-                 "give its new store pages of 8 KiB, because the cluster is "
-                 "below feature level 7 or has more than 32 GiB of data");
+                 "give its new store pages of 8 KiB, because the cluster has "
+                 "more than 32 GiB of data or a very old store format");
     requested_ = request::enlarge_pages;
   }
   return requested_;

@@ -40,7 +40,7 @@ struct file_state {
 
 constexpr file_state unmanaged_file{
   "unmanaged",
-  "This key is from before feature level 5. The node does not know whether the "
+  "This key is from an old store. The node does not know whether the "
   "file exists or who uses it, and never deletes it by itself. The readers of "
   "its chat, and of the chats to which it was forwarded, always get an "
   "address. After the erasure of its uploader, `files erase UID` deletes it."};

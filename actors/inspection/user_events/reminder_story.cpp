@@ -33,7 +33,7 @@ constexpr std::pair<std::string_view, std::string_view> reminder_sentences[]{
   {"large_group", "The group has more than push.members-max members, and the "
                   "user is not mentioned by uid."},
   {"no_record", "The message is very new, its stream has not ended, it is "
-                "older than the webhook or `upgrade finalize`, or no node "
+                "older than the webhook, or no node "
                 "remembers it."},
 };
 

@@ -38,8 +38,9 @@ void add_file_gauges(metrics& to,
                      const std::shared_ptr<const file_status>& of) {
   const file_gauge_adder add{to, of};
   add("jindou_files",
-      "Number of announced uploads whose files are not deleted, without those "
-      "from before feature level 5. All nodes count the same files.",
+      "Number of announced uploads whose files are not deleted, without "
+      "unmanaged "
+      "files. All nodes count the same files.",
       &file_status::files);
   add("jindou_files_bytes",
       "Announced size in bytes of the files that jindou_files counts.",

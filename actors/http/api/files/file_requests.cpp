@@ -91,7 +91,7 @@ file_delete_request parse_file_delete(json_fields& x) {
   file_delete_request res{needed_name(x, "key")};
   x.refuse_if(!is_file_key(res.key), "field key is not the key of a file");
   x.refuse_if(!is_managed_key(res.key),
-              "the file is from before release 0.6.0, so the node cannot know "
+              "the file is from an old store, so the node cannot know "
               "who needs it. Delete it from the bucket or the folder yourself");
   // A request with half of a channel must not delete the file everywhere.
   if (x.optional_text("channel_id", SIZE_MAX)

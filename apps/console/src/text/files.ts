@@ -4,8 +4,8 @@ import type { Phrase } from './phrase';
 export const files = {
   files: ['Files', '文件'],
   filesHint: [
-    'The announced sizes of all uploads. Files from before feature level 5 are not counted.',
-    '按上传时声明的大小统计。不包括功能级别 5 之前的文件。',
+    'The announced sizes of all uploads. Unmanaged files are not counted.',
+    '按上传时声明的大小统计。不包括不受管理的文件。',
   ],
   filesFull: [
     'The node rejects uploads, because its disk has too little free space.',
@@ -123,9 +123,9 @@ export const fileStates: Record<string, [name: Phrase, meaning: Phrase]> = {
   unmanaged: [
     ['Not managed', '不受管理'],
     [
-      'The key is from before feature level 5. The node does not know who uses the file, and ' +
+      'The key is from an old store. The node does not know who uses the file, and ' +
         'never deletes it by itself.',
-      '该 Key 来自功能级别 5 之前。节点不知道谁在使用该文件，也不会自行删除它。',
+      '该 Key 来自旧版本的数据。节点不知道谁在使用该文件，也不会自行删除它。',
     ],
   ],
 };

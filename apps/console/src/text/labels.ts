@@ -57,8 +57,8 @@ export const labels = {
   ],
   silent: ['Silent', '无响应'],
   silentHint: [
-    'The data here is incomplete. A silent node does not respond, or runs an older release.',
-    '此处的数据不完整：节点没有响应，或仍在运行旧版本。',
+    'The data here is incomplete. A silent node does not respond.',
+    '此处的数据不完整：节点没有响应。',
   ],
   silentNode: ['This node does not respond.', '该节点没有响应。'],
   emptyList: ['The list is empty.', '列表为空。'],

@@ -50,11 +50,6 @@ export const chatStates: Record<string, Explanation> = {
     ['The user may not read this chat.', '该用户无权读取此聊天。'],
     'bad',
   ],
-  needs_upgrade: [
-    ['Upgrade is not finalized', '升级尚未完成'],
-    ['An operator must run upgrade finalize.', '需要运维人员执行 upgrade finalize。'],
-    'bad',
-  ],
   too_many_members: [
     ['Too many members', '成员过多'],
     [

@@ -246,8 +246,4 @@ export const missingEvidence: Record<string, Phrase> = {
     'The name may be wrong, or the message was rejected, deleted or not stored.',
     '标识可能有误，也可能消息已被拒绝、删除或未存储。',
   ],
-  old_release: [
-    'A node runs an older release, whose answer is not certain.',
-    '有节点运行旧版本，其结果不可靠。',
-  ],
 };
