@@ -20,7 +20,7 @@ import { formatOf, loadStore } from '../support/golden_stores.mjs';
 import { readAll } from '../support/golden_talk.mjs';
 import { readTenant } from '../support/golden_tenants.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { ask } from '../support/shell.mjs';
+import { ask, run, toNode } from '../support/shell.mjs';
 
 const [oldestServedFormat, newestFormat] = [15, 16];
 
@@ -128,7 +128,9 @@ test('old members keep their format and serve nothing until the last one comes o
   const [one] = running;
   await Promise.all(running.map((x) => x.run()));
   await eventually(async () => /Start all members with the new release/.test((await one.readiness()).text), 'the step');
-  await assert.rejects(ask(one, 'member can-stop 3'), /Start all members with the new release/);
+  const stop = await run([...toNode(one), '--json', '-e', 'member can-stop 3']);
+  assert.notEqual(stop.code, 0);
+  assert.match(stop.out, /Start all members with the new release/);
   const [write, read] = await Promise.all([one.post('/user/token', { uid: 'new', token: 'secret' }),
     one.post('/channel/messagesync', { login_uid: 'ann', channel_id: 'crew', channel_type: 2 })]);
   assert.ok(write.status >= 400 && read.status >= 400, JSON.stringify([write, read]));

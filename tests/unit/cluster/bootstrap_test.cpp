@@ -23,6 +23,7 @@ protected:
 
   growth_test() {
     world.start(1);
+    world.run(500);
     world.propose(1, 1, {"a", "b"});
     world.run(200);
   }

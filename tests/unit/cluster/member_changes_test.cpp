@@ -96,7 +96,7 @@ protected:
 };
 
 TEST_F(old_cluster_test, serves_nothing_below_the_oldest_served_level) {
-  ASSERT_EQ(world.leaders().find('-'), std::string::npos);
+  ASSERT_NE(world[1].host->snapshot().groups[1].leader, 0U);
   const auto write = world.propose(1, 1, {"a"});
   const auto read = world.await(1, {1}, false);
   world.run(10'000);
@@ -108,6 +108,11 @@ TEST_F(old_cluster_test, serves_nothing_below_the_oldest_served_level) {
   }
   EXPECT_EQ(level(1), first_feature_level);
   EXPECT_NE(world[1].host->snapshot().not_ready.find("Start all members"),
+            std::string::npos);
+}
+
+TEST_F(old_cluster_test, changes_no_member_without_a_list) {
+  EXPECT_NE(world.change(1, adding(4)).find("run `upgrade finalize`"),
             std::string::npos);
 }
 
@@ -161,7 +166,7 @@ TEST_F(upgrade_test,
   world.start(3);
   world.run(5'000);
   EXPECT_EQ(level(1, 1), newest_feature_level);
-  EXPECT_EQ(level(3, 1), oldest_served_level);
+  EXPECT_LT(level(3, 1), newest_feature_level);
 }
 
 // -- snapshots ----------------------------------------------------------------

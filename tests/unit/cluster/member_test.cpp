@@ -199,9 +199,9 @@ TEST_F(member_test, writes_the_duplicate_window_once_and_first) {
   host_limits limits;
   limits.window = {7, 9};
   test::member_world other{3, limits};
-  other.start(1);
-  other.propose(1, 1, {"a"});
   other.form_cluster();
+  other.propose(1, 1, {"a"});
+  other.settle();
   ASSERT_EQ(other[2].carried_out[1].size(), 2U);
   EXPECT_EQ(window_in(other[2].carried_out[1][0].span()), limits.window);
 }

@@ -45,8 +45,8 @@ protected:
   }
 
   /// The ticket waits, and has one message that both observers have read.
-  void begin(feature_level level = newest_feature_level) {
-    node.reset(level);
+  void begin() {
+    node.reset();
     command::append_message x;
     x.channel_type = ticket.type;
     x.channel_id = ticket.id;
@@ -119,6 +119,14 @@ protected:
     return res;
   }
 
+  /// Returns users whose roles are too many for one entry.
+  static uid_list padding() {
+    uid_list res;
+    for (int i = 0; i < 21; ++i)
+      res.push_back("pad" + std::to_string(i));
+    return res;
+  }
+
   static json without_version(json group) {
     group.erase("version");
     return group;
@@ -146,10 +154,17 @@ TEST_F(group_set_test, gives_the_same_group_at_once_and_in_steps) {
     ASSERT_EQ(set(x)["changed"], 0) << x;
     ASSERT_EQ(node.replica().mark().applied, applied) << x;
   }
-  node.reset(eighth_feature_level);
-  for (std::size_t i = 0; i < requests.size(); ++i) {
-    EXPECT_EQ(set(requests[i])["atomic"], 0);
-    ASSERT_EQ(call("/channel/describe"), without_version(groups[i]))
+  node.reset();
+  for (std::size_t i = 0; i < 100; ++i) {
+    auto large = requests[i];
+    large["admins"] = padding();
+    for (const auto& uid : groups[i].at("admins"))
+      large["admins"].push_back(uid);
+    EXPECT_EQ(set(large)["atomic"], 0);
+    call("/channel/subscriber_remove",
+         {{"channel_type", ticket.type}, {"subscribers", padding()}});
+    ASSERT_EQ(without_version(call("/channel/describe")),
+              without_version(groups[i]))
       << requests[i];
   }
 }
@@ -188,10 +203,12 @@ TEST_F(group_set_test, leaves_all_or_nothing_and_one_alert_after_a_crash) {
 
 TEST_F(group_set_test, gives_no_step_the_notes_that_neither_group_grants) {
   // Rita is a member before the change, and in the staff after it.
-  const json swap{{"members", {"sam"}}, {"notes", uid_list{"mara", "rita"}}};
+  const json swap{{"members", {"sam"}},
+                  {"admins", padding()},
+                  {"notes", uid_list{"mara", "rita"}}};
   auto is_complete = false;
-  for (int writes = 0; !is_complete && writes < 20; ++writes) {
-    begin(eighth_feature_level);
+  for (int writes = 0; !is_complete && writes < 60; ++writes) {
+    begin();
     set({{"notes", uid_list{"mara", "sam"}}});
     node.stop_after(writes);
     is_complete = !set(swap).contains("code");
