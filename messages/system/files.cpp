@@ -1,10 +1,12 @@
 #include "messages/system/files.hpp"
 
+#include <boost/locale/encoding_utf.hpp>
+
+#include <bit>
 #include <cerrno>
-#include <cstdint>
 #include <cstdio>
+#include <cstring>
 #include <fcntl.h>
-#include <iconv.h>
 #include <unistd.h>
 
 namespace jindou {
@@ -62,20 +64,23 @@ file_result sync_folder(const std::string& path) {
                                                              : done;
 }
 
+/// `iconv` would load a module of the system, which the release archive lacks.
 std::string decoded_text(std::string_view bytes) {
-  if (!bytes.starts_with("\xff\xfe") && !bytes.starts_with("\xfe\xff"))
+  namespace conv = boost::locale::conv;
+  const auto is_big_endian = bytes.starts_with("\xfe\xff");
+  if ((!is_big_endian && !bytes.starts_with("\xff\xfe"))
+      || bytes.size() % 2 != 0)
     return std::string{bytes.substr(bytes.starts_with("\xef\xbb\xbf") ? 3 : 0)};
-  std::string res(2 * bytes.size(), '\0');
-  auto* from = const_cast<char*>(bytes.data());
-  auto* to = res.data();
-  auto unread = bytes.size();
-  auto room = res.size();
-  auto* converter = ::iconv_open("UTF-8", "UTF-16");
-  if (reinterpret_cast<std::intptr_t>(converter) != -1) {
-    ::iconv(converter, &from, &unread, &to, &room);
-    ::iconv_close(converter);
+  std::u16string units((bytes.size() / 2) - 1, u'\0');
+  if (is_big_endian == (std::endian::native == std::endian::big))
+    std::memcpy(units.data(), bytes.data() + 2, 2 * units.size());
+  else
+    ::swab(bytes.data() + 2, units.data(), std::ssize(bytes) - 2);
+  try {
+    return conv::utf_to_utf<char>(units, conv::stop);
+  } catch (const conv::conversion_error&) {
+    return std::string{bytes};
   }
-  return unread == 0 ? res.substr(0, res.size() - room) : std::string{bytes};
 }
 
 } // namespace jindou

@@ -73,7 +73,7 @@ const std::map<std::string, names> may_use{
   {"messages/basics", {"caf", "utf8proc.h"}},
   {"messages/reactions", {"utf8proc.h"}},
   {"messages/search", {"utf8proc.h"}},
-  {"messages/system", {"openssl"}},
+  {"messages/system", {"openssl", "boost"}},
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},
   {"storage", {"caf", "spdlog", "sqlite3.h"}},

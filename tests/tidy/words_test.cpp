@@ -131,6 +131,7 @@ struct exception {
 };
 
 const std::vector<exception> exceptions{
+  {"messages/system/files.cpp", "boost::", "it converts UTF-16"},
   {"storage/backup/log/arrived_files.cpp", "std::rename(",
    "it moves finished copies, and syncs their folders once"},
   {"storage/backup/base/backup_series.cpp", "std::rename(",
