@@ -54,6 +54,7 @@ const exempt = {
   'manage a group with all rights': ['/channel/set', '/channel/create', '/channel/role', '/channel/silence',
     '/channel/join', '/channel/request_answer'],
   'take a link, which invites.test.mjs tests': ['/invite/preview', '/invite/join'],
+  'name a user of a public group, which watchers.test.mjs tests': ['/channel/bar'],
   'serve only the manager, whose login_uid only names a chat': ['/file/delete'],
   'serve the moderators, which checkReportsAreHidden tests': ['/report/list', '/report/dismiss'],
   'end the run': ['/user/erase'],

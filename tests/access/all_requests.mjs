@@ -62,6 +62,8 @@ export const chatChanges = {
   '/channel/join': ({ of }) => [of],
   '/channel/subscriber_add': ({ of }, uid) => [{ ...of, subscribers: [uid] }],
   '/channel/silence': ({ of }, member_uid) => [1, 0].map((silenced) => ({ ...of, member_uid, silenced })),
+  '/channel/bar': ({ of }, member_uid) => [{ ...of, member_uid, barred: 0 }],
+  '/channel/bars': ({ of }) => [of],
   '/channel/role': ({ of }, member_uid) => [2, 0].map((role) => ({ ...of, member_uid, role })),
   '/channel/subscriber_remove': ({ of }, uid) => [{ ...of, subscribers: [uid] }],
   '/channel/delete': ({ of }) => [of],

@@ -162,6 +162,10 @@ export const clientChannelProbes = {
   '/channel/profile': groupChange(() => ({ name: 'mine' })),
   '/channel/role': groupChange((uid) => ({ member_uid: uid, role: 1 })),
   '/channel/silence': groupChange((uid) => ({ member_uid: uid, silenced: 0 })),
+  ...Object.fromEntries([['/channel/bar', (uid) => ({ member_uid: uid, barred: 1 })], ['/channel/bars', () => ({})]]
+    .map(([call, fields]) => [call, async (w, path, uid, x) => [
+      (await w.client(uid, path, { ...keyFor(x, uid), ...fields(uid) })).status,
+      x.mayRead(uid) && x.type !== 2 ? 400 : 403]])),
   '/channel/settings': groupChange(() => ({ open: 1 })),
   '/channel/join': groupChange(() => ({})),
   '/channel/invite_add': groupChange(() => ({})),

@@ -118,6 +118,8 @@ export const changes = {
   '/channel/silence': { spoils: true, body: (x) => ({ member_uid: x.target, silenced: 1 }), right: 'silence' },
   '/channel/silence admin': { spoils: true, body: (x) => ({ member_uid: x.uids.admin ?? x.target, silenced: 1 }) },
   '/channel/silence lift': { spoils: true, body: (x) => ({ member_uid: x.uids.denied ?? x.target, silenced: 0 }) },
+  '/channel/bar lift': { body: (x) => ({ member_uid: x.target, barred: 0 }) },
+  '/channel/bars': { body: none },
   '/channel/role': { spoils: true, body: (x) => ({ member_uid: x.target, role: 2 }), right: 'set_roles' },
   '/channel/subscriber_add': { spoils: true, body: (x) => ({ subscribers: [x.newcomer] }), right: 'add_members' },
   '/channel/subscriber_remove': { spoils: true, body: (x) => ({ subscribers: [x.target] }), right: 'remove_members' },

@@ -172,6 +172,26 @@ export const scenarios = {
     assert.equal((await flags()).data.ban, 1);
   },
 
+  async 'signs the tokens of guests, and bars a watcher'({ chat, node, login, named }) {
+    const [group, other, ann] = ['live', 'other', 'ann'].map(named);
+    for (const channel_id of [group, other])
+      await node.must('/channel/set', { channel_id, public_read: 1, public_write: 1 });
+    const tokens = [await chat.guestToken([group], { expiresIn: 90 }), await chat.guestToken([group])];
+    const [one, two] = tokens.map((x) => JSON.parse(Buffer.from(x.split('.')[1], 'base64url')));
+    assert.deepEqual([one.guest_of, one.exp - one.iat, one.sub === two.sub], [[group], 90, false]);
+    const guest = await loginWithRetries(node, one.sub, tokens[0]);
+    assert.equal((await guest.subscribe(group, 2)).reason, reason.ok);
+    assert.notEqual((await guest.subscribe(other, 2)).reason, reason.ok);
+    for (const wrong of [[], group, range(0, 20).map(String)])
+      await assert.rejects(async () => chat.guestToken(wrong), { name: /^(TypeError|ValueError)$/ });
+
+    const client = await login(ann);
+    await chat.groups.bar(group, ann);
+    assert.equal(await says(client, group), reason.denied);
+    await chat.groups.unbar(group, ann);
+    assert.equal(await says(client, group), reason.ok);
+  },
+
   async 'adds, silences and removes members, and disbands a group'({ chat, login, named }) {
     const [group, ann, ben] = ['team', 'ann', 'ben'].map(named);
     await chat.groups.add(group, [ann, ben]);

@@ -103,6 +103,18 @@ const sends = {
     const { channels } = await node.must('/channel/get', { channels: [ticket] });
     return user.send({ ...ticket, channel_id: channels[0].notes_group });
   }],
+  barred: [4, async (user) => {
+    const group = await backEndGroup(user);
+    await node.must('/channel/settings', { ...group, public_read: 1, public_write: 1 });
+    await node.must('/channel/bar', { ...group, member_uid: user.uid, barred: 1 });
+    return user.send(group);
+  }],
+  slow_mode: [11, async (user) => {
+    const group = await backEndGroup(user);
+    await node.must('/channel/settings', { ...group, slow_seconds: 3600 });
+    await user.send(group);
+    return user.send(group);
+  }],
   vetoed: [11, toOwner(text({ content: 'veto' }))],
   too_large: [15, (user) => user.send(peer('x'.repeat(5_000)))],
   bad_payload: [9, toOwner(text(), { msgKey: 'wrong' })],

@@ -248,6 +248,55 @@ TEST_F(policy_test, opens_a_public_data_channel_to_all_whom_its_lists_allow) {
   EXPECT_EQ(ask(action::listen), errc::none) << "a member receives anyway";
 }
 
+TEST_F(policy_test, opens_a_public_channel_only_to_the_tenant_of_its_id) {
+  options.client_api.tenant_separator = ":";
+  member = {.flags = bit::public_read | bit::public_write};
+  for (const auto type : {channel_type::group, channel_type::data}) {
+    uid = "acme:ann";
+    for (const auto* id : {"acme2:live", "acme", "live"}) {
+      chat = {type, id};
+      for (const auto what : {action::listen, action::watch, action::send})
+        EXPECT_EQ(ask(what), ruling{errc::not_subscribed}) << id;
+    }
+    chat = {type, "acme:live"};
+    EXPECT_EQ(ask(action::listen), errc::none);
+    uid = "acme.rita";
+    EXPECT_EQ(ask(action::listen), errc::not_subscribed);
+  }
+}
+
+TEST_F(policy_test, lets_a_watcher_write_only_with_both_flags) {
+  member = {.flags = bit::public_write};
+  EXPECT_EQ(ask(action::watch), errc::not_subscribed);
+  EXPECT_EQ(ask(), errc::not_subscribed);
+  member.flags = bit::public_read;
+  EXPECT_EQ(ask(action::watch), errc::none);
+  EXPECT_EQ(ask(), errc::not_subscribed);
+  member.flags |= bit::public_write;
+  EXPECT_EQ(ask(), errc::none);
+  for (const auto what : {action::read, action::search, action::get_alerts,
+                          action::upload, action::mention_all, action::pin})
+    EXPECT_EQ(ask(what), errc::not_subscribed) << static_cast<int>(what);
+  chat.id = "g____cmd";
+  EXPECT_EQ(ask(), errc::not_subscribed);
+  chat.id = "g";
+  uid = "guest#1";
+  EXPECT_EQ(ask(action::watch), errc::none);
+  EXPECT_EQ(ask(), errc::not_subscribed);
+  member.flags |= bit::notes;
+  EXPECT_EQ(ask(action::watch), errc::not_subscribed);
+}
+
+TEST_F(policy_test, lets_a_silenced_user_watch_but_not_a_barred_one) {
+  member = {.flags = bit::public_read | bit::public_write, .denied = true};
+  EXPECT_EQ(ask(action::listen), errc::none);
+  EXPECT_EQ(ask(action::react), errc::denied);
+  member.denied = false;
+  member.barred = true;
+  for (const auto what : {action::listen, action::watch, action::send})
+    EXPECT_EQ(ask(what), (ruling{errc::denied, rejection_cause::barred}));
+}
+
 TEST_F(policy_test, lets_an_observer_and_a_frozen_group_only_be_read) {
   member.role = member_role::owner;
   auto observer = facts;
