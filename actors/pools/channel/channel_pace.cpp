@@ -63,15 +63,18 @@ slow_mode::rules channel_state::pace_rules() const {
 step channel_state::check_pace(distribution& x) {
   auto& self = *x.self;
   auto& of = self.follower_;
-  const auto done
-    = x.batch().charge_only ? step::stop(errc::none) : step::next();
+  // The chain ends here for an edit, which has one item.
+  const auto done = [&batch = x.batch()] {
+    return batch.charge_only ? step::stop(batch.items.front().verdict)
+                             : step::next();
+  };
   if (x.batch().system_device || x.failed)
-    return done;
+    return done();
   if (of.lists.is_crowd())
     for (auto& item : x.batch().items)
       item.is_dropped = is_typing_notice(item);
   if (!self.pace_rules().apply() || self.services_->is_system(x.from_uid))
-    return done;
+    return done();
   const auto came = x.from->arrived_ns();
   const auto& group = of.lists.key;
   const auto* view = of.reader.person(group.id, x.from_uid, came, group.type);
@@ -79,7 +82,7 @@ step channel_state::check_pace(distribution& x) {
     return of.reader.ask_person(group.id, x.from_uid, came, group.type);
   if (view->role == keyed::member_role::member)
     self.apply_pace(x);
-  return done;
+  return done();
 }
 
 void channel_state::apply_pace(distribution& x) {
