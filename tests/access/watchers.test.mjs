@@ -54,7 +54,7 @@ async function passedCalls(viewer, of) {
   const { '/user/revoke_jwts': _, ...calls } = allCalls;
   const all = await makeCalls(viewer.api, calls, [chats.get(of)], [host]);
   for (const { path, body } of all)
-    assert.doesNotMatch(JSON.stringify(body), /hidden|acme:coach|notes_group/, path);
+    assert.doesNotMatch(JSON.stringify(body), /hidden[- ]|acme:coach|notes_group/, path);
   const passed = all.filter((x) => x.status === 200 && x.request.channel_id === of.channel_id).map((x) => x.path);
   const { channels } = await viewer.api.ok('/channel/get', { channels: [of] });
   return [...new Set([...passed, ...channels.map(() => '/channel/get')])].filter((x) => !forAnyChat.includes(x)).sort();

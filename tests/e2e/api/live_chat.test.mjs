@@ -102,7 +102,7 @@ describe('a live chat', { concurrency: true }, () => {
       { headers: { token: node.token }, body: JSON.stringify({ uid }) })).text;
     assert.doesNotMatch(await exported('bea'), /"type":"(conversation|membership|receipt|join_position|reminder)/);
     assert.doesNotMatch(await exported(viewer.uid), /"type":"(profile|last_seen)/);
-    await eventually(() => JSON.stringify(back.of('user.onlinestatus')).includes('bea'), 'the login of a user');
+    await eventually(() => JSON.stringify(back.taken('user.onlinestatus')).includes('bea'), 'the login of a user');
     assert.doesNotMatch(JSON.stringify(back.requests.map((x) => x.body)), /guest#/);
   });
 
@@ -192,7 +192,7 @@ test('guests leave half of the connections to the users', async (t) => {
   const small = await NodeProcess.startFor(t, clientApiOn, option, '--cluster.groups=2', '--gateway.connections-max=6');
   const login = (claims) => Viewer.of(t, small, secret, claims);
   const guests = [await login(guestOf('a')), await login(guestOf('a')), await login(guestOf('a'))];
-  await assert.rejects(login(guestOf('a')), { code: 22 });
+  await assert.rejects(login(guestOf('a')), /reasonCode 22/);
   await login({ sub: 'ann' });
   guests[0].close();
   await eventually(() => login(guestOf('a')).catch(() => false), 'the place of a guest who has left');

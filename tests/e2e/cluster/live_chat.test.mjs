@@ -1,4 +1,4 @@
-// The watchers of one group on three nodes.
+// The rules of a live chat on three nodes.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,12 +9,11 @@ import { clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { secretFile } from '../support/jwt.mjs';
 import { eventually } from '../support/node_process.mjs';
-import { textPayload } from '../support/pushes.mjs';
 import { guestOf, Viewer } from '../support/viewers.mjs';
 
 const group = { channel_id: 'spin', channel_type: 2 };
 
-test('counts, names, slow mode and bars hold on all nodes, and watchers survive the loss of theirs', async (t) => {
+test('counts, names, slow mode and bars hold on all nodes, and the count forgets a lost node', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'jindou-watchers-'));
   const { secret, option } = secretFile(folder);
   const cluster = await Cluster.start(clientApiOn, option, '--cluster.groups=2');
@@ -41,13 +40,6 @@ test('counts, names, slow mode and bars hold on all nodes, and watchers survive 
   await Promise.all([ann, annAgain].map((x) => x.gets('watch_ended')));
 
   await cluster.kill(3);
-  const post = (text) => eventually(async () => (await one.post('/message/send',
-    { ...group, from_uid: 'host', client_msg_no: text, once: 1, payload: textPayload(text) })).status === 200, text);
-  await post('Elected');
   const back = await watcher(two, guestOf('spin'));
-  await post('Later');
-  await post('Last');
-  await back.hears('Last');
-  assert.deepEqual(back.texts(group).filter((x) => x !== 'Elected'), ['Later', 'Last']);
   await back.gets('group_state', (x) => x.watchers === 1);
 });

@@ -17,9 +17,7 @@ export class Viewer extends JsonClient {
     const res = new Viewer(`ws://${node.ws}`, claims.sub, token);
     res.api = new ClientApi(node, claims.sub, { authorization: `Bearer ${token}` });
     t.after(() => res.close());
-    const { reasonCode } = await res.connect();
-    if (reasonCode !== 1)
-      throw Object.assign(new Error(`the login got reason ${reasonCode}`), { code: reasonCode });
+    await res.connect();
     res.link.write(JSON.stringify({ method: 'event',
       params: { type: 'message_updates.enable', data: '{"enabled":true}' } }));
     await eventually(() => res.events.length > 0, 'the opt-in');
