@@ -24,19 +24,23 @@ bool is_typing_notice(const submit_item& x) {
 
 /// It has what the replicas compare to find a duplicate. The salt keeps a
 /// sender from making two messages with one digest.
-template <class Message>
-std::uint64_t retry_digest_of(const Message& x, bool is_replaced) {
+std::uint64_t retry_digest_of(const command::append_message& x) {
+  static const salted_hash hash;
+  const auto is_replaced = (x.flags & command::append_flags::replaced) != 0;
   if (x.client_msg_no.empty())
     return 0;
-  static const salted_hash hash;
   return (31 * hash(x.client_msg_no))
          + (is_replaced ? x.sent_checksum : hash(x.payload));
 }
 
 slow_mode::message paced_message_of(const distribution& x,
                                     const submit_item& item) {
-  return {x.from_uid,
-          item.flags.no_persist ? 0 : retry_digest_of(item, item.replaced)};
+  command::append_message stored;
+  stored.flags = item.replaced ? command::append_flags::replaced : 0;
+  stored.client_msg_no = item.client_msg_no;
+  stored.payload = item.payload;
+  stored.sent_checksum = item.sent_checksum;
+  return {x.from_uid, item.flags.no_persist ? 0 : retry_digest_of(stored)};
 }
 
 void reject_as_too_soon(submit_item& item, const slow_mode::verdict& why) {
@@ -129,8 +133,7 @@ void channel_state::count_foreign(const channel_news& x) {
     const auto body = command::decode_append(entry.record.span());
     if (!body || (body->flags & command::append_flags::of_back_end) != 0)
       continue;
-    const auto replaced = (body->flags & command::append_flags::replaced) != 0;
-    pace_->count({body->from_uid, retry_digest_of(*body, replaced)}, rules,
+    pace_->count({body->from_uid, retry_digest_of(*body)}, rules,
                  services_->steady_ms());
   }
 }
