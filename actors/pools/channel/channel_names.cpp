@@ -58,6 +58,7 @@ void channel_state::take_in_order(applier_event x) {
   if (unnamed_.empty() && unnamed_senders(x).empty())
     return take_now(x);
   unnamed_.push_back(std::move(x));
+  follower_.pushes.expect_more(true);
 }
 
 /// One read serves all events that wait when it starts.
@@ -71,6 +72,7 @@ void channel_state::take_named() {
       take_now(unnamed_.pop_front());
     }
   }
+  follower_.pushes.expect_more(!unnamed_.empty());
 }
 
 void channel_state::read_names() {

@@ -116,6 +116,12 @@ void fan_out::begin_gathering(std::shared_ptr<push_content> content) {
   gathering_->store(*gathering_ | 1U, std::memory_order_release);
 }
 
+void fan_out::expect_more(bool waits) {
+  expects_more_ = waits;
+  if (waits)
+    gathering_->store(*gathering_ | 1U, std::memory_order_release);
+}
+
 /// After an exception, the next call makes the counter even.
 void fan_out::flush(channel_lists& to) {
   if (gathered_)
@@ -127,7 +133,8 @@ void fan_out::flush(channel_lists& to) {
 void fan_out::end_gathering(channel_lists& of) {
   const auto* watchers = of.listeners();
   if (const auto count = gathering_->load();
-      count % 2 != 0 && (watchers == nullptr || !watchers->due_ms()))
+      count % 2 != 0 && !expects_more_
+      && (watchers == nullptr || !watchers->due_ms()))
     gathering_->store(count + 1, std::memory_order_release);
 }
 

@@ -64,6 +64,10 @@ public:
   /// is not null. Call it if a failure may have cost them a push.
   void close_receivers(channel_lists& of, const subscriber_set::part& given);
 
+  /// With `waits`, messages that are still on their way here count as gathered,
+  /// so that `settle` waits for them.
+  void expect_more(bool waits);
+
   bool has_gathered() const {
     return gathered_ != nullptr;
   }
@@ -96,6 +100,7 @@ private:
   std::shared_ptr<push_content> gathered_;
   std::size_t gathered_bytes_ = 0;
   std::atomic<std::uint32_t>* gathering_ = nullptr;
+  bool expects_more_ = false;
   std::shared_ptr<in_flight> under_way_ = std::make_shared<in_flight>();
   channel_actor::pointer self_ = nullptr;
   std::int64_t timer_ms_ = 0; // When the last timer for a round ends.
