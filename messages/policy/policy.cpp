@@ -366,10 +366,6 @@ struct rules {
   }
 };
 
-bool is_pinning(action x) {
-  return x == action::pin || x == action::unpin;
-}
-
 } // namespace
 
 decision decide(action what, const channel_key& chat, std::string_view uid,
@@ -385,34 +381,6 @@ ruling of_bans(std::uint32_t user_flags) {
   return {errc::send_banned, (user_flags & flag::muted_by_moderator) != 0
                                ? rejection_cause::muted
                                : rejection_cause::none};
-}
-
-bool admits_watchers(action what) {
-  return what == action::watch || what == action::send || what == action::edit
-         || what == action::react || what == action::recall;
-}
-
-/// The peer of a one-to-one chat sees a pin, so a blocked user cannot add one.
-bool is_writing(action what, const channel_key& chat) {
-  return (what >= action::send && what <= action::upload)
-         || (is_pinning(what) && chat.type == channel_type::person);
-}
-
-bool is_managing(action what, const channel_key& chat) {
-  return what >= action::recall_any
-         || (is_pinning(what) && chat.type != channel_type::person);
-}
-
-std::string_view peer_of(const channel_key& chat, std::string_view uid) {
-  const auto id = without_command_suffix(chat.id);
-  if (!has_two_ends(chat)) {
-    const auto visitor = visitor_in(chat.type, id);
-    return visitor == uid ? std::string_view{} : visitor;
-  }
-  const auto ends = split_channel_id(id);
-  if (!ends)
-    return {};
-  return ends->first == uid ? ends->second : ends->first;
 }
 
 } // namespace jindou::policy
