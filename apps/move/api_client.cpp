@@ -88,7 +88,11 @@ answer api_client::get(const std::string& path, const std::string& node) {
 
 answer api_client::post(const std::string& path, const json& body,
                         const std::string& node) {
-  auto text = text_of(body);
+  return post_text(path, text_of(body), node);
+}
+
+answer api_client::post_text(const std::string& path, const std::string& text,
+                             const std::string& node) {
   curl_easy_setopt(curl_.get(), CURLOPT_POSTFIELDS, text.c_str());
   return call(node.empty() ? url_ : node, path);
 }

@@ -42,6 +42,8 @@ public:
   answer get(const std::string& path, const std::string& node = {});
   answer post(const std::string& path, const json& body,
               const std::string& node = {});
+  answer post_text(const std::string& path, const std::string& text,
+                   const std::string& node = {});
 
 private:
   /// A raw HTTP response.

@@ -1,6 +1,7 @@
 #include "apps/cli/words.hpp"
 #include "apps/exit_code.hpp"
 #include "apps/move/copy.hpp"
+#include "apps/move/file/file_import.hpp"
 #include "configs/src/version.hpp"
 
 #include <CLI/App.hpp>
@@ -14,17 +15,20 @@ namespace {
 using namespace jindou;
 
 constexpr const char* about
-  = "Copies the data of a running WuKongIM v2.2 into a running jindou.\n"
+  = "Copies the data of a running WuKongIM v2.2, or a file of history in\n"
+    "Stream's import format, into a running jindou.\n"
     "You can interrupt and repeat it until clients start to use jindou.";
 
 constexpr const char* examples
-  = "Example:\n"
+  = "Examples:\n"
     "  jindou-move --from 10.0.0.1:5001 --to 127.0.0.1:5001 \\\n"
+    "    --to-token-file data/manager.token\n"
+    "  jindou-move --from-file history.jsonl --to 127.0.0.1:5001 \\\n"
     "    --to-token-file data/manager.token\n"
     "\n"
     "Exit codes:\n"
     "  0  success\n"
-    "  1  some data was not imported\n"
+    "  1  some data was not imported, or the file has a bad item\n"
     "  2  invalid arguments\n"
     "  3  a server is unreachable\n"
     "  4  a token is wrong, or jindou is already in use\n"
@@ -32,11 +36,9 @@ constexpr const char* examples
 
 void add_side(CLI::App& app, const std::string& name, const std::string& server,
               moving::api_access& to) {
-  app
-    .add_option(name, to.url,
-                "Address of the HTTP API of " + server
-                  + ", as host:port or URL")
-    ->required();
+  app.add_option(name, to.url,
+                 "Address of the HTTP API of " + server
+                   + ", as host:port or URL");
   app.add_option_function<std::string>(
     name + "-token-file",
     [&to](const std::string& path) {
@@ -96,6 +98,28 @@ void add_options(CLI::App& app, moving::move_options& x) {
     ->check(CLI::Range(0, 86'400));
 }
 
+void add_file_options(CLI::App& app, moving::move_options& x) {
+  auto* file = app.add_option("--from-file", x.from_file,
+                              "File of history in Stream's import format, as "
+                              "JSON Lines or one JSON array");
+  file->check(CLI::ExistingFile);
+  for (const auto* of_v2 : {"--from", "--from-token-file", "--from-node",
+                            "--final", "--skip-unstorable", "--any-version",
+                            "--messages-only", "--work-dir", "--recents"})
+    file->excludes(of_v2);
+  app
+    .add_flag("--check", x.only_checks,
+              "Only check the file, and show what an import would keep. It "
+              "needs no --to")
+    ->needs(file);
+  app.final_callback([&x] {
+    if (x.from.url.empty() && x.from_file.empty())
+      throw CLI::RequiredError{"--from or --from-file"};
+    if (x.to.url.empty() && !x.only_checks)
+      throw CLI::RequiredError{"--to"};
+  });
+}
+
 } // namespace
 
 int main(int argc, char** argv) {
@@ -105,11 +129,14 @@ int main(int argc, char** argv) {
   app.set_version_flag("--version",
                        "jindou-move " + std::string{configs::version});
   add_options(app, options);
+  add_file_options(app, options);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {
     return app.exit(e) == 0 ? exit_code::ok : exit_code::usage;
   }
+  if (!options.from_file.empty())
+    return moving::import_file(options);
   moving::report log;
   moving::copy_all(options, log);
   std::fputs(log.text().c_str(), log.stopped() ? stderr : stdout);

@@ -117,7 +117,7 @@ std::string report::text(std::size_t most) const {
     "used channels",   "messages",        "tokens",
     "channel records", "subscribers",     "denied",
     "allowed",         "system accounts", "conversations"};
-  std::lock_guard guard{mx_};
+  std::unique_lock guard{mx_};
   if (stopped())
     return labelled("fault", faults_, most) + "stopped: " + why_stopped_ + "\n";
   auto line = [](const char* name, auto old, auto here, auto written) {
@@ -127,7 +127,13 @@ std::string report::text(std::size_t most) const {
   for (std::size_t i = 0; i < rows_.size(); ++i)
     if (auto& x = rows_[i]; x.old + x.here + x.written > 0)
       res += line(names.at(i), x.old, x.here, x.written);
-  return res + labelled("note", notes_, most)
+  guard.unlock();
+  return res + lines_text(most);
+}
+
+std::string report::lines_text(std::size_t most) const {
+  const std::lock_guard guard{mx_};
+  return labelled("note", notes_, most)
          + labelled("note", lines_of_groups(groups_, most == whole), most)
          + labelled("note", details_, most) + labelled("fault", faults_, most);
 }

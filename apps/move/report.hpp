@@ -70,6 +70,9 @@ public:
   std::string text(std::size_t most = lines_max) const;
   static constexpr std::size_t whole = SIZE_MAX;
 
+  /// Returns only the lines of the notes and errors.
+  std::string lines_text(std::size_t most = lines_max) const;
+
   /// True if `text()` omits lines or items.
   bool is_long() const;
 

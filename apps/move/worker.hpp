@@ -15,6 +15,8 @@ namespace jindou::moving {
 struct move_options {
   api_access from;
   api_access to;
+  std::string from_file;
+  bool only_checks = false;
   std::map<std::uint64_t, std::string> from_nodes;
   std::string work_dir = "jindou-move-files";
   bool skip_unstorable = false;

@@ -1,0 +1,275 @@
+#include "apps/move/file/stream_format.hpp"
+
+#include "apps/move/file/stream_content.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/notes_id.hpp"
+
+#include <nlohmann/json.hpp>
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+
+namespace jindou::moving {
+
+namespace {
+
+/// The limits of a profile.
+constexpr std::size_t profile_name_bytes_max = 256;
+constexpr std::size_t profile_logo_bytes_max = 1'024;
+
+bool is_one_of(std::string_view x,
+               std::initializer_list<std::string_view> all) {
+  return std::ranges::find(all, x) != all.end();
+}
+
+/// An id has no control character, so no two channels get the same source.
+std::string source_of(std::string_view type, std::string_view id,
+                      const std::vector<std::string>& members) {
+  return fmt::format("{}\x01{}\x01{}", type, id, fmt::join(members, "\x01"));
+}
+
+class item_stager {
+public:
+  item_stager(item_fields& x, item_place at, storage::sorted_file& stage,
+              import_tally& tally)
+      : x_(x), at_(at), stage_(stage), tally_(tally) {
+    // nop
+  }
+
+  void user() {
+    staged_user res{std::string{x_.needed_id("id")}};
+    if (!is_login_uid(res.id) || res.id == well_known::system_uid)
+      x_.reject_if(
+        true,
+        fmt::format(
+          "the user {} could never log in: {}. Replace the id in all items",
+          in_quotes(res.id), uid_rule_text));
+    const auto is_deleted = x_.time("deleted_at") != 0;
+    const auto is_deactivated = x_.time("deactivated_at") != 0;
+    res.is_banned = x_.flag("banned") || is_deleted || is_deactivated;
+    if (!is_deleted)
+      read_profile(res);
+    res.blocked = named_users("blocked_user_ids");
+    if (!is_one_of(x_.id("role"), {"", "user"}))
+      tally_.leave_out("roles of users outside a channel");
+    add_once(stage_key(stage_kind::user, {res.id}), packed(res), "user",
+             res.id);
+  }
+
+  void channel() {
+    staged_channel res{
+      {}, at_.line, std::string{x_.id("id")}, named_users("member_ids")};
+    res.source = source_of(x_.needed_id("type"), res.id, res.members);
+    x_.reject_if(res.id.empty() == res.members.empty(),
+                 "a channel needs either id or member_ids");
+    x_.reject_if(
+      !res.id.empty()
+        && (!is_login_uid(res.id)
+            || !ticket_of_notes({channel_type::group, res.id}).empty()),
+      "channel.id must not contain @, # or &, nor end in ____cmd or ____notes");
+    res.owner = named_user(x_.id("created_by"));
+    read_profile(res);
+    res.banned = named_users("banned_users");
+    res.truncated_at = x_.time("truncated_at");
+    if (x_.time("deleted_at") != 0)
+      res.truncated_at = staged_message::no_time;
+    res.is_frozen = x_.flag("frozen");
+    res.is_closed = x_.flag("disabled");
+    add_once(stage_key(stage_kind::channel, {res.source}), packed(res),
+             "channel", res.id);
+  }
+
+  void member() {
+    const auto source = named_channel();
+    staged_member res{named_user(x_.needed_id("user_id"))};
+    const auto listed = x_.ids("channel_member_ids");
+    x_.reject_if(!listed.empty()
+                   && !std::ranges::binary_search(listed, res.uid),
+                 "member.user_id is not among its channel_member_ids");
+    const auto role = x_.id("channel_role");
+    const auto is_moderator
+      = is_one_of(role, {"channel_moderator", "moderator", "admin", "owner"});
+    res.is_admin = x_.flag("is_moderator") || is_moderator;
+    if (!is_moderator && !is_one_of(role, {"", "channel_member", "member"}))
+      tally_.leave_out("custom roles of members");
+    res.is_banned = x_.flag("banned");
+    res.read_at = x_.time("last_read");
+    res.cleared_at = x_.time("hide_messages_before");
+    const auto has_accepted = x_.time("invite_accepted_at") != 0;
+    const auto has_rejected = x_.time("invite_rejected_at") != 0;
+    if ((x_.flag("invited") || has_rejected) && !has_accepted)
+      return tally_.leave_out("members who have not accepted their invitation");
+    add_once(stage_key(stage_kind::member, {source, res.uid}), packed(res),
+             "member", res.uid);
+  }
+
+  void message() {
+    const auto source = named_channel();
+    staged_message res{std::string{x_.id("id")}, at_.offset,
+                       named_user(x_.needed_id("user"))};
+    const auto time = x_.time("created_at");
+    res.time = time == 0 ? staged_message::no_time : time;
+    read_state(res);
+    read_content(x_, named_users("mentioned_users_ids"), res, tally_);
+    if (!res.id.empty())
+      add_once(stage_key(stage_kind::message_id, {res.id}), {}, "message",
+               res.id);
+    const auto is_restricted = !x_.ids("restricted_visibility").empty();
+    if (x_.flag("shadowed") || is_restricted)
+      return tally_.leave_out("messages that only some members may see");
+    const auto place = sortable(at_.offset);
+    // Of messages with the same time, a reply must follow its parent.
+    stage_.add(
+      stage_key(stage_kind::message, {source, sortable(res.time),
+                                      res.parent.empty() ? "0" : "1", place}),
+      packed(res));
+    if (res.pinned_at != 0)
+      stage_.add(
+        stage_key(stage_kind::pin, {source, sortable(res.pinned_at), place}),
+        packed(staged_note{at_.offset}));
+  }
+
+  void reaction() {
+    const auto id = named_message(x_.needed_id("message_id"));
+    const staged_reaction res{named_user(x_.needed_id("user_id")),
+                              read_reaction_emoji(x_), x_.time("created_at")};
+    stage_.add(stage_key(stage_kind::reaction, {id, res.uid, sortable(res.time),
+                                                sortable(at_.offset)}),
+               packed(res));
+  }
+
+private:
+  void read_profile(auto& to) {
+    const auto name = x_.text("name");
+    to.name = name.size() <= profile_name_bytes_max
+                ? name
+                : first_characters(name, profile_name_bytes_max / 4);
+    if (to.name != name)
+      tally_.leave_out("ends of names above 256 bytes");
+    if (const auto logo = x_.address("image");
+        logo.size() <= profile_logo_bytes_max)
+      to.logo = logo;
+    else
+      tally_.leave_out("addresses of pictures above 1024 bytes");
+  }
+
+  /// A message here has one parent, so a thread comes before a quote.
+  void read_state(staged_message& to) {
+    const auto type = x_.id("type");
+    x_.reject_if(
+      !is_one_of(type, {"", "regular", "reply", "system", "deleted"}),
+      "message.type must be regular, reply, system or deleted");
+    to.deleted_at = x_.time("deleted_at");
+    to.is_deleted = type == "deleted" || to.deleted_at != 0;
+    to.parent = named_message(x_.id("parent_id"));
+    if (to.parent.empty())
+      to.parent = named_message(x_.id("quoted_message_id"));
+    if (!to.parent.empty())
+      stage_.add(stage_key(stage_kind::parent, {to.parent}), {});
+    to.pinned_by = named_user(x_.id("pinned_by_id"));
+    to.pinned_at = x_.time("pinned_at");
+    x_.reject_if(!to.pinned_by.empty() && to.pinned_at == 0,
+                 "message.pinned_by_id needs pinned_at");
+    const auto expires = x_.time("pin_expires") != 0;
+    if (to.pinned_at != 0 && (expires || to.is_deleted)) {
+      tally_.leave_out("pins that expire, or whose message is deleted");
+      to.pinned_at = 0;
+    }
+  }
+
+  /// The item with this key can come later, so the end of the file decides.
+  void need(const std::string& key, std::string_view kind,
+            std::string_view name) {
+    stage_.add(
+      static_cast<char>(stage_kind::need) + key,
+      packed(staged_note{at_.line, fmt::format("the file has no {} {}", kind,
+                                               in_quotes(name))}));
+  }
+
+  std::string named_user(std::string_view id) {
+    if (!id.empty())
+      need(stage_key(stage_kind::user, {id}), "user", id);
+    return std::string{id};
+  }
+
+  std::vector<std::string> named_users(const char* name) {
+    auto res = x_.ids(name);
+    for (const auto& id : res)
+      need(stage_key(stage_kind::user, {id}), "user", id);
+    return res;
+  }
+
+  std::string named_message(std::string_view id) {
+    if (!id.empty())
+      need(stage_key(stage_kind::message_id, {id}), "message", id);
+    return std::string{id};
+  }
+
+  std::string named_channel() {
+    const auto type = x_.needed_id("channel_type");
+    const auto id = x_.id("channel_id");
+    const auto members = x_.ids("channel_member_ids");
+    x_.reject_if(id.empty() == members.empty(),
+                 "the item needs either channel_id or channel_member_ids");
+    auto res = source_of(type, id, members);
+    if (x_.good())
+      need(stage_key(stage_kind::channel, {res}), "channel",
+           fmt::format("{}:{}{}", type, id, fmt::join(members, ",")));
+    return res;
+  }
+
+  /// It also adds a bad item, so that those which name it are not rejected too.
+  void add_once(const std::string& key, std::string_view value,
+                std::string_view kind, std::string_view id) {
+    if (!stage_.add(key, value))
+      x_.reject_if(true, fmt::format("an earlier line has the same {} {}", kind,
+                                     in_quotes(id)));
+  }
+
+  item_fields& x_;
+  item_place at_;
+  storage::sorted_file& stage_;
+  import_tally& tally_;
+};
+
+constexpr std::pair<std::string_view, void (item_stager::*)()> item_types[]{
+  {"message", &item_stager::message},
+  {"reaction", &item_stager::reaction},
+  {"member", &item_stager::member},
+  {"user", &item_stager::user},
+  {"channel", &item_stager::channel}};
+
+} // namespace
+
+void stage_item(const json& item, item_place at, storage::sorted_file& stage,
+                import_tally& tally) {
+  const auto type = text_in(item, "type");
+  const auto& body = field(item, "item");
+  if (!body.is_object())
+    return tally.reject(
+      at.line, R"(an item must have the form {"type": "...", "item": {...}})");
+  if (is_one_of(type, {"device", "future_channel_ban"}))
+    return tally.leave_out("items of the type " + type);
+  const auto* known = std::ranges::find(item_types, type,
+                                        [](const auto& x) { return x.first; });
+  if (known == std::end(item_types))
+    return tally.reject(
+      at.line,
+      "the type " + in_quotes(type)
+        + " is not user, channel, member, message, reaction or device");
+  item_fields fields{body, type, at.line, tally};
+  (item_stager{fields, at, stage, tally}.*known->second)();
+  fields.count_unread_fields();
+}
+
+void reject_missing_items(storage::sorted_file& stage, import_tally& tally) {
+  stage.each(stage_key(stage_kind::need),
+             [&](std::string_view key, std::string_view value) {
+               if (stage.find(key.substr(1)))
+                 return;
+               const auto note = unpacked<staged_note>(value);
+               tally.reject(note.line, note.text);
+             });
+}
+
+} // namespace jindou::moving
