@@ -27,6 +27,7 @@ backup-cost     backup-cost.sh   The whole product with and without the backup l
 cluster         cluster.sh       One node and three nodes. Argument: sizing or replace
 file-backups    file-backups.sh  A first and a second backup of small files
 group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,000 members
+import          import.sh        A file with a million messages, imported by jindou-move
 instructions    instructions.sh  Instructions per message. Argument: --save
 labels          labels.sh        The first page and the count of an agent with 20,000 chats, by label
 live-page       live-page.sh     The main thread and the memory of the element in a live chat

@@ -1,3 +1,4 @@
+#include "apps/move/file/stream_format.hpp"
 #include "apps/move/v2/log_entries.hpp"
 #include "apps/move/v2/state_file.hpp"
 #include "tests/fuzz/target.hpp"
@@ -6,8 +7,9 @@
 
 #include <sstream>
 
-// Fuzzes what jindou-move reads: its state file, and the log entries of v2. As
-// a log, an input has one entry per line: the command, a space and the content.
+// Fuzzes what jindou-move reads: a file of history, its state file, and the log
+// entries of v2. As a log, an input has one entry per line: the command, a
+// space and the content.
 
 namespace jindou::fuzz {
 
@@ -38,8 +40,23 @@ moving::old_state state_of_file(const std::string& text) {
   return moving::read_state(in);
 }
 
+/// Only an input with an item is worth a temporary file.
+void check_history(const std::string& text) {
+  if (text.find("item") == std::string::npos)
+    return;
+  std::istringstream in{text};
+  moving::import_tally tally;
+  storage::sorted_file stage;
+  moving::read_items(in, tally, [&](const moving::json& x, auto at) {
+    moving::stage_item(x, at, stage, tally);
+  });
+  moving::reject_missing_items(stage, tally);
+  require(!stage.first_error());
+}
+
 void run(byte_span input) {
   const std::string text{as_text(input)};
+  check_history(text);
   for (const auto& x : {state_of_log(text), state_of_file(text)}) {
     const auto read = state_of_file(file_of(x));
     require(read.log == x.log && read.used.size() == x.used.size());
@@ -64,11 +81,15 @@ inputs seeds() {
       R"(CMDUpdateChannelInfo {"channel_id":"g","channel_type":2,"ban":true})"
       "\n"
       R"(CMDChannelClusterConfigSave {"channel_id":"g____cmd","learder_id":1})";
+  constexpr const char* history
+    = R"([{"type":"message","item":{"id":1,"channel_type":"t","user":"a",)"
+      R"("channel_member_ids":["a"],"created_at":"2024-01-01T00:00:00Z",)"
+      R"("attachments":[{"url":"http://a"}]}},{"type":"user","item":{}}])";
   auto saved = state_of_log(users);
   saved.log = {{7, "1/1"}};
   saved.users["a"].conversations[{2, "g"}] = {1, 2, true, true};
-  return {bytes_of(users), bytes_of(channels), bytes_of(file_of(saved)),
-          bytes_of(file_of(state_of_log(channels)))};
+  return {bytes_of(history), bytes_of(users), bytes_of(channels),
+          bytes_of(file_of(saved)), bytes_of(file_of(state_of_log(channels)))};
 }
 
 } // namespace

@@ -19,12 +19,23 @@ namespace jindou::actors {
 
 namespace {
 
+/// Two imports can have given the parent of a reply different ids.
+bool has_same_content(std::string_view a, std::string_view b) {
+  if (a == b)
+    return true;
+  const auto x = reply_in(a);
+  const auto y = reply_in(b);
+  return x.link.parent_seq != 0 && x.link.parent_seq == y.link.parent_seq
+         && x.label == y.label;
+}
+
 /// True if somebody has imported `x` again, with the right id of its chat.
 bool has_twin(const history& right, const stored_message& x) {
   const auto i = std::ranges::find(right.messages, x.seq, &stored_message::seq);
   return i != right.messages.end() && i->time == x.time
          && i->body.from_uid == x.body.from_uid
-         && (i->version != 0 || i->body.payload == x.body.payload);
+         && (i->version != 0
+             || has_same_content(i->body.payload, x.body.payload));
 }
 
 class chat_returner {

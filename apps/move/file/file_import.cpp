@@ -78,16 +78,17 @@ void stage_file(const std::string& path, const history_writing& to,
   if (!file)
     return log.stop(exit_code::usage, "cannot open " + path);
   auto is_empty = true;
-  read_items(file, to.tally, [&](const json& item, item_place at) {
-    is_empty = false;
-    stage_item(item, at, to.stage, to.tally);
-    if (!unknown_size)
-      to.progress("reading", at.offset, size);
-  });
+  const auto is_complete
+    = read_items(file, to.tally, [&](const json& item, item_place at) {
+        is_empty = false;
+        stage_item(item, at, to.stage, to.tally);
+        if (!unknown_size)
+          to.progress("reading", at.offset, size);
+      });
   to.progress("reading", 1, 1);
   // After text that is not JSON, every item of the rest would seem to be
   // missing.
-  if (!to.tally.has_bad_items())
+  if (is_complete)
     reject_missing_items(to.stage, to.tally);
   if (is_empty && !to.tally.has_bad_items())
     to.tally.reject(1, "the file has no items");

@@ -77,7 +77,7 @@ public:
   void run(const std::function<void(const json&, item_place)>& visit) {
     if (const auto start = rest().substr(0, 2);
         start == "\xff\xfe" || start == "\xfe\xff")
-      return faults_.reject(1, "the file is UTF-16. Save it as UTF-8");
+      return reject("the file is UTF-16. Save it as UTF-8");
     skip_space();
     in_array_ = take("[");
     while (skip_space()) {
@@ -87,12 +87,21 @@ public:
         return;
     }
     if (file_.bad())
-      faults_.reject(at_.line, "the file cannot be read");
+      reject("the file cannot be read");
     else if (in_array_)
-      faults_.reject(at_.line, "the file ends before the ] of its array");
+      reject("the file ends before the ] of its array");
+  }
+
+  bool is_complete() const {
+    return is_complete_;
   }
 
 private:
+  void reject(std::string_view why) {
+    faults_.reject(at_.line, why);
+    is_complete_ = false;
+  }
+
   /// Returns the unread text. It has the largest item, unless the file ends.
   std::string_view rest() {
     if (buffer_.size() - used_ < item_bytes_max && file_.good()) {
@@ -138,9 +147,9 @@ private:
     if (read.is != wire::json_extent::verdict::good)
       return skip_bad_line(read.at + 8 >= item_bytes_max);
     if (!wire::is_valid_utf8(text.substr(0, read.at)))
-      faults_.reject(at_.line, "the item is not UTF-8. Save the file as UTF-8");
+      reject("the item is not UTF-8. Save the file as UTF-8");
     else if (!item.root.is_object())
-      faults_.reject(at_.line, "an item must be a JSON object");
+      reject("an item must be a JSON object");
     else
       visit(item.root, at_);
     skip(read.at);
@@ -148,15 +157,15 @@ private:
   }
 
   bool skip_bad_line(bool is_too_long) {
-    faults_.reject(at_.line, is_too_long ? "the item has more than 256 KiB"
-                                         : "the item is not valid JSON");
+    reject(is_too_long ? "the item has more than 256 KiB"
+                       : "the item is not valid JSON");
     for (const auto line = at_.line;
          !in_array_ && at_.line == line && !rest().empty();)
       skip(std::min(rest().find('\n'), rest().size() - 1) + 1);
     return !in_array_;
   }
 
-  static constexpr std::streamsize read_bytes = 4 << 20;
+  static constexpr std::streamsize read_bytes = 4 * item_bytes_max;
 
   std::istream& file_;
   import_tally& faults_;
@@ -164,13 +173,16 @@ private:
   std::size_t used_ = 0;
   item_place at_;
   bool in_array_ = false;
+  bool is_complete_ = true;
 };
 
 } // namespace
 
-void read_items(std::istream& file, import_tally& faults,
+bool read_items(std::istream& file, import_tally& faults,
                 const std::function<void(const json&, item_place)>& visit) {
-  item_scanner{file, faults}.run(visit);
+  item_scanner scanner{file, faults};
+  scanner.run(visit);
+  return scanner.is_complete();
 }
 
 } // namespace jindou::moving

@@ -21,8 +21,8 @@ struct item_place {
 
 /// Visits the objects of a file, which has one in each line or is one array of
 /// them. Numbers become strings, because an id can be either. Text that is no
-/// such object is rejected in `faults`.
-void read_items(std::istream& file, import_tally& faults,
+/// such object is rejected in `faults`. Returns false if items can be lost.
+bool read_items(std::istream& file, import_tally& faults,
                 const std::function<void(const json&, item_place)>& visit);
 
 } // namespace jindou::moving

@@ -58,7 +58,7 @@ async function history(id, uid, count, read) {
   });
   await (await Api.of(node)).ok('/import/messages', { channels: [old] });
   await sendText(node, 'ann', id, 'the newest', { channel_type: 2 });
-  await node.must('/conversations/setUnread', { uid, ...group(id), unread: count - read });
+  await node.must('/import/conversations', { conversations: [{ uid, ...group(id), readed_to_msg_seq: read }] });
   assert.equal(await readPositionOf(uid), read);
   await settle(node, { timersOf: ['notices'] });
 }

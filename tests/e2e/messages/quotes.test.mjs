@@ -1,8 +1,6 @@
 // Tests that a message which is gone also leaves the replies that quote it.
 // Part of `make test`.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { after, before, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
@@ -12,6 +10,7 @@ import { loadStore } from '../support/golden_stores.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { bothKinds, cardWith, chatOptions, newGroup, pressOf, quoting, text } from '../support/raw_chat.mjs';
 import { settle } from '../support/settle.mjs';
+import { onDisk } from '../support/store_file.mjs';
 
 let node;
 
@@ -21,8 +20,6 @@ after(() => node.discard());
 const payloadOf = (x) => JSON.parse(plain(x.payload));
 const emptied = ({ id, seq }) => ({ ...text('Own text'), reply:
   { message_id: id, message_seq: seq, from_uid: '', from_name: '', payload: text(''), is_deleted: 1 } });
-const onDisk = (at, secret) => ['store.db-wal', 'store.db', 'search.db-wal', 'search.db']
-  .map((x) => join(at.dataFolder, x)).some((x) => existsSync(x) && readFileSync(x).includes(secret));
 const leavesDisk = (at, secret) => eventually(() => !onDisk(at, secret), `the erasure of ${secret}`);
 const losesQuote = (reader, reply) =>
   eventually(async () => payloadOf(await reader.read(reply)).reply.is_deleted, 'the removal of the quote');

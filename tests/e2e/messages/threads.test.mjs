@@ -94,14 +94,14 @@ it('makes no thread from a forged parent', async () => {
   await expectThread(ann, { id: '1', seq: 99 }, 'absent', []);
 });
 
-it('makes no thread from an import, a command or a message that is not stored', async () => {
+it('makes a thread from an import, but none from a command or a message that is not stored', async () => {
   const { back } = await newGroup(node);
   const root = { id: String(movedId(1)), seq: 1 };
   await back.api.ok('/import/messages',
     { channels: [moved(back.chat, 1, 2, { payload: base64(JSON.stringify(replyTo(root))) })] });
   for (const header of [{ sync_once: 1 }, { no_persist: 1 }])
     await back.send(replyTo(root), { header });
-  await expectThread(back, root, 'shown', [await back.send(replyTo(root))]);
+  await expectThread(back, root, 'shown', [{ id: String(movedId(2)), seq: 2 }, await back.send(replyTo(root))]);
 });
 
 it('keeps the thread of the first payload after edits', async () => {

@@ -1,7 +1,11 @@
-// Helpers that corrupt a store file.
+// Helpers that search or corrupt a store file.
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+
+/** True if a file of the node's store or search index has this text. */
+export const onDisk = (node, text) => ['store.db-wal', 'store.db', 'search.db-wal', 'search.db']
+  .map((x) => join(node.dataFolder, x)).some((x) => existsSync(x) && readFileSync(x).includes(text));
 
 /** Changes the bytes of a store file. No process may have the store open. */
 export class StoreFile {
