@@ -53,7 +53,7 @@ async function fill(node) {
   });
   const payload = btoa('{"type":1,"content":"The heating is cold"}');
   for (let first = 0; first < chats; first += 500)
-    await node.must('/import/messages', { channels: range(Math.min(500, chats - first), first).map((i) => ({
+    await node.must('/import/messages', { from_v2: 1, channels: range(Math.min(500, chats - first), first).map((i) => ({
       ...ticket(i),
       messages: [{ message_id: i + 1, message_seq: 1, timestamp: 1_700_000_000 + i, from_uid: 'resident', payload }],
     })) });

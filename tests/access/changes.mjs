@@ -79,7 +79,8 @@ export const changes = {
 
   async '/import/conversations'(w, path) {
     const [channel, uid, type] = [w.channel(), w.user(), w.flag()];
-    await w.must(path, { conversations: [{ ...channel.key, uid, type,
+    // Only the data of v2 can give a user the conversation of two others.
+    await w.must(path, { from_v2: 1, conversations: [{ ...channel.key, uid, type,
       channel_id: channel.id + (type ? '____cmd' : '') }] });
     (type ? channel.commandChats : channel.chats).set(uid, 0);
   },

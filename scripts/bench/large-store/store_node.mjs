@@ -90,7 +90,7 @@ export class StoreNode extends NodeProcess {
 
   /** A user's sync and search cover a group only with a conversation and a membership. */
   async join(uid, groups) {
-    await this.must('/import/conversations', { conversations: groups.map((x) => ({ uid, ...x })) });
+    await this.must('/import/conversations', { conversations: groups.map((x) => ({ uid, ...x, readed_to_msg_seq: 0 })) });
     for (const group of groups)
       await this.must('/channel/subscriber_add', { ...group, subscribers: [uid] });
   }

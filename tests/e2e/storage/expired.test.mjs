@@ -93,7 +93,7 @@ test('reads hide expired messages that are not removed yet', async (t) => {
   // There are more of them than the applier reads in one step.
   await api.ok('/import/messages', { channels: [moved(a, 1, 700, { expire: 1 })] });
   await api.ok('/channel', { ...a, subscribers: ['ann', 'ben'] });
-  await api.ok('/import/conversations', { conversations: [a] });
+  await api.ok('/import/conversations', { conversations: [{ ...a, login_uid: undefined, readed_to_msg_seq: 0 }] });
   await send({ expire: 0 });
   await send({ header: { sync_once: 1 } });
   await send({ client_msg_no: 'n', is_stream: 1, expire: 2 });

@@ -17,7 +17,7 @@ export async function addOldTickets(node, uid, count) {
     const history = (id, from) => ({ ...named(id), messages: [{ message_id: ++lastMessageId, message_seq: 1,
       timestamp: 1_700_000_000 + lastMessageId, from_uid: from, payload }] });
     await node.must('/import/messages',
-      { channels: groups.flatMap((x) => [history(x.channel_id, 'res'), history(x.notes_group, uid)]) });
+      { from_v2: 1, channels: groups.flatMap((x) => [history(x.channel_id, 'res'), history(x.notes_group, uid)]) });
   }
 }
 

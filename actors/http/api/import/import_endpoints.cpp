@@ -45,9 +45,13 @@ note_all_stored(http_call& call, std::span<imported_history> wave) {
 /// fails before it has stored anything else.
 waiting<result<void>>
 put_readings(http_call& call, std::vector<keyed::imported_reading_row> all) {
+  const auto group_of = [&call](const auto& x) {
+    return call.group_of(data_owner::channel(x.channel));
+  };
+  std::ranges::stable_sort(all, {}, group_of);
   proposal_list rows;
   for (const auto& x : all)
-    rows.add(x.channel, keyed::put_row(x));
+    rows.add(data_owner::group(group_of(x)), keyed::put_row(x));
   co_return first_error(co_await call.propose_all(std::move(rows)));
 }
 
