@@ -6,7 +6,7 @@ namespace jindou::storage {
 
 namespace {
 
-/// The keys of a million messages fit, so that few insertions read the disk.
+/// Most of a million short messages fit, so that few insertions read the disk.
 constexpr std::uint32_t sorted_file_cache_kib = 192 << 10;
 
 } // namespace
@@ -25,7 +25,8 @@ sorted_file::sorted_file() {
   if (!succeeds(opened))
     return;
   db_ = *std::move(opened);
-  if (!succeeds(db_.run("PRAGMA journal_mode=OFF;PRAGMA secure_delete=OFF;"
+  if (!succeeds(db_.run("PRAGMA page_size=16384;PRAGMA journal_mode=OFF;PRAGMA "
+                        "secure_delete=OFF;"
                         "PRAGMA cell_size_check=OFF;"
                         "CREATE TABLE entry(key BLOB PRIMARY KEY, value BLOB) "
                         "WITHOUT ROWID;BEGIN")))

@@ -46,7 +46,7 @@ void check_history(const std::string& text) {
     return;
   std::istringstream in{text};
   moving::import_tally tally;
-  storage::sorted_file stage;
+  moving::item_stage stage;
   moving::read_items(in, tally, [&](const moving::json& x, auto at) {
     moving::stage_item(x, at, stage, tally);
   });

@@ -15,7 +15,7 @@ namespace {
 /// Stream gives such an id to a channel that its members name.
 constexpr std::string_view distinct_id_start = "!members-";
 
-channel_key target_of(storage::sorted_file& stage, const staged_channel& x) {
+channel_key target_of(item_stage& stage, const staged_channel& x) {
   auto members = x.members;
   if (x.id.starts_with(distinct_id_start))
     each_staged<staged_member>(stage, stage_key(stage_kind::member, {x.source}),
@@ -31,8 +31,7 @@ channel_key target_of(storage::sorted_file& stage, const staged_channel& x) {
           fmt::format("members-{:016x}", hash64{}.add(x.source).value())};
 }
 
-void claim_target(storage::sorted_file& stage, const chat_plan& x,
-                  import_tally& tally) {
+void claim_target(item_stage& stage, const chat_plan& x, import_tally& tally) {
   const auto key
     = stage_key(stage_kind::chat, {sortable(x.target.type), x.target.id});
   if (stage.add(key, packed(staged_note{x.channel.line})))
@@ -45,8 +44,7 @@ void claim_target(storage::sorted_file& stage, const chat_plan& x,
                 other, in_quotes(x.target.id)));
 }
 
-void count_messages(storage::sorted_file& stage, chat_plan& of,
-                    import_tally& tally) {
+void count_messages(item_stage& stage, chat_plan& of, import_tally& tally) {
   each_staged<staged_message>(
     stage, stage_key(stage_kind::message, {of.channel.source}),
     [&](const staged_message& x) {
@@ -65,8 +63,7 @@ wire::json_object chat_plan::body() const {
   return res;
 }
 
-std::vector<chat_plan> plan_chats(storage::sorted_file& stage,
-                                  import_tally& tally) {
+std::vector<chat_plan> plan_chats(item_stage& stage, import_tally& tally) {
   std::vector<chat_plan> res;
   each_staged<staged_channel>(stage, stage_key(stage_kind::channel),
                               [&](const staged_channel& x) {
@@ -82,7 +79,7 @@ std::vector<chat_plan> plan_chats(storage::sorted_file& stage,
 }
 
 void each_message(
-  storage::sorted_file& stage, const chat_plan& of,
+  item_stage& stage, const chat_plan& of,
   const std::function<void(message_seq, const staged_message&)>& visit) {
   message_seq seq = 0;
   each_staged<staged_message>(

@@ -33,12 +33,11 @@ struct chat_plan {
 
 /// Returns the chats by the time of their last message, because the node lists
 /// chats in the order of their arrival. Rejects two channels with one target.
-std::vector<chat_plan> plan_chats(storage::sorted_file& stage,
-                                  import_tally& tally);
+std::vector<chat_plan> plan_chats(item_stage& stage, import_tally& tally);
 
 /// Visits the messages of a chat with their sequence numbers.
 void each_message(
-  storage::sorted_file& stage, const chat_plan& of,
+  item_stage& stage, const chat_plan& of,
   const std::function<void(message_seq, const staged_message&)>& visit);
 
 /// Returns the id that the message gets. It is the same in each run.

@@ -94,7 +94,7 @@ void stage_file(const std::string& path, const history_writing& to,
     to.tally.reject(1, "the file has no items");
 }
 
-void stop_after_error_of(const storage::sorted_file& stage, report& log) {
+void stop_after_error_of(const item_stage& stage, report& log) {
   if (const auto& e = stage.first_error())
     log.stop(exit_code::failed,
              "cannot use a temporary file, which needs about twice the size of "
@@ -107,7 +107,7 @@ void stop_after_error_of(const storage::sorted_file& stage, report& log) {
 int import_file(const move_options& options) {
   report log;
   import_tally tally;
-  storage::sorted_file stage;
+  item_stage stage;
   request_sink discard;
   node_sink node{options, log};
   const auto now = std::chrono::system_clock::now().time_since_epoch();

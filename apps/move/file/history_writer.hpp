@@ -15,7 +15,7 @@ using progress_fun
   = std::function<void(std::string_view, std::uint64_t, std::uint64_t)>;
 
 struct history_writing {
-  storage::sorted_file& stage;
+  item_stage& stage;
   request_sink& sink;
   import_tally& tally;
   progress_fun progress;

@@ -117,7 +117,7 @@ std::string message_writer::payload_of(const staged_message& x) {
 
 /// Stores the member `reply` of the replies to `x`.
 void message_writer::note_parent(message_seq seq, const staged_message& x) {
-  if (x.id.empty() || !stage_.find(stage_key(stage_kind::parent, {x.id})))
+  if (!stage_.has_mark(mark_key(x.id), stage_mark::has_replies))
     return;
   const auto author = unpacked<staged_user>(
     stage_.find(stage_key(stage_kind::user, {x.uid})).value_or(""));
@@ -136,7 +136,8 @@ void message_writer::note_parent(message_seq seq, const staged_message& x) {
 /// A user has one reaction to a message, so the newest counts.
 std::vector<std::string> message_writer::reactions_of(const staged_message& x) {
   std::vector<std::string> res;
-  if (x.id.empty() || x.is_deleted)
+  if (x.is_deleted
+      || !stage_.has_mark(mark_key(x.id), stage_mark::has_reactions))
     return res;
   std::string last_uid;
   each_staged<staged_reaction>(

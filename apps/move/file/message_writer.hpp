@@ -16,8 +16,8 @@ namespace jindou::moving {
 class message_writer {
 public:
   /// `now` is the time of the messages that have none, in ms since 1970.
-  message_writer(storage::sorted_file& stage, request_sink& sink,
-                 import_tally& tally, std::uint64_t now)
+  message_writer(item_stage& stage, request_sink& sink, import_tally& tally,
+                 std::uint64_t now)
       : stage_(stage), sink_(sink), tally_(tally), now_(now) {
     // nop
   }
@@ -39,7 +39,7 @@ private:
   void add_row(std::string row, std::size_t reactions);
   void end_channel();
 
-  storage::sorted_file& stage_;
+  item_stage& stage_;
   request_sink& sink_;
   import_tally& tally_;
   std::uint64_t now_;

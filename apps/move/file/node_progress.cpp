@@ -21,7 +21,7 @@ constexpr message_seq compared_messages = 20;
 
 class progress_reader {
 public:
-  progress_reader(api_client& node, report& log, storage::sorted_file& stage)
+  progress_reader(api_client& node, report& log, item_stage& stage)
       : node_(node), log_(log), stage_(stage) {
     // nop
   }
@@ -77,13 +77,12 @@ private:
 
   api_client& node_;
   report& log_;
-  storage::sorted_file& stage_;
+  item_stage& stage_;
 };
 
 } // namespace
 
-void read_node_progress(api_client& node, report& log,
-                        storage::sorted_file& stage,
+void read_node_progress(api_client& node, report& log, item_stage& stage,
                         std::vector<chat_plan>& chats, import_tally& tally) {
   progress_reader reader{node, log, stage};
   for (std::size_t i = 0; i < chats.size(); i += chats_per_state_request)

@@ -10,8 +10,7 @@ namespace jindou::moving {
 /// Reads from the node how far an earlier run has come with each chat. It
 /// rejects a channel whose chat has other messages, and stops `log` if the node
 /// does not respond.
-void read_node_progress(api_client& node, report& log,
-                        storage::sorted_file& stage,
+void read_node_progress(api_client& node, report& log, item_stage& stage,
                         std::vector<chat_plan>& chats, import_tally& tally);
 
 } // namespace jindou::moving

@@ -4,7 +4,21 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include <utility>
+
 namespace jindou::moving {
+
+bool item_stage::mark(std::string_view key, stage_mark what) {
+  auto& all = marks_[std::hash<std::string_view>{}(key)];
+  const auto bit = static_cast<std::uint8_t>(what);
+  return (std::exchange(all, static_cast<std::uint8_t>(all | bit)) & bit) == 0;
+}
+
+bool item_stage::has_mark(std::string_view key, stage_mark what) const {
+  const auto i = marks_.find(std::hash<std::string_view>{}(key));
+  return i != marks_.end()
+         && (i->second & static_cast<std::uint8_t>(what)) != 0;
+}
 
 std::string stage_key(stage_kind kind,
                       std::initializer_list<std::string_view> parts) {

@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 /// The items of a file after their check, as a `sorted_file` holds them. A
@@ -15,18 +16,41 @@ namespace jindou::moving {
 
 /// The first byte of a key, with the parts that follow it.
 enum class stage_kind : char {
-  user = 'u',       ///< id
-  channel = 'c',    ///< source
-  member = 'b',     ///< source, uid
-  message = 'm',    ///< source, time, whether it is a reply, offset
-  pin = 's',        ///< source, time, offset of the message
-  reaction = 'r',   ///< id of the message, uid, time, offset
-  message_id = 'i', ///< id
-  parent = 'p',     ///< id of a message that has a reply
-  quote = 'q',      ///< source, id of such a message
-  need = 'n',       ///< the key of an item that another one names
-  chat = 'd',       ///< type and id in the node
+  user = 'u',     ///< id
+  channel = 'c',  ///< source
+  member = 'b',   ///< source, uid
+  message = 'm',  ///< source, time, whether it is a reply, offset
+  pin = 's',      ///< source, time, offset of the message
+  reaction = 'r', ///< id of the message, uid, time, offset
+  quote = 'q',    ///< source, id of a message that has a reply
+  need = 'n',     ///< offset and key of an item that another one names
+  chat = 'd',     ///< type and id in the node
 };
+
+/// What the file says about the item with a key.
+enum class stage_mark : std::uint8_t {
+  exists = 1,
+  is_named = 2,
+  has_replies = 4,
+  has_reactions = 8,
+};
+
+/// The marks stay in memory, because each message needs several of them. They
+/// take about 50 bytes for each item, whose key is only a hash of 64 bits.
+class item_stage : public storage::sorted_file {
+public:
+  /// Returns false if the key has the mark already.
+  bool mark(std::string_view key, stage_mark what);
+  bool has_mark(std::string_view key, stage_mark what) const;
+
+private:
+  std::unordered_map<std::size_t, std::uint8_t> marks_;
+};
+
+/// Returns the key under which the message with this id has its marks.
+inline std::string mark_key(std::string_view id) {
+  return 'i' + std::string{id};
+}
 
 /// Each part ends with a NUL, so the key is a prefix of those with more parts.
 std::string stage_key(stage_kind kind,
@@ -150,8 +174,7 @@ Staged unpacked(std::string_view bytes) {
 
 /// Visits the items whose key begins with `prefix`, in the order of the keys.
 template <class Staged>
-void each_staged(storage::sorted_file& in, const std::string& prefix,
-                 const auto& visit) {
+void each_staged(item_stage& in, const std::string& prefix, const auto& visit) {
   in.each(prefix, [&visit](std::string_view, std::string_view value) {
     visit(unpacked<Staged>(value));
   });

@@ -30,7 +30,7 @@ std::string source_of(std::string_view type, std::string_view id,
 
 class item_stager {
 public:
-  item_stager(item_fields& x, item_place at, storage::sorted_file& stage,
+  item_stager(item_fields& x, item_place at, item_stage& stage,
               import_tally& tally)
       : x_(x), at_(at), stage_(stage), tally_(tally) {
     // nop
@@ -112,8 +112,7 @@ public:
     read_state(res);
     read_content(x_, named_users("mentioned_users_ids"), res, tally_);
     if (!res.id.empty())
-      add_once(stage_key(stage_kind::message_id, {res.id}), {}, "message",
-               res.id);
+      declare(mark_key(res.id), "message", res.id);
     const auto is_restricted = !x_.ids("restricted_visibility").empty();
     if (x_.flag("shadowed") || is_restricted)
       return tally_.leave_out("messages that only some members may see");
@@ -133,6 +132,7 @@ public:
     const auto id = named_message(x_.needed_id("message_id"));
     const staged_reaction res{named_user(x_.needed_id("user_id")),
                               read_reaction_emoji(x_), x_.time("created_at")};
+    stage_.mark(mark_key(id), stage_mark::has_reactions);
     stage_.add(stage_key(stage_kind::reaction, {id, res.uid, sortable(res.time),
                                                 sortable(at_.offset)}),
                packed(res));
@@ -165,7 +165,7 @@ private:
     if (to.parent.empty())
       to.parent = named_message(x_.id("quoted_message_id"));
     if (!to.parent.empty())
-      stage_.add(stage_key(stage_kind::parent, {to.parent}), {});
+      stage_.mark(mark_key(to.parent), stage_mark::has_replies);
     to.pinned_by = named_user(x_.id("pinned_by_id"));
     to.pinned_at = x_.time("pinned_at");
     x_.reject_if(!to.pinned_by.empty() && to.pinned_at == 0,
@@ -180,8 +180,11 @@ private:
   /// The item with this key can come later, so the end of the file decides.
   void need(const std::string& key, std::string_view kind,
             std::string_view name) {
+    if (stage_.has_mark(key, stage_mark::exists)
+        || !stage_.mark(key, stage_mark::is_named))
+      return;
     stage_.add(
-      static_cast<char>(stage_kind::need) + key,
+      stage_key(stage_kind::need, {sortable(at_.offset)}) + key,
       packed(staged_note{at_.line, fmt::format("the file has no {} {}", kind,
                                                in_quotes(name))}));
   }
@@ -201,7 +204,7 @@ private:
 
   std::string named_message(std::string_view id) {
     if (!id.empty())
-      need(stage_key(stage_kind::message_id, {id}), "message", id);
+      need(mark_key(id), "message", id);
     return std::string{id};
   }
 
@@ -218,17 +221,24 @@ private:
     return res;
   }
 
-  /// It also adds a bad item, so that those which name it are not rejected too.
-  void add_once(const std::string& key, std::string_view value,
-                std::string_view kind, std::string_view id) {
-    if (!stage_.add(key, value))
+  /// It also takes a bad item, so that those which name it are not rejected
+  /// too.
+  void declare(const std::string& key, std::string_view kind,
+               std::string_view id) {
+    if (!stage_.mark(key, stage_mark::exists))
       x_.reject_if(true, fmt::format("an earlier line has the same {} {}", kind,
                                      in_quotes(id)));
   }
 
+  void add_once(const std::string& key, std::string_view value,
+                std::string_view kind, std::string_view id) {
+    declare(key, kind, id);
+    stage_.add(key, value);
+  }
+
   item_fields& x_;
   item_place at_;
-  storage::sorted_file& stage_;
+  item_stage& stage_;
   import_tally& tally_;
 };
 
@@ -241,7 +251,7 @@ constexpr std::pair<std::string_view, void (item_stager::*)()> item_types[]{
 
 } // namespace
 
-void stage_item(const json& item, item_place at, storage::sorted_file& stage,
+void stage_item(const json& item, item_place at, item_stage& stage,
                 import_tally& tally) {
   const auto type = text_in(item, "type");
   const auto& body = field(item, "item");
@@ -262,14 +272,14 @@ void stage_item(const json& item, item_place at, storage::sorted_file& stage,
   fields.count_unread_fields();
 }
 
-void reject_missing_items(storage::sorted_file& stage, import_tally& tally) {
-  stage.each(stage_key(stage_kind::need),
-             [&](std::string_view key, std::string_view value) {
-               if (stage.find(key.substr(1)))
-                 return;
-               const auto note = unpacked<staged_note>(value);
-               tally.reject(note.line, note.text);
-             });
+void reject_missing_items(item_stage& stage, import_tally& tally) {
+  stage.each(stage_key(stage_kind::need), [&](std::string_view key,
+                                              std::string_view value) {
+    if (stage.has_mark(key.substr(key.find('\0') + 1), stage_mark::exists))
+      return;
+    const auto note = unpacked<staged_note>(value);
+    tally.reject(note.line, note.text);
+  });
 }
 
 } // namespace jindou::moving

@@ -2,16 +2,16 @@
 
 #include "apps/move/file/import_tally.hpp"
 #include "apps/move/file/item_reader.hpp"
-#include "storage/sorted_file.hpp"
+#include "apps/move/file/staged_items.hpp"
 
 /// Knows the items of Stream's import format. No other file does.
 namespace jindou::moving {
 
 /// Checks one item, and adds it to `stage` as `staged_items.hpp` describes.
-void stage_item(const json& item, item_place at, storage::sorted_file& stage,
+void stage_item(const json& item, item_place at, item_stage& stage,
                 import_tally& tally);
 
 /// Rejects the first item that names each missing user, channel or message.
-void reject_missing_items(storage::sorted_file& stage, import_tally& tally);
+void reject_missing_items(item_stage& stage, import_tally& tally);
 
 } // namespace jindou::moving
