@@ -220,7 +220,8 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
       || starts_with(path, "tests/benchmarks/"))
     return true;
   if (starts_with(path, "tests/fuzz/")) // a target takes a decoder of any room
-    return room != "apps" || starts_with(wanted, "apps/move/v2/");
+    return room != "apps" || starts_with(wanted, "apps/move/v2/")
+           || starts_with(wanted, "apps/move/file/");
   auto own = tested_room(path);
   return own == "node" || own == room; // node: apps see all
 }

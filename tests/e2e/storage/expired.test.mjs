@@ -91,9 +91,10 @@ test('reads hide expired messages that are not removed yet', async (t) => {
   const send = (more) => api.ok('/message/send',
     { ...a, from_uid: 'ann', payload: 'aGk=', expire: 1, ...more });
   // There are more of them than the applier reads in one step.
-  await api.ok('/import/messages', { channels: [moved(a, 1, 700, { expire: 1 })] });
+  const chat = { channel_id: 'a', channel_type: 2 };
+  await api.ok('/import/messages', { channels: [moved(chat, 1, 700, { expire: 1 })] });
   await api.ok('/channel', { ...a, subscribers: ['ann', 'ben'] });
-  await api.ok('/import/conversations', { conversations: [{ ...a, login_uid: undefined, readed_to_msg_seq: 0 }] });
+  await api.ok('/import/conversations', { conversations: [{ ...chat, uid: 'ben', readed_to_msg_seq: 0 }] });
   await send({ expire: 0 });
   await send({ header: { sync_once: 1 } });
   await send({ client_msg_no: 'n', is_stream: 1, expire: 2 });

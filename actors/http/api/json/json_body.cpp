@@ -395,13 +395,4 @@ std::int64_t json_fields::id_of(const json_value& x, std::string_view name,
   return number_of(x, name, min, INT64_MAX);
 }
 
-bool is_storable(std::string_view name) {
-  return name.size() <= limits::name_bytes_max
-         && name.find('\0') == std::string_view::npos;
-}
-
-bool is_blank(std::string_view text) {
-  return text.find_first_not_of(" \t\r\n\v\f") == std::string_view::npos;
-}
-
 } // namespace jindou::actors::http

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/api_error.hpp"
 #include "messages/basics/result.hpp"
+#include "messages/limits.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -168,9 +169,14 @@ result<T, api_error> parse_body(T (*parser)(json_fields&),
 }
 
 /// Says whether a name is without NUL and within `limits::name_bytes_max`.
-bool is_storable(std::string_view name);
+inline bool is_storable(std::string_view name) {
+  return name.size() <= limits::name_bytes_max
+         && name.find('\0') == std::string_view::npos;
+}
 
 /// Says whether a text is empty or white space only.
-bool is_blank(std::string_view text);
+inline bool is_blank(std::string_view text) {
+  return text.find_first_not_of(" \t\r\n\v\f") == std::string_view::npos;
+}
 
 } // namespace jindou::actors::http

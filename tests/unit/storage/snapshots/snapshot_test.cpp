@@ -117,10 +117,10 @@ protected:
         emoji_total_row{group, n}, emoji_rank_row{group, n});
     source.run(source.make(command::poll_close{group, n}));
     source.run(source.make(command::members_assign{group, {"eve"}}));
-    put(due_alert_row{group, "eve"}, stale_quotes_row{group, n});
-    put(imported_reading_row{group, "eve"});
-    put(invite_row{group, "secret"}, join_request_row{group, "fay"},
-        own_move_row{group, "ben"}, slow_mode_row{group, 5});
+    put(due_alert_row{group, "eve"}, stale_quotes_row{group, n},
+        imported_reading_row{group}, invite_row{group, "secret"},
+        join_request_row{group, "fay"}, own_move_row{group, "ben"},
+        slow_mode_row{group, 5});
   }
 
   void put(const auto&... rows) {
