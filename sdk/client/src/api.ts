@@ -2,7 +2,7 @@
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import { ChatError } from './chat_error.js';
 import { backoff } from './logic/backoff.js';
-import { Identity, uidClaimsOf } from './logic/identity.js';
+import { Identity, isGuest, uidClaimsOf } from './logic/identity.js';
 import { textOr } from './logic/payloads.js';
 import { hasExpired, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
 import { WriteOrder } from './logic/write_order.js';
@@ -351,7 +351,8 @@ export class ClientApi {
 
   private headers(token: string): Record<string, string> {
     const headers = { 'Content-Type': 'application/json' };
-    if (this.options.uid === undefined) return { ...headers, 'Authorization': `Bearer ${token}` };
+    if (this.options.uid === undefined || isGuest(this.uid))
+      return { ...headers, 'Authorization': `Bearer ${token}` };
     return {
       ...headers,
       'Authorization': `Bearer ${encodeURIComponent(token)}`,

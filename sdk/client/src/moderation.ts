@@ -98,10 +98,7 @@ export class ModerationClient implements Moderation {
   }
 
   bar(group: ChatId, uid: string, barred: boolean): Promise<void> {
-    return this.changeMembers('/channel/bar' as '/channel/join', group, {
-      member_uid: uid,
-      barred: flag(barred),
-    });
+    return this.changeMembers('/channel/bar', group, { member_uid: uid, barred: flag(barred) });
   }
 
   removeReaction(message: ChatMessage, uid: string): Promise<void> {

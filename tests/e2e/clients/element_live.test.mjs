@@ -17,7 +17,7 @@ let site;
 let browser;
 
 before(async () => {
-  node = await NodeProcess.start(...signerOptions, '--cluster.groups=4');
+  node = await NodeProcess.start(...signerOptions, '--moderation.on', '--cluster.groups=4');
   [site, browser] = await Promise.all([HostSite.start(node), launchBrowser()]);
 });
 
@@ -129,6 +129,13 @@ test('the list follows the newest message, pauses, and lets a viewer report and 
   await tab.click('Send report');
   await tab.shows('.toast', 'Thank you');
   await tab.lacks('.message', 'Rude');
+
+  await tab.page.click('.follow');
+  await node.must('/channel/set', { channel_id: 'show', public_write: 1 });
+  await sendAs(node, 'host', 'show', JSON.stringify({ type: 1, content: 'Faster?', poll: { options: ['Yes', 'No'] } }), inGroup);
+  await tab.page.locator('.poll-option', { hasText: 'Yes' }).tap();
+  await tab.shows('.poll-footer', '1');
+  await tab.view('live-poll');
 
   await node.must('/channel/set', { channel_id: 'show', public_read: 0 });
   await tab.shows('[role=status]', 'not open to viewers');

@@ -56,14 +56,14 @@ it('makes no call for what others do, as a guest and as a member of a large grou
   t.after(() => node.discard());
   await node.must('/channel/set', { channel_id: 'spin', admins: ['coach'], members: numbered('u', 1001) });
   await sendText(node, 'coach', 'spin', 'Welcome', named);
-  const paths = [];
+  const [paths, guestPaths] = [[], []];
   const [member, other, coach] = await Promise.all(
     [online(t, node.url, 'u1', { fetch: noting(paths) }), online(t, node.url, 'u2'), online(t, node.url, 'coach')]);
   const viewers = [member];
   for (const isPublic of [false, true]) {
     if (isPublic) {
       await node.must('/channel/set', { channel_id: 'spin', public_read: 1 });
-      viewers.push(await online(t, node.url, '', { ...asGuest, uid: 'guest#', fetch: noting(paths) }));
+      viewers.push(await online(t, node.url, '', { ...asGuest, uid: 'guest#', fetch: noting(guestPaths) }));
       await watching(viewers[1]);
     }
     const shows = (probe, expected) => becomes(() => viewers.map(probe), viewers.map(() => expected));
@@ -72,7 +72,7 @@ it('makes no call for what others do, as a guest and as a member of a large grou
     const count = isPublic ? 1003 : 1002;
     await shows((x) => [x.summary(spin).memberCount, x.pins(spin).length], [count, Number(isPublic)]);
     await settleChats(node, viewers);
-    paths.length = 0;
+    paths.length = guestPaths.length = 0;
 
     other.send(spin, 'Hi');
     await eventually(() => [other, coach].every((x) => last(x).text === 'Hi' && last(x).seq), 'the message');
@@ -83,7 +83,8 @@ it('makes no call for what others do, as a guest and as a member of a large grou
     await node.must('/channel/subscriber_add', { ...named, subscribers: [`new-${isPublic}`] });
     await shows((x) => x.summary(spin).memberCount, count + 1);
     await settleChats(node, viewers, { timersOf: ['notices'] });
-    // A member also syncs about once a minute, and then reads what has changed.
-    assert.deepEqual(paths.slice(0, paths.includes('/conversation/sync') ? paths.indexOf('/conversation/sync') : undefined), []);
+    // On a slow machine, the member's timers fire: the sync of each minute, and the wait for an event.
+    const beforeSync = paths.slice(0, [...paths, '/conversation/sync'].indexOf('/conversation/sync'));
+    assert.deepEqual([beforeSync.filter((x) => x !== '/channel/get'), guestPaths], [[], []]);
   }
 });

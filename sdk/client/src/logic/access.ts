@@ -3,7 +3,7 @@ import type { CallResponse } from '../calls.js';
 import type { ChatRights, Verdict } from '../rights_types.js';
 import type { Role } from '../types.js';
 
-type Row = CallResponse<'/channel/get'>['channels'][number] & { watcher?: number };
+type Row = CallResponse<'/channel/get'>['channels'][number];
 
 /** The roles, at the positions of their numbers in the client API. */
 export const roles: readonly Role[] = ['member', 'owner', 'admin'];

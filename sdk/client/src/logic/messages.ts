@@ -13,10 +13,7 @@ type FullRow = CallResponse<'/messages'>['messages'][number];
 
 /** A message as the client API returns it. A result of a search has only some of the fields. */
 export type MessageRow = Partial<FullRow> &
-  Pick<FullRow, 'message_idstr' | 'message_seq' | 'from_uid' | 'timestamp'> & {
-    from_name?: string;
-    from_role?: number;
-  };
+  Pick<FullRow, 'message_idstr' | 'message_seq' | 'from_uid' | 'timestamp'>;
 
 export type Judged = Pick<ChatMessage, 'pressState' | 'pressLate' | 'pressOtherText'>;
 

@@ -146,7 +146,11 @@ export function LiveList(props: LiveProps) {
         </div>
       </div>
       {paused && (
-        <button class="button primary follow" part="follow" onClick={follow}>
+        <button
+          class="button primary follow"
+          part="follow"
+          onMouseDown={(e) => e.preventDefault() /* the focus decides its place */}
+          onClick={follow}>
           <Icon name="down" />
           {waiting > 0 ? `${t('newMessages')} (${t.number(waiting)})` : t('toNewest')}
         </button>
