@@ -80,6 +80,54 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/channel/invite_add": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["addInvite"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/channel/invite_remove": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["removeInvite"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/channel/invites": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["listInvites"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/channel/join": {
         readonly parameters: {
             readonly query?: never;
@@ -186,6 +234,22 @@ export interface paths {
         readonly get?: never;
         readonly put?: never;
         readonly post: operations["listReceipts"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/channel/request_answer": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["answerJoinRequest"];
         readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
@@ -506,6 +570,38 @@ export interface paths {
         readonly get?: never;
         readonly put?: never;
         readonly post: operations["signUpload"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/invite/join": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["joinByInvite"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/invite/preview": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["previewInvite"];
         readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
@@ -1076,6 +1172,12 @@ export interface components {
             readonly red_dot?: number;
             readonly sync_once?: number;
         };
+        readonly Invite: {
+            readonly expires_at: number;
+            readonly made_by: string;
+            readonly needs_approval: number;
+            readonly token: string;
+        };
         readonly Label: string;
         readonly Message: {
             readonly card_changed?: number;
@@ -1369,6 +1471,7 @@ export interface operations {
                             readonly frozen?: number;
                             readonly generation?: number;
                             readonly hide_presence: number;
+                            readonly join_requests?: number;
                             readonly labels?: readonly string[];
                             readonly logo: string;
                             readonly logo_size?: number;
@@ -1384,7 +1487,10 @@ export interface operations {
                             readonly owner_disbands?: number;
                             readonly owner_sets_roles?: number;
                             readonly owner_uid?: string;
+                            readonly public_read?: number;
+                            readonly public_write?: number;
                             readonly read_only?: number;
+                            readonly readers_react?: number;
                             readonly rights?: {
                                 readonly add_members: string;
                                 readonly change_profile: string;
@@ -1405,11 +1511,110 @@ export interface operations {
                             };
                             readonly role: number;
                             readonly silenced?: number;
+                            readonly slow_seconds?: number;
                             readonly stick: number;
                             readonly succession?: number;
                             readonly system_lines?: number;
                             readonly user_group: number;
                             readonly watcher?: number;
+                        }[];
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly addInvite: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                    readonly expires_in?: number | null;
+                    readonly needs_approval?: components["schemas"]["StrictFlag"];
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": components["schemas"]["Invite"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly removeInvite: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                    readonly token: string;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": components["schemas"]["Status"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly listInvites: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly invites: readonly components["schemas"]["Invite"][];
+                        readonly request_count: number;
+                        readonly requests: readonly {
+                            readonly created_at: number;
+                            readonly name: string;
+                            readonly uid: string;
                         }[];
                     };
                 };
@@ -1668,6 +1873,37 @@ export interface operations {
             readonly "4XX": components["responses"]["ClientError"];
         };
     };
+    readonly answerJoinRequest: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly approved: components["schemas"]["StrictFlag"];
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                    readonly member_uid: components["schemas"]["Name"];
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": components["schemas"]["Status"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
     readonly setRole: {
         readonly parameters: {
             readonly query?: never;
@@ -1713,6 +1949,8 @@ export interface operations {
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly open?: components["schemas"]["StrictFlag"];
                     readonly read_only?: components["schemas"]["StrictFlag"];
+                    readonly readers_react?: components["schemas"]["StrictFlag"];
+                    readonly slow_seconds?: number | null;
                 };
             };
         };
@@ -2235,6 +2473,7 @@ export interface operations {
                         readonly groups: number;
                         readonly history: string;
                         readonly inbox_marks?: number;
+                        readonly invites?: number;
                         readonly keep_unread?: number;
                         readonly lines?: number;
                         readonly marks: number;
@@ -2405,6 +2644,77 @@ export interface operations {
                         readonly key: string;
                         readonly method: string;
                         readonly url: string;
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly joinByInvite: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly token: string;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly channel_id: string;
+                        readonly channel_type: number;
+                        readonly state: "invited" | "requested" | "member";
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly previewInvite: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly token: string;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly channel_id: string;
+                        readonly channel_type: number;
+                        readonly expires_at: number;
+                        readonly logo: string;
+                        readonly logo_size?: number;
+                        readonly logo_url?: string;
+                        readonly member_count: number;
+                        readonly name: string;
+                        readonly needs_approval: number;
+                        readonly state: "invited" | "requested" | "member";
                     };
                 };
             };

@@ -75,7 +75,7 @@ test('the formal German never says "du"', () => {
   // Nearly each imperative for "du" ends with "e". So a new word of that form must be judged here.
   const clauseStart = /(?:^|[.:?!,] |(?<=[Bb]itte )|oder |und )(\p{L}+e|[Bb]leib|[Gg]ib|[Nn]imm|[Ll]ies|[Ss]ieh|[Ll]ass) (?=\p{L})/gu;
   const noVerb = new Set(('sie die diese eine keine alle neue weitere bitte ihre letzte angeheftete suche gruppe ' +
-    'blockierte sexuelle hände tiere einige mehrere aufnahme name interne ungelesene spätere').split(' '));
+    'blockierte sexuelle hände tiere einige mehrere aufnahme name interne ungelesene spätere umfrage').split(' '));
   const saysDu = (text) => pronoun.test(text) || [...text.matchAll(clauseStart)].some((x) => !noVerb.has(x[1].toLowerCase()));
   const keysWithDu = (texts) => Object.keys(texts).filter((x) => (texts[x].other ? Object.values(texts[x]) : [texts[x]]).some(saysDu));
   assert.deepEqual(keysWithDu(all.de_formal), []);

@@ -15,10 +15,7 @@ import { type Host, Job } from './job.js';
 /** Of a larger group, only this many members are loaded. */
 const membersMax = 10_000;
 
-export type ProfileRow = CallResponse<'/channel/get'>['channels'][number] &
-  Partial<Record<'watcher' | 'crowd' | 'public_read' | 'public_write' | 'slow_seconds', number>> & {
-    readers_react?: number;
-  };
+export type ProfileRow = CallResponse<'/channel/get'>['channels'][number];
 
 type MemberRow = CallResponse<'/channel/members'>['members'][number];
 
