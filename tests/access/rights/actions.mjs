@@ -17,7 +17,7 @@ const message = ({ message_id }) => ({ message_id });
 const filled = (chat, uid) => chat.filled[uid] ?? chat.message_id;
 const ownMessage = async (node, { of }, uid) => (await say(node, uid, of, 'Mine')).message_id;
 const pollOf = async (node, of, uid) =>
-  (await say(node, uid, of, '', { payload: textPayload('When?', { poll: { options: ['Now', 'Later'] } }) })).message_id;
+  (await say(node, uid, of, '', { payload: textPayload('When?', { poll: { options: ['Monday', 'Friday'] } }) })).message_id;
 const otherPoll = (node, { author, ofAuthor }) => pollOf(node, ofAuthor, author);
 const poll = (chat, uid) => ({ message_id: filled(chat, uid) });
 const names = (rows, { of }) => rows.some((x) => x.channel_id === of.channel_id);
