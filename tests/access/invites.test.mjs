@@ -29,11 +29,7 @@ async function clubOf(channel_id, fields = {}, at = node) {
   return { channel_id, channel_type: 2 };
 }
 
-async function exportOf(uid) {
-  const res = await fetch(`${node.api}/user/export`,
-    { method: 'POST', headers: { token: node.token }, body: JSON.stringify({ uid }) });
-  return (await res.text()).trim().split('\n').map((x) => JSON.parse(x));
-}
+const exportOf = async (uid) => (await node.post('/user/export', { uid })).body.trim().split('\n').map((x) => JSON.parse(x));
 
 test('only an administrator manages links and requests', async () => {
   const club = await clubOf('managed');
@@ -67,7 +63,7 @@ test('a link shows a preview and adds a user, who then gets messages', async () 
   await as('coach').ok('/channel/request_answer', { ...club, member_uid: 'cem', approved: 1 });
   assert.equal((await ben.send('{"type":1,"content":"Hello"}', club.channel_id, 2)).reason, 1);
   await eventually(() => cem.recvs.some((x) => x.text.includes('Hello')), 'the message');
-  assert.deepEqual((await as('cem').ok('/conversation/sync', {})).map((x) => x.channel_id), [club.channel_id]);
+  assert.deepEqual((await as('cem').ok('/conversation/sync', { msg_count: 1 })).map((x) => x.channel_id), [club.channel_id]);
 
   assert.deepEqual(await outcomesOf(as('eve'), token), both('403 barred'));
   await as('coach').ok('/channel/invite_remove', { ...club, token });

@@ -218,6 +218,8 @@ export interface Profile {
   readonly open: boolean;
   /** Is true if this user may not write in the group. */
   readonly silenced: boolean;
+  /** The number of users who wait for an approval by this user, if there are any. */
+  readonly joinRequests?: number;
   readonly disbanded: boolean;
   /** Is true if no user can change anything in the group. */
   readonly frozen: boolean;

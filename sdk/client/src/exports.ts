@@ -4,6 +4,7 @@ export type * from './calls.js';
 export { canReadCanvas } from './canvas.js';
 export { cleanFile, measureVideo } from './clean_file.js';
 export type * from './inbox_types.js';
+export type * from './invite_types.js';
 export { chatKey, group, person } from './logic/ids.js';
 export { checkedLabels } from './logic/labels.js';
 export { previewText } from './logic/payloads.js';

@@ -1,5 +1,6 @@
 import { flag } from './api.js';
 import type { CallPath, CallRequest } from './calls.js';
+import { InviteClient } from './invites.js';
 import { chatOf, named, type Named } from './logic/ids.js';
 import type {
   BlockedUser,
@@ -9,14 +10,11 @@ import type {
   Privacy,
   ReportReason,
 } from './moderation_types.js';
-import type { Session } from './session.js';
 import { allPages } from './sync/account.js';
 import type { ChatId, ChatMessage } from './types.js';
 
 /** The getters and the actions of `Moderation`. `Client` adds the rest of `Chat`. */
-export class ModerationClient implements Moderation {
-  constructor(protected readonly session: Session) {}
-
+export class ModerationClient extends InviteClient implements Moderation {
   features(): Features {
     return this.session.account.features;
   }

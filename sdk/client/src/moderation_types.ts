@@ -1,5 +1,6 @@
 // The part of the public interface for a chat that strangers can join.
 import type { ChatId, ChatMessage, Profile } from './data_types.js';
+import type { Invitations } from './invite_types.js';
 
 /** What the node offers. Until it has said that, only `rename` and `memberLists` are true. */
 export interface Features {
@@ -9,6 +10,8 @@ export interface Features {
   readonly privacy: boolean;
   /** `silence`, `changeGroup`, `join`, `disband` and `removeReaction`. */
   readonly groupControls: boolean;
+  /** The administrators of a group can call `invite`. */
+  readonly invites: boolean;
   /** The list of chats has the drafts to users with whom there is no chat yet. */
   readonly drafts: boolean;
   /** Is false if only the token and the back end can set the user's name. */
@@ -62,7 +65,7 @@ export type GroupChanges = Partial<
 >;
 
 /** What a user can do against others, and what the owner of a group can do. */
-export interface Moderation {
+export interface Moderation extends Invitations {
   /** The client asks the node after each login, before the status becomes `online`. */
   features(): Features;
   /** The users that this user has blocked, sorted by uid. */

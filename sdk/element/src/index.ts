@@ -20,6 +20,7 @@ export type { JindouChatElement, JindouChatEvents };
 export type JindouChatProps = Partial<Attributes> &
   Properties & {
     'token-url'?: string;
+    'invite-link'?: string;
     'push-worker'?: string;
     'push-page'?: string;
     'back-button'?: boolean;

@@ -72,7 +72,7 @@ TEST_F(invite_rules_test, admits_only_with_a_living_link_of_the_right_kind) {
   EXPECT_EQ(join("eve"), errc::frozen);
   run(command::invite_drop{group, {}, "joins"});
   EXPECT_EQ(join("eve"), errc::not_found);
-  run(command::channel_disband{group});
+  run(command::flag_put{group, bits::disband, true});
   EXPECT_EQ(ask("eve"), errc::not_found);
 }
 

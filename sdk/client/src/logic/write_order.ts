@@ -23,6 +23,7 @@ export function thingsOf(path: string, body: Body): string[] {
     case '/channel/subscriber_add':
     case '/channel/subscriber_remove':
       return listIn(body.subscribers).map((uid) => nameOf('member', body, uid));
+    case '/channel/request_answer':
     case '/channel/role':
     case '/channel/silence':
       return [nameOf('member', body, body.member_uid)];

@@ -24,6 +24,7 @@ const featuresOf = (row: Partial<CallResponse<'/features'>>): Features => ({
   reports: !!row.reports,
   privacy: !!row.privacy,
   groupControls: !!row.group_controls,
+  invites: !!row.invites,
   drafts: !!row.drafts,
   rename: row.rename !== 0,
   memberLists: row.member_lists !== 0,

@@ -63,6 +63,7 @@ const profileOf = (row: ProfileRow): Profile => ({
   readersReact: !!row.readers_react,
   open: !!row.open,
   silenced: !!row.silenced,
+  ...(row.join_requests && { joinRequests: row.join_requests }),
   disbanded: !!row.disband,
   frozen: !!row.frozen,
   finalMessages: !!row.final_messages,

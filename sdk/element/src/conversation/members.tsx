@@ -1,6 +1,7 @@
 import { type ChatId, type Member, person } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
+import { InvitesItem } from '../dialogs/invites';
 import { AddMembers } from '../dialogs/people';
 import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
@@ -68,6 +69,7 @@ export function Members({ id }: { id: ChatId }) {
           {t('addMembers')}
         </button>
       )}
+      <InvitesItem id={id} />
       <ul class="members">
         {rowsOf(
           members.slice(0, rows),

@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
 import { Conversation } from '../conversation/conversation';
 import { useRemovalNotice } from '../conversation/removal';
+import { useInvitation } from '../dialogs/invites';
 import { partChanges, usePart } from '../lazy';
 import { SingleSearch } from '../list/search_field';
 import { Sidebar } from '../list/sidebar';
@@ -110,6 +111,7 @@ function Messenger() {
   useChanges(chat);
   useChanges(partChanges);
   useRemovalNotice();
+  useInvitation();
   useToday();
   useFocusInFrame();
   useWatching(open);

@@ -23,6 +23,7 @@ export const features = [
   'files',
   'formatting',
   'forward',
+  'invites',
   'lines',
   'link-previews',
   'mark-unread',
@@ -141,6 +142,10 @@ export interface Attributes {
   labels: string;
   /** Up to eight tabs, with their numbers of chats. The attribute has them as JSON. */
   tabs: string | readonly Tab[];
+  /** The token of an invitation link. The element shows its group, and lets the user join. */
+  invite: string;
+  /** The address of new links, with `{token}` in it. By default, they lead to this page. */
+  inviteLink: string;
   theme: 'light' | 'dark' | '';
   /** The service worker for Web Push. */
   pushWorker: string;

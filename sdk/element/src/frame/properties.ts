@@ -32,6 +32,8 @@ const texts = [
   'live',
   'labels',
   'tabs',
+  'invite',
+  'inviteLink',
   'theme',
   'pushWorker',
   'pushPage',

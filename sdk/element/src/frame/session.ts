@@ -43,6 +43,10 @@ export interface Settings extends Omit<Hooks, 'chatTitle' | 'chatFilter' | 'mess
   hasOwnTitles: boolean;
   /** The list, the search and the count have only the groups with all of these. */
   labels: readonly string[];
+  /** The token of the link that the user has followed, or ''. */
+  invite: string;
+  /** The address of new links, with `{token}` in it, or '' if no page takes them. */
+  inviteLink: string;
   /** Each has the `labels` too, and limits only the list. */
   tabs: readonly Required<Tab>[];
   /** Is true if the host page filters the chats. It may need their profiles for that. */

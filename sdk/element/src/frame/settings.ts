@@ -17,7 +17,12 @@ import { tabsOf } from './tabs';
 
 type LabelChoices = Pick<Attributes, 'labels' | 'person' | 'group' | 'live'>;
 
-type Choices = Hooks & LabelChoices & Pick<Attributes, 'without' | 'formatting' | 'tabs'>;
+type InviteChoices = Pick<Attributes, 'invite' | 'inviteLink'> & { connector?: unknown };
+
+type Choices = Hooks &
+  LabelChoices &
+  InviteChoices &
+  Pick<Attributes, 'without' | 'formatting' | 'tabs'>;
 
 type Asked = 'chatTitle' | 'chatFilter' | 'messageText';
 
@@ -41,6 +46,13 @@ export function labelMistake(labels: readonly string[]): string | undefined {
   }
 }
 
+/** The query of a page can have its secrets. A page of the node is no place to send others to. */
+function inviteLinkOf({ inviteLink, connector }: InviteChoices): string {
+  if (inviteLink.includes('{token}')) return inviteLink;
+  if (!inviteLink && connector) return '';
+  return `${inviteLink || location.origin + location.pathname}#jindou-invite={token}`;
+}
+
 /** A function of the host page that throws gets the default, and `print` names it. */
 export function trimming(host: Choices, state: State, t: Translate, print: (x: string) => void) {
   const { chat, foundNames } = state;
@@ -60,6 +72,8 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
     has,
     labels,
     live: host.live,
+    invite: host.invite.trim(),
+    inviteLink: inviteLinkOf(host),
     tabs: tabsOf(host.tabs, labels).tabs,
     hasOwnTitles: !!host.chatTitle,
     hasOwnFilter: !!host.chatFilter,
