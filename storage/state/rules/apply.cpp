@@ -19,6 +19,7 @@
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
 #include "storage/state/rules/social/apply_group_put.hpp"
+#include "storage/state/rules/social/apply_joins.hpp"
 #include "storage/state/rules/social/apply_notes.hpp"
 #include "storage/state/rules/social/apply_observers.hpp"
 #include "storage/state/rules/social/apply_reports.hpp"
@@ -108,8 +109,9 @@ using plain_rules
               file_rules, quote_rules, poll_rules, table_rules>;
 
 /// The rules that also change records and lists through `applying`.
-using list_rules = rule_list<observer_rules, group_erasure_rules,
-                             group_put_rules, notes_rules, social_rules>;
+using list_rules
+  = rule_list<observer_rules, group_erasure_rules, group_put_rules, notes_rules,
+              join_rules, social_rules>;
 
 } // namespace
 

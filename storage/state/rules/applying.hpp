@@ -36,6 +36,7 @@ public:
 private:
   friend class group_erasure_rules;
   friend class group_put_rules;
+  friend class join_rules;
   friend class notes_rules;
   friend class observer_rules;
   friend class social_rules;

@@ -2,11 +2,11 @@
 #include "messages/tables/feature_rows.hpp"
 #include "messages/users/audience.hpp"
 #include "messages/users/erasure_job.hpp"
-#include "storage/state/reads/invite_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/pending_changes.hpp"
+#include "storage/state/rules/social/apply_joins.hpp"
 #include "storage/state/rules/social/apply_social.hpp"
 
 #include <algorithm>
@@ -46,10 +46,6 @@ bool social_rules::has_kept_removals() const {
   return state_.mark().feature_level >= fifth_feature_level;
 }
 
-bool social_rules::has_invites() const {
-  return state_.mark().feature_level >= tenth_feature_level;
-}
-
 /// Earlier releases give a user on the deny list all rights of the role.
 result<member_facts> social_rules::rights_of(const channel_key& in,
                                              std::string_view uid) {
@@ -59,87 +55,7 @@ result<member_facts> social_rules::rights_of(const channel_key& in,
   return res;
 }
 
-// -- joining ------------------------------------------------------------------
-
-result<void> social_rules::on(const command::group_join& x) {
-  const auto facts = member_facts_of(state_, x.channel, x.uid);
-  if (!facts)
-    return facts.error();
-  if (const auto e = may_join(*facts); e != errc::none || facts->subscribed)
-    return refuse(e);
-  const auto removed = has_removal(state_, x.channel, x.uid);
-  if (!removed)
-    return removed.error();
-  if (*removed || x.uid.empty())
-    return refuse(errc::denied);
-  if (facts->member_count >= members_max_of(*facts))
-    return refuse(errc::too_large);
-  return admit(x.channel, x.uid, x.uid);
-}
-
-/// Adds a user who has asked for it.
-result<void> social_rules::admit(const channel_key& to, const std::string& uid,
-                                 const std::string& by) {
-  if (auto done = lists_.on(
-        command::members_add{to, command::list::subscriber, false, {uid}});
-      !done)
-    return done;
-  note_move(to, uid, true);
-  return add_event({.channel = to, .kind = "members_added", .operator_uid = by},
-                   {uid});
-}
-
-/// Each move also ends the user's request to join.
-void social_rules::note_move(const channel_key& in, const std::string& uid,
-                             bool is_own) {
-  if (!has_invites())
-    return;
-  state_.rows().drop<keyed::join_request_row>(in, uid);
-  if (is_own)
-    state_.rows().put(keyed::own_move_row{in, uid});
-  else
-    state_.rows().drop<keyed::own_move_row>(in, uid);
-}
-
-/// From level 10 on, a removal also holds in a group that is opened later. A
-/// step of a `group_put` follows from the back end's list of members, which
-/// need not know the users who have joined by themselves.
-result<social_rules::uid_list>
-social_rules::barred_by(const command::members_remove& x,
-                        const member_facts& group) {
-  if (!has_invites())
-    return group.is_open() ? x.uids : uid_list{};
-  uid_list res;
-  for (const auto& uid : x.uids) {
-    const auto is_free = state_.rows().has<keyed::own_move_row>(x.channel, uid);
-    if (!is_free)
-      return is_free.error();
-    if (*is_free && lists_.deferred_ != nullptr)
-      continue;
-    if (*is_free)
-      note_move(x.channel, uid, false);
-    res.push_back(uid);
-  }
-  if (group.is_open())
-    return res;
-  return group.has_roles() ? select_members(x.channel, std::move(res), true)
-                           : uid_list{};
-}
-
-result<void> social_rules::on(const command::members_remove& x) {
-  if (!has_group_controls() || x.list != command::list::subscriber
-      || x.channel.type != channel_type::group)
-    return lists_.on(x);
-  const auto facts = member_facts_of(state_, x.channel, {});
-  if (!facts)
-    return facts.error();
-  const auto gone = barred_by(x, *facts);
-  if (!gone)
-    return gone.error();
-  if (auto done = lists_.on(x); !done)
-    return done;
-  return note_removed(x.channel, {}, *gone);
-}
+// -- removals -----------------------------------------------------------------
 
 /// A user who leaves was a member again, so an earlier removal ends.
 result<void> social_rules::note_removed(const channel_key& from,
@@ -157,7 +73,7 @@ result<void> social_rules::note_removed(const channel_key& from,
     if (uid == by && has_kept_removals())
       rows.drop<keyed::kept_removal_row>(from, erasure_key(uid));
     if (!uid.empty())
-      note_move(from, uid, uid == by);
+      note_move(state_, from, uid, uid == by);
     has_more = has_more || uid != by;
   }
   if (!has_more)

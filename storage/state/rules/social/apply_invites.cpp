@@ -2,7 +2,7 @@
 #include "storage/state/reads/invite_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
-#include "storage/state/rules/social/apply_social.hpp"
+#include "storage/state/rules/social/apply_joins.hpp"
 
 #include <algorithm>
 
@@ -57,7 +57,7 @@ result<void> make_room_for_request(state& in, const channel_key& group,
 
 // -- links --------------------------------------------------------------------
 
-result<void> social_rules::on(const command::invite_put& x) {
+result<void> join_rules::on(const command::invite_put& x) {
   if (const auto e = objection_to_inviter(state_, x.channel, x.by);
       !e || *e != errc::none)
     return e ? refuse(*e) : e.error();
@@ -72,7 +72,7 @@ result<void> social_rules::on(const command::invite_put& x) {
     x.channel, x.secret, x.by, x.tenant, x.expires_at, x.needs_approval}));
 }
 
-result<void> social_rules::on(const command::invite_drop& x) {
+result<void> join_rules::on(const command::invite_drop& x) {
   if (const auto e = objection_to_inviter(state_, x.channel, x.by);
       !e || *e != errc::none)
     return e ? refuse(*e) : e.error();
@@ -92,7 +92,7 @@ result<void> social_rules::on(const command::invite_drop& x) {
   return requests->empty() ? result<void>{} : notify_administrators(x.channel);
 }
 
-result<void> social_rules::on(const command::invite_join& x) {
+result<void> join_rules::on(const command::invite_join& x) {
   const auto now = view_of(fetch_invites{x.channel, x.uid, head_.time}, state_);
   if (!now)
     return now.error();
@@ -104,7 +104,7 @@ result<void> social_rules::on(const command::invite_join& x) {
 
 // -- requests -----------------------------------------------------------------
 
-result<void> social_rules::on(const command::join_request_put& x) {
+result<void> join_rules::on(const command::join_request_put& x) {
   const auto now = view_of(fetch_invites{x.channel, x.uid, head_.time}, state_);
   if (!now)
     return now.error();
@@ -119,12 +119,12 @@ result<void> social_rules::on(const command::join_request_put& x) {
     return done;
   if (done = notify_administrators(x.channel); !done)
     return done;
-  return add_event(
+  return social_.add_event(
     {.channel = x.channel, .kind = "join_requested", .operator_uid = x.uid},
     {x.uid});
 }
 
-result<void> social_rules::on(const command::join_request_end& x) {
+result<void> join_rules::on(const command::join_request_end& x) {
   if (const auto e = objection_to_inviter(state_, x.channel, x.by);
       !e || *e != errc::none)
     return e ? refuse(*e) : e.error();
@@ -149,7 +149,7 @@ result<void> social_rules::on(const command::join_request_end& x) {
 }
 
 /// The other members get no notice, because it would make each of them call.
-result<void> social_rules::notify_administrators(const channel_key& of) {
+result<void> join_rules::notify_administrators(const channel_key& of) {
   const auto roles = state_.rows().list(rows_with<keyed::role_row>(of));
   if (!roles)
     return roles.error();

@@ -7,6 +7,7 @@
 #include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/social/apply_joins.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -187,7 +188,7 @@ result<void> social_rules::on(const command::group_remove& x) {
     return gone.error();
   // A user could otherwise leave just before the removal, and come back.
   for (const auto& uid : x.uids)
-    note_move(x.channel, uid, false);
+    note_move(state_, x.channel, uid, false);
   if (auto done
       = note_removed(x.channel, x.by, facts->is_open() ? x.uids : *gone);
       !done || gone->empty())

@@ -33,7 +33,6 @@ public:
   result<void> on(const command::draft_put& change);
   result<void> on(const command::flag_put& x);
   result<void> on(const command::block_put& x);
-  result<void> on(const command::group_join& x);
   result<void> on(const command::removal_keep& x);
   result<void> on(const command::group_silence& x);
   result<void> on(const command::group_settings& x);
@@ -45,12 +44,6 @@ public:
   result<void> on(const command::flags_put& x);
   result<void> on(const command::labels_put& x);
   result<void> on(const command::group_disband& x);
-  result<void> on(const command::members_remove& x);
-  result<void> on(const command::invite_put& x);
-  result<void> on(const command::invite_drop& x);
-  result<void> on(const command::invite_join& x);
-  result<void> on(const command::join_request_put& x);
-  result<void> on(const command::join_request_end& x);
 
   /// Call this after every command. If that has changed the record or the lists
   /// of a group, former members then lose their roles, and another member
@@ -58,6 +51,8 @@ public:
   result<void> review_roles();
 
 private:
+  friend class join_rules;
+
   using uid_list = std::vector<std::string>;
 
   result<errc> check_profile_rights(const command::profile_put& x);
@@ -79,13 +74,6 @@ private:
   bool has_group_controls() const;
   bool has_kept_removals() const;
   result<member_facts> rights_of(const channel_key& in, std::string_view uid);
-  bool has_invites() const;
-  result<void> admit(const channel_key& to, const std::string& uid,
-                     const std::string& by);
-  result<void> notify_administrators(const channel_key& of);
-  result<uid_list> barred_by(const command::members_remove& x,
-                             const member_facts& group);
-  void note_move(const channel_key& in, const std::string& uid, bool is_own);
   result<void> note_removed(const channel_key& from, const std::string& by,
                             const uid_list& uids);
   result<void> store_flags(const channel_key& of, std::uint32_t flags,
