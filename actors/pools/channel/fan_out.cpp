@@ -145,8 +145,6 @@ void fan_out::push_gathered(channel_lists& to) {
     to.obey_public_read();
   if (auto* watchers = to.listeners(); watchers && !content->is_notice)
     watchers->gather(content);
-  if (content->only_for_watchers)
-    return;
   auto receivers = to.receivers(quiet());
   if (content->foreign && services_->sessions && !has_two_ends(to.key))
     keep_those_here(receivers, to.readers(), *services_->sessions);

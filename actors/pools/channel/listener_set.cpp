@@ -8,12 +8,8 @@ namespace jindou::actors {
 void listener_set::add(session_ptr x, bool is_member) {
   const auto id = x->id();
   auto who = x->identity();
-  if (watchers_
-        .try_emplace(id, watcher{.to = std::move(x),
-                                 .who = std::move(who),
-                                 .from = queue_.next(),
-                                 .is_member = is_member})
-        .second)
+  watcher fresh{std::move(x), std::move(who), start_for(is_member)};
+  if (watchers_.try_emplace(id, std::move(fresh)).second)
     parts_.clear();
 }
 
@@ -39,10 +35,10 @@ listener_set::remove_users(const std::function<bool(std::string_view)>& gone) {
 
 void listener_set::review_members(const subscriber_set& members) {
   for (auto& [id, x] : watchers_)
-    if (x.is_member != members.contains(x.who->uid)) {
+    if (const bool is_member = members.contains(x.who->uid);
+        is_member != (x.from == watcher::for_ever)) {
       end_here(x);
-      x.from = queue_.next();
-      x.is_member = !x.is_member;
+      x.from = start_for(is_member);
     }
 }
 
@@ -90,7 +86,8 @@ const std::vector<watcher_list>& listener_set::parts() {
   };
   std::ranges::for_each(leaving_, place);
   for (const auto& [id, x] : watchers_)
-    place(x);
+    if (x.from != watcher::for_ever)
+      place(x);
   close_part(plain);
   close_part(encrypted);
   return parts_;

@@ -25,8 +25,8 @@ public:
   /// several cores share the work.
   static constexpr std::size_t encrypted_per_part_max = 1'000;
 
-  /// Adds a session that has logged in. A member gets the messages as a member,
-  /// and here only what is `only_for_watchers`.
+  /// Adds a session that has logged in. A member only counts, and gets no
+  /// rounds, because it gets the pushes as a member.
   void add(session_ptr x, bool is_member);
 
   /// Removes a session, which also gives up the waiting pushes. Returns false
@@ -60,10 +60,15 @@ public:
   /// the previous round must have ended.
   std::vector<watcher_round> take_round(std::int64_t now_ms);
 
-  /// Returns all who watch, or who left and still get waiting pushes.
+  /// Returns all who get rounds, also those who left while pushes waited.
   const std::vector<watcher_list>& parts();
 
 private:
+  /// Returns the `from` of a session that begins to watch now.
+  std::uint64_t start_for(bool is_member) const {
+    return is_member ? watcher::for_ever : queue_.next();
+  }
+
   void end_here(const watcher& x);
 
   std::unordered_map<connection_id, watcher> watchers_;

@@ -91,7 +91,7 @@ void round_writer::write_slice(recv_writer& with, const offer_fun& offer) {
 
 round_writer::encoding& round_writer::encoding_for(const watcher& x) {
   const kind of{recv_writer::dialect_of(*x.to, *x.who),
-                x.to->wants_message_updates(), x.is_member};
+                x.to->wants_message_updates()};
   const auto at = std::ranges::find(encodings_, of, &encoding::of);
   if (at != encodings_.end())
     return *at;
@@ -111,7 +111,6 @@ bool round_writer::gets(const watcher& x, std::size_t index) const {
   const auto& content = *round_.contents[index];
   const auto number = round_.first + index;
   return x.from <= number && number < x.until
-         && (!x.is_member || content.only_for_watchers)
          && can_read(*x.to, *x.who, content);
 }
 

@@ -38,7 +38,6 @@ private:
   struct kind {
     recv_writer::dialect spoken;
     bool wants_updates = false;
-    bool is_member = false;
 
     friend bool operator==(const kind&, const kind&) = default;
   };

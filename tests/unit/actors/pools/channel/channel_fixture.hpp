@@ -148,13 +148,12 @@ protected:
     return res;
   }
 
-  /// The watchers of the rounds so far, without those who are members.
+  /// The watchers of the rounds so far.
   std::vector<watcher> pushed_watchers() const {
     std::vector<watcher> res;
     for (const auto& p : pushes)
       if (p.round)
-        std::ranges::copy_if(*p.round->watchers, std::back_inserter(res),
-                             [](const watcher& x) { return !x.is_member; });
+        std::ranges::copy(*p.round->watchers, std::back_inserter(res));
     return res;
   }
 

@@ -34,8 +34,7 @@ protected:
     for (const auto& part : aut.take_round(0))
       for (const auto& x : *part.watchers)
         for (std::size_t i = 0; i < part.contents.size(); ++i)
-          if (!x.is_member && x.from <= part.first + i
-              && part.first + i < x.until)
+          if (x.from <= part.first + i && part.first + i < x.until)
             to[x.to->id()].push_back(part.contents[i]->event->id);
   }
 

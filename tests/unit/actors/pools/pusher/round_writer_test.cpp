@@ -41,11 +41,9 @@ protected:
       {{bytes, *command::decode_append(bytes.span()), 1, 0}, origin});
   }
 
-  push_content& add_event(std::string type, bool needs_opt_in = false) {
-    auto& res = add_push();
-    res.event = std::make_shared<pushed_event>(
+  void add_event(std::string type, bool needs_opt_in = false) {
+    add_push().event = std::make_shared<pushed_event>(
       pushed_event{{}, std::move(type), 0, "{}", needs_opt_in});
-    return res;
   }
 
   /// Writes the round, and calls `between` after each slice.
@@ -102,7 +100,6 @@ TEST_F(round_writer_test, gives_each_watcher_only_what_it_may_get) {
   watch("sender");
   watch("late").from = 11;
   watch("removed").until = 11;
-  watch("member").is_member = true;
   watch("opted in");
   sessions.back()->opted_in = true;
   watch("viewer");
@@ -110,15 +107,14 @@ TEST_F(round_writer_test, gives_each_watcher_only_what_it_may_get) {
   add_message("a", 1);
   add_message("b");
   add_event("edit", true);
-  add_event("count").only_for_watchers = true;
+  add_event("count");
   write();
   EXPECT_EQ(got(1), (texts{"b", "count"}));
   EXPECT_EQ(got(2), (texts{"b", "count"}));
   EXPECT_EQ(got(3), texts{"a"});
-  EXPECT_EQ(got(4), texts{"count"});
-  EXPECT_EQ(got(5), (texts{"a", "b", "edit", "count"}));
-  EXPECT_EQ(got(6), (texts{"a", "b", "count"}));
-  EXPECT_FALSE(blocks.contains(7));
+  EXPECT_EQ(got(4), (texts{"a", "b", "edit", "count"}));
+  EXPECT_EQ(got(5), (texts{"a", "b", "count"}));
+  EXPECT_FALSE(blocks.contains(6));
 }
 
 TEST_F(round_writer_test, encrypts_for_each_watcher_with_its_keys) {
