@@ -140,4 +140,23 @@ inline command::any random_revision(storage::state& in,
   return *edit_of(of->row.key, *x, {payload, version, id, mentions});
 }
 
+/// Returns a command that hides, removes or expires messages, or that trims
+/// the log.
+inline command::any random_retention(storage::state& x,
+                                     random_commands& random) {
+  auto no = static_cast<storage::chan_t>(1 + random.below(x.mark().next_chan));
+  auto* in = *x.channels().find(no);
+  if (in == nullptr || random.below(5) == 0)
+    return command::log_trim{x.mark().applied / 2};
+  auto seq = 1 + random.below(in->head.last_seq + 1);
+  if (random.below(3) == 0)
+    return command::messages_hide{
+      in->row.key, static_cast<std::uint32_t>(1 + (seq / 2)), ""};
+  if (random.below(2) == 0)
+    return command::messages_remove{no, in->row.hidden_to, {}};
+  // Retention names the real id, which matters for imported messages.
+  const message_id id = seq <= in->row.moved_to ? 9 - seq : 0;
+  return command::message_expire{no, seq, 1, id, ""};
+}
+
 } // namespace jindou::test

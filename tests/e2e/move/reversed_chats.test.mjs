@@ -16,8 +16,10 @@ const rowsOf = async (peer, uid = 'ann') =>
   (await node.must('/conversation/sync', { uid, msg_count: 1 })).filter((x) => x.channel_id === peer);
 const old = (count, name = 'old') => Array.from({ length: count }, (_, i) => `${name} ${i + 1}`);
 
-/** True if only one of the two orders of a chat still has messages. */
+/** True if the right order of a chat has messages, and the other one has none left. */
 async function hasOneCopy(peer) {
+  if ((await node.history('ann', peer, 1, 1)).length === 0)
+    return false;
   const both = await Promise.all([`ann@${peer}`, `${peer}@ann`].map((id) => node.history('ann', id, 1, 1)));
   return both.flat().length === 1;
 }

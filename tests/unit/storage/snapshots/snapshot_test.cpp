@@ -23,34 +23,16 @@ protected:
     ASSERT_EQ(target.open(), "");
   }
 
-  /// Returns a command that hides, removes or expires messages, or that trims
-  /// the log.
-  command::any retention(test::random_commands& random) {
-    auto& x = source.replica();
-    auto no = static_cast<chan_t>(1 + random.below(x.mark().next_chan));
-    auto* in = *x.channels().find(no);
-    if (in == nullptr || random.below(5) == 0)
-      return command::log_trim{x.mark().applied / 2};
-    auto seq = 1 + random.below(in->head.last_seq + 1);
-    if (random.below(3) == 0)
-      return command::messages_hide{
-        in->row.key, static_cast<std::uint32_t>(1 + (seq / 2)), ""};
-    if (random.below(2) == 0)
-      return command::messages_remove{no, in->row.hidden_to, {}};
-    // Retention names the real id, which matters for imported messages.
-    const message_id id = seq <= in->row.moved_to ? 9 - seq : 0;
-    return command::message_expire{no, seq, 1, id, ""};
-  }
-
   /// Applies random commands to the source and to `copies`.
   void run_random(test::random_commands& random, int count,
                   const std::vector<snapshot_store*>& copies = {}) {
     for (int i = 0; i < count; ++i) {
-      auto rec = source.make(i % 8 == 7
-                               ? test::random_revision(source.replica(), random)
-                             : random.below(12) == 0 ? retention(random)
-                             : random.below(5) == 0  ? busy_channel(i)
-                                                     : random());
+      auto rec = source.make(
+        i % 8 == 7 ? test::random_revision(source.replica(), random)
+        : random.below(12) == 0
+          ? test::random_retention(source.replica(), random)
+        : random.below(5) == 0 ? busy_channel(i)
+                               : random());
       auto wanted = source.run(rec);
       duplicates += wanted.duplicate && !copies.empty() ? 1 : 0;
       for (auto* x : copies) {
