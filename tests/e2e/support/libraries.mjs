@@ -24,7 +24,8 @@ export const pythonEnv = { ...process.env, PYTHONPATH: join(repository, 'sdk/pyt
   PYTHONDONTWRITEBYTECODE: '1' };
 
 /** In these methods, only the argument at this place has options. Otherwise it is the last one. */
-const optionsAt = { call: 2, parse: 3, link: 1, resumeStream: 1, choice: 1, edit: 1, recall: 1, pin: 1, unpin: 1, thread: 1 };
+const optionsAt = { call: 2, parse: 3, link: 1, resumeStream: 1, choice: 1, edit: 1, recall: 1, pin: 1, unpin: 1, thread: 1,
+  poll: 1, closePoll: 1 };
 
 class PythonLibrary {
   #waiting = new Map();
