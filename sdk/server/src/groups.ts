@@ -3,7 +3,7 @@ import { optionalFlag, optionalLabels, optionalSeconds, optionalUids } from './a
 import { readOnce, uidsIn } from './arguments.js';
 import { type Channel, groupChannel } from './channels.js';
 import type { Json } from './encoding.js';
-import { hasCode, JindouError } from './errors.js';
+import { hasCode } from './errors.js';
 import { listIds } from './listing.js';
 import { changeMembers } from './members.js';
 import { type Profile, profileFieldsOf, profileKeys, profileOf, readProfile } from './profiles.js';

@@ -104,7 +104,7 @@ export class Invites {
     return this.#answer(group, uid, 0);
   }
 
-  /** Fails with `invite_not_found` if the link does not work, and with `barred` for a removed user. */
+  /** Fails with `invite_not_found` if the link does not work, or with `barred`. */
   async preview(token: string, uid?: string): Promise<InvitePreview> {
     const x = await this.#nodes.read<PreviewRow>('/invite/preview', {
       token: checkedToken(token),
