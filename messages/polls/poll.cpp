@@ -1,13 +1,13 @@
 #include "messages/polls/poll.hpp"
 
 #include "messages/basics/has_bytes.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/threads/card.hpp"
 #include "messages/wire/frame.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <bit>
-#include <charconv>
 #include <set>
 #include <utility>
 
@@ -47,9 +47,9 @@ public:
       return digits == "1";
     if (at_ != "poll.closes_at")
       return digits == "0" || digits == "1" ? truth(digits == "1") : is_other();
-    const auto* end = digits.data() + digits.size();
-    const auto read = std::from_chars(digits.data(), end, terms_.closes_at);
-    return read.ec == std::errc{} && read.ptr == end;
+    const auto end = parse_number<std::uint32_t>(digits);
+    terms_.closes_at = end.value_or(0);
+    return end.has_value();
   }
 
   bool text(std::string_view x) override {

@@ -60,8 +60,8 @@ function moved(counts: CountsRow, from: string | undefined, to: ReactionRow): Co
 }
 
 /**
- * The reactions and the polls of one chat. It takes rows of the history and of the feed in any order. It keeps
- * the rows of removed reactions, so that a late page of the history cannot bring them back.
+ * The reactions and the polls of one chat. It takes rows of the history and of the feed in any
+ * order. It keeps the rows of removed reactions, so that a late page cannot bring them back.
  */
 export class Reactions {
   /** The feed is applied up to this number. */
