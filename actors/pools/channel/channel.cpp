@@ -2,6 +2,7 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/basics/recording/hold.hpp"
+#include "actors/pools/channel/channel_pace.hpp"
 #include "actors/pools/channel/unopened.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/commands/command.hpp"
@@ -22,6 +23,13 @@ static void take_channel_delivery(channel_pointer self,
     self->reminded(take);
 }
 
+static void take_from_applier(channel_pointer self, applier_event x) {
+  self->guarded(0, [&] {
+    name_handler::take_in_order(self->state, std::move(x));
+    self->state.work();
+  });
+}
+
 channel_actor::behavior_type
 channel(channel_pointer self, channel_services_ptr services, channel_key key) {
   self->state.start(self, std::move(services), std::move(key));
@@ -29,9 +37,7 @@ channel(channel_pointer self, channel_services_ptr services, channel_key key) {
                         take_channel_delivery>();
   return {
     [self](const channel_delivery_ptr& x) { take_channel_delivery(self, x); },
-    [self](const channel_fetched& x) {
-      self->guarded(0, [&] { self->state.on_channel(x); });
-    },
+    [self](const channel_fetched& x) { take_from_applier(self, x); },
     [self](const person_fetched& x) {
       self->guarded(0, [&] { self->state.on_person(x); });
     },
@@ -41,9 +47,7 @@ channel(channel_pointer self, channel_services_ptr services, channel_key key) {
       self->reminded([&] { self->state.work(); });
       return self->state.on_status();
     },
-    [self](const applied_ptr& x) {
-      self->guarded(0, [&] { self->state.on_applied(x); });
-    },
+    [self](const applied_ptr& x) { take_from_applier(self, x); },
   };
 }
 
@@ -61,7 +65,9 @@ void channel_state::on_idle() {
   if (self_->lease()->depth() != 0 || !in_flight_.empty()
       || follower_.pushes.has_gathered() || follower_.lists.has_listeners()
       || is_held(*self_->lease()) || !unnamed_.empty()
-      || (pace_ && !pace_->is_idle(pace_rules(), services_->steady_ms())))
+      || (pace_
+          && !pace_->is_idle(pace_handler::pace_rules(*this),
+                             services_->steady_ms())))
     return work();
   if (!self_->lease()->retire()) // a delivery is on its way
     return;
@@ -139,7 +145,7 @@ std::string channel_state::on_status() const {
 
 void channel_state::on_delivery(const channel_delivery_ptr& x) {
   if (std::holds_alternative<channel_news>(x->content))
-    take_in_order(x);
+    name_handler::take_in_order(*this, x);
   else if (std::holds_alternative<remote_push>(x->content))
     follower_.hold(x);
   else
@@ -167,16 +173,11 @@ void channel_state::on_news(const channel_news& x) {
       follower_.pushes.close_receivers(follower_.lists, nullptr);
     throw;
   }
-  count_foreign(x);
+  pace_handler::count_foreign(*this, x);
   note_if_made_up();
 }
 
 void channel_state::on_applied(const applied_ptr& x) {
-  take_in_order(x);
-  work();
-}
-
-void channel_state::settle_proposal(const applied_ptr& x) {
   if (order_ && order_->settle(*x, services_->steady_ms())) {
     settle_order(*x);
   } else if (!followed_.empty()
@@ -196,11 +197,6 @@ void channel_state::settle_proposal(const applied_ptr& x) {
 }
 
 void channel_state::on_channel(const channel_fetched& x) {
-  take_in_order(x);
-  work();
-}
-
-void channel_state::settle_view(const channel_fetched& x) {
   follower_.take(x);
   if (x.view && !x.last_seq_only)
     self_->lease()->lists_mark = lists_mark_of(x.version);
@@ -218,10 +214,10 @@ void channel_state::on_person(const person_fetched& x) {
 void channel_state::work() {
   if (waiting_.size() < limits::turn_batches_max && self_->more_waits())
     return;
-  take_named();
+  name_handler::take_named(*this);
   if (blocked_ && blocked_->waits_for_order)
     resume();
-  if (!awaits_change())
+  if (!name_handler::awaits_change(*this))
     take_waiting();
   send_proposal();
   follower_.flush();

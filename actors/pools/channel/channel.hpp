@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pools/channel/channel_follower.hpp"
+#include "actors/pools/channel/channel_names.hpp"
 #include "actors/pools/channel/channel_options.hpp"
 #include "actors/pools/channel/conversation_opener.hpp"
 #include "actors/pools/channel/distribution.hpp"
@@ -14,17 +15,11 @@
 #include <cstdint>
 #include <memory>
 #include <string>
-#include <variant>
-#include <vector>
 
 namespace jindou::actors {
 
 class channel_state;
 using channel_pointer = resident_pointer<channel_actor, channel_state>;
-
-/// What the applier tells a channel actor. A delivery holds `channel_news`.
-using applier_event
-  = std::variant<channel_delivery_ptr, applied_ptr, channel_fetched>;
 
 /// Memory and rules of one CHANNEL: the ordered queue of its messages.
 ///
@@ -57,7 +52,6 @@ public:
   static step check_rate(distribution& x);
   static step check_view(distribution& x);
   static step check_permission(distribution& x);
-  static step check_pace(distribution& x);
   static step count_contact(distribution& x);
   static step open_conversations(distribution& x);
   static step build_records(distribution& x);
@@ -65,6 +59,9 @@ public:
   static step post_process(distribution& x);
 
 private:
+  friend struct name_handler;
+  friend struct pace_handler;
+
   /// What waits in the queue, and since when: 0 until a tick has seen it.
   struct waiting_batch {
     /// Null: it has waited for too long.
@@ -75,8 +72,6 @@ private:
   };
 
   void on_news(const channel_news& x);
-  void settle_proposal(const applied_ptr& x);
-  void settle_view(const channel_fetched& x);
   void take_waiting();
   void resume();
   void refuse_late(std::int64_t now_ms, std::int64_t limit_ms);
@@ -93,18 +88,6 @@ private:
   void try_again_or_set_aside(std::unique_ptr<distribution> x,
                               std::string_view why);
   void try_one_by_one(const distribution& failed);
-
-  void take_in_order(applier_event x);
-  void take_now(const applier_event& x);
-  void take_named();
-  void read_names();
-  std::vector<std::string> unnamed_senders(const applier_event& x) const;
-  bool awaits_change() const;
-
-  slow_mode::rules pace_rules() const;
-  void apply_pace(distribution& x);
-  void settle_pace(distribution& x);
-  void count_foreign(const channel_news& x);
 
   step keep_order(distribution& x);
   bool awaits_relayed(distribution& x);

@@ -3,6 +3,7 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/pools/channel/channel.hpp"
+#include "actors/pools/channel/channel_pace.hpp"
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/limits.hpp"
@@ -81,7 +82,7 @@ void channel_services::build_chains() {
     res->add("rates", &channel_state::check_rate)
       .add("view", &channel_state::check_view)
       .add("permission", &channel_state::check_permission)
-      .add("pace", &channel_state::check_pace)
+      .add("pace", &pace_handler::check_pace)
       .add("contacts", &channel_state::count_contact)
       .add("conversations", &channel_state::open_conversations)
       .add("store", &channel_state::build_records)
@@ -147,7 +148,7 @@ step channel_state::check_permission(distribution& x) {
   const auto& services = *x.self->services_;
   const auto came = x.from->arrived_ns();
   // An edit has its own check. Here, a forbidden one must only not use the cap.
-  if (x.batch().charge_only && !x.self->pace_rules().apply())
+  if (x.batch().charge_only && !pace_handler::pace_rules(*x.self).apply())
     return step::stop(errc::none);
   if (x.batch().once && is_unknown_group(of.lists))
     return reject_batch(x, {errc::not_found});
@@ -307,7 +308,7 @@ step channel_state::post_process(distribution& x) {
     if (res.payload_differs)
       self.services_->stats->add(counter::sends_duplicate_other_payload);
   }
-  self.settle_pace(x);
+  pace_handler::settle_pace(self, x);
   x.answer(*self.services_);
   // Stored messages already have their time.
   const auto now = x.live_ends.empty() ? 0 : self.services_->now_ms();

@@ -1,5 +1,4 @@
-// The step of the Distribute chain that applies slow mode and the cap of a
-// public group, and that keeps typing notices from a crowd.
+#include "actors/pools/channel/channel_pace.hpp"
 
 #include "actors/basics/salted_hash.hpp"
 #include "actors/pools/channel/channel.hpp"
@@ -57,14 +56,14 @@ void reject_as_too_soon(submit_item& item, const slow_mode::verdict& why) {
 
 } // namespace
 
-slow_mode::rules channel_state::pace_rules() const {
-  const auto& lists = follower_.lists;
+slow_mode::rules pace_handler::pace_rules(const channel_state& self) {
+  const auto& lists = self.follower_.lists;
   return {std::int64_t{lists.slow_seconds()} * 1'000,
           is_public_group(lists.key, lists.flags())};
 }
 
 /// The chain runs this step again after the read of the sender's role.
-step channel_state::check_pace(distribution& x) {
+step pace_handler::check_pace(distribution& x) {
   auto& self = *x.self;
   auto& of = self.follower_;
   // The chain ends here for an edit, which has one item.
@@ -77,7 +76,7 @@ step channel_state::check_pace(distribution& x) {
   if (of.lists.is_crowd())
     for (auto& item : x.batch().items)
       item.is_dropped = is_typing_notice(item);
-  if (!self.pace_rules().apply() || self.services_->is_system(x.from_uid))
+  if (!pace_rules(self).apply() || self.services_->is_system(x.from_uid))
     return done();
   const auto came = x.from->arrived_ns();
   const auto& group = of.lists.key;
@@ -85,32 +84,33 @@ step channel_state::check_pace(distribution& x) {
   if (view == nullptr)
     return of.reader.ask_person(group.id, x.from_uid, came, group.type);
   if (view->role == keyed::member_role::member)
-    self.apply_pace(x);
+    apply_pace(self, x);
   return done();
 }
 
-void channel_state::apply_pace(distribution& x) {
+void pace_handler::apply_pace(channel_state& self, distribution& x) {
   using kind = slow_mode::verdict::kind;
-  if (!pace_)
-    pace_ = std::make_unique<slow_mode>();
+  if (!self.pace_)
+    self.pace_ = std::make_unique<slow_mode>();
   auto& items = x.batch().items;
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (is_typing_notice(items[i]))
       continue;
-    const auto res = pace_->admit(paced_message_of(x, items[i]), pace_rules(),
-                                  services_->steady_ms());
+    const auto res
+      = self.pace_->admit(paced_message_of(x, items[i]), pace_rules(self),
+                          self.services_->steady_ms());
     if (res.what == kind::counted) {
       x.paced = i;
     } else if (res.what != kind::retry) {
       reject_as_too_soon(items[i], res);
-      services_->stats->add(counter::sends_rate_limited);
+      self.services_->stats->add(counter::sends_rate_limited);
     }
   }
 }
 
 /// A sender does not wait after a failure, or after an older message that was
 /// sent again.
-void channel_state::settle_pace(distribution& x) {
+void pace_handler::settle_pace(channel_state& self, distribution& x) {
   if (!x.paced || x.from->answered())
     return;
   const auto& item = x.batch().items[*x.paced];
@@ -118,23 +118,23 @@ void channel_state::settle_pace(distribution& x) {
   const auto has_failed
     = item.verdict != errc::none && item.verdict != errc::unknown;
   if (has_failed || (is_duplicate && x.size == 1))
-    pace_->take_back(paced_message_of(x, item));
+    self.pace_->take_back(paced_message_of(x, item));
 }
 
 /// Every node applies every message, so a sender gains nothing by connecting to
 /// several nodes.
-void channel_state::count_foreign(const channel_news& x) {
-  const auto rules = pace_rules();
+void pace_handler::count_foreign(channel_state& self, const channel_news& x) {
+  const auto rules = pace_rules(self);
   if (x.changes || x.request != 0 || !rules.apply())
     return;
-  if (!pace_)
-    pace_ = std::make_unique<slow_mode>();
+  if (!self.pace_)
+    self.pace_ = std::make_unique<slow_mode>();
   for (const auto& entry : x.entries) {
     const auto body = command::decode_append(entry.record.span());
     if (!body || (body->flags & command::append_flags::of_back_end) != 0)
       continue;
-    pace_->count({body->from_uid, retry_digest_of(*body)}, rules,
-                 services_->steady_ms());
+    self.pace_->count({body->from_uid, retry_digest_of(*body)}, rules,
+                      self.services_->steady_ms());
   }
 }
 
