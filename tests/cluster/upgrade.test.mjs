@@ -131,7 +131,7 @@ test('scenario 10: nodes go forward and back in any order until finalized', () =
       expectFormat(rig, old.format);
       const status = await ask(rig.nodes[0], 'upgrade status');
       assert.deepEqual([status.level, status.step], [old.level, 'finalize']);
-      await ask(rig.nodes[1], 'upgrade finalize');
+      await order(rig.nodes[1], 'upgrade finalize');
       await membersAgree(rig);
       await retry(() => expectFormat(rig, newestFormat));
       await useFeatures(rig, rig.nodes[0], 'late');

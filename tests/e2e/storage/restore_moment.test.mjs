@@ -167,8 +167,8 @@ test('the check compares digests, and notices a damaged entry', async (t) => {
   assert.match(newest.err, /the store is restored, but it lacks the changes after the gap/);
 });
 
-for (const [name, archive] of [['backup-log-v1', 'backups'], ['backups-0.10.0', 'backups'], ['backups-0.10.0', 'offsite'],
-  ['backups-level-4-to-9', 'backups']]) {
+for (const [name, archive, ...more] of [['backup-log-v1', 'backups'], ['backups-0.10.0', 'backups'], ['backups-0.10.0', 'offsite'],
+  ['backups-level-4-to-9', 'backups', '--alone']]) {
   test(`restores each moment of the golden ${name}/${archive}`, async () => {
     const golden = fileURLToPath(new URL(`../../golden/${name}`, import.meta.url));
     const dir = mkdtempSync(join(top, 'golden-'));
@@ -176,7 +176,7 @@ for (const [name, archive] of [['backup-log-v1', 'backups'], ['backups-0.10.0', 
     const source = archive === 'offsite' ? [join(dir, 'away'), `--backup.key-file=${dir}/backup.key`] : [dir];
     for (const { time, texts, files } of JSON.parse(readFileSync(join(golden, 'moments.json')))) {
       const data = mkdtempSync(join(top, 'data-'));
-      const done = await verb(`--node.data-dir=${data}`, ...options, '--restore-from', ...source, '--restore-until', time);
+      const done = await verb(`--node.data-dir=${data}`, ...options, '--restore-from', ...source, '--restore-until', time, ...more);
       assert.equal(done.code, 0, done.err);
       assert.deepEqual((await exported(data)).texts, texts);
       for (const [key, content] of Object.entries(files))

@@ -44,9 +44,11 @@ std::vector<raft::entry> first_entries(std::deque<machine>& machines,
   record::stamp(bytes, {});
   append_text(bytes, as_text(encode(members)));
   add(std::move(bytes), record::kind::membership);
-  add(level_record(oldest_served_level), record::kind::feature_level);
-  if (group == 0)
+  // Two operators have finalized at once, long ago. The first level stores both
+  // lists, and a replay must do the same.
+  for (int i = 0; group == 0 && i < 2; ++i)
     add(record_of(list), record::kind::command);
+  add(level_record(oldest_served_level), record::kind::feature_level);
   return res;
 }
 
