@@ -240,8 +240,17 @@ void client_session::flush() {
     version_ = identity()->version;
     last_input_ms_ = steady_ms();
   }
-  if (asked.overflow)
-    drop_backlog();
+  // A slow reader gets no DISCONNECT. Clients take that for final, but come
+  // back after a plain close and fetch what they have missed.
+  if (asked.overflow) {
+    record_end("slow_reader");
+    loop_->options().traces->note(trace_event::too_slow, id());
+    loop_->complain(counter::slow_readers_closed, link_.transport,
+                    "the client reads too slowly");
+    auto dropped = link_.stream.drop_unwritten();
+    written(dropped.bytes, dropped.blocks);
+    begin_close();
+  }
   if (asked.close_after && phase_ < phase::open)
     return begin_close(*asked.close_after);
   if (asked.close_after && phase_ == phase::open)
@@ -330,18 +339,6 @@ void client_session::end_now() {
   take_last(link_.stream.queue());
   deadline_ms_ = std::min(deadline_ms_, steady_ms());
   write();
-}
-
-/// Closes on a reader that is too slow. No DISCONNECT: clients take that for
-/// final, but come back after a plain close and fetch what they have missed.
-void client_session::drop_backlog() {
-  record_end("slow_reader");
-  loop_->options().traces->note(trace_event::too_slow, id());
-  loop_->complain(counter::slow_readers_closed, link_.transport,
-                  "the client reads too slowly");
-  auto dropped = link_.stream.drop_unwritten();
-  written(dropped.bytes, dropped.blocks);
-  begin_close();
 }
 
 /// All words are said: shuts our side and gives the client time to read them

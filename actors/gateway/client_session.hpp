@@ -106,7 +106,6 @@ private:
   void leave(std::chrono::milliseconds linger);
   void wind_up();
   void end_now();
-  void drop_backlog();
   void shed();
   void finish();
   void sweep_handshake(std::int64_t now_ms);

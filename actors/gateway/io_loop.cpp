@@ -90,7 +90,13 @@ void io_loop::stop() {
   if (!thread_.joinable())
     return;
   poller_.post([this] {
-    end_all();
+    while (!sessions_.empty())
+      sessions_.back()->shut();
+    // These hold sessions and listeners, which keep this loop alive.
+    watched_.clear();
+    logins_.clear();
+    at_next_sweep_.clear();
+    bulk_.clear();
     running_ = false;
   });
   thread_.join();
@@ -361,16 +367,6 @@ void io_loop::report_again() {
     x->report_closed(); // comes back if it is not taken
   if (!batch.empty())
     state_->gate.settle(batch.size());
-}
-
-void io_loop::end_all() {
-  while (!sessions_.empty())
-    sessions_.back()->shut();
-  // These hold sessions and listeners, which keep this loop alive.
-  watched_.clear();
-  logins_.clear();
-  at_next_sweep_.clear();
-  bulk_.clear();
 }
 
 } // namespace jindou::actors

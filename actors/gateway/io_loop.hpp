@@ -237,7 +237,6 @@ private:
   void sweep_watched(std::int64_t now);
   void sweep_share(std::int64_t now);
   void report_again();
-  void end_all();
 
   std::shared_ptr<gateway_state> state_;
   socket_poller poller_;

@@ -118,13 +118,6 @@ void session_port::note_violation(std::string_view what) {
   loop_->complain(counter::protocol_errors, transport(), what);
 }
 
-/// Records a CONNECT that gets no response because of its uid.
-void session_port::record_invalid_uid() {
-  auto x = session_event(*this, history_kind::login_rejected, "invalid_name");
-  x.uid = uid_;
-  loop_->options().user_events->record(x, uid_proof::none);
-}
-
 void session_port::on_closed() {
   record_end("connection_lost");
   std::unique_lock guard{mx_};

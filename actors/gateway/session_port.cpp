@@ -14,6 +14,14 @@ namespace jindou::actors {
 
 namespace {
 
+/// Records a CONNECT that gets no response because of its uid.
+void record_invalid_uid(const session& from, std::string_view uid,
+                        const gateway_options& options) {
+  auto x = session_event(from, history_kind::login_rejected, "invalid_name");
+  x.uid = uid;
+  options.user_events->record(x, uid_proof::none);
+}
+
 /// Returns the SENDACK for a SEND that did not reach the user actor.
 wire::sendack_frame sendack_of(const wire::send_frame& f, message_id id,
                                wire::reason why) {
@@ -30,6 +38,45 @@ bool adds_load(const user_event& x) {
   return std::holds_alternative<wire::send_frame>(x)
          || std::holds_alternative<sub_request>(x)
          || std::holds_alternative<connect_request>(x);
+}
+
+void reject_batch(io_loop& loop, const user_batch& x, errc outcome) {
+  auto& to = *x.from;
+  auto why = wire::reason_of(outcome);
+  auto who = to.identity();
+  auto ws = to.transport().websocket;
+  auto request = [&](std::uint32_t number) {
+    return who->json_rpc ? to.take_request(number) : std::string{};
+  };
+  byte_vector out;
+  std::size_t sends = 0;
+  std::size_t subs = 0;
+  std::size_t pongs = 0;
+  for (auto& e : x.events) {
+    if (auto* f = std::get_if<wire::send_frame>(&e)) {
+      auto id = loop.options().next_message_id();
+      auto ack = sendack_of(*f, id, why);
+      loop.options().traces->refused(to.id(), *f, id, outcome);
+      loop.options().user_events->record(
+        rejected_send_event(to, *f, id, outcome));
+      append_frame(*who, ws, ack, out, request(f->client_seq));
+      ++sends;
+    } else if (auto* sub = std::get_if<sub_request>(&e)) {
+      append_frame(*who, ws, answer_to(sub->frame, why), out,
+                   request(sub->number));
+      ++subs;
+    } else if (auto* recvack = std::get_if<wire::recvack_frame>(&e)) {
+      loop.stats().add(counter::recvacks);
+      to.acknowledge(static_cast<message_id>(recvack->message_id));
+    } else if (std::holds_alternative<wire::ping_frame>(e)) {
+      append_frame(*who, ws, wire::pong_frame{}, out, request(0));
+      ++pongs;
+    }
+  }
+  if (!out.empty())
+    send(shared_bytes{std::move(out)}, x.from, {sends + subs + pongs});
+  loop.stats().add(counter::sends_refused, sends);
+  to.answered(sends + subs);
 }
 
 } // namespace
@@ -243,7 +290,7 @@ bool session_port::ask_login(client_input::parsed_connect x, errc rejection) {
   else if (verdict == login_verdict::refuse)
     refuse_login(errc::auth_failed);
   else
-    record_invalid_uid();
+    record_invalid_uid(*this, uid_, loop_->options());
   return verdict != login_verdict::close;
 }
 
@@ -307,46 +354,7 @@ void session_port::on_failure(const user_batch& x, errc outcome) {
   else if (std::holds_alternative<connect_request>(first))
     refuse_login(outcome);
   else
-    answer_all(x, outcome);
-}
-
-void session_port::answer_all(const user_batch& x, errc outcome) {
-  auto why = wire::reason_of(outcome);
-  auto& traces = *loop_->options().traces;
-  auto who = identity();
-  auto ws = transport().websocket;
-  auto request = [&](std::uint32_t number) {
-    return who->json_rpc ? take_request(number) : std::string{};
-  };
-  byte_vector out;
-  std::size_t sends = 0;
-  std::size_t subs = 0;
-  std::size_t pongs = 0;
-  for (auto& e : x.events) {
-    if (auto* f = std::get_if<wire::send_frame>(&e)) {
-      auto id = loop_->options().next_message_id();
-      auto ack = sendack_of(*f, id, why);
-      traces.refused(id_, *f, id, outcome);
-      loop_->options().user_events->record(
-        rejected_send_event(*this, *f, id, outcome));
-      append_frame(*who, ws, ack, out, request(f->client_seq));
-      ++sends;
-    } else if (auto* sub = std::get_if<sub_request>(&e)) {
-      append_frame(*who, ws, answer_to(sub->frame, why), out,
-                   request(sub->number));
-      ++subs;
-    } else if (auto* recvack = std::get_if<wire::recvack_frame>(&e)) {
-      acknowledge_all({static_cast<message_id>(recvack->message_id)});
-    } else if (std::holds_alternative<wire::ping_frame>(e)) {
-      append_frame(*who, ws, wire::pong_frame{}, out, request(0));
-      ++pongs;
-    }
-  }
-  if (!out.empty())
-    send(shared_bytes{std::move(out)}, shared_from_this(),
-         {sends + subs + pongs});
-  loop_->stats().add(counter::sends_refused, sends);
-  answered(sends + subs);
+    reject_batch(*loop_, x, outcome);
 }
 
 void session_port::refuse_login(errc why) {

@@ -70,7 +70,7 @@ public:
   template <class Query>
   waiting<result<answer_of<Query>>> read(Query query) {
     group_set groups;
-    if (reads_wait())
+    if (in_cluster() && !stale_)
       add_unpassed(groups, owner_of(query));
     return groups.none() ? read_local(std::move(query))
                          : read_after_barrier(groups, std::move(query));
@@ -81,7 +81,7 @@ public:
   waiting<std::vector<result<answer_of<Query>>>>
   read_all(std::vector<Query> all) {
     using results = std::vector<result<answer_of<Query>>>;
-    if (reads_wait()) {
+    if (in_cluster() && !stale_) {
       group_set groups;
       for (const auto& x : all)
         add_unpassed(groups, owner_of(x));
@@ -292,10 +292,6 @@ public:
 private:
   using group_set = std::bitset<limits::slots + 1>;
   struct barrier_state;
-
-  bool reads_wait() const {
-    return in_cluster() && !stale_;
-  }
 
   template <class Query>
   waiting<result<answer_of<Query>>> read_after_barrier(group_set groups,

@@ -39,7 +39,7 @@ const subjects = [
     names: /^(connections|protocol|slow_readers|tls|json|frames|bytes|socket|turns_put_off)(_|$)/ },
   { title: 'Logins and sessions', names: /^(logins|jwt|sessions|online|presence|user_history)(_|$)/ },
   { title: 'Sending and delivery',
-    names: /^(sends_(?!vetoed|replaced|unjudged)|payloads_|bulk_|recv|(remote_)?pushes_|deliveries_)/ },
+    names: /^(sends_(?!vetoed|replaced|unjudged)|payloads_|bulk_|recv|(remote_)?pushes_|deliveries_|watcher_)/ },
   { title: 'Notices and catching up', names: /^(notices|catch_up_resets)_/ },
   { title: 'Actors and queues',
     names: /^(actors$|busy_|part_|scheduler_|queue_|\w+_queue_full_|(users|channels)_(spawned|retired)_)/ },

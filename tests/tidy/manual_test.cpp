@@ -81,19 +81,12 @@ std::vector<page_link> links_in(const source& page) {
   return res;
 }
 
-/// True for a page that only names the new place of its content.
-bool is_forwarding(std::string_view page) {
-  return starts_with(page, "# This page has moved");
-}
-
 findings section_faults(const source& page) {
   findings res;
   for (const auto& [path, anchor] : links_in(page)) {
     const auto& target = path == page.path ? page.text : text_of(path);
     const auto link = page.path + ": " + path;
-    if (is_forwarding(target))
-      res.push_back(link + " has moved");
-    else if (!anchor.empty() && !anchors_in(target).contains(anchor))
+    if (!anchor.empty() && !anchors_in(target).contains(anchor))
       res.push_back((link + " has no section ").append(anchor));
   }
   return res;
@@ -115,7 +108,6 @@ TEST(manual_test, finds_a_section_that_is_gone) {
   EXPECT_EQ(faults_of("#ab-or-c") + faults_of("#ab-or-c-1"), 0U);
   EXPECT_EQ(faults_of("#d"), 1U);
   EXPECT_EQ(faults_of("../README.md#gone"), 1U);
-  EXPECT_EQ(faults_of("back-end/search.md"), 1U);
 }
 
 TEST(manual_test, lists_each_page_in_the_index) {
@@ -123,7 +115,7 @@ TEST(manual_test, lists_each_page_in_the_index) {
   const auto listed = links_in({index, text_of(index)});
   for (const auto& x : all_texts())
     if (starts_with(x.path, "docs/") && !starts_with(x.path, "docs/adr/")
-        && x.path != index && !is_forwarding(x.text)) {
+        && x.path != index) {
       EXPECT_GT(std::ranges::count(listed, x.path, &page_link::path), 0)
         << x.path;
     }

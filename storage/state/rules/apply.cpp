@@ -13,6 +13,7 @@
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/files/apply_files.hpp"
+#include "storage/state/rules/history/apply_imported.hpp"
 #include "storage/state/rules/history/apply_pins.hpp"
 #include "storage/state/rules/history/apply_reactions.hpp"
 #include "storage/state/rules/history/apply_retention.hpp"
@@ -106,7 +107,7 @@ struct rule_list {
 using plain_rules
   = rule_list<retention_rules, revision_rules, mark_rules, reaction_rules,
               pin_rules, inbox_rules, report_rules, push_rules, reminder_rules,
-              file_rules, quote_rules, poll_rules, table_rules>;
+              file_rules, quote_rules, poll_rules, import_rules, table_rules>;
 
 /// The rules that also change records and lists through `applying`.
 using list_rules

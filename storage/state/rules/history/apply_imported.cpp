@@ -1,3 +1,5 @@
+#include "storage/state/rules/history/apply_imported.hpp"
+
 #include "messages/basics/channel_flags.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/own_messages.hpp"
@@ -113,7 +115,7 @@ result<void> applying::move_in_again(channel& to,
   return {};
 }
 
-result<void> applying::on(const command::import_extend& x) {
+result<void> import_rules::on(const command::import_extend& x) {
   const auto found = state_.channels().find(x.channel.type, x.channel.id);
   if (!found)
     return found.error();
