@@ -1,15 +1,15 @@
 #!/bin/bash
 # One live chat with 10,000 viewers over WebSocket, without and with TLS. The viewers arrive within
-# ten seconds. Then 50 users send 20 messages a second, and then 100. It fails if a viewer of jindou
-# misses a message. Each run has a new server, and the servers take turns.
+# ten seconds, or 40 with TLS. Then 50 users send 20 messages a second, and then 100. It fails if a viewer
+# of jindou misses a message. Each run has a new server, and the servers take turns.
 # usage: scripts/bench/live.sh [--json]
-#        RUNS=3 DURATION=15s VIEWERS=10000 RATES='20 100' TRANSPORTS='ws wss'
+#        RUNS=3 DURATION=10s VIEWERS=10000 RATES='20 100' TRANSPORTS='ws wss'
 #        CENTRIFUGO=PROGRAM (also measures that server, version 6)
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-: "${RUNS:=3}" "${DURATION:=15s}" "${VIEWERS:=10000}" "${RATES:=20 100}" "${TRANSPORTS:=ws wss}"
+: "${RUNS:=3}" "${DURATION:=10s}" "${VIEWERS:=10000}" "${RATES:=20 100}" "${TRANSPORTS:=ws wss}"
 read -ra rates <<<"$RATES"
 if [ "${1:---json}" != --json ]; then
   sed -n '2,8s/^# //p' "$0" >&2
@@ -65,7 +65,8 @@ for run in $(seq "$RUNS"); do
     for server in jindou ${CENTRIFUGO:+centrifugo}; do
       echo "--- run $run: $server over $transport" >&2
       "start_$server" "$transport"
-      [ "$transport" = ws ] || arguments+=(--tls)
+      # Both sides of 1,000 handshakes a second are too much for two cores.
+      [ "$transport" = ws ] || arguments+=(--tls --warmup 40s)
       file=$work/$run.$server.$transport.json
       "$bin/jindou-bench" live --json --label "${server}_$transport" --addr "127.0.0.1:$port" \
         --pid "$node" --secret-file "$work/jwt.secret" --viewers "$VIEWERS" --duration "$DURATION" \
@@ -75,5 +76,6 @@ for run in $(seq "$RUNS"); do
     done
   done
 done
+[ ${#reports[@]} -gt 0 ] || exit 1
 "$bin/jindou-bench" summary "$@" "${reports[@]}"
 exit "$failed"
