@@ -64,7 +64,7 @@ for run in $(seq "$RUNS"); do
   for transport in $TRANSPORTS; do
     for server in jindou ${CENTRIFUGO:+centrifugo}; do
       echo "--- run $run: $server over $transport" >&2
-      "start_$server" "$transport"
+      if [ "$server" = jindou ]; then start_jindou "$transport"; else start_centrifugo "$transport"; fi
       # Both sides of 1,000 handshakes a second are too much for two cores.
       [ "$transport" = ws ] || arguments+=(--tls --warmup 40s)
       file=$work/$run.$server.$transport.json
