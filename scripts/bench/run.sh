@@ -40,6 +40,7 @@ push            push.sh          The chat load without push, with push and with 
 retention       retention.sh     SENDs while old messages are removed. Arguments: node options
 search          search.sh        Search and user erasure. Argument: number of messages
 targets         targets.sh       The three pools against their design targets, in 3 minutes
+votes           votes.sh         100,000 reactions to one post, and what 20,000 votes cost a viewer
 webhooks        webhooks.sh      SENDs with no webhook receiver, a working one and a failing one'
 
 print_help() {
