@@ -146,7 +146,7 @@ export class GuardedService {
   /** Makes a few changes. The last one is a new message, so no earlier state equals the new one. */
   async change() {
     const { load, dice } = this;
-    for (const kind of ['send', this.cluster ? 'send' : 'sendFile', dice.pick(['edit', 'recall']), 'send']) {
+    for (const kind of ['sendPoll', 'vote', this.cluster ? 'send' : 'sendFile', 'react', dice.pick(['edit', 'recall']), 'send']) {
       await load[kind]();
       this.states.push({ ms: await this.moment(), ...structuredClone({ chats: load.chats, versions: load.versions }) });
     }

@@ -125,15 +125,19 @@ export class ModelledChats {
     x.reactions = { ...x.reactions, [login_uid]: emoji };
   }
 
-  /** It first sends a poll if the group has none. Before `upgrade finalize`, that stays a text. */
+  /** Before `upgrade finalize`, a poll stays a text. */
+  async sendPoll(id = this.pick(this.groups)) {
+    await this.send(id, undefined, { poll: { options: ['Yes', 'No'] } });
+    if ((await this.node.must('/messages', { ...group(id), message_ids: [this.chats[id].at(-1).id] })).messages[0].poll)
+      this.chats[id].at(-1).votes = {};
+  }
+
+  /** It first sends a poll if the group has none. */
   async vote() {
     const id = this.pick(this.groups);
-    if (!this.chats[id].some((x) => x.votes)) {
-      await this.send(id, undefined, { poll: { options: ['Yes', 'No'] } });
-      if ((await this.node.must('/messages', { ...group(id), message_ids: [this.chats[id].at(-1).id] })).messages[0].poll)
-        this.chats[id].at(-1).votes = {};
-    }
-    const x = this.chats[id].find((y) => y.votes);
+    if (!this.chats[id].some((x) => x.votes))
+      await this.sendPoll(id);
+    const x = this.chats[id].findLast((y) => y.votes);
     const [login_uid, option] = [this.pick(this.users), this.pick([0, 1])];
     if (!x)
       return;
