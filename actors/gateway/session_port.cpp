@@ -74,7 +74,7 @@ void reject_batch(io_loop& loop, const user_batch& x, errc outcome) {
     }
   }
   if (!out.empty())
-    send(shared_bytes{std::move(out)}, x.from, {sends + subs + pongs});
+    to.send(shared_bytes{std::move(out)}, x.from, {sends + subs + pongs});
   loop.stats().add(counter::sends_refused, sends);
   to.answered(sends + subs);
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/command.hpp"
+#include "messages/log/commands/import_commands.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {
