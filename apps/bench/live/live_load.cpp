@@ -7,6 +7,7 @@
 #include "apps/bench/outcome.hpp"
 
 #include <nlohmann/json.hpp>
+#include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
 #include <csignal>

@@ -16,8 +16,8 @@ public:
   virtual ~request_sink() = default;
 
   /// Sends these requests one after the other, beside those of other calls.
-  virtual void send(std::vector<node_request> /*all*/) {
-    // nop
+  virtual void send(std::vector<node_request> all) {
+    all.clear();
   }
 
   /// Waits until all earlier requests have their responses.

@@ -9,6 +9,7 @@
 #include "actors/node_api/groups/social_reads.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -41,8 +41,7 @@ provider_error error_in(const outbound::response& x) {
   provider_error res{all->text_of("reason").value_or(""),
                      all->text_of("error").value_or("")};
   if (const auto* time = all->find("timestamp"))
-    if (const auto ms = leading_number<std::int64_t>(time->text))
-      res.since_ms = *ms;
+    res.since_ms = leading_number<std::int64_t>(time->text);
   const auto* error = all->find("error");
   if (error == nullptr)
     return res;
