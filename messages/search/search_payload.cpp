@@ -42,7 +42,7 @@ public:
     if (depth_ != 1 || name_ != "type")
       return true;
     if (const auto x = parse_number<std::int64_t>(digits))
-      found.type = *x;
+      found.type = x;
     return true;
   }
 
