@@ -258,8 +258,8 @@ void check(const Command& x) {
   check_command(x);
 }
 
-void check(const group_settings_request& x) {
-  check(x.flags);
+void check(const group_request& x) {
+  require((x.flags_on & x.flags_off) == 0);
 }
 
 template <class T>

@@ -116,7 +116,7 @@ protected:
 
 TEST(log_progress_test, a_write_that_hangs_is_a_problem) {
   const std::chrono::steady_clock::time_point begun{};
-  const log_progress x{.history = "", .writing_since = begun};
+  const storage::log_progress x{.history = "", .writing_since = begun};
   EXPECT_EQ(x.problem(begun + std::chrono::seconds{30}), "");
   EXPECT_NE(x.problem(begun + std::chrono::seconds{31}), "");
 }
