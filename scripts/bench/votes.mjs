@@ -105,8 +105,6 @@ async function measureVotes(poll) {
   viewers[1].watchGroup(chatId);
   const shows = (probe, expected) => becomes(() => viewers.map((x) => x.timeline(chatId).messages.length === 2
     && probe(x, x.timeline(chatId).messages)), [expected, expected]);
-  // A page shows the group's name or size. The client learns from that profile that the group is a crowd.
-  await shows((chat) => chat.summary(chatId).memberCount, readers.length + 2);
   await shows((chat, [first]) => chat.reactions(first).map((x) => x.count), totalsOf(readers.length));
   await settleChats(node, viewers, { timersOf: ['notices', 'watching'] });
   viewers.forEach((x) => x.traffic.splice(0));

@@ -10,7 +10,7 @@ import { isGuest } from './logic/identity.js';
 import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
 import { type Envelope, hasStatus, messageOf } from './logic/messages.js';
 import { commandOf } from './logic/notices.js';
-import { success } from './logic/outbox.js';
+import { inBlacklist, success } from './logic/outbox.js';
 import { textOr } from './logic/payloads.js';
 import { SlowMode } from './logic/slow_mode.js';
 import { soon } from './soon.js';
@@ -375,6 +375,9 @@ export class Session implements Host {
   onResult(message: Pick<Outgoing, 'chat' | 'clientMsgNo'>, ack: Ack): void {
     if (ack.reason === success) this.slowMode.sent(message.chat, Date.now());
     else this.slowMode.rejected(message.chat, Date.now(), ack.retryAfterMs);
+    // No notice tells a watcher of a silence.
+    if (ack.reason === inBlacklist && this.crowds.has(message.chat))
+      this.directory.profileChanged(message.chat);
     this.persistence.waiting.finish(message, ack);
   }
 }

@@ -256,6 +256,22 @@ it('makes no call for the joins and the senders of a large group, unless its eve
   assert.equal(chat.summary(spin).memberCount, 1000);
 });
 
+it('learns from a bare reaction notice that a group is a crowd, and then makes no call', async (t) => {
+  const node = new LiveNode(t);
+  node.group.watcher = undefined;
+  node.routes['/conversation/sync'] = () => ({ removed: [], cursor: 'c', more: 0, conversations: [conversation(0, named)] });
+  const chat = await node.start();
+  await chat.open(spin);
+  await node.pass();
+  node.traffic();
+  node.notice('syncMessageReaction');
+  await node.pass(2000);
+  assert.ok(node.traffic().includes('/channel/get'));
+  node.notice('syncMessageReaction');
+  await node.pass(2000);
+  assert.deepEqual(node.traffic(), []);
+});
+
 it('fails a message of slow mode once, names the wait, and delays no other chat', async (t) => {
   const node = new LiveNode(t);
   node.group.slow_seconds = 10;

@@ -5,6 +5,7 @@ export const undecided = 0;
 /** The reason of a message whose file the node does not have. It is not a code of the node. */
 export const noFile = -1;
 export const success = 1;
+export const inBlacklist = 4;
 export const notAllowSend = 11;
 export const systemError = 15;
 export const rateLimit = 22;

@@ -52,10 +52,13 @@ export class Crowds {
 
   /** Is true for a notice that needs no call. The next sync of the list brings the rest. */
   covers({ name, chat, param, feed }: Notice): boolean {
-    if (!chat || !this.host.watching || !this.has(chat) || param.removed) return false;
+    if (chat?.type !== groupType || !this.host.watching || param.removed) return false;
     if (!this.host.list.find(chat)?.state.listed) return false;
+    const isBare = name === 'syncMessageReaction' && !feed;
+    if (isBare) this.host.directory.profile(chat); // Only the profile says that it is a crowd.
+    if (!this.has(chat)) return false;
     if (name === 'channelUpdate' || name === 'memberUpdate') this.expectState(chat);
-    return hints.includes(name) || (name === 'syncMessageReaction' && !feed);
+    return hints.includes(name) || isBare;
   }
 
   watch(group: ChatId): GroupWatch {
