@@ -44,8 +44,8 @@ test('an administrator makes a link, approves a request and revokes the link', a
   await coach.shows('dialog .member', 'ann');
   await fitsPhone(coach);
   await coach.page.getByRole('button', { name: /^Approve/ }).click();
-  await ann.click('Close');
-  await ann.openChat('Chess <b>club</b>');
+  await ann.lacks('dialog');
+  await ann.shows('[part=title]', 'Chess <b>club</b>');
 
   await coach.click('Revoke the link');
   await field.waitFor({ state: 'detached' });

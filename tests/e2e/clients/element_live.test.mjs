@@ -82,10 +82,14 @@ test('a guest watches the example, and the coach deals with a rude viewer', asyn
   await coach.click('Bar from the group', 'dialog');
   await ben.shows('[role=status]', 'not open to viewers');
   assert.deepEqual(await ben.texts(), []);
+  const bars = () => own.must('/channel/bars', { channel_id: 'spin', ...inGroup });
+  assert.deepEqual((await bars()).barred, ['ben']);
+  await choose(coach, 'Boo', 'Let Ben Wu write again');
+  await coach.shows('.toast', 'This user can write again.');
+  assert.deepEqual(await bars(), { barred: [], silenced: [] });
   await coach.act('Boo', 'Recall');
   await coach.click('Recall', 'dialog');
   await guest.lacks('.message', 'Boo');
-  assert.deepEqual((await own.must('/channel/bars', { channel_id: 'spin', ...inGroup })).barred, ['ben']);
   await settleChats(own, [guest]);
   assert.deepEqual(guest.urls.slice(requests), []);
   assert.deepEqual([guest, ben, coach].flatMap((x) => [...x.problems, ...x.printed]), []);
@@ -136,6 +140,22 @@ test('the list follows the newest message, pauses, and lets a viewer report and 
   await tab.page.locator('.poll-option', { hasText: 'Yes' }).tap();
   await tab.shows('.poll-footer', '1');
   await tab.view('live-poll');
+
+  const poll = { type: 1, content: 'Louder?', poll: { options: ['Much', 'A bit'] } };
+  const { message_idstr: message_id } = (await node.must('/message/send',
+    { channel_id: 'show', ...inGroup, from_uid: 'u1', payload: poll })).data;
+  await tab.shows('.message', 'Louder? (Options)');
+  await tab.lacks('.poll-option', 'Much');
+  await tab.page.getByText('(Options)').tap();
+  await tab.shows('.poll-option', 'Much');
+  await tab.page.click('.follow');
+  await tab.lacks('.poll-option', 'Much');
+  await node.must('/message/pin', { channel_id: 'show', ...inGroup, login_uid: 'host', message_id, pinned: 1 });
+  await tab.shows('.pin-bar .poll-option', 'Much');
+
+  await node.must('/channel/silence', { channel_id: 'show', ...inGroup, member_uid: 'ann', silenced: 1 });
+  await say(tab, 'Hello');
+  await tab.shows('.barrier', 'You have been silenced');
 
   await node.must('/channel/set', { channel_id: 'show', public_read: 0 });
   await tab.shows('[role=status]', 'not open to viewers');

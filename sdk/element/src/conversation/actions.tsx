@@ -52,14 +52,19 @@ const isStanding = (x: ChatMessage) => x.state === 'sent' && !x.recalled;
 /** Only the list of members says who is silenced, so both directions are offered. */
 function silencingActionsOf(session: Session, { chat: id, from }: ChatMessage): Action[] {
   const { chat, attempt, showSuccess } = session;
+  async function silence(on: boolean) {
+    await chat.silence(id, from, on);
+    // A barred user could still not write.
+    if (!on && chat.summary(id).publicRead) await chat.bar(id, from, false);
+    showSuccess(on ? 'silenced' : 'unsilenced');
+  }
   return [true, false].map((on) => ({
     label: on ? 'silence' : 'unsilence',
     name: nameOf(session, from),
     icon: 'mute',
     keys: [],
     inMenu: true,
-    run: () =>
-      attempt(chat.silence(id, from, on).then(() => showSuccess(on ? 'silenced' : 'unsilenced'))),
+    run: () => attempt(silence(on)),
   }));
 }
 

@@ -9,6 +9,7 @@ import { Dialog, useFailure } from '../parts/dialog';
 import { Icon, IconButton } from '../parts/icon';
 import { Identity } from '../parts/person_row';
 import { Switch } from '../parts/switch';
+import { useChanges } from '../store';
 import { explained } from '../text/failures';
 import { handleOf, shownName } from '../text/names';
 import { oneLine } from '../text/plain';
@@ -132,15 +133,22 @@ function InvitedDialog({ token }: { token: string }) {
     dialog.set(undefined);
     openChat(x.chat);
   }
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- Each token has its own dialog.
-  useEffect(() => run(explained(chat.previewInvite(token), inviteFailures).then(show)), []);
+  useChanges(chat);
+  const waits = group?.state === 'requested' && group.needsApproval;
+  const hasAppeared =
+    waits &&
+    chat.chats().some((x) => x.chat.id === group.chat.id && x.chat.type === group.chat.type);
+  useEffect(
+    () => run(explained(chat.previewInvite(token), inviteFailures).then(show)),
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- Each token has its own dialog. An approval lists the group.
+    [hasAppeared],
+  );
   async function accept() {
     const result = await explained(chat.acceptInvite(token), inviteFailures);
     if (group) show({ ...group, ...result });
     return false;
   }
   const name = oneLine(group?.name ?? '') || t('group');
-  const waits = group?.state === 'requested' && group.needsApproval;
   const action = group && !waits ? t(group.needsApproval ? 'askToJoin' : 'join') : undefined;
   return (
     <Dialog title={t('joinGroup')} action={action} onSubmit={accept}>

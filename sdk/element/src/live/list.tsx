@@ -87,7 +87,8 @@ export function LiveList(props: LiveProps) {
   const isShown = (x: ChatMessage) =>
     !x.recalled && (!isSystemLine(chat, x) || (has('lines') && isStatusLine(chat, x)));
   const messages = all.filter(isShown);
-  const pinned = pinsOf(session, id).find((x) => !x.message.blocked)?.message;
+  const pins = pinsOf(session, id);
+  const pinned = pins.find((x) => !x.message.blocked)?.message;
   const afterSkips = skips.map((seq) => messages.find((x) => x.seq >= seq));
   const onTarget = useCallback(
     ({ message }: Target) => {
@@ -114,7 +115,13 @@ export function LiveList(props: LiveProps) {
   const rowOf = (x: ChatMessage, key: string, tabStop: boolean) => (
     <Boundary key={key} of={x} fallback={<Broken />}>
       {key === x.key && afterSkips.includes(x) && <p class="unread-line">{t('skipped')}</p>}
-      <LiveRow message={x} place={key} isChosen={key === chosen} {...{ tabStop, onTarget }} />
+      <LiveRow
+        message={x}
+        place={key}
+        isChosen={key === chosen}
+        isPinned={pins.some((pin) => pin.message.seq === x.seq)}
+        {...{ tabStop, onTarget }}
+      />
     </Boundary>
   );
   return (

@@ -25,6 +25,7 @@ interface Props {
   place: string;
   /** Only the chosen row has the buttons of its actions. */
   isChosen: boolean;
+  isPinned: boolean;
   tabStop: boolean;
   onTarget: (x: Target) => void;
 }
@@ -59,7 +60,7 @@ function Body({ message: x }: { message: ChatMessage }) {
   );
 }
 
-function Row({ message: x, place, isChosen, tabStop, onTarget }: Props) {
+function Row({ message: x, place, isChosen, isPinned, tabStop, onTarget }: Props) {
   const session = useSession();
   const { chat, t, has, renderMessage } = session;
   const [picking, pick] = useState(false);
@@ -69,8 +70,10 @@ function Row({ message: x, place, isChosen, tabStop, onTarget }: Props) {
     x.blocked ? undefined : x,
   );
   const name = x.blocked ? t('blockedUser') : nameOf(session, x.from);
-  const role =
-    x.from && has('admin-badges') ? (x.senderRole ?? chat.roleOf(x.chat, x.from)) : 'member';
+  const role = x.from ? (x.senderRole ?? chat.roleOf(x.chat, x.from)) : undefined;
+  const hasPoll = !custom?.box && !x.blocked && !!x.payload?.poll;
+  // The options of a viewer's poll would push all other messages out of sight.
+  const isFolded = hasPoll && role === 'member' && !isPinned && !isChosen;
   const quote = x.reply && !x.blocked && quoteOf(session, x);
   const rights = isChosen && {
     ...rightsIn(session, x.chat)(x),
@@ -96,16 +99,17 @@ function Row({ message: x, place, isChosen, tabStop, onTarget }: Props) {
         </p>
       )}
       <div class="said">
-        {role !== 'member' && (
+        {role && role !== 'member' && has('admin-badges') && (
           <span class="role-badge" part="role">
             {t(role)}
           </span>
         )}
         {!x.blocked && !chat.isLine(x) && <Sender message={x} name={name} t={t} />}
         {custom?.box ? <slot name={custom.box.slot} /> : <Body message={x} />}
+        {isFolded && chat.poll(x) && <span class="link"> ({t('pollOptions')})</span>}
         {x.edited && <span class="hint"> ({t('edited')})</span>}
       </div>
-      {!custom?.box && !x.blocked && !!x.payload?.poll && <Poll message={x} />}
+      {hasPoll && !isFolded && <Poll message={x} />}
       {chat.reactions(x).length > 0 && <Reactions message={x} mayRemove={false} />}
       {x.state !== 'sent' && <Unsent message={x} onTarget={onTarget} />}
       {picking && <EmojiPicker message={x} onClose={() => pick(false)} />}
@@ -117,12 +121,12 @@ function Row({ message: x, place, isChosen, tabStop, onTarget }: Props) {
 /** Renders a row again only if it has changed. The chosen one and a file follow every change. */
 export function LiveRow(props: Props) {
   const { chat } = useSession();
-  const { message: x, isChosen, tabStop } = props;
+  const { message: x, isChosen, isPinned, tabStop } = props;
   const { name } = chat.profile(x.from);
   const [role, reactions] = [chat.roleOf(x.chat, x.from), chat.reactions(x)];
   return useMemo(
     () => <Row {...props} />,
     // eslint-disable-next-line react-hooks/exhaustive-deps -- These name all that the row shows.
-    [x, tabStop, name, role, reactions, isChosen || x.file ? {} : undefined],
+    [x, isPinned, tabStop, name, role, reactions, isChosen || x.file ? {} : undefined],
   );
 }

@@ -425,8 +425,7 @@ export default {
   removeReaction: 'Reaktion entfernen',
   bar: 'Aus der Gruppe ausschließen',
   barQuestion:
-    '{0} kann diese Gruppe dann weder lesen noch ihr beitreten, bis ein Admin die Person wieder ' +
-    'hinzufügt.',
+    '{0} kann diese Gruppe dann weder lesen noch ihr beitreten, bis ein Admin es wieder erlaubt.',
   barred: 'Diese Person kann nicht mehr beitreten.',
   disband: 'Gruppe auflösen',
   disbandQuestion: 'Die Gruppe endet für alle Mitglieder. Das lässt sich nicht rückgängig machen.',

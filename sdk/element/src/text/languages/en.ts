@@ -462,7 +462,7 @@ export default {
   frozenChat: 'Closed',
   removeReaction: 'Remove a reaction',
   bar: 'Bar from the group',
-  barQuestion: '{0} can then neither read nor join this group, until an admin adds them again.',
+  barQuestion: '{0} can then neither read nor join this group, until an admin allows it again.',
   barred: 'This user can no longer join.',
   disband: 'Disband group',
   disbandQuestion: 'This ends the group for all members. It cannot be undone.',

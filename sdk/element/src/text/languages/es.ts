@@ -422,8 +422,7 @@ export default {
   removeReaction: 'Quitar una reacción',
   bar: 'Vetar del grupo',
   barQuestion:
-    '{0} no podrá leer este grupo ni unirse a él hasta que un administrador vuelva a añadir a ' +
-    'esta persona.',
+    '{0} no podrá leer este grupo ni unirse a él hasta que un administrador vuelva a permitirlo.',
   barred: 'Esta persona ya no puede unirse.',
   disband: 'Disolver el grupo',
   disbandQuestion: 'El grupo terminará para todos los miembros. No se puede deshacer.',

@@ -425,7 +425,7 @@ export default {
   removeReaction: 'Retirer une réaction',
   bar: 'Bannir du groupe',
   barQuestion:
-    '{0} ne pourra plus lire ni rejoindre ce groupe, jusqu’à ce qu’un admin l’ajoute de nouveau.',
+    '{0} ne pourra plus lire ni rejoindre ce groupe, jusqu’à ce qu’un admin le permette à nouveau.',
   barred: 'Cette personne ne peut plus rejoindre le groupe.',
   disband: 'Dissoudre le groupe',
   disbandQuestion: 'Le groupe prendra fin pour tous les membres. Cette action est irréversible.',

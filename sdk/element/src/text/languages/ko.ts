@@ -414,7 +414,7 @@ export default {
   frozenChat: '종료됨',
   removeReaction: '반응 삭제',
   bar: '그룹에서 차단',
-  barQuestion: '관리자가 다시 추가할 때까지 {0} 님은 이 그룹을 보거나 참여할 수 없습니다.',
+  barQuestion: '관리자가 다시 허용할 때까지 {0} 님은 이 그룹을 보거나 참여할 수 없습니다.',
   barred: '이 사용자는 더 이상 참여할 수 없습니다.',
   disband: '그룹 해체',
   disbandQuestion: '모든 멤버에게서 그룹이 종료됩니다. 되돌릴 수 없습니다.',

@@ -418,9 +418,7 @@ export default {
   frozenChat: 'Encerrada',
   removeReaction: 'Remover uma reação',
   bar: 'Banir do grupo',
-  barQuestion:
-    '{0} não poderá ler este grupo nem entrar nele até que um admin adicione essa pessoa ' +
-    'novamente.',
+  barQuestion: '{0} não poderá ler este grupo nem entrar nele até que um admin permita novamente.',
   barred: 'Esta pessoa não pode mais entrar.',
   disband: 'Encerrar o grupo',
   disbandQuestion: 'O grupo será encerrado para todos os membros. Não é possível desfazer.',

@@ -425,7 +425,7 @@ export default {
   frozenChat: '已关闭',
   removeReaction: '移除回应',
   bar: '禁止加入群聊',
-  barQuestion: '{0} 将无法查看或加入此群聊，除非管理员再次添加。',
+  barQuestion: '{0} 将无法查看或加入此群聊，除非管理员再次允许。',
   barred: '该用户已无法再加入。',
   disband: '解散群聊',
   disbandQuestion: '此群聊将对所有成员解散，且无法恢复。',

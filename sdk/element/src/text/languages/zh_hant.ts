@@ -409,7 +409,7 @@ export default {
   frozenChat: '已關閉',
   removeReaction: '移除回應',
   bar: '禁止加入群組',
-  barQuestion: '{0} 將無法查看或加入此群組，除非管理員再次新增。',
+  barQuestion: '{0} 將無法查看或加入此群組，除非管理員再次允許。',
   barred: '該使用者已無法再加入。',
   disband: '解散群組',
   disbandQuestion: '此群組將對所有成員解散，且無法復原。',
