@@ -126,16 +126,27 @@ std::string voter_json(const keyed::vote_row& x) {
     .end();
 }
 
-json_response list_voters(http_call& call, feedback_list_request request) {
-  const auto poll = co_await find_poll(call, request.target);
+struct voters_request {
+  feedback_list_request page;
+  std::string login_uid;
+};
+
+voters_request parse_voters(json_fields& x) {
+  return {parse_feedback_list(x), x.name("login_uid")};
+}
+
+/// An error shows what kind of message it is, so the reader is checked first.
+json_response list_voters(http_call& call, voters_request request) {
+  const auto poll
+    = co_await find_poll(call, request.page.target, request.login_uid);
   if (!poll)
     co_return poll.error();
   const auto& x = poll->row;
   if (x.terms.anonymous)
     co_return poll_is_anonymous();
   auto all = keyed::rows_with<keyed::vote_row>(x.channel, x.seq);
-  co_return co_await list_feedback(call, std::move(request), std::move(all),
-                                   "voters", voter_json);
+  co_return co_await list_feedback(call, std::move(request.page),
+                                   std::move(all), "voters", voter_json);
 }
 
 } // namespace
@@ -160,7 +171,7 @@ std::span<const route> poll_routes() {
       .coded()
       .with_reader()
       .for_users(policy::action::react, close_fields),
-    route::read("/poll/voters", steps<parse_feedback_list, list_voters>)
+    route::read("/poll/voters", steps<parse_voters, list_voters>)
       .coded()
       .with_reader()
       .for_users(policy::action::watch, feedback_list_fields),
