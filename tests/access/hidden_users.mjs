@@ -54,7 +54,9 @@ async function setUp(node) {
 async function checkObserver(node, client, chat) {
   const outcomesOf = async (calls) => (await makeCalls(new ClientApi(node, client.uid), calls, [chat], [ann]))
     .map(({ path, status, body }) => `${path} ${body.code ?? status}`);
-  assert.deepEqual((await outcomesOf({ ...reads, ...ownChanges })).filter((x) => !/ (200|push_off)$/.test(x)), []);
+  // Only administrators see links, and the token is a guess.
+  assert.deepEqual((await outcomesOf({ ...reads, ...ownChanges })).filter((x) => !/ (200|push_off)$/.test(x)),
+    ['/channel/invites observer_only', '/invite/preview invite_not_found']);
   assert.deepEqual((await outcomesOf(chatChanges)).filter((x) => !x.endsWith(' observer_only')), []);
   const frames = await sendFrames(client, [chat], [ann]);
   assert.deepEqual(['SEND', 'noPersist', 'markRead'].map((x) => frames[`${x} ${ticket.channel_id}/2`].reason),

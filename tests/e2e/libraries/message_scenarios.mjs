@@ -234,7 +234,7 @@ export const messageScenarios = {
     assert.deepEqual(await unread(), [0, 1]);
 
     await chat.edit(id, { group, text: 'Closed' });
-    assert.equal(atob((await newestOf(chat, { group })).raw.payload), '{"type":1100,"action":"status","content":"Closed"}');
+    assert.deepEqual((await newestOf(chat, { group })).payload, { type: 1100, action: 'status', content: 'Closed' });
     await chat.sendLine({ group, text: 'Reopened', unread: true });
     assert.deepEqual(await unread(), [1, 2]);
     await chat.sendLine({ sender: ben, to: ann, text: 'Shipped', unread: true });

@@ -42,7 +42,8 @@ export const scenarios = {
     assert.equal(await chat.send(keyed), ids[2]);
     const rows = await node.history(ann, group, 2);
     assert.deepEqual(rows.map((x) => [x.message_idstr, x.header.red_dot]), [[ids[0], 1], [ids[1], 1], [ids[2], 0]]);
-    const { raw, time, ...last } = (await all(chat.history({ group }))).at(-1);
+    const { raw, time, poll, ...last } = (await all(chat.history({ group }))).at(-1);
+    assert.equal(poll, undefined);
     assert.deepEqual(last, { id: ids[2], seq: 3, group, to: undefined, sender: undefined, text: '你好',
       payload: { type: 1, content: '你好', order: 7 }, idempotencyKey: 'k', streaming: false, stopped: false,
       threadRoot: undefined, replyCount: 0, notesOf: undefined, pressVerdict: undefined });
