@@ -69,7 +69,7 @@ result<bool> was_removed(state& in, const channel_key& group,
                          const std::string& uid) {
   if (const auto named = has_removal(in, group, uid); !named || *named)
     return named;
-  const auto was_member = in.rows().has<keyed::membership_row>(group, uid);
+  auto was_member = in.rows().has<keyed::membership_row>(group, uid);
   if (!was_member || !*was_member)
     return was_member;
   const auto is_free = in.rows().has<keyed::own_move_row>(group, uid);
@@ -97,7 +97,7 @@ result<void> add_applicant(state& in, const fetch_invites& what,
 
 result<bool> has_removal(state& in, const channel_key& group,
                          const std::string& uid) {
-  const auto res = in.rows().has<keyed::removed_member_row>(group, uid);
+  auto res = in.rows().has<keyed::removed_member_row>(group, uid);
   if (!res || *res || in.mark().feature_level < fifth_feature_level)
     return res;
   return in.rows().has<keyed::kept_removal_row>(group, erasure_key(uid));

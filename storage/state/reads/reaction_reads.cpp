@@ -166,9 +166,7 @@ public:
         break;
       }
       const auto shown = readable.contains(x.seq);
-      if (!shown)
-        return shown.error();
-      if (auto done = *shown ? add(x) : result<void>{}; !done)
+      if (auto done = add_if(shown, x, add); !done)
         return done.error();
     }
     return std::move(page);
@@ -210,6 +208,13 @@ public:
   std::size_t counted_rows = 0;
 
 private:
+  static result<void> add_if(const result<bool>& shown,
+                             const keyed::reaction_feed_row& x, auto& add) {
+    if (!shown)
+      return shown.error();
+    return *shown ? add(x) : result<void>{};
+  }
+
   static bool is_poll(const keyed::reaction_feed_row& x) {
     return x.uid.empty() && !x.removed;
   }

@@ -46,6 +46,18 @@ result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
   return x ? drop_imported_id(in, of, seq, x->message_id) : result<void>{};
 }
 
+/// Adds a stored message to its thread, and records the uses of its files.
+result<void> link_imported(state& in, const record::head& head, channel& to,
+                           const command::append_message& x) {
+  const auto level = in.mark().feature_level;
+  if (level >= tenth_feature_level && x.reply.parent_seq != 0)
+    if (auto joined = add_to_thread(in, to, x); !joined)
+      return joined;
+  if (x.file_keys.empty() || level < sixth_feature_level)
+    return {};
+  return file_holds{in, head}.replace_uses(to.row, x.imported_seq, x);
+}
+
 } // namespace
 
 /// Stores a message that is imported from another server. Imported messages
@@ -71,21 +83,15 @@ result<void> applying::move_in(const command::append_message& x) {
       || x.imported_seq != to.row.moved_to + 1)
     return refuse(errc::not_allowed);
   const auto keeps_all = state_.mark().feature_level >= tenth_feature_level;
-  if (keeps_all)
-    if (auto noted = note_kept_unread(state_, to, x); !noted)
-      return noted;
+  if (auto noted = keeps_all ? note_kept_unread(state_, to, x) : done{}; !noted)
+    return noted;
   store(to, x, hashes_of(x, &to));
   to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);
   state_.rows().put(moved_row{to.row.chan_no, x.message_id, x.imported_seq});
   if (keeps_all && (x.details.flags & command::detail_flags::was_deleted) != 0)
     return revision_rules{state_, head_, res_}.import_deletion(to, x);
-  if (keeps_all && x.reply.parent_seq != 0)
-    if (auto joined = add_to_thread(state_, to, x); !joined)
-      return joined;
-  if (x.file_keys.empty() || state_.mark().feature_level < sixth_feature_level)
-    return {};
-  return file_holds{state_, head_}.replace_uses(to.row, x.imported_seq, x);
+  return link_imported(state_, head_, to, x);
 }
 
 /// Accepts the repeated import of a message, unless its id differs.

@@ -186,7 +186,8 @@ result<void> reaction_rules::tally(const maybe_reaction& old, const reaction& x,
 /// Stores `x` with the next reaction number.
 result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
   const reaction_tally totals{state_, x.channel, x.seq};
-  const auto more = (x.removed ? 0 : 1) - (old && !old->removed ? 1 : 0);
+  const auto more
+    = static_cast<int>(!x.removed) - static_cast<int>(old && !old->removed);
   const auto users = users_of(x);
   const auto tallied = users ? totals.is_tallied() : users.error();
   if (!tallied)

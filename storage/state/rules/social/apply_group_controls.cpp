@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <optional>
 #include <span>
+#include <utility>
 
 // The rules of groups from feature level 4 on: the commands of
 // `group_commands.hpp`, the removed members and the succession.
@@ -64,7 +65,6 @@ result<void> social_rules::note_removed(const channel_key& from,
   if (!has_group_controls())
     return {};
   auto& rows = state_.rows();
-  auto has_more = false;
   for (const auto& uid : uids) {
     if (uid == by)
       rows.drop<removed_member_row>(from, uid);
@@ -74,13 +74,14 @@ result<void> social_rules::note_removed(const channel_key& from,
       rows.drop<keyed::kept_removal_row>(from, erasure_key(uid));
     if (!uid.empty())
       note_move(state_, from, uid, uid == by);
-    has_more = has_more || uid != by;
   }
-  if (!has_more)
+  if (std::cmp_equal(std::ranges::count(uids, by), uids.size()))
     return {};
   auto all = rows.list(rows_with<removed_member_row>(from));
-  if (!all || all->size() <= removed_member_row::kept_max)
-    return all ? result<void>{} : all.error();
+  if (!all)
+    return all.error();
+  if (all->size() <= removed_member_row::kept_max)
+    return {};
   std::ranges::stable_sort(*all, {}, &removed_member_row::time);
   for (const auto& old :
        std::span{*all}.first(all->size() - removed_member_row::kept_max))

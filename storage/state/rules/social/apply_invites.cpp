@@ -134,15 +134,16 @@ result<void> join_rules::on(const command::join_request_end& x) {
   if (!now)
     return now.error();
   // The answer can be a retry.
+  const auto is_done = x.approved ? now->facts.subscribed : now->is_barred;
   if (now->requests.empty())
-    return refuse((x.approved ? now->facts.subscribed : now->is_barred)
-                    ? errc::none
-                    : errc::not_found);
+    return refuse(is_done ? errc::none : errc::not_found);
   if (const auto e = may_enter(now->facts, now->is_barred);
       x.approved && e != errc::none)
     return refuse(e);
-  if (auto done = notify_administrators(x.channel); !done || x.approved)
-    return done ? admit(x.channel, x.uid, x.by) : done;
+  if (auto done = notify_administrators(x.channel); !done)
+    return done;
+  if (x.approved)
+    return admit(x.channel, x.uid, x.by);
   state_.rows().put(join_request_row{x.channel, x.uid, {}, head_.time, true});
   res_.changed = 1;
   return {};
