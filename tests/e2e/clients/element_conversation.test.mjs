@@ -557,7 +557,7 @@ test('a trimmed conversation has no raw uid and no switched-off action, and has 
   const help = await createGroup('agent-7', 'Help', ['guest-42']);
   await sendText(node, 'guest-42', help.channel_id, 'My parcel is late', inGroup);
   await sendJson('agent-7', help.channel_id, { type: 1, content: 'I will look', reply: { message_seq: 2 } }, inGroup);
-  const without = 'blocks edits emojis files forward new-chat reactions replies reports search uids voice';
+  const without = 'blocks edits emojis files forward new-chat polls reactions replies reports search uids voice';
   const tab = await tabOf(t, 'guest-42', `group="${help.channel_id}" without="${without}"`, {
     around: (x) => x.replace('></', '><button slot="header">Close ticket</button></'),
     js: `a.chatTitle = () => 'Order 17';
