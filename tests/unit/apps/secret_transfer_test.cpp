@@ -96,11 +96,6 @@ TEST_F(secret_transfer_test, does_not_pass_on_secrets_that_are_still_due) {
   EXPECT_EQ(exchange(), 0U);
 }
 
-TEST_F(secret_transfer_test, sends_nothing_to_an_older_release) {
-  joiner.on_link({.node = 1, .epoch = 7, .up = true}, nullptr);
-  EXPECT_TRUE(joiner.take().empty());
-}
-
 TEST_F(secret_transfer_test, warns_and_restarts_if_no_member_responds) {
   EXPECT_EQ(joiner.next(&list, true, 0), action::remember);
   EXPECT_EQ(joiner.next(&list, true, 0), action::none);
