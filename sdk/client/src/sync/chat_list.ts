@@ -287,9 +287,9 @@ export class ChatList {
     const state = this.find(chat)?.state;
     const isLost = isLookup && x.reason === 'left';
     // Only a sync says whether the group was erased. A long list leaves that to the periodic one.
-    if (isLost && state?.generation !== undefined && !this.hasMore) this.request();
-    // Deleted notes have no row, but their draft must go as soon as they are lost.
-    if (isLost && state?.links.ticket && !state.isLost) this.request();
+    // The same holds for deleted notes, which have no row, but can have a draft.
+    const needsSync = state?.generation !== undefined || (state?.links.ticket && !state.isLost);
+    if (isLost && needsSync && !this.hasMore) this.request();
     // A new chat gets its conversation a moment later, and a data channel never gets one.
     if (isLost && !state?.hasHadRow) return this.uncount(chat);
     // The chat can have got a new message while this response was on its way.
