@@ -58,7 +58,11 @@ export class ChatCounts {
       for (const query of [...this.due]) {
         const body = { sets: query.sets, per_chat: 1 } as const;
         const { counts, classes = [], incomplete } = await api.call('/conversation/counts', body);
-        query.counts = counts.map((x) => ({ alerting: 0, ...x, incomplete: !!incomplete }));
+        query.counts = counts.map((x) => ({
+          ...x,
+          alerting: x.alerting ?? 0,
+          incomplete: !!incomplete,
+        }));
         query.counted = new Map(
           classes.flatMap((x) =>
             x.channel_ids.map((id) => [chatKey({ id, type: x.channel_type }), x]),
