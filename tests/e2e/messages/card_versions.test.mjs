@@ -114,15 +114,6 @@ it('keeps or ends the presses as the edit says', async () => {
   assert.equal(await screenOf(ann), '');
 });
 
-it('takes the version of a press of release 0.8.0 from its client message number', async () => {
-  const { ann, card, edit, result } = await withOffer();
-  await edit(dearer);
-  for (const [version, expected] of [[0, 'none'], [1, firstOfAll]]) {
-    const { seq } = await ann.send(pressOf(card, 'yes'), { clientMsgNo: `${card.id}-${version}-0abcdef1234567` });
-    assert.equal(await result({ user: ann, choice: 'yes', seq }), expected);
-  }
-});
-
 it('takes a press without a version only if its label or quote shows the present offer', async () => {
   const long = 'é'.repeat(200);
   for (const [versions, seen, expected] of [
@@ -202,8 +193,6 @@ it('takes no press on an edit that a restore has undone', async (t) => {
   const [before, now] = [await show(lost, { ...offer, content: 'For 20?' }), await show(restored, { ...dearer, content: 'For 2,000?' })];
   const user = ann.at(restored);
   const press = { ...pressOf(card, 'yes'), card_version: 1 };
-  const ofOldClient = (quote) => [{ ...press, reply: { ...press.reply, payload: text(quote) } }, { clientMsgNo: `${card.id}-1-0abcdef1234567` }];
-  for (const [sent, expected] of [[[{ ...press, card_updated_at_ms: before }], 'none'], [ofOldClient('For 20?'), 'none'],
-    [ofOldClient('For 2,000?'), firstOfAll], [[{ ...press, card_updated_at_ms: now }], '']])
-    assert.equal(await result({ user, choice: 'yes', ...await user.send(...sent) }), expected);
+  for (const [time, expected] of [[before, 'none'], [now, firstOfAll]])
+    assert.equal(await result({ user, choice: 'yes', ...await user.send({ ...press, card_updated_at_ms: time }) }), expected);
 });

@@ -208,7 +208,7 @@ function inputsOf(name) {
   return [...own, ...needs.flatMap(inputsOf)];
 }
 
-test('the inputs of a real check have its script, its tests and their imports, and the changelog only if it is run', () => {
+test('the inputs of a real check have its script, its tests and their imports, but not the changelog', () => {
   const read = (file) => readFileSync(`${root}/${file}`, 'utf8');
   const isFile = (file) => existsSync(`${root}/${file}`) && /\.(sh|mjs)$/.test(file);
   for (const [name, { run }] of Object.entries(real.checks)) {
@@ -222,8 +222,7 @@ test('the inputs of a real check have its script, its tests and their imports, a
     }
     // Git ignores what a build makes.
     assert.deepEqual([...used].filter((x) => !inputs.has(x) && !/^sdk\/.*\/build\//.test(x)), [], name);
-    // It has the steps for the earlier set-ups.
-    assert.equal(inputs.has('CHANGELOG.md'), name === 'production', name);
+    assert.equal(inputs.has('CHANGELOG.md'), false, name);
   }
 });
 
