@@ -17,10 +17,12 @@ using actors::socket_poller;
 void web_socket::connect(const client::endpoint& to) {
   socket_ = actors::descriptor{
     ::socket(to.protocol().family(), SOCK_STREAM | SOCK_NONBLOCK, 0)};
+  const int fd = socket_.get();
+  if (fd < 0)
+    return close();
   const int on = 1;
-  ::setsockopt(socket_.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-  if (::connect(socket_.get(), to.data(), static_cast<socklen_t>(to.size()))
-        != 0
+  ::setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+  if (::connect(fd, to.data(), static_cast<socklen_t>(to.size())) != 0
       && errno != EINPROGRESS)
     return close();
   if (loop_.tls) {
