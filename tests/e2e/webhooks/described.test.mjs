@@ -68,6 +68,9 @@ it('sends each webhook and each standard payload as described', async (t) => {
   ann.sendTyping(ben);
   await node.must('/message/send', { ...team,
     payload: { type: 1200, content: 'Lunch?', buttons: [{ id: 'yes', label: 'Yes' }] } });
+  const { data: poll } = await node.must('/message/send', { ...team, from_uid: 'ann',
+    payload: { type: 1, content: 'When?', poll: { options: ['Now', 'Later'] } } });
+  await node.must('/poll/close', { ...team, message_id: poll.message_idstr });
   await ann.edit(first, 'changed');
   await eventually(() => back.of('msg.edited').length, 'msg.edited');
   await node.must('/report/create', { login_uid: 'ben', channel_id: 'ann', channel_type: 1,

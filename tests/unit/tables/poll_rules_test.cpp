@@ -146,8 +146,7 @@ TEST(poll_test, rejects_what_a_client_could_read_differently) {
         R"(,"anonymous":null)", R"(,"anonymous":[true])", R"(,"Multiple":1)",
         R"(,"closes_at":1e9)", R"(,"closes_at":4294967296)", R"(,"x":{})",
         R"(,"options[]":"d")", R"(},"poll":{"anonymous":true)",
-        R"(},"x":{)"
-        R"(},"type":1,"y":{)"})
+        R"(},"x":{},"type":1,"y":{)"})
     EXPECT_FALSE(terms_in(poll_with(terms))) << terms;
   for (const auto* options :
        {R"(["a"])", R"(["a"," "])", R"(["a",1,"b"])", R"([["a","b"]])",
