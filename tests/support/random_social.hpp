@@ -4,6 +4,7 @@
 #include "tests/support/managed_files.hpp"
 #include "tests/support/twin_driver.hpp"
 
+#include <algorithm>
 #include <string>
 
 namespace jindou::test {
@@ -129,9 +130,8 @@ inline command::any random_control_command(random_commands& from,
                                            const std::string& by) {
   const auto uid = "u" + std::to_string(from.below(4));
   const auto on = from.below(3) != 0;
-  switch (from.below(18)) {
+  switch (std::min<std::size_t>(from.below(18), 16)) {
   case 16:
-  case 17:
     return random_invite_command(from, group, by, uid);
   case 14:
     return whole_group_command(group, uid, on);

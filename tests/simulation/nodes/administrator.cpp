@@ -313,6 +313,12 @@ void administrator::then_settle() {
           ask({request_kind::finalize});
         return false;
       }
+      // Without its first list, a cluster raises itself only to that level.
+      if (!env_.time.plan.upgrades() && x.up()
+          && x.host().snapshot().target_level == oldest_served_level) {
+        ask({request_kind::finalize});
+        return false;
+      }
       reconcile();
       return entry_of(x) == nullptr || is_settled(x);
     });
