@@ -68,7 +68,7 @@ test('pools shows queues and times, and each event of one', async () => {
     const events = (await ask(node, 'pools channel --limit 50')).rows;
     const stored = events.find((x) => x.event === 'Distribute' && !x.handler);
     const steps = events.filter((x) => x.event === 'Distribute' && x.handler);
-    return stored?.p99_ms > 0 && steps.length === 8;
+    return stored?.p99_ms > 0 && steps.length === 9;
   }, 'the last minute');
 });
 
