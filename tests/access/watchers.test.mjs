@@ -51,7 +51,8 @@ after(() => node.discard().finally(() => rmSync(folder, { recursive: true })));
 
 /** Returns the calls that succeed although they name the chat. No response may reveal what only members know. */
 async function passedCalls(viewer, of) {
-  const { '/user/revoke_jwts': _, ...calls } = allCalls;
+  const calls = { ...allCalls };
+  delete calls['/user/revoke_jwts'];
   const all = await makeCalls(viewer.api, calls, [chats.get(of)], [host]);
   for (const { path, body } of all)
     assert.doesNotMatch(JSON.stringify(body), /hidden[- ]|acme:coach|notes_group/, path);

@@ -77,7 +77,9 @@ export async function readRecord(node, tenant) {
   const ticket = ticketOf(tenant);
   const changes = await Promise.all(changedSeqs.map((x) => ask(node, `message ${ticket.channel_id}/2 ${x}`, 'look')));
   // The recorded responses are older than these settings.
-  const { public_read, public_write, readers_react, slow_seconds, ...group } = await node.must('/channel/describe', ticket);
+  const group = await node.must('/channel/describe', ticket);
+  for (const name of ['public_read', 'public_write', 'readers_react', 'slow_seconds'])
+    delete group[name];
   const out = {
     group,
     presses: await readPresses(node, ticket),
