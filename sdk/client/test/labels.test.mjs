@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
-import { checkedLabels, fetchUnread } from '../build/index.js';
+import { checkedLabels } from '../build/index.js';
 import { selectionOf, totalsByLabel } from '../build/logic/labels.js';
 import { group, GroupNode, ids } from './fake_groups.mjs';
-import { jwt, memory } from './fake_node.mjs';
+import { memory } from './fake_node.mjs';
 
 const b7 = { labels: ['b7'] };
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { ChatError, ClientApi } from '../build/api.js';
+import { ClientApi } from '../build/api.js';
 import { Blocks } from '../build/logic/blocks.js';
 import { LogoLinks } from '../build/logic/logo_links.js';
 import { Account } from '../build/sync/account.js';

@@ -4,7 +4,7 @@ import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
 import { collectMs, MarkPace } from '../logic/mark_pace.js';
 import type { Mark } from '../logic/marks.js';
-import { rateLimit, systemError } from '../logic/outbox.js';
+import { systemError } from '../logic/outbox.js';
 import { tick } from '../logic/ticks.js';
 import { pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';

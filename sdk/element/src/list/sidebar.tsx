@@ -77,7 +77,7 @@ function Account() {
 
 export function Sidebar() {
   const session = useSession();
-  const { chat, t, dialog, search, has, tabs } = session;
+  const { t, dialog, search, has, tabs } = session;
   const { text, within } = useStore(search);
   const filter = useStore(session.filter);
   const isSearching = !!text.trim() || !!within;
