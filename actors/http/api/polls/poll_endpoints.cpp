@@ -1,3 +1,4 @@
+#include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/polls/shown_polls.hpp"
 #include "actors/http/api/reactions/feedback_calls.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -137,6 +138,16 @@ voters_request parse_voters(json_fields& x) {
 
 /// An error shows what kind of message it is, so the reader is checked first.
 json_response list_voters(http_call& call, voters_request request) {
+  if (call.caller.is_manager() && !request.login_uid.empty()) {
+    std::vector one{request.page.target.channel};
+    const auto allowed
+      = co_await allowed_for_reader(call, request.login_uid, std::move(one));
+    if (!allowed)
+      co_return message_error_of(allowed.error());
+    // Anybody else passes only as a watcher.
+    if (allowed->front())
+      request.login_uid.clear();
+  }
   const auto poll
     = co_await find_poll(call, request.page.target, request.login_uid);
   if (!poll)
