@@ -4,13 +4,6 @@
 
 namespace jindou::storage {
 
-namespace {
-
-/// Most of a million short messages fit, so that few insertions read the disk.
-constexpr std::uint32_t sorted_file_cache_kib = 192 << 10;
-
-} // namespace
-
 template <class T>
 bool sorted_file::succeeds(const result<T>& x) {
   if (!x && !error_)
@@ -18,16 +11,17 @@ bool sorted_file::succeeds(const result<T>& x) {
   return !error_;
 }
 
-/// SQLite makes a temporary file for an empty path.
+/// SQLite makes a temporary file for an empty path. The cache of 112 MiB is set
+/// in pages, after their size.
 sorted_file::sorted_file() {
-  auto opened
-    = connection::open({.create = true, .cache_kib = sorted_file_cache_kib});
+  auto opened = connection::open({.create = true});
   if (!succeeds(opened))
     return;
   db_ = *std::move(opened);
   if (!succeeds(db_.run("PRAGMA page_size=16384;PRAGMA journal_mode=OFF;PRAGMA "
                         "secure_delete=OFF;"
-                        "PRAGMA cell_size_check=OFF;"
+                        "PRAGMA cell_size_check=OFF;PRAGMA temp_store=FILE;"
+                        "PRAGMA cache_size=7168;"
                         "CREATE TABLE entry(key BLOB PRIMARY KEY, value BLOB) "
                         "WITHOUT ROWID;BEGIN")))
     return;
