@@ -42,13 +42,13 @@ moving::old_state state_of_file(const std::string& text) {
 
 /// Only an input with an item is worth a temporary file.
 void check_history(const std::string& text) {
-  if (text.find("item") == std::string::npos)
+  if (text.find(R"("type")") == std::string::npos)
     return;
   std::istringstream in{text};
   moving::import_tally tally;
   moving::item_stage stage;
   moving::read_items(in, tally, [&](const moving::json& x, auto at) {
-    moving::stage_item(x, at, stage, tally);
+    moving::stage_item(x, at, stage, tally, 1'800'000'000'000);
   });
   moving::reject_missing_items(stage, tally);
   require(!stage.first_error());
@@ -82,7 +82,7 @@ inputs seeds() {
       "\n"
       R"(CMDChannelClusterConfigSave {"channel_id":"g____cmd","learder_id":1})";
   constexpr const char* history
-    = R"([{"type":"message","item":{"id":1,"channel_type":"t","user":"a",)"
+    = R"([{"type":"message","data":{"id":1,"channel_type":"t","user":"a",)"
       R"("channel_member_ids":["a"],"created_at":"2024-01-01T00:00:00Z",)"
       R"("attachments":[{"url":"http://a"}]}},{"type":"user","item":{}}])";
   auto saved = state_of_log(users);

@@ -81,7 +81,7 @@ void stage_file(const std::string& path, const history_writing& to,
   const auto is_complete
     = read_items(file, to.tally, [&](const json& item, item_place at) {
         is_empty = false;
-        stage_item(item, at, to.stage, to.tally);
+        stage_item(item, at, to.stage, to.tally, to.now);
         if (!unknown_size)
           to.progress("reading", at.offset, size);
       });

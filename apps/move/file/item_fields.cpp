@@ -15,9 +15,8 @@ namespace {
 /// Go writes this for a time that is not set.
 constexpr std::string_view zero_time_start = "0001-01-01";
 
-/// The node stores seconds in 32 bits, and not 0.
+/// The node does not store the second 0.
 constexpr std::uint64_t earliest_ms = 1'000;
-constexpr std::uint64_t latest_ms = std::uint64_t{UINT32_MAX} * 1'000;
 
 bool has_value(const json& x) {
   if (x.is_string())
@@ -108,16 +107,17 @@ std::string_view item_fields::address(const char* name) {
   return res;
 }
 
-std::uint64_t item_fields::time(const char* name) {
+std::uint64_t item_fields::time(const char* name, std::uint64_t latest) {
   const auto given = text(name);
   if (given.empty() || given.starts_with(zero_time_start))
     return 0;
   const auto res = parse_moment_with_zone(given).value_or(0);
-  if (res >= earliest_ms && res <= latest_ms)
+  if (res >= earliest_ms && res <= latest)
     return res;
-  reject_field(name, in_quotes(given)
-                       + " must be a time after 1970 with its zone, such as "
-                         "2024-01-31T12:00:00Z");
+  reject_field(name,
+               in_quotes(given)
+                 + " must be a time from 1970 to 2105 with its zone, such as "
+                   "2024-01-31T12:00:00Z");
   return 0;
 }
 

@@ -14,6 +14,9 @@ namespace jindou::moving {
 /// its first wrong value, which then reads as empty. Null is like absent. Pure.
 class item_fields {
 public:
+  /// The node stores seconds in 32 bits.
+  static constexpr auto latest_stored_ms = std::uint64_t{UINT32_MAX} * 1'000;
+
   /// `kind` names the object in errors and in the table, such as "message".
   item_fields(const json& object, std::string_view kind, std::uint64_t line,
               import_tally& tally)
@@ -33,7 +36,7 @@ public:
   std::string_view address(const char* name);
 
   /// Units: ms since 1970, or 0 if it is absent.
-  std::uint64_t time(const char* name);
+  std::uint64_t time(const char* name, std::uint64_t latest = latest_stored_ms);
 
   bool flag(const char* name);
 

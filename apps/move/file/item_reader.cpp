@@ -75,9 +75,11 @@ public:
   }
 
   void run(const std::function<void(const json&, item_place)>& visit) {
-    if (const auto start = rest().substr(0, 2);
-        start == "\xff\xfe" || start == "\xfe\xff")
+    const auto start = rest().substr(0, 2);
+    if (start == "\xff\xfe" || start == "\xfe\xff")
       return reject("the file is UTF-16. Save it as UTF-8");
+    if (start == "\x1f\x8b" || start == "PK")
+      return reject("the file is compressed. Unpack it first");
     skip_space();
     in_array_ = take("[");
     while (skip_space()) {
@@ -157,7 +159,8 @@ private:
   }
 
   bool skip_bad_line(bool is_too_long) {
-    reject(is_too_long ? "the item has more than 256 KiB"
+    reject(is_too_long ? "the item has more than 256 KiB. Each message must be "
+                         "an item of its own"
                        : "the item is not valid JSON");
     for (const auto line = at_.line;
          !in_array_ && at_.line == line && !rest().empty();)

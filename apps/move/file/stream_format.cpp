@@ -31,8 +31,8 @@ std::string source_of(std::string_view type, std::string_view id,
 class item_stager {
 public:
   item_stager(item_fields& x, item_place at, item_stage& stage,
-              import_tally& tally)
-      : x_(x), at_(at), stage_(stage), tally_(tally) {
+              import_tally& tally, std::uint64_t now)
+      : x_(x), at_(at), stage_(stage), tally_(tally), now_(now) {
     // nop
   }
 
@@ -95,9 +95,8 @@ public:
     res.is_banned = x_.flag("banned");
     res.read_at = x_.time("last_read");
     res.cleared_at = x_.time("hide_messages_before");
-    const auto has_accepted = x_.time("invite_accepted_at") != 0;
-    const auto has_rejected = x_.time("invite_rejected_at") != 0;
-    if ((x_.flag("invited") || has_rejected) && !has_accepted)
+    // The users who name a channel are its members in any case.
+    if (is_only_invited() && listed.empty())
       return tally_.leave_out("members who have not accepted their invitation");
     add_once(stage_key(stage_kind::member, {source, res.uid}), packed(res),
              "member", res.uid);
@@ -139,6 +138,15 @@ public:
   }
 
 private:
+  /// Stream's schema and its manual spell the two times differently.
+  bool is_only_invited() {
+    const auto accepted_at
+      = std::max(x_.time("invite_accepted_at"), x_.time("invited_accepted_at"));
+    const auto rejected_at
+      = std::max(x_.time("invite_rejected_at"), x_.time("invited_rejected_at"));
+    return (x_.flag("invited") || rejected_at != 0) && accepted_at == 0;
+  }
+
   void read_profile(auto& to) {
     const auto name = x_.text("name");
     to.name = name.size() <= profile_name_bytes_max
@@ -166,14 +174,23 @@ private:
       to.parent = named_message(x_.id("quoted_message_id"));
     if (!to.parent.empty())
       stage_.mark(mark_key(to.parent), stage_mark::has_replies);
+    read_pin(to);
+  }
+
+  /// Stream's manual demands `pin_expires`, so lasting pins have one too.
+  void read_pin(staged_message& to) {
     to.pinned_by = named_user(x_.id("pinned_by_id"));
     to.pinned_at = x_.time("pinned_at");
     x_.reject_if(!to.pinned_by.empty() && to.pinned_at == 0,
                  "message.pinned_by_id needs pinned_at");
-    const auto expires = x_.time("pin_expires") != 0;
-    if (to.pinned_at != 0 && (expires || to.is_deleted)) {
-      tally_.leave_out("pins that expire, or whose message is deleted");
+    const auto expiry = x_.time("pin_expires", UINT64_MAX);
+    if (to.pinned_at == 0)
+      return;
+    if ((expiry != 0 && expiry <= now_) || to.is_deleted) {
+      tally_.leave_out("pins that have expired, or whose message is deleted");
       to.pinned_at = 0;
+    } else if (expiry != 0) {
+      tally_.leave_out("expiry times of pins");
     }
   }
 
@@ -240,24 +257,28 @@ private:
   item_place at_;
   item_stage& stage_;
   import_tally& tally_;
+  std::uint64_t now_;
 };
 
 constexpr std::pair<std::string_view, void (item_stager::*)()> item_types[]{
   {"message", &item_stager::message},
   {"reaction", &item_stager::reaction},
   {"member", &item_stager::member},
+  {"channel_member", &item_stager::member}, // The name in Stream's schema.
   {"user", &item_stager::user},
   {"channel", &item_stager::channel}};
 
 } // namespace
 
 void stage_item(const json& item, item_place at, item_stage& stage,
-                import_tally& tally) {
+                import_tally& tally, std::uint64_t now) {
   const auto type = text_in(item, "type");
-  const auto& body = field(item, "item");
+  // The earlier version of the format has `item`.
+  const auto& body = field(item, item.contains("data") ? "data" : "item");
   if (!body.is_object())
     return tally.reject(
-      at.line, R"(an item must have the form {"type": "...", "item": {...}})");
+      at.line, R"(an item must have the form {"type": "...", "data": {...}}. )"
+               "An export of Stream has another form, so convert it first");
   if (is_one_of(type, {"device", "future_channel_ban"}))
     return tally.leave_out("items of the type " + type);
   const auto* known = std::ranges::find(item_types, type,
@@ -268,7 +289,7 @@ void stage_item(const json& item, item_place at, item_stage& stage,
       "the type " + in_quotes(type)
         + " is not user, channel, member, message, reaction or device");
   item_fields fields{body, type, at.line, tally};
-  (item_stager{fields, at, stage, tally}.*known->second)();
+  (item_stager{fields, at, stage, tally, now}.*known->second)();
   fields.count_unread_fields();
 }
 

@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { gzipSync } from 'node:zlib';
 
 import { group, plain } from '../support/api.mjs';
 import { RandomHistory, startImport, writeItems } from '../support/history_file.mjs';
@@ -22,7 +23,7 @@ before(async () => {
 
 after(() => node.discard());
 
-const item = (type) => (fields) => ({ type, item: fields });
+const item = (type) => (fields) => ({ type, data: fields });
 const at = (minute) => `2024-03-01T10:${String(minute).padStart(2, '0')}:00Z`;
 const user = (id, more) => item('user')({ id, ...more });
 const channel = (id, more) => item('channel')({ id, type: 'team', created_by: 'ann', ...more });
@@ -96,6 +97,16 @@ test('a file keeps its history, and a table says what it has left out', async ()
   await checkClub();
 });
 
+test('an accepted invitation and a pin that has not expired are not lost', async () => {
+  const pin = (id, pin_expires) => message('guests', id, 1, { pinned_at: at(2), pinned_by_id: 'ann', pin_expires });
+  const output = await run(0, [...['ann', 'ben', 'cem', 'dan'].map((id) => user(id)), channel('guests'),
+    member('guests', 'ben', { invited: true, invite_accepted_at: at(1) }), member('guests', 'cem', { invited: true, invited_accepted_at: at(1) }),
+    member('guests', 'dan', { invited_rejected_at: at(1) }), pin('ended', at(3)), pin('lasts', '9999-12-31T23:59:59Z')]);
+  assert.deepEqual((await node.must('/channel/describe', group('guests'))).members, ['ben', 'cem']);
+  assert.deepEqual((await node.must('/message/pins', group('guests'))).pins.map((x) => x.message.client_msg_no), ['lasts']);
+  assert.match(output, /Left out\n +1 {2}expiry times of pins\n +1 {2}members who have not accepted.*\n +1 {2}pins that have expired/);
+});
+
 test('a repeat undoes nothing that happened in a chat, and stops before a chat with other messages', async () => {
   const items = (id) => [user('ann'), user('ben'), channel(id), member(id, 'ben'), message(id, 'm', 1), reaction('m', 'ben', 'like', 2)];
   const send = (id) => node.must('/message/send', { ...group(id), payload: 'aGk=' });
@@ -138,10 +149,12 @@ test('the usual forms of a file give the same result, and a broken one names its
   const table = async (content) => /Kept[^]*valid/.exec(await run(0, content, null))[0];
   const expected = await table(lines);
   for (const content of [`\ufeff${lines}\n`, lines.replaceAll('\n', '\r\n\r\n'), array, JSON.stringify(club),
-    lines.replaceAll(/T(\S{8})Z/g, ' $1.000000+00'), lines.replaceAll(/T10(\S{6})Z/g, 'T18$1+08:00'), lines.replaceAll('"m1"', '1')])
+    lines.replaceAll(/T(\S{8})Z/g, ' $1.000000+00'), lines.replaceAll(/T10(\S{6})Z/g, 'T18$1+08:00'), lines.replaceAll('"m1"', '1'),
+    lines.replaceAll('"data":', '"item":'), lines.replaceAll('"type":"member"', '"type":"channel_member"')])
     assert.equal(await table(content), expected);
   for (const [content, why] of [[array.slice(0, -2), /ends before the \]/], [lines.slice(0, -2), RegExp(`line ${club.length}: .*not valid JSON`)],
-    ['[\n\n{"type": "user",\n"item": {}}]', /line 3: user.id is missing/], ['\n', /no items/],
+    ['[\n\n{"type": "user",\n"item": {}}]', /line 3: user.id is missing/], ['\n', /no items/], [gzipSync(lines), /compressed/],
+    [JSON.stringify({ channel: { id: 'club' }, messages: [] }), /An export of Stream/],
     [Buffer.from(`\ufeff${lines}`, 'utf16le'), /UTF-16/], [Buffer.from(linesOf([user('Jürgen')]), 'latin1'), /line 1: .*not UTF-8/]])
     assert.match(await run(1, content, null), why);
 });

@@ -73,17 +73,17 @@ export class RandomHistory {
     const prime = 1_000_000_007 % this.count;
     for (let n = 0, i = this.seed % this.count; n < this.count; ++n, i = (i + prime) % this.count) {
       for (const item of this.reactions(i))
-        yield { type: 'reaction', item };
-      yield { type: 'message', item: this.message(i) };
+        yield { type: 'reaction', data: item };
+      yield { type: 'message', data: this.message(i) };
     }
     for (const i of this.firstMessages()) {
       const { id, members } = this.chat(i);
-      yield { type: 'channel', item: { type: 'messaging', created_by: members[0], ...(id ? { id, name: id } : { member_ids: members }) } };
+      yield { type: 'channel', data: { type: 'messaging', created_by: members[0], ...(id ? { id, name: id } : { member_ids: members }) } };
       for (const user_id of members)
-        yield { type: 'member', item: { channel_type: 'messaging', user_id, ...(id ? { channel_id: id } : { channel_member_ids: members }) } };
+        yield { type: 'channel_member', data: { channel_type: 'messaging', user_id, ...(id ? { channel_id: id } : { channel_member_ids: members }) } };
     }
     for (let i = 0; i < this.users; ++i)
-      yield { type: 'user', item: { id: `user-${i}`, name: `User ${i}` } };
+      yield { type: 'user', data: { id: `user-${i}`, name: `User ${i}` } };
   }
 }
 
