@@ -208,6 +208,8 @@ s3_client::list_page(const std::string& prefix, query_values query,
     if (!after.empty())
       query["start-after"] = x.folder + after;
     const auto got = send(x.url, {"GET", "", {}, {}, query});
+    if (query.contains("versions") && (got.status == 200 || got.status == 501))
+      lacks_versions_ = got.status == 501;
     if (auto page = got.status == 200 ? listing_in(got.body) : std::nullopt) {
       bucket_ = x;
       // The objects can be deleted, so the store's own filter is not trusted.
@@ -267,7 +269,8 @@ s3_client::remove_versions(const std::string& prefix,
     return all.empty() ? version_removal::none_found : version_removal::done;
   if (was_transient_)
     return done.error();
-  return version_removal::forbidden;
+  return lacks_versions_ && !has_hidden_ ? version_removal::none_found
+                                         : version_removal::forbidden;
 }
 
 // -- requests -----------------------------------------------------------------
@@ -303,8 +306,8 @@ void s3_client::note(const bucket_response& x) {
   was_transient_ = is_transient(x);
   has_responded_ = has_responded_ || x.status != 0;
   const auto version = s3_header(x, "-version-id");
-  is_versioned_ = is_versioned_ || (!version.empty() && version != "null")
-                  || deletion_shown_by(x) == deletion::hidden;
+  names_versions_ = names_versions_ || (!version.empty() && version != "null");
+  has_hidden_ = has_hidden_ || deletion_shown_by(x) == deletion::hidden;
 }
 
 /// A store that rejects a region names its own.

@@ -89,7 +89,7 @@ public:
 
   /// True if a response has shown that the bucket keeps versions.
   bool is_versioned() const {
-    return is_versioned_;
+    return has_hidden_ || (names_versions_ && !lacks_versions_);
   }
 
   std::string failure_of(const bucket_response& x) const;
@@ -112,7 +112,12 @@ private:
   /// True if the last request can succeed later.
   bool was_transient_ = false;
   bool has_responded_ = false;
-  bool is_versioned_ = false;
+  /// True if a response has shown a delete marker.
+  bool has_hidden_ = false;
+  /// Cloudflare R2 names a version for each upload, but keeps none. It does not
+  /// implement their listing.
+  bool names_versions_ = false;
+  bool lacks_versions_ = false;
 };
 
 /// True if the response to `get_first_byte` says that the object is missing.

@@ -23,13 +23,13 @@ std::chrono::milliseconds pause_asked_by(const bucket_response& x) {
 } // namespace
 
 bool is_transient(const bucket_response& x) {
-  if (x.status != 400)
+  if (x.status != 400 && x.status != 409)
     return x.status == 0 || x.status == 408 || x.status == 429
            || (x.status >= 500 && x.status != 501);
-  // The body was too slow, or was damaged on its way.
+  // The body was too slow, was damaged on its way, or met another write.
   const auto code = store_error_in(x.body).code;
   return code == "RequestTimeout" || code == "IncompleteBody"
-         || code == "BadDigest";
+         || code == "BadDigest" || code == "OperationAborted";
 }
 
 std::optional<std::chrono::milliseconds>

@@ -77,12 +77,14 @@ TEST_F(s3_client_test, repeats_only_what_can_succeed_later) {
                         {502},
                         refusal(503, "SlowDown"),
                         {504},
+                        refusal(409, "OperationAborted"),
                         refusal(400, "RequestTimeout")})
     EXPECT_EQ(*responding({x, x, {200, {}, "a"}}).get("k"), "a") << x.status;
   for (const auto& x : {refusal(400, "InvalidRequest"),
                         {301},
                         refusal(403, "AccessDenied"),
                         {404},
+                        refusal(409, "InvalidBucketState"),
                         {501}}) {
     EXPECT_FALSE(responding({x, {200}}).put("k", "a")) << x.status;
     EXPECT_EQ(sent.size(), 1U);
@@ -195,6 +197,21 @@ TEST_F(s3_client_test, deletes_the_versions_of_hidden_objects_before_markers) {
             version_removal::forbidden);
   EXPECT_FALSE(responding({first, {503}}).remove_versions("", not_c));
   EXPECT_EQ(deleted_versions(), names{});
+}
+
+TEST_F(s3_client_test, does_not_take_the_version_ids_of_r2_for_versions) {
+  const auto all = [](const auto&) { return true; };
+  const bucket_response stored{200, {{"x-amz-version-id", "7e"}}};
+  const auto unknown = refusal(501, "NotImplemented");
+  auto client = responding({stored, unknown, {403}, stored});
+  EXPECT_TRUE(client.put("k", "a"));
+  EXPECT_EQ(*client.remove_versions("k", all), version_removal::none_found);
+  EXPECT_TRUE(client.put("k", "a"));
+  EXPECT_FALSE(client.is_versioned());
+  auto hiding = responding({{204, {{"x-amz-delete-marker", "true"}}}, unknown});
+  EXPECT_TRUE(hiding.remove("k"));
+  EXPECT_EQ(*hiding.remove_versions("k", all), version_removal::forbidden);
+  EXPECT_TRUE(hiding.is_versioned());
 }
 
 } // namespace
