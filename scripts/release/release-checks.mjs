@@ -143,7 +143,7 @@ export const checks = {
   model: { minutes: 30, needs: ['programs'], run: 'SEEDS=3 ROUNDS=6 scripts/checks/model-campaign.sh',
     inputs: runs('scripts/checks/model-campaign.sh', 'tests/cluster/*.mjs') },
   customer: { minutes: 180, needs: ['programs'], locks: ['npm'], run: 'scripts/checks/customer-test.sh',
-    inputs: runs('scripts/checks/customer-test.sh', 'tests/e2e/libraries/leaving_customer.test.mjs', 'docs/back-end/tickets.md') },
+    inputs: runs('scripts/checks/customer-test.sh', 'tests/e2e/libraries/leaving_customer.test.mjs', 'docs/back-end/tenants.md') },
   'api-fuzz': { minutes: 60, needs: ['programs'], run: 'scripts/checks/api-fuzz.sh 12',
     inputs: runs('scripts/checks/api-fuzz.sh', 'tests/e2e/api_fuzz') },
   'generated-clients': { minutes: 20, needs: ['programs', 'Maven', 'Go'], run: 'scripts/checks/generated-clients.sh',

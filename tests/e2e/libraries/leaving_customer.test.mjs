@@ -15,7 +15,7 @@ const wanted = Number(process.env.JINDOU_CUSTOMER_SIZE ?? 0);
 const size = wanted || 270;
 const flags = wanted ? ['--cluster.groups=32'] : ['--cluster.groups=1', '--retention.interval=200ms'];
 const recipes = ['for_each', 'export_customer', 'erase_customer']
-  .map((x) => codeBlock('docs/back-end/tickets.md', `def ${x}`)).join('\n');
+  .map((x) => codeBlock('docs/back-end/tenants.md', `def ${x}`)).join('\n');
 
 /** Each resident has a ticket with one message, and each tenth ticket has a note. */
 async function addResident(chat, i) {

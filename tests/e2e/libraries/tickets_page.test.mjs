@@ -1,4 +1,4 @@
-// Runs the code of the page about tickets with the packed libraries. Only addresses are replaced.
+// Runs the code of the pages about tickets and tenants with the packed libraries. Only addresses are replaced.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,7 +14,9 @@ import { all, nodeProgram as program, python, pythonEnv, repository } from '../s
 import { packedLibraries } from '../support/packed_libraries.mjs';
 
 const block = (text) => codeBlock('docs/back-end/tickets.md', text);
-const functions = ['save_ticket', 'take_ticket', 'tabs_of', 'add_note', 'ask_for_approval', 'for_each', 'export_customer', 'erase_customer'].map((x) => block(`def ${x}`)).join('\n');
+const tenantBlock = (text) => codeBlock('docs/back-end/tenants.md', text);
+const functions = [...['save_ticket', 'take_ticket', 'tabs_of', 'add_note', 'ask_for_approval'].map((x) => block(`def ${x}`)),
+  ...['for_each', 'export_customer', 'erase_customer'].map((x) => tenantBlock(`def ${x}`))].join('\n');
 const flags = [...block('bin/jindou-node').match(/--client-api\S+/g), '--cluster.groups=2'];
 
 const run = async (file, args, options) => (await promisify(execFile)(file, args, { maxBuffer: Infinity, ...options })
@@ -164,7 +166,7 @@ it('gives each customer the URL of its cluster, and a token that works only ther
   const addresses = [one, two].flatMap((x) => [x.publicUrl, x.managerUrl]);
   symlinkSync(one.dataDir, join(cwd, 'one'));
   symlinkSync(two.dataDir, join(cwd, 'two'));
-  const code = block('cluster_of').replace(/https?:[^"]+/g, () => addresses.shift());
+  const code = tenantBlock('cluster_of').replace(/https?:[^"]+/g, () => addresses.shift());
   const logins = JSON.parse(await run(python, ['-c', `${code}\nimport json
 for customer, name in cluster_of.items():
     clusters[name][1].groups.set(f"{customer}:t-1", members=[f"{customer}:ann"])
