@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pools/handler_timer.hpp"
 #include "messages/basics/errc.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/metrics.hpp"
@@ -51,9 +52,9 @@ void report_overdue(const handler_metric& who, metrics& stats,
                     std::chrono::nanoseconds took);
 
 /// Named handlers of one event type, in order. Data, built once per pool and
-/// shared by all its actors; each handler is timed and counted.
-/// `Context` has `std::size_t at` (where to resume) and `std::uint64_t
-/// events()`.
+/// shared by all its actors; each handler is counted, and timed by a
+/// `handler_timer`. `Context` has `std::size_t at` (where to resume) and
+/// `std::uint64_t events()`.
 template <class Context>
 class handler_chain {
 public:
@@ -75,8 +76,11 @@ public:
   /// Runs from `ctx.at` until a handler stops, waits, or the chain ends. A
   /// caller that has just read the clock passes its time.
   step run(Context& ctx, clock::time_point t0 = clock::now()) const {
+    if (ctx.at >= links_.size())
+      return step::next();
+    handler_timer<> timer{*links_[ctx.at].metric, t0};
     while (ctx.at < links_.size()) {
-      auto res = run_one(links_[ctx.at], ctx, t0);
+      auto res = run_one(links_[ctx.at], ctx, timer);
       if (!res.again)
         ++ctx.at;
       if (res.what != step::kind::next)
@@ -91,17 +95,13 @@ private:
     handler_metric* metric;
   };
 
-  /// Runs one handler from `t0`, which then is the time of its end. What it
-  /// throws is an error, a refusal by a rule is none.
+  /// Runs one handler. What it throws is an error, a refusal by a rule is none.
   step run_one(const named_handler& link, Context& ctx,
-               clock::time_point& t0) const {
+               handler_timer<>& timer) const {
     auto count = [&](bool failed) {
-      auto took = clock::now() - t0;
-      t0 += took;
+      const auto took = timer.count(*link.metric, ctx.events(), failed);
       if (took > time_max_)
         report_overdue(*link.metric, *stats_, took);
-      link.metric->add(static_cast<std::uint64_t>(took.count()), ctx.events(),
-                       failed ? ctx.events() : 0);
     };
     try {
       auto res = link.fun(ctx);

@@ -1,5 +1,6 @@
 #include "messages/metrics/metrics.hpp"
 
+#include "messages/basics/hash.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -54,20 +55,55 @@ handler_metric::handler_metric(event_type event, std::string handler,
 
 void handler_metric::add(std::uint64_t ns, std::uint64_t events,
                          std::uint64_t errors) {
-  auto whole = handler_.empty();
-  // 390,625 / 512 ns are 100 ms / 2^17.
-  ns = std::min(ns, longest_ns);
-  auto units = whole ? ns * 512 / 390'625 : ns / 1'000;
-  auto times = whole ? events : 1;
+  record(ns, events, errors, handler_.empty() ? events : 1);
+}
+
+/// Two threads can lose an update of the window. That only moves the start of
+/// the sample, so it needs no atomic addition.
+std::uint32_t handler_metric::weight_of_run(std::int64_t now_ns) {
+  using std::chrono::nanoseconds;
+  constexpr auto relaxed = std::memory_order_relaxed;
+  auto& mine = shard_of_this_core(shards_);
+  const auto window
+    = static_cast<std::uint32_t>(nanoseconds{now_ns} / sample_window);
+  const auto before
+    = mine.window.load(relaxed) == window ? mine.window_runs.load(relaxed) : 0;
+  mine.window.store(window, relaxed);
+  mine.window_runs.store(before + 1, relaxed);
+  // For a low limit, the time of a `long_run` is not exact enough.
+  if (before < timed_runs_min
+      || nanoseconds{limit_ns_} < limits::handler_time_max)
+    return 1;
+  // Every 16th run could always be the same kind of run.
+  hash64 random;
+  for (const auto x : {window, before, before >> 8})
+    random.add(static_cast<std::uint8_t>(x));
+  return random.value() % sample_weight == 0 ? sample_weight : 0;
+}
+
+void handler_metric::add_sampled(std::uint64_t ns, std::uint64_t events,
+                                 std::uint64_t errors, std::uint32_t weight) {
+  constexpr std::uint64_t long_ns = std::chrono::nanoseconds{long_run}.count();
+  record(ns, events, errors, ns >= long_ns ? 1 : weight);
+}
+
+/// Adds the events and the errors once, and the duration `times` times.
+void handler_metric::record(std::uint64_t ns, std::uint64_t events,
+                            std::uint64_t errors, std::uint64_t times) {
   auto add = [](auto& to, std::uint64_t n) {
     to.fetch_add(n, std::memory_order_relaxed);
   };
   auto& mine = shard_of_this_core(shards_);
-  add(mine.runs[durations::bucket_of(units)], times);
   add(mine.events, events);
-  add(mine.sum_ns, whole ? ns * events : ns);
   if (errors != 0)
     add(mine.errors, errors);
+  if (times == 0)
+    return;
+  // 390,625 / 512 ns are 100 ms / 2^17.
+  ns = std::min(ns, longest_ns);
+  auto units = handler_.empty() ? ns * 512 / 390'625 : ns / 1'000;
+  add(mine.runs[durations::bucket_of(units)], times);
+  add(mine.sum_ns, ns * times);
   if (static_cast<std::int64_t>(ns) > limit_ns_)
     add(mine.late, times);
 }

@@ -41,6 +41,25 @@ public:
   /// that took as long.
   void add(std::uint64_t ns, std::uint64_t events, std::uint64_t errors);
 
+  /// A run that takes this long is never left to the sample. The coarse clock
+  /// of Linux lags by at most two ticks of up to 10 ms, so it finds such a run.
+  static constexpr std::chrono::milliseconds long_run{20};
+
+  /// Each core times this many runs in each `sample_window`, and then one in
+  /// `sample_weight` on average.
+  static constexpr std::uint32_t timed_runs_min = 32;
+  static constexpr std::chrono::milliseconds sample_window{10};
+  static constexpr std::uint32_t sample_weight = 16;
+
+  /// Returns how many runs the run that starts now stands for. With 0, the
+  /// caller must time it only if it can be a `long_run`.
+  std::uint32_t weight_of_run(std::int64_t now_ns);
+
+  /// Adds one run of a handler that has such a weight. Its events and errors
+  /// count once. `ns` is 0 if the run was not timed.
+  void add_sampled(std::uint64_t ns, std::uint64_t events, std::uint64_t errors,
+                   std::uint32_t weight);
+
   event_type event() const {
     return event_;
   }
@@ -71,8 +90,14 @@ private:
     std::atomic<std::uint64_t> errors{0};
     std::atomic<std::uint64_t> late{0};
     std::atomic<std::uint64_t> sum_ns{0};
+    /// The number of the current `sample_window`, and the runs in it.
+    std::atomic<std::uint32_t> window{0};
+    std::atomic<std::uint32_t> window_runs{0};
     std::array<std::atomic<std::uint64_t>, durations::counts{}.size()> runs{};
   };
+
+  void record(std::uint64_t ns, std::uint64_t events, std::uint64_t errors,
+              std::uint64_t times);
 
   std::uint64_t sum_of(std::atomic<std::uint64_t> shard::* which) const;
 

@@ -239,8 +239,9 @@ void distribution::answer(const channel_services& services) {
   if (event != nullptr) {
     auto faults = std::ranges::count_if(
       batch().items, [](auto& item) { return is_fault(item.verdict); });
-    event->ended(from->arrived_ns(), steady_ns(), size,
-                 static_cast<std::uint64_t>(faults));
+    const auto now = steady_ns();
+    event->ended_at(now, from->arrived_ns(), now, size,
+                    static_cast<std::uint64_t>(faults));
   }
   from->answer(errc::none);
 }

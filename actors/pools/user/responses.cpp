@@ -62,7 +62,8 @@ void acknowledge(const user_services& services, const user_delivery& from,
   auto& stats = *services.stats;
   stats.add(counter::sends, items.size());
   stats.add(counter::frames_out, items.size());
-  stats.add(counter::sends_refused, refused);
+  if (refused != 0)
+    stats.add(counter::sends_refused, refused);
   if (hostile != errc::none)
     to->complain(hostile);
   to->send(shared_bytes{std::move(out)}, to, {items.size()});

@@ -103,12 +103,15 @@ void add_handlers(families& to, const metrics& from) {
   auto all = from.handlers();
   if (all.empty())
     return;
-  add_durations(to, all, "jindou_handler_duration_seconds",
-                "Duration of one run of an event handler, in seconds. One run "
-                "can process a batch of events. Labels: pool is the actor "
-                "pool (user, channel or pusher), event is the event type, and "
-                "handler is the name of the handler.",
-                {0, 20});
+  add_durations(
+    to, all, "jindou_handler_duration_seconds",
+    "Duration of one run of an event handler, in seconds. One run "
+    "can process a batch of events. Above 3,200 runs per second on one core, "
+    "the node times only one run in 16, and counts it 16 times. A run of more "
+    "than 20 ms always counts once. Labels: pool is the actor "
+    "pool (user, channel or pusher), event is the event type, and "
+    "handler is the name of the handler.",
+    {0, 20});
   add_counts(to, all, "jindou_handler_events_total",
              "Number of events passed to an event handler. Labels: pool is "
              "the actor pool (user, channel or pusher), event is the event "
