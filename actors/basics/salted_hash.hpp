@@ -25,7 +25,9 @@ public:
 
 private:
   static std::uint64_t make_salt() {
-    std::random_device source;
+    // Its constructor takes 10 µs in a virtual machine, and each channel actor
+    // needs a salt.
+    thread_local std::random_device source;
     return std::uint64_t{source()} << 32 | source();
   }
 
