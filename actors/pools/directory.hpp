@@ -6,7 +6,11 @@
 #include "actors/pools/resident.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/pools/delivery.hpp"
+#include "messages/pools/session.hpp"
+#include "messages/scheduling/memory_hints.hpp"
+#include "messages/scheduling/prefetch.hpp"
 
+#include <caf/mailbox_element.hpp>
 #include <caf/send.hpp>
 
 #include <array>
@@ -41,9 +45,11 @@ class directory {
 public:
   using ref = resident_ref<Handle>;
   using spawn_fun = std::function<ref(const std::string& key)>;
+  /// Adds the memory outside a batch that its handlers read.
+  using hint_fun = void (*)(const Batch&, scheduling::memory_hints&);
 
-  directory(directory_options options, spawn_fun spawn)
-      : options_(std::move(options)), spawn_(std::move(spawn)) {
+  directory(directory_options options, spawn_fun spawn, hint_fun hint = nullptr)
+      : options_(std::move(options)), spawn_(std::move(spawn)), hint_(hint) {
     // nop
   }
 
@@ -57,17 +63,22 @@ public:
   template <class F>
   void deliver(std::string_view key, const delivery_ptr<Batch>& x,
                const F& entered) {
+    auto* known = prefetch_last_route(x->content);
+    // This work fills the wait for that memory.
+    auto message
+      = caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, x);
+    const auto now_ns = steady_ns();
     for (;;) {
-      auto r = find_or_spawn(key);
+      auto r = find_or_spawn(key, known);
       if (!r.lease)
         return x->answer(errc::stopping);
       auto& where = *r.lease; // The actor behind the handle keeps it alive.
+      const auto hints = hints_for(r, *message, x);
       const auto limit = limit_for(x->content);
-      switch (x->enter(std::move(r.lease), steady_ns(), limit)) {
+      switch (x->enter(std::move(r.lease), now_ns, limit)) {
       case lease::admission::open:
         entered(where);
-        caf::anon_send(r.handle, x);
-        return;
+        return send(r.handle, std::move(message), hints);
       case lease::admission::full:
         options_.stats->add(options_.full);
         return x->answer(errc::busy);
@@ -194,6 +205,23 @@ private:
       return options_.queue_max;
   }
 
+  static constexpr auto relaxed = std::memory_order_relaxed;
+
+  /// Loads ahead what the last batch of the same session has used. Returns
+  /// null if the batch has no session.
+  static session_addresses*
+  prefetch_last_route([[maybe_unused]] const Batch& x) {
+    session_addresses* res = nullptr;
+    if constexpr (requires { x.from; })
+      res = x.from ? &x.from->addresses : nullptr;
+    if (res == nullptr)
+      return nullptr;
+    scheduling::prefetch(res->slot.load(relaxed));
+    scheduling::prefetch(res->item.load(relaxed), sizeof(item));
+    prefetch_for_delivery(res->actor.load(relaxed), res->lease.load(relaxed));
+    return res;
+  }
+
   static constexpr std::uint32_t not_listed = UINT32_MAX;
 
   /// It takes one cache line.
@@ -237,21 +265,50 @@ private:
 
   static constexpr std::size_t shard_count = 64;
 
-  ref find_or_spawn(std::string_view key) {
+  scheduling::memory_hints hints_for(const ref& to,
+                                     const caf::mailbox_element& message,
+                                     const delivery_ptr<Batch>& x) const {
+    auto res = memory_of(to);
+    res.add(&message, sizeof(caf::mailbox_element_vals<delivery_ptr<Batch>>));
+    res.add_shared(x.get(), sizeof(*x));
+    if (hint_ != nullptr)
+      hint_(x->content, res);
+    return res;
+  }
+
+  static void send(const Handle& to, caf::mailbox_element_ptr message,
+                   const scheduling::memory_hints& hints) {
+    const scheduling::hinted_send hinted{hints};
+    to->enqueue(std::move(message), nullptr);
+  }
+
+  ref find_or_spawn(std::string_view key, session_addresses* note) {
     auto [s, hash] = at(key);
     std::lock_guard guard{s.mx};
-    if (auto* x = s.refs.find(hash, key)) {
-      prefetch_for_delivery(x->actor);
-      return s.touch(*x);
-    }
-    if (closed_)
+    auto* x = s.refs.find(hash, key);
+    if (x == nullptr && closed_)
       return {};
+    if (x == nullptr)
+      x = &s.refs.add(hash, spawn(key));
+    const auto* actor = memory_start_of(x->actor.handle);
+    if (note == nullptr) {
+      prefetch_for_delivery(actor, x->actor.lease.get());
+    } else {
+      note->slot.store(s.refs.first_slot(hash), relaxed);
+      note->item.store(x, relaxed);
+      note->actor.store(actor, relaxed);
+      note->lease.store(x->actor.lease.get(), relaxed);
+    }
+    return s.touch(*x);
+  }
+
+  std::unique_ptr<item> spawn(std::string_view key) {
     auto fresh = std::make_unique<item>();
     fresh->key = key;
     fresh->actor
       = spawn_(fresh->key); // 1 us; lazy: nothing runs under the lock
     options_.stats->add(options_.spawned);
-    return s.touch(s.refs.add(hash, std::move(fresh)));
+    return fresh;
   }
 
   /// Returns the shard of a key, and the hash of the key within that shard.
@@ -262,6 +319,7 @@ private:
 
   directory_options options_;
   spawn_fun spawn_;
+  hint_fun hint_;
   std::atomic<bool> closed_{false};
   salted_hash hash_;
   std::array<shard, shard_count> shards_;

@@ -21,6 +21,11 @@ public:
     return slots_.empty() ? nullptr : slots_[place_of(hash, key)].item.get();
   }
 
+  /// Returns the address that `find` reads first. Shape: the table has an item.
+  const void* first_slot(std::size_t hash) const {
+    return &slots_[wrap(hash)];
+  }
+
   /// Adds an item whose key is not in the table.
   Item& add(std::size_t hash, std::unique_ptr<Item> item) {
     if (4 * (size_ + 1) > 3 * slots_.size())

@@ -1,7 +1,8 @@
 #pragma once
 
-#include "actors/basics/prefetch.hpp"
 #include "messages/pools/lease.hpp"
+#include "messages/scheduling/memory_hints.hpp"
+#include "messages/scheduling/prefetch.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/error.hpp>
@@ -39,10 +40,10 @@ public:
 
   caf::resumable::resume_result resume(caf::execution_unit* eu,
                                        std::size_t max) override {
-    prefetch(this, sizeof(*this) + hot_state_bytes);
+    scheduling::prefetch(this, sizeof(*this) + hot_state_bytes);
     if (!this->bhvr_stack_.empty())
-      prefetch(&this->bhvr_stack_.back());
-    prefetch(lease_.get(), sizeof(jindou::lease));
+      scheduling::prefetch(&this->bhvr_stack_.back());
+    scheduling::prefetch(lease_.get(), sizeof(jindou::lease));
     auto t0 = std::chrono::steady_clock::now().time_since_epoch();
     lease_->begin_turn(t0.count());
     // Who may go on for a while looks at the clock behind each message: one may
@@ -69,7 +70,7 @@ public:
   caf::invoke_message_result consume(caf::mailbox_element& x) override {
     // CAF reads the timeout of the behavior at the end of the run.
     if (!this->bhvr_stack_.empty())
-      prefetch(&this->bhvr_stack_.back().timeout());
+      scheduling::prefetch(&this->bhvr_stack_.back().timeout());
     if (direct_ == nullptr || !x.mid.is_async() || !direct_(*this, x))
       return Base::consume(x);
     return caf::invoke_message_result::consumed;
@@ -186,14 +187,31 @@ struct resident_ref {
   std::shared_ptr<jindou::lease> lease;
 };
 
-/// Loads ahead what a sender writes: the lease, and the start of the actor with
-/// its reference count and its mailbox.
+/// Returns the start of an actor's memory, which has its reference count.
 template <class Handle>
-void prefetch_for_delivery(const resident_ref<Handle>& x) {
+const void* memory_start_of(const Handle& x) {
+  return caf::actor_cast<caf::actor_control_block*>(x);
+}
+
+/// Loads ahead what a sender writes: the lease, and the start of the actor with
+/// its reference count and its mailbox. Both may be null.
+inline void prefetch_for_delivery(const void* actor, const void* its_lease) {
   constexpr std::size_t bytes_to_mailbox = 256;
-  prefetch(x.lease.get(), sizeof(lease));
-  prefetch(caf::actor_cast<caf::actor_control_block*>(x.handle),
-           bytes_to_mailbox);
+  scheduling::memory_hints hints;
+  hints.add(actor, bytes_to_mailbox);
+  hints.add_shared(its_lease, sizeof(lease));
+  hints.prefetch();
+}
+
+/// Returns the memory that each run of an actor uses.
+template <class Handle>
+scheduling::memory_hints memory_of(const resident_ref<Handle>& x) {
+  using actor = resident_actor<typename Handle::base>;
+  scheduling::memory_hints res;
+  res.add(memory_start_of(x.handle),
+          CAF_CACHE_LINE_SIZE + sizeof(actor) + hot_state_bytes);
+  res.add_shared(x.lease.get(), sizeof(lease));
+  return res;
 }
 
 /// Finds the lease of an actor that was just spawned. `State` is the state of

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstring>
 #include <memory>
@@ -52,6 +53,17 @@ public:
 
   std::size_t size() const {
     return size_;
+  }
+
+  /// Returns the address of the block's reference count, only for a prefetch.
+  /// It is the second word of a `std::shared_ptr`, which has no function for
+  /// it.
+  const void* count_address() const {
+    std::array<const void*, 2> words{};
+    static_assert(sizeof(words) == sizeof(data_));
+    std::memcpy(static_cast<void*>(&words), static_cast<const void*>(&data_),
+                sizeof(words));
+    return words[1];
   }
 
 private:

@@ -7,6 +7,7 @@
 #include "messages/wire/frame.hpp"
 #include "messages/wire/reason.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -150,6 +151,19 @@ struct session_load {
   std::uint64_t outbox_passed = 0;
 };
 
+/// The memory that the last event of a session has used. Each address follows
+/// from another one, so the next event would wait for one cache miss after the
+/// other. With this, it loads them together. Nothing is read through these
+/// pointers, so they may be outdated.
+struct session_addresses {
+  /// In the directory of the users.
+  std::atomic<const void*> slot{nullptr};
+  std::atomic<const void*> item{nullptr};
+  std::atomic<const void*> actor{nullptr};
+  std::atomic<const void*> lease{nullptr};
+  std::atomic<const void*> identity{nullptr};
+};
+
 /// Port of one client connection: an object of its io thread, no actor. All
 /// functions may be called from any thread.
 class session {
@@ -258,6 +272,8 @@ public:
       io().wake({self});
     return res;
   }
+
+  session_addresses addresses;
 };
 
 } // namespace jindou

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/scheduling/memory_hints.hpp"
+
 #include <cstdint>
 
 namespace caf {
@@ -64,6 +66,7 @@ struct job {
   busy_time* busy = nullptr;
   busy_time* processor = nullptr;
   run_progress* progress = nullptr;
+  memory_hints hints = {};
 };
 
 } // namespace jindou::scheduling

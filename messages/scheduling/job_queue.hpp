@@ -36,7 +36,7 @@ public:
 
   void submit(std::span<const job> jobs);
 
-  void submit(job x) {
+  void submit(const job& x) {
     submit({&x, 1});
   }
 

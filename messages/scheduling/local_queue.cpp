@@ -78,7 +78,7 @@ local_queue::~local_queue() {
 
 // -- collecting ---------------------------------------------------------------
 
-void local_queue::schedule(job x) {
+void local_queue::schedule(const job& x) {
   auto* here = current_local_queue;
   if (here != nullptr && may_run(here->options_.thread, x.kind))
     here->add(x);
@@ -87,7 +87,7 @@ void local_queue::schedule(job x) {
 }
 
 /// A second applier gets another thread, so that both run in parallel.
-void local_queue::add(job x) {
+void local_queue::add(const job& x) {
   std::unique_lock guard{mutex_};
   if (x.kind == job_kind::applier
       && std::ranges::count(jobs_, x.kind, &job::kind) != 0) {
@@ -122,26 +122,33 @@ void local_queue::note_added(std::unique_lock<std::mutex> guard) {
 // -- running ------------------------------------------------------------------
 
 void local_queue::run_own(std::span<const job> jobs) {
-  const auto has_more = jobs.size() > 1;
-  if (has_more) {
+  if (jobs.size() > 1) {
     const std::lock_guard guard{mutex_};
     own_ = jobs.subspan(1);
     if (options_.watcher != nullptr)
       options_.watcher->wake();
   }
-  execute(jobs.front(), time_point::max());
-  while (const auto x = has_more ? take_own() : std::nullopt) {
+  jobs.front().hints.prefetch();
+  for (;;) {
+    // The memory of the next actor arrives while this one runs.
+    if (jobs.size() > 1)
+      jobs[1].hints.prefetch();
+    execute(jobs.front(), time_point::max());
+    jobs = jobs.subspan(1);
+    if (jobs.empty() || !take_own())
+      break;
     hand_over_if_due();
-    execute(*x, time_point::max());
   }
   run();
 }
 
-std::optional<job> local_queue::take_own() {
+/// Returns false if the watchdog has returned the remaining jobs.
+bool local_queue::take_own() {
   const std::lock_guard guard{mutex_};
   if (own_.empty())
-    return std::nullopt;
-  return std::exchange(own_, own_.subspan(1)).front();
+    return false;
+  own_ = own_.subspan(1);
+  return true;
 }
 
 void local_queue::run() {
@@ -172,7 +179,7 @@ std::optional<job> local_queue::take_job() {
 }
 
 /// Returns false if the job belongs on its home queue instead.
-bool local_queue::run_borrowed(job x, time_point deadline) {
+bool local_queue::run_borrowed(const job& x, time_point deadline) {
   const auto ordinary = x.kind == job_kind::ordinary;
   auto* flag = ordinary ? options_.ordinary_runs : nullptr;
   if (ordinary
@@ -198,8 +205,8 @@ bool local_queue::run_follow_ups(bool here) {
 /// An ordinary actor gets one run. The others go on until their mailbox is
 /// empty, one message at a time, and the actors that they have made ready do
 /// not wait for that.
-void local_queue::execute(job x, time_point deadline) {
-  const auto resume = [this, x] {
+void local_queue::execute(const job& x, time_point deadline) {
+  const auto resume = [this, &x] {
     const auto res = resume_timed(x);
     ++step_;
     return res;
@@ -228,7 +235,7 @@ void local_queue::hand_over() {
 
 /// Only ordinary actors follow one that may not run here. They may not either,
 /// so all share one turn of the lock of the workers' queue.
-void local_queue::submit_with_rest(job x) {
+void local_queue::submit_with_rest(const job& x) {
   const std::lock_guard guard{mutex_};
   jobs_.insert(jobs_.begin(), x);
   submit_all(jobs_);

@@ -56,13 +56,13 @@ public:
 
   /// Adds `x` to the local queue of this thread if it may run there, and to its
   /// home queue otherwise.
-  static void schedule(job x);
+  static void schedule(const job& x);
 
   /// Runs jobs from one shared queue, and then calls `run`. After a slow
   /// handler, the watchdog returns the remaining ones to that queue.
   void run_own(std::span<const job> jobs);
 
-  void run_own(job x) {
+  void run_own(const job& x) {
     run_own({&x, 1});
   }
 
@@ -90,15 +90,15 @@ public:
 private:
   using time_point = local_queue_options::clock::time_point;
 
-  void add(job x);
+  void add(const job& x);
   void note_added(std::unique_lock<std::mutex> guard);
   std::optional<job> take_job();
-  std::optional<job> take_own();
+  bool take_own();
   void return_own();
-  void submit_with_rest(job x);
+  void submit_with_rest(const job& x);
   bool run_follow_ups(bool here);
-  bool run_borrowed(job x, time_point deadline);
-  void execute(job x, time_point deadline);
+  bool run_borrowed(const job& x, time_point deadline);
+  void execute(const job& x, time_point deadline);
   void hand_over_services();
   bool workers_have_backlog() const;
   void start_stand_in(std::uint64_t step);

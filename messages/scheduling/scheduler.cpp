@@ -59,7 +59,9 @@ public:
     for (std::size_t i = 0; i < places_; ++i)
       if (services_[i].load(std::memory_order_relaxed) == actor)
         return local_queue::schedule(service_job(actor, i));
-    local_queue::schedule({actor, job_kind::ordinary, &*worker_queue_});
+    local_queue::schedule({.actor = actor,
+                           .home = &*worker_queue_,
+                           .hints = hinted_send::current()});
   }
 
   void exec_later(caf::resumable* actor) override {

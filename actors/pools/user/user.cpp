@@ -1,7 +1,6 @@
 #include "actors/pools/user/user.hpp"
 
 #include "actors/basics/log.hpp"
-#include "actors/basics/prefetch.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "actors/pools/proposals.hpp"
 #include "actors/pools/user/read_marks.hpp"
@@ -22,14 +21,20 @@
 
 namespace jindou::actors {
 
+void add_memory_of(const user_batch& x, scheduling::memory_hints& to) {
+  constexpr std::size_t hot_session_bytes = 192;
+  to.add(x.events.data(), sizeof(user_event));
+  to.add(x.bytes.data(), 1);
+  to.add(x.bytes.count_address(), 2 * sizeof(void*));
+  if (!x.from)
+    return;
+  to.add_shared(x.from.get(), hot_session_bytes);
+  to.add_shared(x.from->addresses.identity.load(std::memory_order_relaxed),
+                sizeof(session_identity));
+}
+
 static void take_user_delivery(user_pointer self, const user_delivery_ptr& x) {
-  constexpr std::size_t hot_session_bytes = 128;
-  const auto& batch = x->content;
-  prefetch(x.get(), sizeof(*x));
-  prefetch(batch.events.data(), sizeof(user_event));
-  prefetch(batch.from.get(), hot_session_bytes);
-  prefetch(batch.bytes.data());
-  self->guarded(batch.events.size(), [&] { self->state.on_delivery(x); });
+  self->guarded(x->content.events.size(), [&] { self->state.on_delivery(x); });
 }
 
 user_actor::behavior_type user(user_pointer self, user_services_ptr services,

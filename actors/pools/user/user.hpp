@@ -11,6 +11,7 @@
 #include "actors/pools/user/user_slots.hpp"
 #include "messages/actors.hpp"
 #include "messages/log/queries/data_owner.hpp"
+#include "messages/scheduling/memory_hints.hpp"
 
 #include <cstdint>
 #include <map>
@@ -130,6 +131,9 @@ private:
   std::int64_t asked_ms_ = 0;
   std::map<std::uint64_t, pending_token> tokens_;
 };
+
+/// Adds what a user actor reads through the pointers of a batch.
+void add_memory_of(const user_batch& x, scheduling::memory_hints& to);
 
 /// Creates the behavior of one USER.
 user_actor::behavior_type user(user_pointer self, user_services_ptr services,

@@ -111,6 +111,7 @@ step user_state::establish(login& x) {
   auto connack
     = connack_for(*self.services_, *x.request, *session, errc::none, x.keys);
   session->establish(std::move(x.who));
+  session->addresses.identity = session->identity().get();
   self.sessions_.add(session);
   self.services_->sessions->add(session);
   // A message that is sent after the CONNACK must find the user online.

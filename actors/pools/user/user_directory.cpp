@@ -24,7 +24,8 @@ make_user_directory(caf::actor_system& system, std::int64_t queue_max,
           = system.spawn<caf::lazy_init + caf::hidden>(user, services(), uid);
         return ref_of<user_state>(hdl);
       };
-  return std::make_shared<user_directory>(std::move(options), spawn);
+  return std::make_shared<user_directory>(std::move(options), spawn,
+                                          &add_memory_of);
 }
 
 } // namespace jindou::actors
