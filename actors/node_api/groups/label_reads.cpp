@@ -93,4 +93,27 @@ read_chats_with(node_call& call, std::string uid, std::string wanted,
   co_return res;
 }
 
+waiting<result<std::vector<conversation_view>>>
+read_named_chats(node_call& call, std::string uid, std::string wanted,
+                 std::set<channel_key> channels) {
+  std::vector<conversation_view> res;
+  if (channels.empty())
+    co_return res;
+  call.catch_up_ahead(); // The caller reads the channels next.
+  fetch_conversations query{
+    std::move(uid), command::conversation_kind::chat, {}, 0, {}};
+  query.only.assign(channels.begin(), channels.end());
+  auto found = co_await call.read(std::move(query));
+  call.work.rows_read += channels.size();
+  if (!found || wanted.empty())
+    co_return found;
+  auto kept
+    = co_await keep_labelled(call, *std::move(found), std::span(&wanted, 1));
+  if (!kept)
+    co_return kept.error();
+  for (auto& x : *kept)
+    res.push_back(std::move(x.of));
+  co_return res;
+}
+
 } // namespace jindou::actors

@@ -3,6 +3,7 @@
 #include "actors/node_api/node_call.hpp"
 
 #include <cstddef>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -33,5 +34,10 @@ keep_labelled(node_call& call, std::vector<conversation_view> some,
 waiting<result<std::vector<conversation_view>>>
 read_chats_with(node_call& call, std::string uid, std::string wanted,
                 channel_key after, std::size_t limit);
+
+/// The same for the chats with `channels`. It reads no other chat of the user.
+waiting<result<std::vector<conversation_view>>>
+read_named_chats(node_call& call, std::string uid, std::string wanted,
+                 std::set<channel_key> channels);
 
 } // namespace jindou::actors

@@ -19,7 +19,7 @@
 
 #include <algorithm>
 #include <functional>
-#include <map>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -33,6 +33,19 @@ namespace {
 /// Conversations of one look into the store: all that is to be applied waits
 /// for it, some 2 ms.
 constexpr std::size_t conversations_at_once = 500;
+
+/// Moves the positions of conversations past what does not count for the user.
+waiting<result<std::vector<conversation_view>>>
+as_shown(http_call& call, std::string uid,
+         result<std::vector<conversation_view>> page) {
+  if (!page)
+    co_return page;
+  if (auto done = co_await hide_before_join(call, *page); !done)
+    co_return done.error();
+  if (auto done = co_await skip_system_lines(call, uid, *page); !done)
+    co_return done.error();
+  co_return page;
+}
 
 /// The conversations of a user, page by page.
 class conversation_pages {
@@ -53,13 +66,7 @@ public:
       more_ = true;
       after_ = page->back().channel;
     }
-    if (!page)
-      co_return page;
-    if (auto done = co_await hide_before_join(call_, *page); !done)
-      co_return done.error();
-    if (auto done = co_await skip_system_lines(call_, uid_, *page); !done)
-      co_return done.error();
-    co_return page;
+    co_return co_await as_shown(call_, uid_, std::move(page));
   }
 
 private:
@@ -145,21 +152,18 @@ waiting<errc> check_candidates(http_call& call,
 /// Fills in what the user has of these channels.
 waiting<errc> fill_in(http_call& call, std::string uid,
                       std::vector<conversation_view>& asked) {
-  std::multimap<channel_key, conversation_view*> by_channel;
+  constexpr auto key = &conversation_view::channel;
+  std::set<channel_key> channels;
+  for (const auto& x : asked)
+    channels.insert(x.channel);
+  auto found = co_await read_named_chats(call, uid, {}, std::move(channels));
+  found = co_await as_shown(call, uid, std::move(found));
+  if (!found)
+    co_return found.error();
   for (auto& x : asked)
-    by_channel.emplace(x.channel, &x);
-  for (conversation_pages pages{call, std::move(uid)};;) {
-    auto page = co_await pages.next();
-    if (!page)
-      co_return page.error();
-    if (page->empty())
-      co_return errc::none;
-    for (const auto& x : *page) {
-      auto [first, last] = by_channel.equal_range(x.channel);
-      for (auto i = first; i != last; ++i)
-        *i->second = x;
-    }
-  }
+    for (const auto& one : std::ranges::equal_range(*found, x.channel, {}, key))
+      x = one;
+  co_return errc::none;
 }
 
 /// Carries out `what` of one conversation; of a channel without messages there

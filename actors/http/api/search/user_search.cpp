@@ -155,12 +155,16 @@ terms_by_key(const user_search& x, std::span<const std::string> keys) {
   return res;
 }
 
-bool covers_channel(const user_search& x, const channel_key& stored) {
-  const auto& [type, id] = x.channel;
-  return id.empty()
-         || ((type == 0 || type == stored.type)
-             && (id == stored.id
-                 || stored_channel_id(x.uid, id, stored.type) == stored.id));
+std::set<channel_key> named_channels(const user_search& x) {
+  const auto& [named_type, id] = x.channel;
+  std::set<channel_key> res;
+  const unsigned last = named_type == 0 ? UINT8_MAX : named_type;
+  for (unsigned i = named_type; i <= last && !id.empty(); ++i) {
+    const auto type = static_cast<std::uint8_t>(i);
+    res.insert({type, id});
+    res.insert({type, stored_channel_id(x.uid, id, type)});
+  }
+  return res;
 }
 
 std::optional<std::string> hit_json(const user_search& x,

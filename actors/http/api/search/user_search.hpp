@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -46,8 +47,9 @@ user_search parse_user_search(json_fields& x);
 std::vector<std::vector<std::string>>
 terms_by_key(const user_search& x, std::span<const std::string> keys);
 
-/// True if the request covers this channel of its user.
-bool covers_channel(const user_search& x, const channel_key& stored);
+/// Returns the stored keys that the channel of the request can mean. Without a
+/// channel it returns none, and the request covers all chats of its user.
+std::set<channel_key> named_channels(const user_search& x);
 
 /// A message as the store has it now.
 struct found_message {

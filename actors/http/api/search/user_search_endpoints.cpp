@@ -51,17 +51,20 @@ using search_scopes = std::vector<text_query::scope>;
 waiting<result<search_scopes>> scopes_of(http_call& call,
                                          const user_search& x) {
   search_scopes res;
+  const auto named = named_channels(x);
   for (channel_key after; res.size() <= searched_channels_max;) {
     call.renew_deadline();
-    auto page = co_await read_chats_with(call, x.uid, x.labels, after,
-                                         searched_channels_at_once);
+    auto reading = named.empty()
+                     ? read_chats_with(call, x.uid, x.labels, after,
+                                       searched_channels_at_once)
+                     : read_named_chats(call, x.uid, x.labels, named);
+    auto page = co_await std::move(reading);
     if (!page)
       co_return page.error();
-    const auto more = page->size() == searched_channels_at_once;
+    const auto more
+      = named.empty() && page->size() == searched_channels_at_once;
     if (more)
       after = page->back().channel;
-    std::erase_if(*page,
-                  [&](auto& one) { return !covers_channel(x, one.channel); });
     if (auto kept = co_await keep_readable(call, x.uid, *page,
                                            &conversation_view::channel);
         !kept)

@@ -1,6 +1,7 @@
 // Tests the endpoints that list conversations, including users with very many
 // of them.
 
+#include "messages/basics/channel_id.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
@@ -9,6 +10,7 @@
 
 #include <cstring>
 #include <string>
+#include <utility>
 #include <vector>
 
 using namespace jindou;
@@ -301,6 +303,32 @@ TEST_F(conversation_endpoints_test, shows_the_channels_that_are_asked_for) {
   EXPECT_EQ(list[0]["unread"], 1);
   EXPECT_EQ(list[2]["unread"], 1);
   EXPECT_EQ(list[1]["recents"], nlohmann::json::array());
+  EXPECT_EQ(node.conversations_read, 1U);
+}
+
+TEST_F(conversation_endpoints_test, searches_one_chat_without_reading_others) {
+  jindou::test::edit(options.config)->search.on = true;
+  for (int i = 1'000; i < 2'600; ++i)
+    has("g" + std::to_string(i), {});
+  const channel_key group{channel_type::group, "g1500"};
+  const channel_key chat{channel_type::person, person_channel_id("u", "g1500")};
+  node.conversations[command::conversation_kind::chat].push_back({chat});
+  node.left.insert({channel_type::group, "g1501"});
+  using keys = std::vector<channel_key>;
+  const auto search = [&](const std::string& id, int type) {
+    const nlohmann::json body{
+      {"uid", "u"}, {"channel_id", id}, {"channel_type", type}};
+    EXPECT_EQ(post("/plugins/wk.plugin.search/usersearch", body.dump()).status,
+              200U);
+    return std::exchange(node.searched, {});
+  };
+  EXPECT_EQ(search("g1500", 2), keys{group});
+  EXPECT_EQ(search("g1500", 1), keys{chat});
+  EXPECT_EQ(search(chat.id, 1), keys{chat});
+  EXPECT_EQ(search("g1500", 0), (keys{chat, group}));
+  EXPECT_EQ(search("g1501", 2), keys{}) << "the user has left it";
+  EXPECT_EQ(search("unknown", 0), keys{});
+  EXPECT_EQ(node.conversations_read, 6U);
 }
 
 TEST_F(conversation_endpoints_test, names_a_chat_that_is_left_during_the_call) {

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <mutex>
 #include <set>
@@ -63,6 +64,13 @@ public:
 
   void deliver_channel(const channel_delivery_ptr& x) override {
     on_channel(x);
+  }
+
+  void search(text_search&& x) override {
+    const std::scoped_lock guard{mx};
+    for (const auto& one : x.query.channels)
+      searched.push_back(one.channel);
+    x.answer->answer(text_hits{});
   }
 
   /// That of a single node, unless a test adds a barrier.
@@ -119,6 +127,10 @@ public:
   std::size_t longest_look = 0;
   /// The number of channels whose subscribers were looked up.
   std::size_t access_checks = 0;
+  /// The number of rows in the responses to all `fetch_conversations`.
+  std::size_t conversations_read = 0;
+  /// The channels of all searches.
+  std::vector<channel_key> searched;
   /// The number of channels in all `fetch_labels`.
   std::size_t label_lookups = 0;
   std::vector<proposal> proposals;
@@ -193,8 +205,12 @@ private:
     }
     const auto first = std::ranges::upper_bound(*all, x.after, {}, key);
     std::vector<conversation_view> page;
+    for (const auto& channel : x.only)
+      std::ranges::copy(std::ranges::equal_range(*all, channel, {}, key),
+                        std::back_inserter(page));
     for (auto i = first; i != all->end() && page.size() < x.limit; ++i)
       page.push_back(*i);
+    conversations_read += page.size();
     x.answer->answer(std::move(page));
   }
 
