@@ -4,8 +4,6 @@
 #include "messages/search/search_text.hpp"
 
 #include <chrono>
-#include <optional>
-#include <span>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -16,48 +14,32 @@ namespace {
 /// cursor. The applier applies entries between the pages.
 constexpr std::chrono::milliseconds name_search_time{500};
 
-/// A term of a name also matches inside a word, unlike that of a message.
-std::vector<std::string> name_terms_of(std::string_view text) {
-  auto res = search::terms_of(text);
-  for (auto& x : res)
-    x.erase(0, x.find_first_not_of(' '));
-  return res;
-}
-
-/// Adds matches until `to` has `limit` rows. Returns where the search goes on.
-std::optional<browse_cursor>
-add_name_matches(table& to, const browsed& page,
-                 std::span<const std::string> terms, std::size_t limit) {
-  for (const auto& x : page.profiles) {
-    if (!search::has_terms(search::searchable(x.name), terms))
-      continue;
+void add_name_matches(table& to, const browsed& page) {
+  for (const auto& x : page.profiles)
     if (x.key.type == channel_type::person)
       to.rows.push_back({"user", x.key.id, "", x.name});
     else
       to.rows.push_back({"channel", "", spell(x.key), x.name});
-    if (to.rows.size() >= limit)
-      return browse_cursor{0, x.key};
-  }
-  return page.next;
 }
 
 waiting<table> run_names(shell_call& call) {
-  const auto terms = name_terms_of(call.asked.arguments[0]);
-  if (terms.empty())
+  const auto& text = call.asked.arguments[0];
+  if (search::terms_of(text).empty())
     co_return ended(outcome::usage, "the text to find is empty");
-  browse query{browse::subject::profiles};
+  browse query{browse::subject::profiles, {0, text}};
   if (auto fault = read_page_options(call.asked, query))
     co_return *std::move(fault);
-  query.limit = browsed_rows_max;
   table res;
   res.columns = {{"kind"}, {"uid"}, {"channel"}, {"name"}};
   const auto end = node_call::clock::now() + name_search_time;
   for (auto is_partial = false;;) {
+    query.limit = call.asked.limit - res.rows.size();
     const auto page = co_await call.read(query);
     if (!page)
       co_return failed_read(page.error());
     is_partial = is_partial || page->partial;
-    const auto next = add_name_matches(res, *page, terms, call.asked.limit);
+    add_name_matches(res, *page);
+    const auto& next = page->next;
     if (!next || res.rows.size() >= call.asked.limit
         || node_call::clock::now() >= end) {
       add_next_fact(res, next ? cursor_text(*next) : "");

@@ -119,7 +119,9 @@ struct browse {
     /// if `key.type` is `channel_type::person`. It leaves out erased ones, so
     /// it can be empty although it has a `next`.
     ids,
-    /// A page of `profiles`: those of users, and then those of channels.
+    /// A page of `profiles` whose name contains the words in `key.id`: those of
+    /// users, and then those of channels. It can be empty although it has a
+    /// `next`.
     profiles,
   };
 

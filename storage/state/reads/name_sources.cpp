@@ -25,16 +25,15 @@ result<void> add_uids(state& in, first_names& to) {
   return add_uids_of<keyed::last_seen_row>(in.rows(), to);
 }
 
-result<void> add_profile_keys(state& in, first_names& to) {
+result<void> add_profiles(state& in, name_search& to) {
   using keyed::profile_row;
   if (in.mark().feature_level < profile_row::declared.level)
     return {};
-  return to.add_sorted([&in](const auto& from, const auto& visit) {
-    return in.rows().scan(
-      rows_with<profile_row>().from(from), [&](row_values& x) {
-        return visit(keyed::take_row<profile_row>(x).channel);
-      });
-  });
+  return in.rows().scan(rows_with<profile_row>().from(to.begin_source()),
+                        [&to](row_values& values) {
+                          const auto x = keyed::take_row<profile_row>(values);
+                          return to.add(x.channel, x.name);
+                        });
 }
 
 } // namespace jindou::storage

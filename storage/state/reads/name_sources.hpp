@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/state/reads/first_names.hpp"
+#include "storage/state/reads/name_search.hpp"
 #include "storage/state/state.hpp"
 
 /// Scans the tables of a replica for the keys of a list.
@@ -11,6 +12,6 @@ namespace jindou::storage {
 result<void> add_uids(state& in, first_names& to);
 
 /// Adds the users and channels that have a profile.
-result<void> add_profile_keys(state& in, first_names& to);
+result<void> add_profiles(state& in, name_search& to);
 
 } // namespace jindou::storage

@@ -29,6 +29,9 @@ namespace {
 /// early. That takes the applier about 20 ms.
 constexpr std::size_t skipped_chats_max = 2'000;
 
+/// The applier compares this many names in about a millisecond.
+constexpr std::size_t compared_names_max = 2'000;
+
 /// True if nothing is left of a chat but its name. The erasure of a user or a
 /// group leaves such rows, because sequence numbers must continue.
 bool is_empty_chat(const browsed_channel& x) {
@@ -137,8 +140,6 @@ std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
   for (group_id i = 0; i < replicas_.groups(); ++i)
     if (replicas_.has(i))
       tolerate(in_group(data_owner::group(i), [&](replica_store& in) {
-        if (what_.what == browse::subject::profiles)
-          return add_profile_keys(in, page);
         return users ? add_uids(in, page) : in.channels().add_names(page);
       }));
   std::vector<channel_key> keys{page.keys().begin(), page.keys().end()};
@@ -325,14 +326,14 @@ void state_browser::read_name() {
 }
 
 void state_browser::read_profiles() {
-  for (const auto& key : page_of_names(what_.after.key, limit_))
-    tolerate(in_group(
-      data_owner::channel(key), [&](replica_store& in) -> result<void> {
-        const auto row = in.rows().find<keyed::profile_row>(key);
-        if (row && *row)
-          res.profiles.push_back({key, (*row)->name});
-        return row ? result<void>{} : row.error();
+  name_search found{what_, limit_,
+                    1 + (compared_names_max / replicas_.groups())};
+  for (group_id i = 0; i < replicas_.groups(); ++i)
+    if (replicas_.has(i))
+      tolerate(in_group(data_owner::group(i), [&found](replica_store& in) {
+        return add_profiles(in, found);
       }));
+  found.finish(res);
 }
 
 errc state_browser::read() {

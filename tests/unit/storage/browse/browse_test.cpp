@@ -87,6 +87,7 @@ TEST_F(browse_test, lists_the_profiles_of_users_who_have_never_logged_in) {
   run({named(1, "b", "Ben"),
        keyed::drop_rows<keyed::profile_row>(channel_key{1, "d"})});
   EXPECT_EQ(all_pages({subject::profiles}), (names{"Ben", "Cem", "Club"}));
+  EXPECT_EQ(all_pages({subject::profiles, {0, "E"}}), (names{"Ben", "Cem"}));
 }
 
 TEST_F(browse_test, lists_users_on_disk_and_in_memory_without_dropped_ones) {
