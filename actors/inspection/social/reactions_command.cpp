@@ -22,6 +22,7 @@ namespace {
 /// Reactions have no index by user. One command reads this many of a chat's
 /// last reaction numbers, in steps of the largest page of the feed.
 constexpr std::uint32_t searched_reactions_max = 5'000, reaction_step = 100;
+constexpr std::uint32_t skipped_reactions_step = 500;
 
 /// A deletion also deletes the reactions. So the response about a user lists
 /// the deleted ones among this many of the last messages.
@@ -70,17 +71,54 @@ private:
                          x.removed ? "unset" : state, "", ""});
   }
 
-  waiting<errc> add_of_message() {
-    using keyed::reaction_row;
-    auto query = keyed::query_rows(
-      keyed::rows_with<reaction_row>(asked_.channel, asked_.seq));
+  waiting<errc> add_rows(fetch_rows query) {
     auto found = co_await call_.read(std::move(query));
     if (!found)
       co_return found.error();
     complete_ = found->size() < fetch_rows::rows_max;
-    for (const auto& x : keyed::rows_as<reaction_row>(*std::move(found)))
+    for (const auto& x : keyed::rows_as<keyed::reaction_row>(*std::move(found)))
       add(x);
     co_return errc::none;
+  }
+
+  waiting<errc> add_of_message() {
+    using keyed::reaction_row;
+    const auto& channel = asked_.channel;
+    if (asked_.uid.empty())
+      co_return co_await add_rows(
+        keyed::query_rows(keyed::rows_with<reaction_row>(channel, asked_.seq)));
+    for (const auto removed : {false, true}) {
+      const auto e
+        = co_await add_rows(keyed::query_rows(keyed::row_with<reaction_row>(
+          channel, asked_.seq, removed, asked_.uid)));
+      if (e != errc::none)
+        co_return e;
+    }
+    co_return errc::none;
+  }
+
+  /// Returns the highest reaction number from `last` down to `end` that can be
+  /// the user's. The rows of the feed name their users, so this looks up no
+  /// reaction and no message.
+  waiting<result<std::uint32_t>> skip_other_users(std::uint32_t last,
+                                                  std::uint32_t end) {
+    using keyed::reaction_feed_row;
+    while (last > end && !asked_.uid.empty()) {
+      const auto after = last - std::min(last - end, skipped_reactions_step);
+      auto found = co_await call_.read(keyed::query_rows(
+        keyed::rows_with<reaction_feed_row>(asked_.channel).after(after),
+        last - after));
+      if (!found)
+        co_return found.error();
+      const auto rows = keyed::rows_as<reaction_feed_row>(*std::move(found));
+      const auto own = std::find_if(rows.rbegin(), rows.rend(), [&](auto& x) {
+        return x.number <= last && x.uid == asked_.uid;
+      });
+      if (own != rows.rend())
+        co_return own->number;
+      last = after;
+    }
+    co_return last;
   }
 
   /// The feed is ascending, so this reads it in steps from its end.
@@ -91,9 +129,14 @@ private:
       co_return first.error();
     query.limit = reaction_step;
     auto last = first->latest;
-    while (last > 0 && first->latest - last < searched_reactions_max
-           && res_.rows.size() < call_.asked.limit) {
-      query.after = last - std::min(last, reaction_step);
+    const auto end = last - std::min(last, searched_reactions_max);
+    while (last > end && res_.rows.size() < call_.asked.limit) {
+      const auto from = co_await skip_other_users(last, end);
+      if (!from)
+        co_return from.error();
+      if (last = *from; last == end)
+        break;
+      query.after = last - std::min(last - end, reaction_step);
       const auto page = co_await call_.read(query);
       if (!page)
         co_return page.error();
