@@ -2,6 +2,7 @@
 
 #include "storage/backup/base/file_folder.hpp"
 #include "storage/backup/log/history_reader.hpp"
+#include "storage/backup/restore/group_spool.hpp"
 #include "storage/backup/restore/replayed_store.hpp"
 
 #include <utility>
@@ -10,8 +11,8 @@ namespace jindou::storage::backup_log {
 
 namespace {
 
-result<void> replay_batch(const batch& x, std::uint64_t until_ms,
-                          replayed_store& to, later_changes& later) {
+result<void> sort_batch(const batch& x, std::uint64_t until_ms, group_spool& to,
+                        later_changes& later) {
   for (const auto& run : x.runs) {
     if (run.time_ms > until_ms)
       for (const auto& rec : run.records)
@@ -20,9 +21,29 @@ result<void> replay_batch(const batch& x, std::uint64_t until_ms,
       return done;
   }
   for (const auto& digest : x.digests)
-    if (auto done = to.expect(digest); !done)
+    if (auto done = to.add(digest); !done)
       return done;
   return {};
+}
+
+result<void> replay_groups(group_spool& from, replayed_store& to,
+                           bool keeps_tail, const progress_fun& progress) {
+  const auto total = from.bytes();
+  const group_spool::visitor visit{
+    .entry = [&to](byte_span rec) { return to.add(rec); },
+    .digest = [&to](const state_digest& x) { return to.expect(x); }};
+  result<void> done;
+  for (group_id group = 0; done && group < to.groups(); ++group) {
+    done = to.begin_group(group);
+    while (done && from.has(group)) {
+      done = from.take_some(group, visit);
+      if (done && !progress(total - from.bytes(), total))
+        return cancelled_work();
+    }
+    if (done)
+      done = to.end_group(keeps_tail);
+  }
+  return done;
 }
 
 } // namespace
@@ -34,13 +55,14 @@ result<replay_report> replay(const std::string& dir, const copy_manifest& base,
   if (!store)
     return store.error();
   history_reader log{{order.log_dir, base.log.history}, base.log.segment};
+  group_spool sorted{dir, (*store)->groups()};
   replay_report res;
   auto next = log.next();
   if (const auto& first = log.first_header())
-    if (auto done = (*store)->begin(*first); !done)
+    if (auto done = (*store)->continue_with(*first); !done)
       return done.error();
   for (; next && *next; next = log.next()) {
-    if (auto done = replay_batch(**next, order.until_ms, **store, res.later);
+    if (auto done = sort_batch(**next, order.until_ms, sorted, res.later);
         !done)
       return done.error();
     if (!progress(log.bytes_read(), log.bytes_in_all()))
@@ -50,7 +72,9 @@ result<replay_report> replay(const std::string& dir, const copy_manifest& base,
   if (!next && res.read_until_ms < order.until_ms)
     return next.error();
   // A log that ends before the base can lack entries that were acknowledged.
-  const auto counts = (*store)->finish(res.read_until_ms < base.made);
+  const auto keeps_tail = res.read_until_ms < base.made;
+  const auto done = replay_groups(sorted, **store, keeps_tail, progress);
+  const auto counts = done ? (*store)->finish() : done.error();
   if (!counts)
     return counts.error();
   res.counts = *counts;

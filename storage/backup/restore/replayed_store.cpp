@@ -3,7 +3,6 @@
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/rules/apply.hpp"
 
-#include <algorithm>
 #include <span>
 #include <utility>
 
@@ -65,11 +64,14 @@ void replayed_store::replica::drop_tail() {
 // -- the beginning ------------------------------------------------------------
 
 replayed_store::replayed_store(log_store log,
-                               std::unique_ptr<state_connection> db)
+                               std::unique_ptr<state_connection> db,
+                               start_report found, duplicate_window window)
     : log_(std::move(log)),
       db_(std::move(db)),
       clean_(replay_cache_bytes),
-      rows_(replay_cache_bytes) {
+      rows_(replay_cache_bytes),
+      found_(std::move(found)),
+      window_(window) {
   // nop
 }
 
@@ -85,66 +87,53 @@ replayed_store::open(const std::string& dir, duplicate_window window) {
   auto db = state_connection::open(reading);
   if (!db)
     return db.error();
-  std::unique_ptr<replayed_store> res{
-    new replayed_store{*std::move(log), *std::move(db)}};
-  res->data_uuid_ = found.data_uuid;
-  for (auto& x : found.replicas)
-    if (auto done = res->load(x, window); !done)
-      return done.error();
-  return res;
+  for (std::size_t i = 0; i < found.replicas.size(); ++i)
+    if (const auto& x = found.replicas[i]; !x.healthy() || x.row.group != i)
+      return replay_misfit(x.row.group, "it is corrupt in the backup");
+  return std::unique_ptr<replayed_store>{new replayed_store{
+    *std::move(log), *std::move(db), std::move(found), window}};
 }
 
-result<void> replayed_store::load(replica_start& x, duplicate_window window) {
-  if (!x.healthy() || x.row.group != replicas_.size())
-    return replay_misfit(x.row.group, "it is corrupt in the backup");
-  const replica_context shared{&db_->tables, clean_, nullptr, rows_};
-  replicas_.push_back(
-    {.state = std::make_unique<replica_store>(shared, x, window, 0U),
-     .digests = {x.cut.applied, x.cut.digest},
-     .tail = {x.tail.begin(), x.tail.end()},
-     .stored_term = x.row.hard_state.term,
-     .last = x.cut.applied,
-     .last_term = x.cut.applied_term,
-     .proved = x.cut.applied});
-  x.tail = {};
-  return replicas_.back().state->load();
-}
-
-result<void> replayed_store::begin(const segment_header& first) {
-  if (first.data_uuid != data_uuid_ || first.after.size() != replicas_.size())
+result<void> replayed_store::continue_with(const segment_header& first) {
+  if (first.data_uuid != found_.data_uuid || first.after.size() != groups())
     return error{fault::corrupt, 0, 0, "the log belongs to another store"};
-  for (auto& x : replicas_) {
-    const auto group = x.state->group();
-    while (x.last < first.after[group] && !x.tail.empty())
-      x.accept_from_tail();
-    if (x.last < first.after[group])
-      return replay_misfit(group, "the log begins after the end of the backup");
-  }
+  log_after_ = first.after;
   return {};
+}
+
+result<void> replayed_store::begin_group(group_id group) {
+  auto& x = found_.replicas[group];
+  const replica_context shared{&db_->tables, clean_, nullptr, rows_};
+  current_ = std::make_unique<replica>(
+    replica{.state = std::make_unique<replica_store>(shared, x, window_, 0U),
+            .digests = {x.cut.applied, x.cut.digest},
+            .tail = {x.tail.begin(), x.tail.end()},
+            .stored_term = x.row.hard_state.term,
+            .last = x.cut.applied,
+            .last_term = x.cut.applied_term,
+            .proved = x.cut.applied});
+  x.tail = {};
+  auto& to = *current_;
+  const auto after = log_after_.empty() ? 0 : log_after_[group];
+  while (to.last < after && !to.tail.empty())
+    to.accept_from_tail();
+  if (to.last < after)
+    return replay_misfit(group, "the log begins after the end of the backup");
+  return to.state->load();
 }
 
 // -- slices -------------------------------------------------------------------
 
-result<void> replayed_store::add(const entry_run& run) {
-  for (const auto& bytes : run.records) {
-    auto done = add_entry(replicas_[run.group], bytes);
-    if (done && slice_bytes_ >= replay_slice_bytes)
-      done = end_slice();
-    if (!done)
-      return done;
-  }
-  return {};
-}
-
-result<void> replayed_store::add_entry(replica& to, const shared_bytes& bytes) {
-  const auto head = record::peek(bytes.span());
+result<void> replayed_store::add(byte_span rec) {
+  auto& to = *current_;
+  const auto head = record::peek(rec);
   if (head.index <= to.last)
     return {};
   if (head.index != to.last + 1 || head.term < to.last_term
       || head.term > term_max)
     return replay_misfit(head.group, "entry " + std::to_string(head.index)
                                        + " does not follow the one before");
-  if (const auto level = level_in(bytes.span()); level > newest_feature_level)
+  if (const auto level = level_in(rec); level > newest_feature_level)
     return error{fault::newer_schema, 0, 0, unknown_level_text(*level)};
   if (!to.tail.empty() && to.tail.front().entry.term == head.term
       && record::peek(to.tail.front().entry.bytes.span()).crc == head.crc) {
@@ -155,56 +144,53 @@ result<void> replayed_store::add_entry(replica& to, const shared_bytes& bytes) {
   // A start quarantines a replica that has an entry above its term.
   if (head.term > to.stored_term)
     to.job.vote = {.term = to.stored_term = head.term};
-  // The copy frees the batch, of which this entry can be a small part.
-  const auto own = bytes.span();
   to.job.append.push_back({head.index, head.term, head.kind,
-                           shared_bytes{byte_vector{own.begin(), own.end()}}});
+                           shared_bytes{byte_vector{rec.begin(), rec.end()}}});
   to.accept({.entry = to.job.append.back()});
-  slice_bytes_ += bytes.size();
-  return {};
+  return add_to_slice(rec.size());
 }
 
 result<void> replayed_store::expect(const state_digest& x) {
-  if (x.group >= replicas_.size() || x.index > replicas_[x.group].last)
+  if (x.index > current_->last)
     return {};
   expected_.push_back(x);
-  slice_bytes_ += sizeof x;
+  return add_to_slice(sizeof x);
+}
+
+result<void> replayed_store::add_to_slice(std::size_t bytes) {
+  slice_bytes_ += bytes;
   return slice_bytes_ >= replay_slice_bytes ? end_slice() : result<void>{};
 }
 
 result<void> replayed_store::end_slice() {
   slice_bytes_ = 0;
-  if (auto done = write_entries(); !done)
-    return done;
-  for (auto& x : replicas_) {
-    auto done = apply_ready(x);
-    if (done
-        && (x.unsaved_entries >= replay_unsaved_entries_max
-            || x.unsaved_bytes >= replay_unsaved_bytes_max
-            || x.state->open_rows() >= replay_unsaved_rows_max))
-      done = save_state(x);
-    if (!done)
-      return done;
-  }
-  return compare_digests();
+  auto& x = *current_;
+  auto done = write_entries(x);
+  if (done)
+    done = apply_ready(x);
+  if (done
+      && (x.unsaved_entries >= replay_unsaved_entries_max
+          || x.unsaved_bytes >= replay_unsaved_bytes_max
+          || x.state->open_rows() >= replay_unsaved_rows_max))
+    done = save_state(x);
+  return done ? compare_digests(x) : done;
 }
 
 /// The log store migrates the store when it writes a level entry.
-result<void> replayed_store::write_entries() {
+result<void> replayed_store::write_entries(replica& x) {
+  if (!x.job.cut_from && x.job.append.empty())
+    return {};
+  x.job.group = x.state->group();
   log_batch all;
-  for (auto& x : replicas_) {
-    x.job.group = x.state->group();
-    if (x.job.cut_from || !x.job.append.empty())
-      all.jobs.push_back(std::exchange(x.job, {}));
-  }
+  all.jobs.push_back(std::exchange(x.job, {}));
   const auto* const one = &all;
   const auto written = log_.flush({.batches = {&one, 1}, .quarantined = {}});
   if (!written)
     return written.error();
   for (const auto& run : written->results.front().placed) {
     auto pos = run.first;
-    for (auto& x : std::span{replicas_[run.group].ready}.last(run.count))
-      x.pos = pos++;
+    for (auto& entry : std::span{x.ready}.last(run.count))
+      entry.pos = pos++;
   }
   const auto moved = log_.checkpoint_if_due();
   return moved ? result<void>{} : moved.error();
@@ -230,9 +216,8 @@ result<void> replayed_store::apply_ready(replica& x) {
   return held->commit();
 }
 
-result<void> replayed_store::compare_digests() {
+result<void> replayed_store::compare_digests(replica& x) {
   for (const auto& wanted : std::exchange(expected_, {})) {
-    auto& x = replicas_[wanted.group];
     const auto found = x.digests.take(wanted.index);
     if (!found)
       continue;
@@ -281,22 +266,23 @@ result<void> replayed_store::write(const write_batch& x) {
   return done ? result<void>{} : done.error();
 }
 
-result<replay_counts> replayed_store::finish(bool keeps_tail) {
+result<void> replayed_store::end_group(bool keeps_tail) {
+  auto& x = *current_;
   if (!keeps_tail)
-    std::ranges::for_each(replicas_, &replica::drop_tail);
-  if (auto done = end_slice(); !done)
-    return done.error();
-  for (auto& x : replicas_) {
-    counts_.unproved += x.last - x.proved;
-    // The row journal can name a user whose erasure has ended in the log.
-    x.state->row_journal().request_compaction();
-    auto done = x.state->changed() ? save_state(x) : result<void>{};
-    if (done && x.state->row_journal().is_awaited())
-      done = compact(*x.state);
-    if (!done)
-      return done.error();
-  }
-  replicas_.clear();
+    x.drop_tail();
+  auto done = end_slice();
+  counts_.unproved += x.last - x.proved;
+  // The row journal can name a user whose erasure has ended in the log.
+  x.state->row_journal().request_compaction();
+  if (done && x.state->changed())
+    done = save_state(x);
+  if (done && x.state->row_journal().is_awaited())
+    done = compact(*x.state);
+  current_.reset();
+  return done;
+}
+
+result<replay_counts> replayed_store::finish() {
   db_.reset();
   if (auto done = log_.close(); !done)
     return done.error();

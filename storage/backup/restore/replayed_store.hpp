@@ -16,7 +16,8 @@ namespace jindou::storage::backup_log {
 
 /// Appends committed entries to the copy of a base, and applies them. No
 /// service runs. It works in slices and writes state checkpoints and journal
-/// compactions as a node does, so its memory does not grow with the log.
+/// compactions as a node does. A replica's duplicate window grows with the log,
+/// up to 8 MiB by default. So only one replica at a time is in memory.
 /// Errors: `fault::corrupt` if the entries do not fit the base, `newer_schema`,
 /// and those of the disk. The copy is then useless.
 class replayed_store {
@@ -28,18 +29,30 @@ public:
   replayed_store(const replayed_store&) = delete;
   replayed_store& operator=(const replayed_store&) = delete;
 
-  /// Call it once, with the first segment, before `add` and `expect`.
-  result<void> begin(const segment_header& first);
+  /// The Raft groups are numbered from 0 to this - 1.
+  std::size_t groups() const {
+    return found_.replicas.size();
+  }
 
-  /// Shape: the runs of a group follow each other, as `advance` checks.
-  result<void> add(const entry_run& run);
+  /// Call it before `begin_group`, if the log has a segment.
+  result<void> continue_with(const segment_header& first);
+
+  /// Loads a replica for `add` and `expect`.
+  /// Shape: the previous group has ended.
+  result<void> begin_group(group_id group);
+
+  /// Shape: the records follow each other, as `advance` checks.
+  result<void> add(byte_span rec);
 
   /// Compares a digest, unless its entry was not added or is too old.
   result<void> expect(const state_digest& x);
 
-  /// Closes the store. The base can end with entries that the log has not shown
-  /// to be committed. They stay only with `keeps_tail`.
-  result<replay_counts> finish(bool keeps_tail);
+  /// The base can end with entries that the log has not shown to be committed.
+  /// They stay only with `keeps_tail`.
+  result<void> end_group(bool keeps_tail);
+
+  /// Closes the store.
+  result<replay_counts> finish();
 
 private:
   struct replica {
@@ -63,14 +76,14 @@ private:
     void drop_tail();
   };
 
-  replayed_store(log_store log, std::unique_ptr<state_connection> db);
+  replayed_store(log_store log, std::unique_ptr<state_connection> db,
+                 start_report found, duplicate_window window);
 
-  result<void> load(replica_start& x, duplicate_window window);
-  result<void> add_entry(replica& to, const shared_bytes& bytes);
+  result<void> add_to_slice(std::size_t bytes);
   result<void> end_slice();
-  result<void> write_entries();
+  result<void> write_entries(replica& x);
   result<void> apply_ready(replica& x);
-  result<void> compare_digests();
+  result<void> compare_digests(replica& x);
   result<void> save_state(replica& x);
   result<void> compact(replica_store& state);
   result<void> write(const write_batch& x);
@@ -79,9 +92,11 @@ private:
   std::unique_ptr<state_connection> db_;
   clean_channels clean_;
   row_cache rows_;
-  std::string data_uuid_;
-  /// The position is the group's number.
-  std::deque<replica> replicas_;
+  start_report found_;
+  duplicate_window window_;
+  /// The log has the entries after these. Empty without a log.
+  group_indexes log_after_;
+  std::unique_ptr<replica> current_;
   std::vector<state_digest> expected_;
   std::size_t slice_bytes_ = 0;
   replay_counts counts_;

@@ -225,6 +225,27 @@ TEST_F(replay_test, leaves_no_tail_and_a_short_journal_after_a_long_log) {
   EXPECT_LT(x.store->replicas().at(1).fold().waiting(), 1'024U);
 }
 
+// Only then can a group's duplicate window leave the memory before the next one
+// grows.
+TEST_F(replay_test, ends_each_group_before_it_begins_the_next) {
+  base = node.make_base();
+  const auto begin = node.drv.report.next_position;
+  constexpr unsigned count = 3'000;
+  for (unsigned i = 0; i < 2 * count; ++i)
+    node.commit(node.message(2 - (i % 2), std::string(500, 'x')), begin + i);
+  node.next.digests = {node.digest(1), node.digest(2)};
+  node.end_batch();
+  const auto x = at(node.now_ms);
+  ASSERT_EQ(x.failure, "");
+  EXPECT_EQ((std::vector{x.digest(1), x.digest(2)}),
+            (std::vector{node.digest(1), node.digest(2)}));
+  state_tables tables{x.store->db()};
+  const auto first = x.store->report().next_position - (2ULL * count);
+  for (unsigned i = 0; i < 2 * count; ++i)
+    ASSERT_EQ(record::peek(*tables.record_at(first + i)).group, 1 + i / count);
+  EXPECT_FALSE(std::filesystem::exists(x.folder / "spool-1-0"));
+}
+
 TEST_F(replay_test, restores_the_marks_of_a_base_in_a_compaction) {
   node.commit(node.drv.maker(1).newest_level());
   const auto read_to = [this](std::uint32_t seq) {
