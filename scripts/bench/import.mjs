@@ -1,25 +1,15 @@
 // The measurement of scripts/bench/import.sh.
 import assert from 'node:assert/strict';
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { RandomHistory, startImport, writeItems } from '../../tests/e2e/support/history_file.mjs';
 import { NodeProcess } from '../../tests/e2e/support/node_process.mjs';
 import { chooseSeed } from '../../tests/e2e/support/seed.mjs';
+import { lastUsageOf, usageOf } from './process-usage.mjs';
 
 const count = Number(process.env.MESSAGES ?? 1_000_000);
 const secondsMax = 60, megabytesMax = 500;
-
-/** Returns the peak memory and the processor time of a process, or nothing after its end. */
-function usageOf({ pid }) {
-  try {
-    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ');
-    const kibibytes = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1];
-    return { megabytes: Math.ceil(kibibytes * 1024 / 1e6), seconds: (Number(fields[11]) + Number(fields[12])) / 100 };
-  } catch {
-    return undefined;
-  }
-}
 
 const node = await NodeProcess.start(...process.argv.slice(2));
 try {
@@ -27,10 +17,8 @@ try {
   await writeItems(path, new RandomHistory(count, chooseSeed(1)).items());
   const began = performance.now();
   const { child, ended } = startImport(node, path);
-  let mover;
-  const timer = setInterval(() => { mover = usageOf(child) ?? mover; }, 20);
+  const mover = await lastUsageOf(child, ended);
   const { end, output } = await ended;
-  clearInterval(timer);
   const seconds = (performance.now() - began) / 1_000;
   console.log(output);
   assert.equal(end, 0);

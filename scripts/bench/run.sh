@@ -38,6 +38,7 @@ overload        overload.sh      Three times the capacity of a node, for 60 s
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
 product         product.sh       The chat load with the whole product, on a new or an old store
 push            push.sh          The chat load without push, with push and with a provider that hangs
+restore         restore.sh       The memory of a restore, for a short log and one that is ten times as long
 retention       retention.sh     SENDs while old messages are removed. Arguments: node options
 search          search.sh        Search and user erasure. Argument: number of messages
 targets         targets.sh       The three pools against their design targets, in 3 minutes
