@@ -41,6 +41,12 @@ std::string uid_field_for(erasure_exceptions x) {
   return bits == 0 ? "uid" : "uid" + std::to_string(bits);
 }
 
+void raise_round(std::vector<std::uint8_t>& all, std::size_t group,
+                 std::uint32_t rounds) {
+  all.resize(std::max(all.size(), group));
+  all[group - 1] = std::max(all[group - 1], static_cast<std::uint8_t>(rounds));
+}
+
 /// `field` is the last segment of the value's name.
 void add_job_value(std::string_view field, const named_value& x,
                    erasure_job& to) {
@@ -56,6 +62,10 @@ void add_job_value(std::string_view field, const named_value& x,
     to.files_prefix = x.value;
   } else if (field.starts_with('n')) {
     to.confirmed.insert(decimal_in_name<node_id>(field.substr(1)));
+  } else if (field.starts_with('q')) {
+    for (auto group = x.value.size(); group > 0; --group)
+      raise_round(to.known_rounds, group,
+                  static_cast<std::uint8_t>(x.value[group - 1]));
   } else if (field.starts_with('g')) {
     auto& part = to.parts[decimal_in_name<group_id>(field.substr(1))];
     part.rounds = value.number<std::uint32_t>();
@@ -113,9 +123,25 @@ finished_erasure finished_erasure_in(std::string_view value) {
   return res;
 }
 
+std::vector<command::any> room_for_results(std::span<const named_value> results,
+                                           std::size_t count) {
+  std::vector<std::pair<std::uint64_t, std::string>> by_age;
+  for (const auto& x : results)
+    by_age.emplace_back(finished_erasure_in(x.value).finished, x.name);
+  std::ranges::sort(by_age);
+  std::vector<command::any> res;
+  for (auto& [finished, name] : by_age)
+    if (by_age.size() - res.size() + count > finished_erasures_max)
+      res.emplace_back(command::control_drop{std::move(name)});
+  return res;
+}
+
 erasure_part erasure_job::part_of(group_id group) const {
   auto i = parts.find(group);
-  return i == parts.end() ? erasure_part{} : i->second;
+  auto res = i == parts.end() ? erasure_part{} : i->second;
+  if (group > 0 && group <= known_rounds.size())
+    res.rounds = std::max<std::uint32_t>(res.rounds, known_rounds[group - 1]);
+  return res;
 }
 
 erasure_counts erasure_job::counts() const {
@@ -155,6 +181,15 @@ command::any erasure_job::progress(group_id group,
                               with_counts(std::move(fields), x.counts)};
 }
 
+command::any erasure_job::quiet_progress(
+  node_id node, const std::map<group_id, erasure_part>& quiet) const {
+  auto all = known_rounds;
+  for (const auto& [group, x] : quiet)
+    raise_round(all, group, x.rounds);
+  return command::control_put{name + 'q' + std::to_string(node),
+                              {all.begin(), all.end()}};
+}
+
 command::any erasure_job::confirmation(node_id node) const {
   return command::control_put{name + 'n' + std::to_string(node), "1"};
 }
@@ -182,23 +217,14 @@ std::vector<command::any> erasure_job::removal() const {
   return res;
 }
 
-std::vector<command::any>
-erasure_job::end(std::uint64_t now,
-                 std::span<const named_value> results) const {
-  const auto own = std::string{finished_erasure_prefix} + key;
-  std::vector<std::pair<std::uint64_t, std::string>> others;
-  for (const auto& x : results)
-    if (x.name != own)
-      others.emplace_back(finished_erasure_in(x.value).finished, x.name);
-  std::ranges::sort(others);
+std::vector<command::any> erasure_job::end(std::uint64_t now) const {
   byte_vector times;
   append_le(times, started);
   append_le(times, now);
   auto res = removal();
-  res.insert(res.begin(), command::control_put{
-                            own, with_counts(std::move(times), counts())});
-  for (std::size_t i = 0; i + finished_erasures_max <= others.size(); ++i)
-    res.emplace_back(command::control_drop{others[i].second});
+  res.insert(res.begin(),
+             command::control_put{std::string{finished_erasure_prefix} + key,
+                                  with_counts(std::move(times), counts())});
   return res;
 }
 

@@ -23,6 +23,9 @@
 ///     level 5 on, the name can end
 ///                             with a digit for the `erasure_exceptions`
 ///     erasing/KEY/START/g5    the progress of the leader of group 5
+///     erasing/KEY/START/q2    the rounds that node 2 knows to be finished, one
+///                             byte for each group. From feature level 10 on,
+///                             it replaces `g5` if a round has changed nothing
 ///     erasing/KEY/START/all   the counts, from when all data is hidden
 ///     erasing/KEY/START/files the prefix of files that need a second scan
 ///     erasing/KEY/START/n2    node 2 has erased the data from its files
@@ -40,9 +43,16 @@ constexpr std::string_view running_erasure_prefix = "erasing/";
 constexpr std::string_view finished_erasure_prefix = "erased/";
 constexpr std::string_view group_erasure_prefix = "erasing-group/";
 
-/// The maximum number of unfinished jobs. Each node reads their values several
-/// times per second, which takes the applier up to 2 ms.
+/// The maximum number of unfinished jobs below feature level 10. Each node
+/// reads their values several times per second, which takes the applier up to
+/// 2 ms.
 constexpr std::size_t running_erasures_max = 64;
+
+/// From level 10 on, one of `homes` Raft groups accepts further jobs until it
+/// has this many. So the read of one home has the same limit.
+constexpr std::size_t erasures_per_home_max(std::size_t homes) {
+  return std::min(2'048 / homes, running_erasures_max);
+}
 
 /// The same for the jobs of groups that one of `homes` Raft groups can have.
 /// They have no values for their progress.
@@ -112,6 +122,11 @@ struct finished_erasure {
 
 finished_erasure finished_erasure_in(std::string_view value);
 
+/// Returns the commands that drop the oldest `results` of a home, so that it
+/// has room for `count` more.
+std::vector<command::any> room_for_results(std::span<const named_value> results,
+                                           std::size_t count);
+
 /// An unfinished job, as its control values describe it.
 struct erasure_job {
   group_id home = 0;
@@ -130,6 +145,8 @@ struct erasure_job {
   /// The `files_prefix_of` the user, until no forward can add a hold any more.
   std::string files_prefix = {};
   erasure_exceptions kept = {};
+  /// The highest bytes of the values `q`. Group 1 has the first.
+  std::vector<std::uint8_t> known_rounds = {};
 
   bool is_hiding() const {
     return !uid.empty();
@@ -151,6 +168,13 @@ struct erasure_job {
   std::vector<node_id> pending(std::vector<node_id> members) const;
 
   command::any progress(group_id group, const erasure_part& x) const;
+
+  /// Stores the rounds of `quiet`, whose last rounds have changed nothing.
+  /// Shape: all groups have feature level 10.
+  command::any
+  quiet_progress(node_id node,
+                 const std::map<group_id, erasure_part>& quiet) const;
+
   command::any confirmation(node_id node) const;
 
   /// The following return commands for the leader of `home`. The job stays
@@ -159,9 +183,8 @@ struct erasure_job {
   std::vector<command::any> end_of_file_scans() const;
   std::vector<command::any> removal() const;
 
-  /// Stores the result. `results` are the results that `home` already has.
-  std::vector<command::any> end(std::uint64_t now,
-                                std::span<const named_value> results) const;
+  /// Stores the result. Propose `room_for_results` first.
+  std::vector<command::any> end(std::uint64_t now) const;
 };
 
 /// Returns the jobs that the values with `prefix` describe.

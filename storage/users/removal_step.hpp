@@ -16,6 +16,13 @@ namespace jindou::storage {
 /// JSON. /message/send writes one if no group has recorded the origin.
 constexpr std::string_view stream_note_prefix = "stream/";
 
+/// In such a note, the sender's uid follows this text.
+constexpr std::string_view stream_note_sender = "\"from_uid\":";
+
+/// In a cluster, /message/sync keeps a note for /message/syncack. Its name is
+/// this prefix and the uid.
+constexpr std::string_view synced_note_prefix = "synced/";
+
 /// The next commands that remove the data of a user, or of groups, from one
 /// Raft group. All of them can be repeated.
 struct removal_step {

@@ -2,10 +2,13 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/wire/json_text.hpp"
+#include "storage/users/removal_step.hpp"
 #include "storage/users/user_rows.hpp"
 
 #include <array>
 #include <tuple>
+#include <utility>
 
 namespace jindou::storage {
 
@@ -28,12 +31,16 @@ constexpr int rows_before_seek = 4;
 } // namespace
 
 user_finder::user_finder(scanned_store& store, group_id group,
-                         const std::vector<std::string>& uids)
+                         std::vector<std::string> uids, std::size_t total_max)
     : store_(store),
       scan_(store, group, {}, false),
-      tables_left_(tables_with_users()) {
-  std::erase_if(tables_left_, [](auto* x) { return !is_searched_whole(*x); });
-  for (const auto& uid : uids) {
+      uids_(std::move(uids)),
+      total_max_(total_max),
+      tables_left_(tables_with_users()),
+      notes_left_{stream_note_prefix, synced_note_prefix} {
+  std::erase_if(tables_left_, [](auto* x) { return is_found_by_key(*x); });
+  for (const auto& uid : uids_) {
+    by_json_.emplace(wire::json_string(uid), uid);
     found_.try_emplace(uid);
     by_temp_id_.emplace(temp_channel_id({&uid, 1}), uid);
   }
@@ -49,7 +56,7 @@ result<void> user_finder::step() {
       read_journal();
     if (rep_ != store_.history.checkpoint().rep)
       found_.clear(); // A snapshot has replaced the replica.
-    if (!read_names())
+    if (!read_names() || !read_notes())
       return;
     while (busy() && !scan_.exhausted() && read_table(*tables_left_.back()))
       tables_left_.pop_back();
@@ -65,9 +72,18 @@ user_finder::places_of(const std::string& uid) const {
   return i == found_.end() ? std::nullopt : std::optional{i->second};
 }
 
+/// Any channel can have messages from before the store recorded senders.
+bool user_finder::has_found_nothing(const std::string& uid,
+                                    bool first_round) const {
+  const auto i = found_.find(uid);
+  return i != found_.end() && i->second.size() == 0
+         && !(first_round && has_unnoted_);
+}
+
 /// This comes first, because compaction moves senders into their table.
 void user_finder::read_journal() {
   rep_ = store_.history.checkpoint().rep;
+  has_unnoted_ = scan_.or_absent(store_.tables.unnoted_to(rep_)) != 0;
   auto add = [this](const journal& x) {
     for (const auto& sender : x.senders)
       note_channel(sender.uid, sender.chan_no);
@@ -141,6 +157,41 @@ bool user_finder::note_listed(const statement& row) {
   return true;
 }
 
+/// Returns true when all notes are read.
+bool user_finder::read_notes() {
+  for (; !notes_left_.empty(); notes_left_.pop_back(), rows_left_.reset()) {
+    const auto prefix = notes_left_.back();
+    if (!rows_left_)
+      rows_left_ = rows_with<control_row>().after(prefix);
+    auto is_past = false;
+    auto visit = [&](const row_values& row) {
+      const std::string_view name = std::get<std::string>(row[0]);
+      is_past = !name.starts_with(prefix);
+      if (!is_past && prefix == synced_note_prefix)
+        note_notes(name.substr(prefix.size()));
+      else if (!is_past)
+        note_senders(as_text(std::get<byte_vector>(row[1])));
+      return !is_past;
+    };
+    if (!scan_.visit_rows(*rows_left_, visit) && !is_past)
+      return false;
+  }
+  return true;
+}
+
+/// No JSON string begins with another one, so only the last one that is not
+/// above the rest of the note can begin it.
+void user_finder::note_senders(std::string_view note) {
+  scan_.count_reads(1);
+  for (auto at = note.find(stream_note_sender); at != std::string_view::npos;
+       at = note.find(stream_note_sender, at + 1)) {
+    const auto rest = note.substr(at + stream_note_sender.size());
+    if (auto i = by_json_.upper_bound(rest);
+        i != by_json_.begin() && rest.starts_with((--i)->first))
+      note_notes(i->second);
+  }
+}
+
 /// Returns true at the end of the table.
 bool user_finder::read_table(const keyed::description& of) {
   if (!rows_left_ || rows_left_->of != &of)
@@ -165,18 +216,36 @@ user_finder::users_in(const channel_key& x) const {
 
 /// Returns null for another user, and for one who has too many places.
 user_places* user_finder::places_for(std::string_view uid) {
+  for (; total_ > total_max_ && uids_.size() > 1; uids_.pop_back()) {
+    forget(uids_.back());
+    postponed_.insert(uids_.back());
+  }
   const auto i = found_.find(uid);
   if (i == found_.end())
     return nullptr;
-  if (i->second.channels.size() + i->second.rows.size() < places_max)
+  if (i->second.size() < places_max)
     return &i->second;
-  found_.erase(i);
+  forget(uid);
   return nullptr;
 }
 
+void user_finder::forget(std::string_view uid) {
+  if (const auto i = found_.find(uid); i != found_.end()) {
+    total_ -= i->second.size();
+    found_.erase(i);
+  }
+}
+
+void user_finder::note_notes(std::string_view uid) {
+  if (auto* to = places_for(uid);
+      to != nullptr && !std::exchange(to->has_notes, true))
+    ++total_;
+}
+
 void user_finder::note_channel(std::string_view uid, chan_t no) {
-  if (auto* to = places_for(uid))
-    to->channels.insert(no);
+  if (auto* to = places_for(uid);
+      to != nullptr && to->channels.insert(no).second)
+    ++total_;
 }
 
 void user_finder::note_row(const keyed::description& of,
@@ -187,6 +256,7 @@ void user_finder::note_row(const keyed::description& of,
         to != nullptr && noted.emplace(uid).second) {
       const auto key = std::span{row}.first(of.key_columns);
       to->rows.emplace(&of, row_values{key.begin(), key.end()});
+      ++total_;
     }
   };
   for (std::size_t i = 0; i < row.size(); ++i) {

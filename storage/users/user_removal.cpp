@@ -93,8 +93,7 @@ bool user_removal::is_full(const removal_step& x) const {
 void user_removal::drop_account(removal_step& out) {
   if (scan_.or_absent(scan_.rows().has<user_row>(scan_.uid())))
     out.commands.emplace_back(command::user_drop{scan_.uid()});
-  // In a cluster, /message/sync keeps this note for /message/syncack.
-  auto synced = "synced/" + scan_.uid();
+  auto synced = std::string{synced_note_prefix} + scan_.uid();
   if (scan_.or_absent(scan_.rows().has<control_row>(synced)))
     out.commands.emplace_back(command::control_drop{std::move(synced)});
   stage_ = stage::channels;
@@ -160,7 +159,7 @@ void user_removal::drop_rows(removal_step& out) {
   for (; tables_done_ < tables.size(); ++tables_done_, rows_left_.reset())
     if (is_full(out) || !drop_rows_of(*tables[tables_done_], out))
       return;
-  stage_ = stage::notes;
+  stage_ = may_have_notes_ ? stage::notes : stage::finished;
 }
 
 /// The replicas decide what stays, because a report can be closed at any time.
@@ -194,7 +193,7 @@ bool user_removal::drop_rows_of(const keyed::description& of,
     }
     return !is_full(out);
   };
-  if (!found_rows_ || !is_searched_whole(of)) {
+  if (!found_rows_ || is_found_by_key(of)) {
     if (!rows_left_)
       rows_left_ = rows_to_search(of, scan_.uid());
     return scan_.visit_rows(*rows_left_, drop);
@@ -208,7 +207,8 @@ bool user_removal::drop_rows_of(const keyed::description& of,
 }
 
 void user_removal::drop_notes(removal_step& out) {
-  const auto sender = "\"from_uid\":" + wire::json_string(scan_.uid());
+  const auto sender
+    = std::string{stream_note_sender} + wire::json_string(scan_.uid());
   auto past_notes = false;
   auto drop = [&](const row_values& row) {
     const auto& name = std::get<std::string>(row[0]);

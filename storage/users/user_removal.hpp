@@ -31,6 +31,7 @@ public:
   void restrict_to(user_places x) {
     scan_.restrict_to(std::move(x.channels));
     found_rows_ = std::move(x.rows);
+    may_have_notes_ = x.has_notes;
   }
 
   /// Leaves what `kept` names. Units: `started` is that of the job.
@@ -79,6 +80,7 @@ private:
   std::size_t tables_done_ = 0;
   std::optional<row_range> rows_left_;
   std::optional<decltype(user_places::rows)> found_rows_;
+  bool may_have_notes_ = true;
   row_range notes_left_ = rows_with<control_row>().after(stream_note_prefix);
 };
 

@@ -48,6 +48,10 @@ bool is_searched_whole(const keyed::description& of) {
   return of.has(content::other_uid) || of.has(content::channel_id);
 }
 
+bool is_found_by_key(const keyed::description& of) {
+  return of.owned_by == keyed::owner::user && !is_searched_whole(of);
+}
+
 row_range rows_to_search(const keyed::description& of, std::string_view uid) {
   return is_searched_whole(of) ? row_range{&of} : exported_rows(of, uid);
 }

@@ -16,6 +16,10 @@ std::vector<const keyed::description*> tables_with_users();
 /// True if any row of the table can name any user.
 bool is_searched_whole(const keyed::description& of);
 
+/// True if only the rows whose key begins with a uid name that user. They are
+/// in the user's own Raft group.
+bool is_found_by_key(const keyed::description& of);
+
 /// False for a table of a Raft group whose rows are the data of no user.
 bool is_exported(const keyed::description& of);
 

@@ -4,7 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
+#include <variant>
 
 namespace jindou::test {
 
@@ -21,8 +23,13 @@ inline void expect_same_with_finder(storage::scanned_store& store,
         if (places)
           walk.restrict_to(*places);
         std::size_t res = 0;
-        while (walk.busy())
-          res += walk.step()->rows;
+        while (walk.busy()) {
+          const auto step = *walk.step();
+          // The commands for the account count as no rows.
+          res += step.rows + std::ranges::count_if(step.commands, [](auto& x) {
+                   return std::holds_alternative<command::control_drop>(x);
+                 });
+        }
         return res;
       };
   EXPECT_EQ(rows_with(finder.places_of(uid)), rows_with(std::nullopt));

@@ -34,6 +34,28 @@ waiting<result<bool>> keep_bans(node_call& call, std::string uid) {
   co_return true;
 }
 
+/// The limits are not worth a barrier.
+waiting<result<std::size_t>> count_erasures(node_call& call, data_owner home) {
+  const fetch_named_values query{
+    std::string{running_erasure_prefix}, call.group_of(home), {}};
+  const auto all = co_await call.read_local(query);
+  if (!all)
+    co_return all.error();
+  co_return erasure_jobs_in(*all).size();
+}
+
+/// A member of an earlier release reads all jobs after each of its steps, so it
+/// could not cope with more of them.
+waiting<result<bool>> has_room_for_erasure(node_call& call, std::string uid) {
+  const auto count = co_await count_erasures(call, data_owner::user(uid));
+  if (!count)
+    co_return count.error();
+  if (call.is_upgraded()
+      && *count < erasures_per_home_max(call.data_groups().size()))
+    co_return true;
+  co_return !co_await has_many_erasures(call);
+}
+
 waiting<result<std::vector<command::any>>>
 commands_of_erasure(node_call& call, std::string uid, erasure_exceptions kept,
                     std::int64_t now_ms) {
@@ -43,13 +65,9 @@ commands_of_erasure(node_call& call, std::string uid, erasure_exceptions kept,
   std::vector<command::any> joining{command::user_drop{uid}};
   if (const auto& x = *job; x && x->is_hiding())
     co_return joining;
-  // The limit is not worth a barrier in all groups.
-  const fetch_named_values query{std::string{running_erasure_prefix}, 0, {}};
-  const auto all = co_await call.read_local(query);
-  if (!all)
-    co_return all.error();
-  if (erasure_jobs_in(*all).size() >= running_erasures_max)
-    co_return errc::too_large;
+  if (const auto fits = co_await has_room_for_erasure(call, uid);
+      !fits || !*fits)
+    co_return fits ? errc::too_large : fits.error();
   co_return start_of_erasure(uid, static_cast<std::uint64_t>(now_ms), kept);
 }
 
@@ -71,6 +89,17 @@ command::any jwt_revocation_of(const node_port& node, const std::string& uid,
   // late can be lifted, but one that is too early would leave tokens valid.
   return revoke_tokens(uid, std::max(node.external_ms(), node.cluster_ms()),
                        life_max);
+}
+
+waiting<bool> has_many_erasures(node_call& call) {
+  std::size_t count = 0;
+  for (const auto home : call.data_groups()) {
+    const auto some = co_await count_erasures(call, home);
+    count += some ? *some : 0;
+    if (count >= running_erasures_max)
+      co_return true;
+  }
+  co_return false;
 }
 
 waiting<result<bool>> start_erasure(node_call& call, erasure_request request,

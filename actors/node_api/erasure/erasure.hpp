@@ -49,4 +49,8 @@ read_erasure_values(node_call& call, std::string_view prefix,
 waiting<result<std::optional<erasure_job>>> read_erasure_job(node_call& call,
                                                              std::string uid);
 
+/// True if the readable groups of this node have `running_erasures_max` jobs or
+/// more. It reads no further group when it knows that.
+waiting<bool> has_many_erasures(node_call& call);
+
 } // namespace jindou::actors

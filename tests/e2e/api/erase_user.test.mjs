@@ -210,3 +210,28 @@ test('jobs that share their scans each erase only their own user', async (t) => 
   const chats = await node.must('/conversation/sync', { uid: 'friend', msg_count: 1 });
   assert.deepEqual(chats.map((x) => x.channel_id), ['stayer']);
 });
+
+test('a cluster takes hundreds of jobs at once, and finishes them after a kill', async (t) => {
+  const cluster = await Cluster.start('--cluster.groups=6', '--retention.interval=100ms');
+  t.after(() => cluster.discard());
+  const [one] = cluster.nodes;
+  const leavers = Array.from({ length: 150 }, (_, i) => `leaver${i}`);
+  // A node can reject a call while it elects a leader.
+  const call = (path, body) => until(async () => {
+    const got = await one.post(path, body);
+    return got.status < 400 && got.body;
+  }, path);
+  await call('/channel', { ...group('team'), subscribers: [...leavers, 'stayer'] });
+  await Promise.all([...leavers, 'stayer'].map((uid) => call('/message/send',
+    { ...group('team'), from_uid: uid, client_msg_no: uid, payload: base64(`<secret of ${uid}>`) })));
+  // No job can end without this member, so all of them run at the same time.
+  await cluster.kill(3);
+  await Promise.all(leavers.map((uid) => call('/user/erase', { uid })));
+  await cluster.restart(3);
+  for (const uid of leavers)
+    await eventually(async () => (await call('/user/erase_status', { uid })).state === 'done', uid, 180_000);
+  for (const node of cluster.nodes)
+    assert.deepEqual([...secretsIn(node)], ['<secret of stayer>']);
+  const senders = (await one.history('stayer', 'team', 2)).map((x) => x.from_uid);
+  assert.deepEqual(senders.filter(Boolean), ['stayer']);
+});

@@ -47,7 +47,8 @@ struct erasure_job_test : testing::Test {
 
   void finish(std::uint64_t now) {
     apply(job().end_of_hiding());
-    apply(job().end(now, values(finished_erasure_prefix)));
+    apply(room_for_results(values(finished_erasure_prefix), 1));
+    apply(job().end(now));
   }
 
   std::map<std::string, std::string> stored;
@@ -86,7 +87,7 @@ TEST_F(erasure_job_test, keeps_counts_but_not_the_uid_after_hiding) {
     EXPECT_EQ((name + value).find("ann"), std::string::npos);
   apply({job().confirmation(2)});
   EXPECT_EQ(job().pending({3, 2, 1}), (std::vector<node_id>{1, 3}));
-  apply(job().end(2'000, {}));
+  apply(job().end(2'000));
   ASSERT_EQ(stored.size(), 1U);
   const auto result = finished_erasure_in(stored.begin()->second);
   EXPECT_EQ(result.counts, (erasure_counts{12, 1, 3}));
@@ -106,7 +107,7 @@ TEST_F(erasure_job_test, the_end_of_a_job_keeps_a_newer_job_of_the_user) {
   apply(job().end_of_hiding());
   const auto old = job();
   apply(start_of_erasure("ann", 1'500));
-  apply(old.end(2'000, {}));
+  apply(old.end(2'000));
   EXPECT_TRUE(job().is_hiding());
   EXPECT_EQ(job().started, 1'500U);
 }
@@ -120,6 +121,10 @@ TEST_F(erasure_job_test, forgets_the_oldest_results) {
   }
   EXPECT_EQ(stored.size(), finished_erasures_max);
   EXPECT_FALSE(stored.contains("erased/" + erasure_key("ann")));
+  apply(room_for_results(values(finished_erasure_prefix), 64));
+  EXPECT_EQ(stored.size(), finished_erasures_max - 64);
+  EXPECT_FALSE(stored.contains("erased/" + erasure_key("u64")));
+  EXPECT_TRUE(stored.contains("erased/" + erasure_key("u65")));
 }
 
 TEST(export_cursor_test, reads_only_what_it_has_written) {

@@ -128,7 +128,9 @@ waiting<api_result> erase_user(http_call& call, erasure_request request) {
   if (!done)
     co_return error_of(done.error(), call.options.node);
   call.options.counters->add(counter::bans_kept, *done ? 1 : 0);
-  co_await wait_until_hidden(call, uid);
+  // A back end that erases many users would start each only after another one.
+  if (!co_await has_many_erasures(call))
+    co_await wait_until_hidden(call, uid);
   auto res = co_await report_erasure(call, uid, 202);
   if (!res)
     co_return error_of(res.error(), call.options.node);
