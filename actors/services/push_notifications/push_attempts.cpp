@@ -5,7 +5,6 @@
 #include "actors/services/push_notifications/providers/response_table.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <utility>
 
 namespace jindou::actors::device_push {
@@ -135,11 +134,14 @@ void push_attempts::wait_for_device(chat_push x, std::int64_t due_ms) {
 /// Thousands of pushes can wait for the limit of one device. They wait again
 /// without a check, or their checks would delay the pushes of all users.
 std::vector<chat_push> push_attempts::take_due(std::size_t most,
-                                               const busy_users& busy) {
+                                               const busy_users& busy,
+                                               bool shares_room) {
   const auto now_ms = services_.feeds.steady_ms();
   std::vector<chat_push> res;
-  const retry_queue::room_fun has_room
-    = std::bind_front(&request_limits::has_room, &requests_);
+  const retry_queue::room_fun has_room = [&](const auto& to, bool goes_first) {
+    return requests_.has_room(to, goes_first)
+           && !(shares_room && requests_.is_crowded(to));
+  };
   while (res.size() < most) {
     auto one = waiting_.take_due(now_ms, has_room, busy);
     if (!one)
@@ -183,7 +185,8 @@ void push_attempts::on_outcome(std::uint64_t number,
                                const providers::outcome& got) {
   auto x = std::move(running_.extract(number).mapped());
   const auto to = destination_of(x.to);
-  requests_.learn(to, got, services_.feeds.steady_ms());
+  const auto now_ms = services_.feeds.steady_ms();
+  requests_.learn(to, got, now_ms, waiting_.has_due_before(x.push, now_ms));
   requests_.end(to, x.push.goes_first());
   if (got.status == 0)
     silent_.insert(to.provider);

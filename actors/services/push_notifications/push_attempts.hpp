@@ -25,9 +25,10 @@ public:
   /// Lets a push to one registration wait.
   void postpone(chat_push x, std::int64_t due_ms);
 
-  /// Returns at most `most` due pushes whose provider can take a request.
-  std::vector<chat_push> take_due(std::size_t most,
-                                  const busy_users& busy = {});
+  /// Returns at most `most` due pushes whose provider can take a request. If
+  /// others count on the same room, half of its requests must be free.
+  std::vector<chat_push> take_due(std::size_t most, const busy_users& busy = {},
+                                  bool shares_room = false);
 
   /// Sends a test to each registration of a user, also to a resting one.
   waiting<void> test(std::string uid,

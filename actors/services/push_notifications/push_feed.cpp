@@ -164,12 +164,13 @@ bool push_feed::start_check(std::int64_t now_ms) {
 
 /// Retries get at most half of a batch and updates a quarter, so that they
 /// never stop new pushes. Updates are last, because a new push can replace one.
-/// Only one check has retries, or several would count on the same free request.
+/// Several checks with retries can count on the same free request. So only the
+/// first one takes those of a destination whose requests are scarce.
 std::vector<chat_push> push_feed::take_due() {
   const auto now = services_.now();
-  std::vector<chat_push> res;
-  if (std::ranges::none_of(checks_, &running_check::has_retries))
-    res = attempts_.take_due((batch_size_ + 1) / 2, busy_);
+  auto res = attempts_.take_due(
+    (batch_size_ + 1) / 2, busy_,
+    std::ranges::any_of(checks_, &running_check::has_retries));
   auto updates = shown_.take_due(now, (batch_size_ + 3) / 4, busy_);
   const auto room
     = batch_size_ - std::min(batch_size_ - 1, res.size() + updates.size());

@@ -100,19 +100,23 @@ void request_limits::end(const push_destination& to, bool goes_first) {
 /// A window doubles with each round of responses. A rejection takes away only
 /// its own place. So the window falls to what the provider has accepted, and a
 /// user with throttled devices cannot close it for the others. A response says
-/// nothing about a window that is hardly used.
+/// nothing about a window that is hardly used, unless pushes wait for it. Those
+/// start in batches, so most of their responses find the window half empty.
 void request_limits::learn(const push_destination& to,
-                           const providers::outcome& got, std::int64_t now_ms) {
-  if (!is_crowded(to))
-    return;
+                           const providers::outcome& got, std::int64_t now_ms,
+                           bool has_backlog) {
   auto& x = all_.at(to);
+  const auto is_success = !got.overloaded && !got.lacked_stream
+                          && got.next != providers::action::retry;
+  if (!is_crowded(to) && !(has_backlog && is_success))
+    return;
   const auto most = static_cast<double>(most_of(to.provider));
   if (got.overloaded) {
     x.window -= 1;
     x.cautious_until_ms = now_ms + caution_ms;
   } else if (got.lacked_stream) {
     x.window -= 0.5;
-  } else if (got.next != providers::action::retry) {
+  } else if (is_success) {
     x.window += now_ms < x.cautious_until_ms ? 1.0 / 16 : 1;
   }
   x.window = std::min(std::max<double>(x.window, window_min), most);

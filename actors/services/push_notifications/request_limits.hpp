@@ -40,9 +40,10 @@ public:
   void begin(const push_destination& to, bool goes_first);
   void end(const push_destination& to, bool goes_first);
 
-  /// Adapts the window to a response. Call it before `end`.
+  /// Adapts the window to a response. Call it before `end`. `has_backlog` says
+  /// that pushes to this destination wait for a free request.
   void learn(const push_destination& to, const providers::outcome& got,
-             std::int64_t now_ms);
+             std::int64_t now_ms, bool has_backlog = false);
 
 private:
   struct usage {

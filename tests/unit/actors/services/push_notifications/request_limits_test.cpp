@@ -53,6 +53,14 @@ TEST_F(request_limits_test, does_not_grow_without_load) {
   EXPECT_EQ(fill(fcm), 128U);
 }
 
+TEST_F(request_limits_test, doubles_with_a_batch_behind_which_pushes_wait) {
+  for (auto left = fill(fcm); left > 0; --left, --running[fcm]) {
+    x.learn(fcm, {providers::action::done}, 0, true);
+    x.end(fcm, true);
+  }
+  EXPECT_EQ(fill(fcm), 256U);
+}
+
 TEST_F(request_limits_test, falls_to_what_the_provider_has_accepted) {
   EXPECT_EQ(respond(fcm, {429}, 28), 100U);
   EXPECT_EQ(respond(fcm, {200}, 32), 102U);
