@@ -16,17 +16,24 @@ std::uint64_t random_process_number() {
   return res;
 }
 
-waiting<result<std::vector<named_value>>>
-read_start_marks(http_call& call, data_owner home, node_id node) {
-  fetch_named_values query{
-    start_mark::prefix_of(node), call.group_of(home), {}};
-  co_return co_await call.read_local(std::move(query));
-}
+/// What the store says about a cursor, and about the starts of one node.
+struct log_evidence {
+  group_terms terms;
+  std::vector<named_value> marks;
+};
 
-waiting<result<group_terms>> read_cursor_terms(http_call& call,
-                                               const sync_cursor& x) {
-  fetch_terms query{x.furthest(), {}};
-  co_return co_await call.read_local(std::move(query));
+/// It sends both queries before it waits.
+waiting<result<log_evidence>> read_evidence(http_call& call, data_owner home,
+                                            const sync_cursor& x,
+                                            node_id node) {
+  auto reading_terms = call.read_local(fetch_terms{x.furthest(), {}});
+  auto reading_marks = call.read_local(
+    fetch_named_values{start_mark::prefix_of(node), call.group_of(home), {}});
+  auto terms = co_await std::move(reading_terms);
+  auto marks = co_await std::move(reading_marks);
+  if (!terms || !marks)
+    co_return terms ? marks.error() : terms.error();
+  co_return log_evidence{*std::move(terms), *std::move(marks)};
 }
 
 } // namespace
@@ -35,26 +42,20 @@ waiting<result<bool>> is_rolled_back(http_call& call, data_owner home,
                                      const sync_cursor& x) {
   if (x.terms.empty())
     co_return false;
-  const auto terms = co_await read_cursor_terms(call, x);
-  if (!terms)
-    co_return terms.error();
-  const auto marks = co_await read_start_marks(call, home, x.issuer.node);
-  if (!marks)
-    co_return marks.error();
-  co_return x.has_other_terms(*terms) || x.issuer.is_lost(*marks);
+  const auto found = co_await read_evidence(call, home, x, x.issuer.node);
+  if (!found)
+    co_return found.error();
+  co_return x.has_other_terms(found->terms) || x.issuer.is_lost(found->marks);
 }
 
 waiting<result<void>> mark_cursor(http_call& call, data_owner home,
                                   sync_cursor& x) {
-  auto terms = co_await read_cursor_terms(call, x);
-  if (!terms)
-    co_return terms.error();
-  x.note_terms(*std::move(terms));
   const auto self = call.options.own_id;
-  const auto marks = co_await read_start_marks(call, home, self);
-  if (!marks)
-    co_return marks.error();
-  auto own = start_mark::newest(self, *marks);
+  auto found = co_await read_evidence(call, home, x, self);
+  if (!found)
+    co_return found.error();
+  x.note_terms(std::move(found->terms));
+  auto own = start_mark::newest(self, found->marks);
   if (own.process != random_process_number()) {
     own = {self, own.number + 1, random_process_number()};
     const std::vector<command::any> put{own.put()};

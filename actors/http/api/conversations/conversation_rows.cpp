@@ -305,7 +305,7 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
   row_list res;
   while (res.count < all.size() && !is_full_page(res, empty)) {
     // The waves of a page grow, so that it reads little more than it can show.
-    const auto most = is_page ? std::min(res.count + 1, histories_at_once)
+    const auto most = is_page ? std::min(4 * (res.count + 1), histories_at_once)
                               : histories_at_once;
     const auto wave = std::span{all}.subspan(
       res.count, std::min(most, all.size() - res.count));
