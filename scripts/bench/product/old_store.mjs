@@ -40,6 +40,12 @@ async function trim(nodes) {
       await sleep(250);
 }
 
+/** A store of an earlier level is read once after its upgrade. A control value has the rest of each such job. */
+function hasUpgradeWork(node) {
+  return execFileSync('sqlite3', ['-readonly', join(node.dataFolder, 'store.db'),
+    "SELECT 1 FROM control WHERE name IN ('quote scan', 'reversed-chats') AND length(value) > 0"]).length > 0;
+}
+
 /** Raises the store to the build's level, and leaves it without any background work. */
 async function settle(build, store, count) {
   const nodes = await startNodes(build, store, count,
@@ -47,6 +53,8 @@ async function settle(build, store, count) {
   if (count > 1)
     await ask(nodes[0], 'upgrade finalize');
   await trim(nodes);
+  while (nodes.some(hasUpgradeWork))
+    await sleep(1_000);
   for (const node of nodes)
     for (let before = -1, steps = -2; steps !== before; await sleep(500))
       [before, steps] = [steps, await node.metric('jindou_fold_steps_total')];
