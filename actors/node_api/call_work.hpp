@@ -27,6 +27,13 @@ struct call_work {
   std::size_t bytes_written = 0;
   /// The call has read a user's chats in more than one step.
   bool reads_long_list = false;
+
+  /// Counts one page of a user's conversations.
+  void add_chats(std::size_t rows) {
+    constexpr std::size_t long_list_min = 100;
+    rows_read += rows;
+    reads_long_list = reads_long_list || rows >= long_list_min;
+  }
 };
 
 } // namespace jindou::actors

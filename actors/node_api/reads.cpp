@@ -46,22 +46,20 @@ waiting<result<std::string>> read_note(node_call& call, std::string name) {
 waiting<result<std::vector<conversation_view>>>
 read_conversations(node_call& call, std::string uid, std::uint8_t kind,
                    channel_key after, std::size_t limit) {
-  constexpr std::size_t long_list_min = 100;
   call.catch_up_ahead(); // The caller reads the channels next.
   fetch_conversations query{std::move(uid), kind, std::move(after), limit, {}};
   auto found = co_await call.read(std::move(query));
-  call.work.rows_read += found ? found->size() : 0;
-  if (found && found->size() >= long_list_min)
-    call.work.reads_long_list = true;
+  call.work.add_chats(found ? found->size() : 0);
   co_return found;
 }
 
 waiting<result<std::vector<channel_end>>>
-read_ends(node_call& call, std::span<const conversation_view> of) {
+read_ends(node_call& call, std::span<const conversation_view> of,
+          last_ids ids) {
   std::vector<channel_end> out;
   while (out.size() < of.size()) {
     auto left = of.subspan(out.size());
-    fetch_ends question;
+    fetch_ends question{{}, {}, ids};
     for (const auto& x : left.first(std::min(looked_up_max, left.size())))
       question.channels.push_back(x.channel);
     auto found = co_await call.read(std::move(question));

@@ -33,7 +33,8 @@ read_conversations(node_call& call, std::string uid, std::uint8_t kind,
 /// Where the channels of conversations end; see `channel_end`. Asks for few at
 /// a time, so that nobody waits for many.
 waiting<result<std::vector<channel_end>>>
-read_ends(node_call& call, std::span<const conversation_view> of);
+read_ends(node_call& call, std::span<const conversation_view> of,
+          last_ids ids = last_ids::wanted);
 
 /// Reads a list of a channel, as `read_ends` does.
 waiting<result<std::vector<list_member>>>

@@ -52,6 +52,7 @@ using fetch_person_ptr = std::shared_ptr<fetch_person>;
 struct fetch_ends {
   std::vector<channel_key> channels;
   reply_ptr<std::vector<channel_end>> answer;
+  last_ids ids = last_ids::wanted;
 };
 
 /// Asks for a list of a channel, page by page.

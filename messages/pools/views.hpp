@@ -83,6 +83,10 @@ struct conversation_view {
   bool is_hidden_by_join = false;
 };
 
+/// `channel_end::last_id` can cost the read of a message. It stays 0 if it is
+/// left out.
+enum class last_ids : std::uint8_t { wanted, left_out };
+
 /// Where a channel ends. All zero: it has no message, or cannot be read.
 struct channel_end {
   message_seq last_seq = 0;

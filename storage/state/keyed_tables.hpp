@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 namespace jindou::storage {
@@ -30,9 +31,10 @@ public:
   ///        the range has at least one fixed column.
   virtual result<void> scan(const row_range& x, const row_visitor& visit) = 0;
 
-  /// False only if no row of `control` describes a running erasure of a user.
-  /// It spares frequent reads the search for the erasure of their user.
-  virtual result<bool> may_have_erasures() {
+  /// False only if no name in `control` begins with `prefix`. It spares
+  /// frequent reads the search for rare rows, such as those of erasures and
+  /// logouts.
+  virtual result<bool> may_have_controls(std::string_view /*prefix*/) {
     return true;
   }
 

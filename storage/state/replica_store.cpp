@@ -4,6 +4,7 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/log/commands/command.hpp"
 #include "storage/schema/columns.hpp"
+#include "storage/state/changed_channels.hpp"
 
 #include <algorithm>
 #include <array>
@@ -34,6 +35,7 @@ replica_store::replica_store(const replica_context& shared,
     : state(from.cut, limits, salt),
       tables_(shared.tables),
       damage_(shared.damage),
+      changes_(shared.changes),
       group_(from.row.group),
       channels_(shared, mark_),
       row_journal_(mark_, shared.row_journal_bytes),
@@ -42,6 +44,8 @@ replica_store::replica_store(const replica_context& shared,
       dedupe_(ring_, mark_.rep),
       sealed_applied_(mark_.applied) {
   JINDOU_ASSERT(mark_.rep == from.row.rep);
+  if (changes_ != nullptr)
+    changes_->begin_at(group_, mark_.applied);
 }
 
 result<void> replica_store::load() {
@@ -61,6 +65,13 @@ result<void> replica_store::load() {
   if (auto done = held->commit(); !done)
     return done;
   loaded_ = true;
+  if (changes_ == nullptr)
+    return {};
+  const channel_listener note = [this](auto type, auto id) {
+    changes_->note(group_, mark_.applied + 1, type, id);
+  };
+  channels_.report_to(note);
+  rows_.report_to(note);
   return {};
 }
 

@@ -136,6 +136,7 @@ private:
 
   state_tables* tables_;
   damage_list* damage_;
+  changed_channels* changes_;
   group_id group_;
   channel_overlay channels_;
   storage::row_journal row_journal_;

@@ -1,4 +1,5 @@
 set(sources
+    chat_candidates_test.cpp
     store_backup_test.cpp
     store_cache_test.cpp
     store_corrupt_test.cpp

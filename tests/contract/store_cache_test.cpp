@@ -34,6 +34,9 @@ protected:
            + (*storage::has_running_erasure(rows, "a") ? " erased" : "") + " a"
            + std::to_string(channels.last_of(*team, "a")->seq) + " b"
            + std::to_string(channels.last_of(*team, "b")->seq)
+           + (rows.revisions({.chan_no = team->row.chan_no})->empty()
+                ? ""
+                : " edited")
            + (*channels.find(channel_type::group, "new") ? " new" : "");
   }
 
@@ -43,13 +46,15 @@ protected:
 } // namespace
 
 TEST_F(store_cache_test, repeats_no_query) {
+  twin.run(std::vector<byte_vector>{twin.make.newest_level()});
   send("team", "a");
   twin.run(command::device_put{"a", 1, {}, "token"});
   save();
   EXPECT_EQ(facts(), "1 app a1 b0");
   auto db = storage::connection::open({.path = twin.tables.path});
   ASSERT_TRUE(db->run("DROP TABLE device; DROP TABLE sender;"
-                      "DROP TABLE channel; DROP TABLE control"));
+                      "DROP TABLE channel; DROP TABLE control;"
+                      "DROP TABLE revision"));
   EXPECT_EQ(facts(), "1 app a1 b0");
 }
 
@@ -85,14 +90,18 @@ TEST_F(store_cache_test, finds_a_new_channel_after_it_has_left_the_memory) {
   EXPECT_LT(channels.size(), 21U);
 }
 
-TEST_F(store_cache_test, knows_the_sender_of_only_a_users_last_message) {
+TEST_F(store_cache_test, knows_the_senders_of_new_messages_until_an_erasure) {
   for (const auto* uid : {"a", "b", "a"})
     send("team", uid);
   auto& channels = twin.replica().channels();
   auto& team = **channels.find(channel_type::group, "team");
-  EXPECT_EQ(channels.recent_sender(team, 1), "");
+  EXPECT_EQ(channels.recent_sender(team, 1), "a");
   EXPECT_EQ(channels.recent_sender(team, 2), "b");
   EXPECT_EQ(channels.recent_sender(team, 3), "a");
+  EXPECT_EQ(channels.recent_sender(team, 2 + storage::newest_senders::places),
+            "");
+  channels.drop_sender(team, "a");
+  EXPECT_EQ(channels.recent_sender(team, 3), "");
 }
 
 } // namespace jindou::test

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "storage/state/changed_channels.hpp"
 #include "storage/state/state_connection.hpp"
 
 #include <map>
@@ -40,6 +41,8 @@ public:
   std::size_t clean_bytes() const {
     return clean_.bytes();
   }
+
+  changed_channels changes;
 
 private:
   state_store(std::unique_ptr<state_connection> db,

@@ -83,6 +83,24 @@ struct fetch_chat_news {
   reply_ptr<std::vector<chat_news>> answer;
 };
 
+struct chat_candidates {
+  /// Sorted. There are at most `fetch_chat_news::channels_max`.
+  std::vector<conversation_view> chats = {};
+  /// If it has a value, the next query continues after this channel.
+  std::optional<channel_key> next = {};
+  std::size_t rows_read = 0;
+};
+
+/// Asks for those of a user's chats after `passed` that can have news after the
+/// positions `after`. It covers what this node has applied, so a group in which
+/// the node may lag needs the position 0.
+struct fetch_chat_candidates {
+  std::string uid;
+  group_positions after;
+  channel_key passed;
+  reply_ptr<chat_candidates> answer;
+};
+
 struct left_chats {
   /// False if the store no longer knows all of them.
   bool complete = true;
@@ -144,6 +162,10 @@ inline data_owners owner_of(const fetch_terms&) {
 }
 
 data_owners owner_of(const fetch_chat_news& x);
+
+inline data_owner owner_of(const fetch_chat_candidates& x) {
+  return data_owner::user(x.uid);
+}
 
 inline data_owner owner_of(const fetch_left_chats& x) {
   return data_owner::user(x.uid);

@@ -24,19 +24,6 @@ unsigned stored_messages_in(const command::applied& x) {
   return x.seq != 0 && !x.duplicate ? 1U : 0U;
 }
 
-void note_changed_channels(state& in, const command::applied& done,
-                           std::span<const chat_change> all,
-                           changed_channels& to) {
-  for (const auto& x : all)
-    to.note(x.channel);
-  if (stored_messages_in(done) == 0)
-    return;
-  // The message has just put its channel into memory.
-  if (const auto found = in.channels().find(done.chan_no);
-      found && *found != nullptr)
-    to.note((*found)->row.key);
-}
-
 void publish_progress(const replica_store& of, store_health& to) {
   constexpr auto order = std::memory_order_release;
   to.awaited[of.group()].store(of.last_awaited(), order);
@@ -160,17 +147,12 @@ applier_requests::apply_next(std::size_t i, apply_progress& x) {
   changed_slots_.clear();
   changed_chats_.clear();
   const auto makes_notices = notifier_.makes_notices(item);
-  auto& changes = options_.team->replicas.changes;
-  const auto is_followed = changes.is_followed();
-  to->reported_changes
-    = makes_notices || is_followed ? &changed_chats_ : nullptr;
+  to->reported_changes = makes_notices ? &changed_chats_ : nullptr;
   auto done = apply(*to, item.record.span(), item.pos, changed_slots_);
   if (!done) {
     replicas_.failed(*to, done.error());
     return std::nullopt;
   }
-  if (is_followed)
-    note_changed_channels(*to, *done, changed_chats_, changes);
   if (makes_notices)
     notifier_.add_changes(changed_chats_);
   if (done->changes_notes) {

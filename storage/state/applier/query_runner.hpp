@@ -21,8 +21,9 @@ namespace jindou::storage {
 /// only if `must_repeat` is false.
 class query_runner {
 public:
-  /// The work after which other messages pass, in steps of SQL statements. It
-  /// takes about a millisecond. It is no time, so that tests can be repeated.
+  /// The work after which other messages pass, in steps of SQL statements and
+  /// accesses to replicas. It takes about a millisecond. It is no time, so that
+  /// tests can be repeated.
   static constexpr std::size_t slice_steps = 512;
 
   /// What a query counts without its statements.
@@ -114,9 +115,10 @@ private:
       reads.emplace(read);
     const auto running = replicas_.attempt(x.progress);
     repeats_ = false;
+    const auto accesses_before = replicas_.accesses();
     query();
     last_steps_ = query_steps + (reads ? reads->steps() : 0);
-    spent_ += last_steps_;
+    spent_ += last_steps_ + (replicas_.accesses() - accesses_before);
     missing_.clear();
     if (reads)
       missing_ = std::move(reads->missing());

@@ -64,7 +64,7 @@ void served_replicas::create(const replica_start& x) {
   auto& to = shared_->all[x.row.group];
   to.store = std::make_unique<replica_store>(
     replica_context{&connection_->tables, caches.clean, state.damage.get(),
-                    caches.rows, shared_->row_journal_bytes},
+                    caches.rows, shared_->row_journal_bytes, &shared_->changes},
     x, state.dedupe, state.salt);
   to.state = health::healthy;
 }
@@ -126,6 +126,7 @@ bool served_replicas::try_lock(std::size_t group) {
 /// start of the open transaction: a state checkpoint takes rows out of memory,
 /// and an entry refers to its log row. So the transaction then begins again.
 served_replicas::locked served_replicas::enter(std::size_t group) {
+  ++accesses_;
   if (held_ && shared_->stripe_of(group).changed_at >= held_number_)
     begin_transaction();
   auto* store = shared_->all[group].store.get();
@@ -215,7 +216,6 @@ void served_replicas::put(const replica_start& x) {
   const auto old = change(x.row.group);
   create(x);
   ++shared_->replacements;
-  shared_->changes.forget();
 }
 
 bool served_replicas::usable(std::size_t group) {

@@ -125,6 +125,12 @@ public:
     return progress_ != nullptr && progress_->is_blocked();
   }
 
+  /// Counts the accesses so far. Those that find their rows in the caches run
+  /// no statement, but take time too.
+  std::size_t accesses() const {
+    return accesses_;
+  }
+
   /// Handles `atom::unlocked`. See `lock_protocol::on_wake_up`.
   template <class Retry>
   void on_wake_up(Retry retry) {
@@ -246,6 +252,7 @@ private:
   std::unique_ptr<state_connection> connection_;
   shared_replicas::stripe* locked_ = nullptr;
   bool has_all_locks_ = false;
+  std::size_t accesses_ = 0;
   /// Null outside of an attempt, and on a node with one applier.
   query_progress* progress_ = nullptr;
   std::optional<transaction> held_;

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "storage/start/store_start.hpp"
-#include "storage/state/applier/changed_channels.hpp"
 #include "storage/state/applier/lock_protocol.hpp"
+#include "storage/state/changed_channels.hpp"
 #include "storage/state/state_connection.hpp"
 
 #include <algorithm>
@@ -56,7 +56,9 @@ struct shared_replicas {
   /// Shape: the ids of the groups are below `groups`, which counts group 0.
   shared_replicas(std::size_t groups, std::size_t appliers,
                   std::size_t cache_bytes)
-      : all(groups), locks(stripes_for(groups, appliers), appliers) {
+      : all(groups),
+        locks(stripes_for(groups, appliers), appliers),
+        changes(groups, changes_per_group(groups, cache_bytes)) {
     // The row journals get up to a quarter of each of the two caches.
     const auto journals = std::min(cache_bytes / 2, row_journals_bytes_max);
     row_journal_bytes
@@ -70,6 +72,13 @@ struct shared_replicas {
   static std::size_t stripes_for(std::size_t groups, std::size_t appliers) {
     return appliers == 1 ? 1
                          : std::clamp<std::size_t>(groups - 1, 1, stripes_max);
+  }
+
+  /// They take up to a tenth of one cache, which is 35,000 channels of 64 MiB.
+  static std::size_t changes_per_group(std::size_t groups,
+                                       std::size_t cache_bytes) {
+    return std::max<std::size_t>(
+      cache_bytes / 10 / changed_channels::bytes_per_channel / groups, 64);
   }
 
   stripe& stripe_of(std::size_t group) {

@@ -31,6 +31,8 @@ bool can_keep_unread(state& in) {
 
 result<own_messages> own_messages_of(state& in, channel& of,
                                      std::string_view uid, message_seq above) {
+  if (of.head.last_seq <= above)
+    return own_messages{};
   const auto last = in.channels().last_of(of, uid);
   if (!last)
     return last.error();

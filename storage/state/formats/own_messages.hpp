@@ -26,8 +26,8 @@ struct own_messages {
   std::uint64_t sender = 0;
 };
 
-/// The result has only `sender` if the user has no message above `above`. A
-/// reader passes its read position, which saves a lookup.
+/// The result has only `sender` if the user has no message above `above`, and
+/// is empty if nobody has. A reader passes its read position to save lookups.
 /// Errors: those of the tables.
 result<own_messages> own_messages_of(state& in, channel& of,
                                      std::string_view uid,

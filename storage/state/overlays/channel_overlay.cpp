@@ -92,6 +92,8 @@ channel* channel_overlay::make(const channel_key& key, std::uint64_t time) {
 
 void channel_overlay::touch(channel& x) {
   auto& c = cached(x);
+  if (on_change_)
+    on_change_(c.row.key.type, c.row.key.id);
   if (c.row_open)
     return;
   c.row_open = true;
@@ -126,6 +128,10 @@ void channel_overlay::append(channel& x, position pos, std::uint16_t hint,
   pending_.push_back({c.row.chan_no, head.last_seq, pos, hint});
   if (!sender.empty() && notes_of(c).sent(sender, head.last_seq))
     ++compaction_.left().senders;
+  if (!sender.empty())
+    newest_senders_.add(c.row.chan_no, head.last_seq, sender);
+  if (on_change_)
+    on_change_(c.row.key.type, c.row.key.id);
   if (c.listed)
     // The channel now has unsaved changes, so take it off the eviction list.
     cache_.used(c);
@@ -150,6 +156,7 @@ result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
 void channel_overlay::drop_sender(channel& x, std::string_view uid) {
   if (notes_of(cached(x)).sent(uid, 0))
     ++compaction_.left().senders;
+  newest_senders_.clear();
   lost_sender_.push_back(x.row.chan_no);
   touch(x); // keeps the note in the cache until the next state checkpoint
 }

@@ -3,12 +3,17 @@
 #include "storage/start/damage_list.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/checkpoints/journal_compaction.hpp"
+#include "storage/state/overlays/channel_listener.hpp"
+#include "storage/state/overlays/newest_senders.hpp"
 #include "storage/state/overlays/row_cache.hpp"
 #include "storage/state/state_tables.hpp"
 
+#include <utility>
 #include <vector>
 
 namespace jindou::storage {
+
+class changed_channels;
 
 /// The objects that several replicas share.
 struct replica_context {
@@ -20,6 +25,8 @@ struct replica_context {
   row_cache& rows;
   /// The size at which the row journal of each replica is overdue.
   std::size_t row_journal_bytes = 1 << 20;
+  /// May be null.
+  changed_channels* changes = nullptr;
 };
 
 /// Gives access to the current channels of one replica, by combining the data
@@ -34,6 +41,11 @@ public:
 
   void read_through(state_tables& tables) {
     shared_.tables = &tables;
+  }
+
+  /// Calls `f` for each new message, and each change of a channel's row.
+  void report_to(channel_listener f) {
+    on_change_ = std::move(f);
   }
 
   /// Loads the journal, which lists the recently stored messages, from disk
@@ -118,6 +130,8 @@ private:
   row_cache::table_number missing_ = shared_.rows.new_table();
   row_cache::table_number senders_ = shared_.rows.new_table();
   journal_compaction compaction_;
+  newest_senders newest_senders_;
+  channel_listener on_change_;
   // The channels whose rows the next state checkpoint must write.
   std::vector<chan_t> touched_;
   // The channels whose rows are in the state checkpoint that is being written.

@@ -9,8 +9,7 @@
 namespace jindou::storage {
 
 std::string_view channel_overlay::recent_sender(channel& x, message_seq seq) {
-  const auto& notes = static_cast<cached_channel&>(x).senders;
-  return notes ? notes->sender_of(seq) : std::string_view{};
+  return newest_senders_.find(x.row.chan_no, seq);
 }
 
 /// Shape: the sender has no note.

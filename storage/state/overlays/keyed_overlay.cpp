@@ -2,12 +2,12 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/raft/feature_level.hpp"
-#include "messages/users/erasure_job.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/row_journal/row_journal.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace jindou::storage {
@@ -154,7 +154,11 @@ void keyed_overlay::update_cache(const keyed::description& of,
                                  row_cache::key_values key,
                                  row_cache::row_list now) {
   if (of.id == table::control)
-    has_erasures_.reset();
+    std::erase_if(control_kinds_, [key](const auto& x) {
+      return key.empty() || std::get<std::string>(key[0]).starts_with(x.first);
+    });
+  if (of.id == table::revision && cache_ != nullptr)
+    cache_->forget(revised_, key.first(1));
   const auto in = cached_.find(of.id);
   if (in == cached_.end())
     return;
@@ -170,16 +174,20 @@ void keyed_overlay::update_cache(const keyed::description& of,
       cache_->forget(number, key.first(n));
 }
 
-result<bool> keyed_overlay::may_have_erasures() {
-  if (cache_ != nullptr && !has_erasures_) {
-    const auto first
-      = list(rows_with<control_row>().from(running_erasure_prefix), 1);
-    if (!first)
-      return first.error();
-    has_erasures_ = !first->empty()
-                    && first->front().name.starts_with(running_erasure_prefix);
-  }
-  return has_erasures_.value_or(true);
+result<bool> keyed_overlay::may_have_controls(std::string_view prefix) {
+  const auto slash = prefix.find('/');
+  if (cache_ == nullptr || slash == std::string_view::npos)
+    return true;
+  const auto kind = prefix.substr(0, slash + 1);
+  if (const auto known = control_kinds_.find(kind);
+      known != control_kinds_.end())
+    return known->second;
+  const auto first = list(rows_with<control_row>().from(kind), 1);
+  if (!first)
+    return first.error();
+  const auto res = !first->empty() && first->front().name.starts_with(kind);
+  control_kinds_.emplace(kind, res);
+  return res;
 }
 
 bool keyed_overlay::uses_journal(const keyed::description& x) const {
@@ -224,6 +232,10 @@ void keyed_overlay::put_values(const keyed::description& into, row_values row) {
   if (into.id == table::control
       && std::get<std::string>(row[0]) == deletion_mark_name)
     has_open_deletion_mark_ = true;
+  if (const auto id = into.first_with(keyed::content::channel_id);
+      on_change_ && id < into.column_count)
+    on_change_(static_cast<std::uint8_t>(std::get<std::int64_t>(row[id - 1])),
+               std::get<std::string>(row[id]));
   const auto key = std::span{row}.first(into.key_columns);
   const row_values own_key{key.begin(), key.end()};
   update_cache(into, key, {&row, 1});
@@ -244,10 +256,33 @@ void keyed_overlay::drop_values(const keyed::description& from,
   update_cache(from, prefix, {});
 }
 
+/// Each page of history asks for revisions, and most channels have none.
+result<bool> keyed_overlay::may_have_revisions(chan_t chan_no) {
+  const std::array<value, 1> key{number(chan_no)};
+  auto res = false;
+  const auto see = [&res](row_values&) { return res = true; };
+  if (cache_->find(revised_, key, see) == row_cache::outcome::visited)
+    return res;
+  const auto first = read_revisions({.chan_no = chan_no, .limit = 1});
+  if (!first)
+    return first.error();
+  cache_->add(revised_, key, std::vector<row_values>(first->size(), {key[0]}));
+  return !first->empty();
+}
+
 result<std::vector<revision_key>>
 keyed_overlay::revisions(const revision_range& x) {
   if (!has_table(revision_row::declared))
     return std::vector<revision_key>{};
+  // After an error, the range itself may still be readable.
+  if (cache_ != nullptr && x.of_one_channel())
+    if (const auto any = may_have_revisions(x.chan_no); any && !*any)
+      return std::vector<revision_key>{};
+  return read_revisions(x);
+}
+
+result<std::vector<revision_key>>
+keyed_overlay::read_revisions(const revision_range& x) {
   const auto changed = changed_.find(table::revision);
   if (changed == changed_.end())
     return stored_->revisions(mark_.rep, x);

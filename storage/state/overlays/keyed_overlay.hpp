@@ -2,6 +2,7 @@
 
 #include "storage/schema/replica_rows.hpp"
 #include "storage/state/keyed_queries.hpp"
+#include "storage/state/overlays/channel_listener.hpp"
 #include "storage/state/overlays/overlay.hpp"
 #include "storage/state/overlays/row_cache.hpp"
 #include "storage/state_change.hpp"
@@ -9,7 +10,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace jindou::storage {
@@ -33,8 +36,13 @@ public:
     stored_ = &stored;
   }
 
+  /// Calls `f` for each written row that names a channel.
+  void report_to(channel_listener f) {
+    on_change_ = std::move(f);
+  }
+
   result<void> scan(const row_range& x, const row_visitor& visit) override;
-  result<bool> may_have_erasures() override;
+  result<bool> may_have_controls(std::string_view prefix) override;
   void put_values(const keyed::description& into, row_values row) override;
   void drop_values(const keyed::description& from, row_values prefix) override;
   result<std::vector<revision_key>> revisions(const revision_range& x) override;
@@ -76,6 +84,8 @@ private:
   result<bool> scan_cached(const row_range& x, const row_visitor& visit);
   void update_cache(const keyed::description& of, row_cache::key_values key,
                     row_cache::row_list now);
+  result<bool> may_have_revisions(chan_t chan_no);
+  result<std::vector<revision_key>> read_revisions(const revision_range& x);
   bool has_table(const keyed::declaration& x) const;
   changed_table& changes_of(const keyed::description& x);
 
@@ -85,7 +95,12 @@ private:
   row_journal* journal_;
   /// Only the tables that can have rows in the cache.
   std::map<table, cached_table> cached_;
-  std::optional<bool> has_erasures_;
+  /// Says for the start of a name, up to its first slash, if a row has it.
+  std::map<std::string, bool, std::less<>> control_kinds_;
+  /// In the cache, a channel has a row here if it can have revisions.
+  row_cache::table_number revised_
+    = cache_ != nullptr ? cache_->new_table() : 0;
+  channel_listener on_change_;
   /// Only the tables that have changes.
   std::map<table, changed_table> changed_;
   std::size_t open_bytes_ = 0;

@@ -30,15 +30,6 @@ public:
     return i == notes_.end() ? nullptr : &i->second.last;
   }
 
-  /// Returns the user whose last message is `seq`, or nothing if no note says
-  /// so. It looks at every note.
-  std::string_view sender_of(message_seq seq) const {
-    for (const auto& [uid, x] : notes_)
-      if (x.last == last_sent{seq, true})
-        return uid;
-    return {};
-  }
-
   /// Records that `uid` sent the channel's newest message, or with a `seq` of
   /// 0 that its row is deleted. Returns true if this object had no item for
   /// `uid` before.

@@ -181,11 +181,13 @@ result<chat_news> channel_news_of(state& of, const channel_key& channel,
 
 result<bool> has_new_profile(state& of, const channel_key& channel,
                              std::string_view reader, std::uint64_t after) {
+  if (after == 0)
+    return true;
   auto last = last_changes_of(of, channel);
   if (!last)
     return last.error();
-  if (after == 0 || last->profile <= after)
-    return after == 0;
+  if (last->profile <= after)
+    return false;
   const auto user = of.channels().find(channel.type, channel.id);
   if (!user || *user == nullptr)
     return user ? result<bool>{true} : user.error();
@@ -199,11 +201,13 @@ result<bool> has_new_profile(state& of, const channel_key& channel,
 result<bool> has_changed_conversation(state& of, const std::string& uid,
                                       const channel_key& channel,
                                       std::uint64_t after) {
+  if (after == 0)
+    return true;
   auto row = of.rows().find<keyed::conversation_change_row>(uid, channel);
   if (!row)
     return row.error();
   const auto& last = *row;
-  return after == 0 || (last && last->position > after);
+  return last && last->position > after;
 }
 
 /// Revisions from before feature level 3 have left no position.

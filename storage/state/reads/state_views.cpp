@@ -133,6 +133,8 @@ result<void> add_places(state& of, channel& in, read_rows& to) {
 /// Returns the time of the latest revocation that applies to the user, or 0.
 result<std::int64_t> revocation_time(keyed_tables& in, std::string_view uid) {
   std::int64_t res = 0;
+  if (const auto any = in.may_have_controls(revocation_prefix); !any || !*any)
+    return any ? result<std::int64_t>{res} : any.error();
   for (const auto& prefix :
        {revocations_of(uid), std::string{revocations_of_all}}) {
     const auto first = in.list(rows_with<control_row>().from(prefix), 1);
@@ -272,7 +274,7 @@ result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
 }
 
 result<channel_end> end_of(const channel_key& key, state& of,
-                           message_lifetimes* lifetimes) {
+                           message_lifetimes* lifetimes, last_ids ids) {
   auto found = of.channels().find(key.type, key.id);
   if (!found)
     return found.error();
@@ -291,6 +293,8 @@ result<channel_end> end_of(const channel_key& key, state& of,
   if (!last_at)
     return last_at.error();
   res.last_at = *last_at;
+  if (ids == last_ids::left_out)
+    return res;
   res.last_id = res.expired == 0 ? in.last_id : 0;
   if (res.last_id == 0) {
     auto rec = facts_record(of, in, *seq);

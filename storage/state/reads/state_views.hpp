@@ -32,7 +32,8 @@ result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
 /// position of its newest message that can still be read. For `lifetimes`, see
 /// `readable_seqs`.
 result<channel_end> end_of(const channel_key& key, state& of,
-                           message_lifetimes* lifetimes = nullptr);
+                           message_lifetimes* lifetimes = nullptr,
+                           last_ids ids = last_ids::wanted);
 
 /// Finds where the messages that a history request asks for are stored. The
 /// result has only applied messages that have not expired and that retention

@@ -64,6 +64,11 @@ result<std::optional<std::string>> control_value(keyed_tables& in,
 result<std::map<std::string, std::string>>
 control_values_with(keyed_tables& in, std::string_view prefix) {
   std::map<std::string, std::string> res;
+  const auto any = in.may_have_controls(prefix);
+  if (!any)
+    return any.error();
+  if (!*any)
+    return res;
   auto add = [&res, prefix](row_values& values) {
     auto x = keyed::take_row<control_row>(values);
     if (!x.name.starts_with(prefix))
@@ -77,7 +82,7 @@ control_values_with(keyed_tables& in, std::string_view prefix) {
 }
 
 result<bool> has_running_erasure(keyed_tables& in, std::string_view uid) {
-  auto any = in.may_have_erasures();
+  auto any = in.may_have_controls(running_erasure_prefix);
   if (!any || !*any)
     return any;
   const auto own = control_values_with(in, std::string{running_erasure_prefix}

@@ -34,6 +34,8 @@ struct catch_up {
   std::optional<reset_reason> reset = {};
   std::vector<channel_key> left = {};
   cursor_keys keys = {};
+  /// See `node_positions::current`.
+  group_positions current = {};
 };
 
 struct node_positions {
@@ -72,16 +74,17 @@ waiting<result<node_positions>> read_positions(http_call& call,
 waiting<result<reset_reason>> check_in_store(http_call& call, catch_up& x,
                                              const sync_cursor& given) {
   const auto home = data_owner::user(x.request.uid);
+  // The query is sent now, so it shares the wait of the next ones.
+  auto reading_left = call.read(fetch_left_chats{
+    x.request.uid, position_in(given.known, call.group_of(home)), {}});
   const auto lost = co_await is_rolled_back(call, home, given);
+  auto left = co_await std::move(reading_left);
   if (!lost)
     co_return lost.error();
   if (*lost)
     co_return reset_reason::other_store;
   if (given.known.empty())
     co_return reset_reason::none;
-  fetch_left_chats query{
-    x.request.uid, position_in(given.known, call.group_of(home)), {}};
-  auto left = co_await call.read(std::move(query));
   if (!left)
     co_return left.error();
   x.left = std::move(left->channels);
@@ -120,6 +123,7 @@ waiting<result<void>> begin_page(http_call& call, catch_up& x,
   if (!keys)
     co_return keys.error();
   x.keys = *std::move(keys);
+  x.current = here->current;
   x.cursor = {hash_of_user(uid), hash64{}.add(call.options.cluster_id).value(),
               *epoch};
   result<reset_reason> why = reset_reason::none;
@@ -158,6 +162,8 @@ waiting<result<void>> add_changed(http_call& call, const catch_up& x,
                                   std::vector<conversation_view> some,
                                   changed_chats& to) {
   std::erase_if(some, [&x](auto& one) { return is_left_out(one, x.request); });
+  if (some.empty())
+    co_return result<void>{};
   fetch_chat_news query{x.request.uid, {}, x.cursor.known, {}};
   for (const auto& one : some)
     query.channels.push_back(one.channel);
@@ -173,7 +179,7 @@ waiting<result<void>> add_changed(http_call& call, const catch_up& x,
     }
   }
   std::erase_if(*news, [](const chat_news& one) { return !one.any(); });
-  auto ends = co_await read_ends(call, changed);
+  auto ends = co_await read_ends(call, changed, last_ids::left_out);
   if (!ends)
     co_return ends.error();
   auto readable = co_await check_access(call, x, std::move(channels), *news);
@@ -187,23 +193,27 @@ waiting<result<void>> add_changed(http_call& call, const catch_up& x,
 /// Reads the conversations after the cursor, until the page is full.
 waiting<result<void>> fill_page(http_call& call, const catch_up& x,
                                 changed_chats& to) {
-  constexpr auto at_once = fetch_chat_news::channels_max;
-  for (auto after = x.cursor.passed; !to.has_more();) {
+  fetch_chat_candidates query{
+    x.request.uid, x.cursor.known, x.cursor.passed, {}};
+  // The chats of a group in which the node may lag need a read with a barrier.
+  for (group_id group = 1; group <= query.after.size(); ++group)
+    if (position_in(x.current, group) == 0)
+      query.after[group - 1] = 0;
+  while (!to.has_more()) {
     call.renew_deadline();
-    auto some = co_await read_conversations(
-      call, x.request.uid, command::conversation_kind::chat, after, at_once);
+    auto some = co_await call.read(query);
     if (!some)
       co_return some.error();
-    const auto is_last = some->size() < at_once;
-    if (!is_last)
-      after = some->back().channel;
-    if (auto done = co_await add_changed(call, x, *std::move(some), to); !done)
+    call.work.add_chats(some->rows_read);
+    if (auto done = co_await add_changed(call, x, std::move(some->chats), to);
+        !done)
       co_return done;
-    if (is_last) {
+    if (!some->next) {
       to.finish();
       break;
     }
-    to.pass(after);
+    query.passed = *some->next;
+    to.pass(query.passed);
   }
   co_return result<void>{};
 }

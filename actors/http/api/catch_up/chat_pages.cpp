@@ -122,29 +122,6 @@ waiting<result<void>> rank_some(http_call& call, const chat_page_request& by,
   co_return co_await add_readable(call, by, std::move(wanted), to);
 }
 
-/// Returns the conversations with `by.channels` that have the labels.
-waiting<result<std::vector<conversation_view>>>
-read_named_chats(http_call& call, const chat_page_request& by) {
-  std::vector<conversation_view> res;
-  if (by.channels->empty())
-    co_return res;
-  call.catch_up_ahead(); // The caller reads the channels next.
-  fetch_conversations query{
-    by.rows.uid, command::conversation_kind::chat, {}, 0, {}};
-  query.only.assign(by.channels->begin(), by.channels->end());
-  auto found = co_await call.read(std::move(query));
-  call.work.rows_read += by.channels->size();
-  if (!found || by.rows.labels.empty())
-    co_return found;
-  auto kept = co_await keep_labelled(call, *std::move(found),
-                                     std::span(&by.rows.labels, 1));
-  if (!kept)
-    co_return kept.error();
-  for (auto& x : *kept)
-    res.push_back(std::move(x.of));
-  co_return res;
-}
-
 } // namespace
 
 chat_page_request parse_chat_page(json_fields& x) {
@@ -186,7 +163,7 @@ waiting<result<ranked_chats>> rank_chats(http_call& call,
     call.renew_deadline();
     auto reading
       = by.channels
-          ? read_named_chats(call, by)
+          ? read_named_chats(call, by.rows.uid, by.rows.labels, *by.channels)
           : read_chats_with(call, by.rows.uid, by.rows.labels, passed, at_once);
     auto some = co_await std::move(reading);
     if (!some)
@@ -204,7 +181,8 @@ waiting<result<ranked_chats>> rank_chats(http_call& call,
 
 waiting<result<std::vector<changed_chat>>>
 removed_chats(http_call& call, const chat_page_request& by) {
-  const auto known = co_await read_named_chats(call, by);
+  const auto known = co_await read_named_chats(call, by.rows.uid,
+                                               by.rows.labels, *by.channels);
   if (!known)
     co_return known.error();
   fetch_access query{by.rows.uid, {}, false, {}};
@@ -212,7 +190,7 @@ removed_chats(http_call& call, const chat_page_request& by) {
   std::vector<conversation_view> all;
   for (const auto& key : *by.channels)
     all.push_back({key});
-  const auto ends = co_await read_ends(call, all);
+  const auto ends = co_await read_ends(call, all, last_ids::left_out);
   if (!ends)
     co_return ends.error();
   const auto access = co_await call.read(std::move(query));

@@ -16,6 +16,7 @@
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/polls/poll_rules.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
+#include "storage/state/reads/chat_candidates.hpp"
 #include "storage/state/reads/file_reads.hpp"
 #include "storage/state/reads/group_reads.hpp"
 #include "storage/state/reads/invite_reads.hpp"
@@ -299,7 +300,8 @@ void applier_reads::read_any(const look_up_ptr& x) {
       JINDOU_ASSERT(false);
     else if constexpr (std::is_same_v<Fetch, history_request>)
       read_history({x, &what});
-    else if constexpr (listed_in<Fetch, fetch_ends, fetch_listed_chats>)
+    else if constexpr (listed_in<Fetch, fetch_ends, fetch_listed_chats,
+                                 fetch_chat_candidates>)
       on_fetch_chats(what);
     else if constexpr (std::is_same_v<Fetch, fetch_stream_origins>)
       on_fetch_origins(what);
@@ -342,12 +344,20 @@ void applier_reads::on_fetch_chats(const fetch_listed_chats& what) {
   respond(what, std::move(res));
 }
 
+void applier_reads::on_fetch_chats(const fetch_chat_candidates& what) {
+  const auto held = replicas_.hold();
+  respond(what, replicas_.read(owner_of(what), [&](state& in) {
+    return candidates_of(what, in, options_.team->replicas.changes,
+                         *options_.groups);
+  }));
+}
+
 /// A damaged group costs its channels, not the answer.
 void applier_reads::on_fetch_chats(const fetch_ends& what) {
   auto* lifetimes = begin_step();
   auto res = replicas_.each(what.channels, [&](const channel_key& key) {
     const auto found = replicas_.read(data_owner::channel(key), [&](state& in) {
-      return end_of(key, in, lifetimes);
+      return end_of(key, in, lifetimes, what.ids);
     });
     return found ? *found : channel_end{};
   });

@@ -56,6 +56,7 @@ private:
   jindou::result<user_view> user_view_of(const fetch_user& what);
   void read_history(const history_request_ptr& what);
   void on_fetch_reaction_news(const fetch_reaction_news& what);
+  void on_fetch_chats(const fetch_chat_candidates& what);
   void on_fetch_chats(const fetch_ends& what);
   void on_fetch_chats(const fetch_listed_chats& what);
   void on_fetch_origins(const fetch_stream_origins& what);

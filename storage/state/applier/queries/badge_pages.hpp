@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/log/queries/push_facts.hpp"
-#include "storage/state/applier/changed_channels.hpp"
 #include "storage/state/applier/served_replicas.hpp"
+#include "storage/state/changed_channels.hpp"
 #include "storage/state/reads/unread_reads.hpp"
 
 namespace jindou::storage {

@@ -15,67 +15,66 @@ namespace jindou::storage {
 
 namespace {
 
-/// Reads the replicas for one chat, and remembers the first error.
-class news_reader {
-public:
-  news_reader(const fetch_chat_news& what, served_replicas& all)
-      : what_(what), all_(all) {
-    // nop
-  }
-
-  chat_news of_chat(const channel_key& chat) {
-    const auto owner = data_owner::channel(chat);
-    auto res = read<chat_news>(owner, [&](state& of, std::uint64_t after) {
-      return channel_news_of(of, chat, after);
-    });
-    res.receipts = read<bool>(owner, [&](state& of, std::uint64_t after) {
-      return has_new_receipts(of, chat, after);
-    });
-    res.conversation
-      = read<bool>(data_owner::user(what_.uid), [&](state& of, auto after) {
-          return has_changed_conversation(of, what_.uid, chat, after);
-        });
-    // A former member can have kept the conversation.
-    if (!res.conversation)
-      res.conversation = read<bool>(owner, [&](state& of, auto after) {
-        return is_new_observer(of, chat, what_.uid, after);
-      });
-    if (const auto peer = profile_channel_of(chat, what_.uid); peer != chat)
-      res.profile
-        = read<bool>(data_owner::channel(peer), [&](state& of, auto after) {
-            return has_new_profile(of, peer, what_.uid, after);
-          });
-    if (!res.any())
-      return res;
-    res.extra_version = read<change_number>(
-      owner, [&](state& of, auto) { return extra_version_of(of, chat); });
-    res.generation = read<std::uint64_t>(
-      owner, [&](state& of, auto) { return generation_of(of, chat); });
+/// Returns what the group of a chat knows, together with the news of the user's
+/// and the peer's group in `others`.
+result<chat_news> with_news_of_channel(state& of, const std::string& uid,
+                                       const channel_key& chat,
+                                       std::uint64_t after, chat_news others) {
+  auto res = channel_news_of(of, chat, after);
+  if (!res)
     return res;
-  }
+  const auto receipts = has_new_receipts(of, chat, after);
+  if (!receipts)
+    return receipts.error();
+  res->receipts = *receipts;
+  // A former member can have kept the conversation.
+  const auto conversation
+    = others.conversation ? true : is_new_observer(of, chat, uid, after);
+  if (!conversation)
+    return conversation.error();
+  res->conversation = *conversation;
+  if (profile_channel_of(chat, uid) != chat)
+    res->profile = others.profile;
+  if (!res->any())
+    return res;
+  const auto version = extra_version_of(of, chat);
+  const auto generation = version ? generation_of(of, chat) : version;
+  if (!generation)
+    return generation.error();
+  res->extra_version = *version;
+  res->generation = *generation;
+  return res;
+}
 
-  errc failure() const {
-    return failure_;
-  }
-
-private:
-  template <class T>
-  T read(data_owner owner, auto from_replica) {
-    if (failure_ != errc::none)
-      return {};
-    auto res = all_.read(owner, [&](replica_store& of) {
-      return from_replica(of, position_in(what_.after, of.group()));
+/// It takes the lock of each group once, because another applier can take that
+/// lock in between, and all reads of the chat would then be repeated.
+jindou::result<chat_news> news_of_chat(const fetch_chat_news& what,
+                                       const channel_key& chat,
+                                       served_replicas& all) {
+  const auto read = [&](data_owner owner, auto from_replica) {
+    return all.read(owner, [&](replica_store& of) {
+      return from_replica(of, position_in(what.after, of.group()));
     });
-    if (res)
-      return *std::move(res);
-    failure_ = res.error();
-    return {};
-  }
-
-  const fetch_chat_news& what_;
-  served_replicas& all_;
-  errc failure_ = errc::none;
-};
+  };
+  const auto peer = profile_channel_of(chat, what.uid);
+  jindou::result<bool> conversation = true;
+  jindou::result<bool> profile = true;
+  if (!what.after.empty())
+    conversation = read(data_owner::user(what.uid), [&](state& of, auto after) {
+      return has_changed_conversation(of, what.uid, chat, after);
+    });
+  if (conversation && !what.after.empty() && peer != chat)
+    profile = read(data_owner::channel(peer), [&](state& of, auto after) {
+      return has_new_profile(of, peer, what.uid, after);
+    });
+  if (!conversation || !profile)
+    return conversation ? profile.error() : conversation.error();
+  return read(data_owner::channel(chat), [&](state& of, auto after) {
+    return with_news_of_channel(
+      of, what.uid, chat, after,
+      {.profile = *profile, .conversation = *conversation});
+  });
+}
 
 /// Returns the ids of the data groups from 1 to `count`.
 std::vector<group_id> first_groups(std::size_t count) {
@@ -112,14 +111,9 @@ group_terms news_of(const fetch_terms& what, served_replicas& all) {
 jindou::result<std::vector<chat_news>> news_of(const fetch_chat_news& what,
                                                served_replicas& all) {
   const auto held = all.hold();
-  return values_of(
-    all.each(what.channels, [&](const auto& chat) -> jindou::result<chat_news> {
-      news_reader reader{what, all};
-      auto res = reader.of_chat(chat);
-      if (reader.failure() != errc::none)
-        return reader.failure();
-      return res;
-    }));
+  return values_of(all.each(what.channels, [&](const auto& chat) {
+    return news_of_chat(what, chat, all);
+  }));
 }
 
 jindou::result<std::vector<std::string>> news_of(const fetch_labels& what,

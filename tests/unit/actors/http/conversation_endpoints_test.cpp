@@ -344,6 +344,8 @@ TEST_F(conversation_endpoints_test, names_a_chat_that_is_left_during_the_call) {
       marks->answer->answer(std::vector<named_value>{});
     } else if (auto* left = std::get_if<fetch_left_chats>(&x.what)) {
       left->answer->answer(left_chats{});
+    } else if (auto* all = std::get_if<fetch_chat_candidates>(&x.what)) {
+      all->answer->answer(chat_candidates{node.conversations[0]});
     } else if (auto* chats = std::get_if<fetch_chat_news>(&x.what)) {
       chats->answer->answer(std::vector(chats->channels.size(), news));
       news.removal = removes;
