@@ -65,21 +65,21 @@ private:
 class hinted_send {
 public:
   explicit hinted_send(const memory_hints& x) {
-    current_ = &x;
+    of_thread = &x;
   }
 
   hinted_send(const hinted_send&) = delete;
 
   ~hinted_send() {
-    current_ = nullptr;
+    of_thread = nullptr;
   }
 
   static memory_hints current() {
-    return current_ == nullptr ? memory_hints{} : *current_;
+    return of_thread == nullptr ? memory_hints{} : *of_thread;
   }
 
 private:
-  static inline thread_local const memory_hints* current_ = nullptr;
+  static inline thread_local const memory_hints* of_thread = nullptr;
 };
 
 } // namespace jindou::scheduling

@@ -1,5 +1,6 @@
 #include "apps/node/users/job_steps.hpp"
 
+#include "messages/log/commands/command.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <algorithm>
@@ -46,6 +47,7 @@ run_in_waves(actors::service_context& context, std::size_t count,
     auto running = std::min(at_once, count - i);
     for (const auto end = i + running; i < end; ++i)
       context.start(run_step_of_wave(context, step(i), res[i], running));
+    // NOLINTNEXTLINE(bugprone-infinite-loop): the steps count it down
     while (running != 0)
       co_await context.wait_for_work();
   }

@@ -101,6 +101,17 @@ private:
   std::optional<std::string> incomplete_from_;
 };
 
+/// Also removes `folder` from the keys. The objects can be deleted, so the
+/// store's own filter is not trusted.
+void keep_below(const std::string& prefix, const std::string& folder,
+                listing_page& x) {
+  std::erase_if(x.objects, [&](const listed_object& y) {
+    return !y.key.starts_with(prefix);
+  });
+  for (auto& y : x.objects)
+    y.key.erase(0, folder.size());
+}
+
 } // namespace
 
 bool says_file_is_missing(const bucket_response& x) {
@@ -212,12 +223,7 @@ s3_client::list_page(const std::string& prefix, query_values query,
       lacks_versions_ = got.status == 501;
     if (auto page = got.status == 200 ? listing_in(got.body) : std::nullopt) {
       bucket_ = x;
-      // The objects can be deleted, so the store's own filter is not trusted.
-      std::erase_if(page->objects, [&](const listed_object& y) {
-        return !y.key.starts_with(whole_prefix);
-      });
-      for (auto& y : page->objects)
-        y.key.erase(0, x.folder.size());
+      keep_below(whole_prefix, x.folder, *page);
       return *std::move(page);
     }
     if (failure.empty())

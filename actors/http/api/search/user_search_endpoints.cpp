@@ -45,6 +45,20 @@ struct keyed_search {
 
 using search_scopes = std::vector<text_query::scope>;
 
+waiting<result<void>> add_scopes(http_call& call, const std::string& uid,
+                                 std::vector<conversation_view> page,
+                                 search_scopes& to) {
+  auto done
+    = co_await keep_readable(call, uid, page, &conversation_view::channel);
+  if (done)
+    done = co_await hide_before_join(call, page);
+  if (!done)
+    co_return done;
+  for (auto& one : page)
+    to.push_back({std::move(one.channel), one.deleted_at});
+  co_return done;
+}
+
 /// Lists the channels of the user's conversations that the user may read. As in
 /// /conversation/sync, a deleted conversation shows only the messages that came
 /// after the deletion.
@@ -65,14 +79,9 @@ waiting<result<search_scopes>> scopes_of(http_call& call,
       = named.empty() && page->size() == searched_channels_at_once;
     if (more)
       after = page->back().channel;
-    if (auto kept = co_await keep_readable(call, x.uid, *page,
-                                           &conversation_view::channel);
-        !kept)
-      co_return kept.error();
-    if (auto done = co_await hide_before_join(call, *page); !done)
+    if (auto done = co_await add_scopes(call, x.uid, *std::move(page), res);
+        !done)
       co_return done.error();
-    for (auto& one : *page)
-      res.push_back({std::move(one.channel), one.deleted_at});
     if (!more)
       co_return res;
   }
