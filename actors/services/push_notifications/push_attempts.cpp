@@ -138,12 +138,14 @@ std::vector<chat_push> push_attempts::take_due(std::size_t most,
                                                bool shares_room) {
   const auto now_ms = services_.feeds.steady_ms();
   std::vector<chat_push> res;
+  const retry_queue::spare_fun has_spare
+    = [this](const auto& to) { return !requests_.is_crowded(to); };
   const retry_queue::room_fun has_room = [&](const auto& to, bool goes_first) {
     return requests_.has_room(to, goes_first)
-           && !(shares_room && requests_.is_crowded(to));
+           && (!shares_room || has_spare(to));
   };
   while (res.size() < most) {
-    auto one = waiting_.take_due(now_ms, has_room, busy);
+    auto one = waiting_.take_due(now_ms, has_room, busy, has_spare);
     if (!one)
       break;
     if (const auto free_ms = limits_.free_from(one->device); free_ms > now_ms) {

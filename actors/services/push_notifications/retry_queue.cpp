@@ -83,25 +83,43 @@ bool retry_queue::has_due_before(const chat_push& x,
              || (!x.goes_first() && has_due(found->second.others, now_ms)));
 }
 
+std::optional<retry_queue::place>
+retry_queue::first_ready(const timetable& x, std::int64_t now_ms,
+                         const busy_users& busy, bool may_pass) {
+  constexpr std::size_t passed_max = 500;
+  std::size_t passed = 0;
+  for (const auto& [due_ms, one] : x) {
+    if (due_ms > now_ms)
+      break;
+    if (!busy.contains(one->push.uid))
+      return one;
+    if (!may_pass || ++passed == passed_max)
+      break;
+  }
+  return std::nullopt;
+}
+
 std::optional<chat_push> retry_queue::take_due(std::int64_t now_ms,
                                                const room_fun& has_room,
-                                               const busy_users& busy) {
-  const auto is_ready = [&](const timetable& x) {
-    return has_due(x, now_ms) && !busy.contains(x.begin()->second->push.uid);
-  };
+                                               const busy_users& busy,
+                                               const spare_fun& has_spare) {
   auto next = lanes_.upper_bound(last_taken_);
   for (auto n = lanes_.size(); n > 0; --n, ++next) {
     if (next == lanes_.end())
       next = lanes_.begin();
     auto& [to, x] = *next;
-    const auto first = is_ready(x.first) && has_room(to, true);
-    const auto other = is_ready(x.others) && has_room(to, false);
-    if (!first && !other)
+    const auto may_pass = has_spare && has_spare(to);
+    const auto first = first_ready(x.first, now_ms, busy, may_pass);
+    const auto other = first_ready(x.others, now_ms, busy, may_pass);
+    const auto has_first = first && has_room(to, true);
+    const auto has_other = other && has_room(to, false);
+    if (!has_first && !has_other)
       continue;
     last_taken_ = to;
-    const auto& times
-      = x.turns.next_is_first(first, other) ? x.first : x.others;
-    return remove(times.begin()->second);
+    const auto chosen
+      = x.turns.next_is_first(has_first, has_other) ? first : other;
+    if (chosen)
+      return remove(*chosen);
   }
   return std::nullopt;
 }

@@ -43,11 +43,15 @@ public:
   using room_fun
     = std::function<bool(const push_destination&, bool goes_first)>;
 
-  /// Removes a due push that can start. The destinations take turns. No push
-  /// passes that of a `busy` user.
+  /// Says whether a destination has many free requests.
+  using spare_fun = std::function<bool(const push_destination&)>;
+
+  /// Removes a due push that can start. The destinations take turns. A push
+  /// passes those of `busy` users only if it cannot take their last request.
   std::optional<chat_push> take_due(std::int64_t now_ms,
                                     const room_fun& has_room,
-                                    const busy_users& busy = {});
+                                    const busy_users& busy = {},
+                                    const spare_fun& has_spare = {});
 
   /// Returns for how long the oldest due push of a provider has waited.
   std::int64_t late_ms(push_provider of, std::int64_t now_ms) const;
@@ -94,6 +98,11 @@ private:
   static bool has_due(const timetable& x, std::int64_t now_ms) {
     return !x.empty() && x.begin()->first <= now_ms;
   }
+
+  static std::optional<place> first_ready(const timetable& x,
+                                          std::int64_t now_ms,
+                                          const busy_users& busy,
+                                          bool may_pass);
 
   kind& kind_of(const chat_push& x) {
     return x.goes_first() ? first_ : others_;

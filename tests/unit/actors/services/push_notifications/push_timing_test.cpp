@@ -160,6 +160,24 @@ TEST(retry_queue_test, returns_the_due_pushes_that_have_room) {
   EXPECT_EQ(x.late_ms(push_provider::fcm, 19), 19);
 }
 
+TEST(retry_queue_test, passes_a_busy_user_only_while_requests_are_spare) {
+  retry_queue x;
+  auto later = push_to_device("b", 1);
+  later.uid = "cat";
+  x.add(push_to_device("a", 1), 10);
+  x.add(later, 20);
+  const auto next = [&x](const busy_users& busy, bool is_spare) {
+    const auto has_spare = [is_spare](const auto&) { return is_spare; };
+    return x.take_due(30, room_at_apns, busy, has_spare)
+      .value_or(chat_push{})
+      .device;
+  };
+  EXPECT_EQ(next({"ben"}, false), "");
+  EXPECT_EQ(next({"ben"}, true), "b");
+  EXPECT_EQ(next({"ben"}, true), "");
+  EXPECT_EQ(next({}, false), "a");
+}
+
 TEST(retry_queue_test, keeps_the_newest_push_of_a_device_and_chat) {
   retry_queue x;
   for (const message_seq seq : {2, 4, 3})
