@@ -24,7 +24,7 @@ public:
 
   /// After this many attempts without progress, the applier waits a moment for
   /// a lock.
-  static constexpr std::size_t idle_attempts_max = 4;
+  static constexpr std::size_t idle_attempts_max = 16;
 
   void begin_attempt() {
     ++idle_attempts_;

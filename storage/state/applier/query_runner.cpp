@@ -15,10 +15,12 @@ void query_runner::on_slice() {
   is_slice_planned_ = false;
   spent_ = 0;
   // A query that asks for another turn gets it in the next slice.
-  for (auto n = queue_.size(); n > 0 && spent_ < slice_steps; --n) {
-    auto next = std::move(queue_.front());
-    queue_.pop_front();
-    retry(std::move(next));
+  for (auto n = queue_.size(); n > 0 && spent_ < slice_steps; --n)
+    retry_first(queue_);
+  while (!cold_.empty()) {
+    retry_first(cold_);
+    if (spent_ >= slice_steps)
+      break;
   }
   plan_slice();
 }
@@ -38,6 +40,12 @@ void query_runner::on_loaded(read_pages& x) {
     retry(std::move(x.query));
   else
     enqueue(std::move(x.query));
+}
+
+void query_runner::retry_first(std::deque<waiting_query>& of) {
+  auto next = std::move(of.front());
+  of.pop_front();
+  retry(std::move(next));
 }
 
 /// A query that is dropped gets `errc::lost`.
@@ -74,7 +82,8 @@ void query_runner::enqueue(waiting_query x) {
 
 /// The message arrives after all messages that wait in the mailbox now.
 void query_runner::plan_slice() {
-  if (!queue_.empty() && !std::exchange(is_slice_planned_, true))
+  if (!(queue_.empty() && cold_.empty())
+      && !std::exchange(is_slice_planned_, true))
     self_->send(self_, atom::slice::value);
 }
 

@@ -58,6 +58,14 @@ public:
     start(std::move(query), {});
   }
 
+  /// Runs a query that probably finds none of its many rows in the caches.
+  /// Other queries pass it, but each slice runs at least one.
+  template <class Query>
+  void run_cold(Query query) {
+    cold_.push_back({std::move(query), clock::now()});
+    plan_slice();
+  }
+
   /// Runs a short query now.
   template <class Query>
   void run_urgent(Query query) {
@@ -125,6 +133,7 @@ private:
     return missing_.empty() && !repeats_ && !replicas_.is_blocked();
   }
 
+  void retry_first(std::deque<waiting_query>& of);
   void retry(waiting_query x);
   void postpone(waiting_query x);
   void enqueue(waiting_query x);
@@ -134,6 +143,7 @@ private:
   const applier_options& options_;
   served_replicas& replicas_;
   std::deque<waiting_query> queue_;
+  std::deque<waiting_query> cold_;
   /// The queries that wait for a lock.
   std::vector<waiting_query> blocked_;
   /// The work since other messages have last passed.

@@ -132,6 +132,25 @@ TEST_F(cold_queries_test, applies_and_responds_while_a_query_waits_for_pages) {
   EXPECT_TRUE(aside.empty());
 }
 
+TEST_F(cold_queries_test, lets_a_later_query_pass_those_of_full_lists) {
+  const channel_key warm{channel_type::group, "warm"};
+  std::vector<std::size_t> passed_by;
+  const auto ask_for_full_list = [&] {
+    auto answer = make_reply<std::vector<chat_news>>(
+      [&](const auto& x) { passed_by.push_back(x ? sums.size() : 99); });
+    caf::anon_send(aut, std::make_shared<look_up>(fetch_chat_news{
+                          "ann", {warm}, {}, std::move(answer)}));
+  };
+  ask_for_full_list();
+  settle();
+  finish_loads();
+  ask_for_full_list();
+  ask_for_full_list();
+  ask_for_ends({warm});
+  settle();
+  EXPECT_EQ(passed_by, (std::vector<std::size_t>{0, 1, 1}));
+}
+
 TEST_F(cold_queries_test, sends_a_page_of_history_to_a_reader_once) {
   constexpr std::size_t step = 50;
   for (std::size_t i = 0; i < chats; i += step) {

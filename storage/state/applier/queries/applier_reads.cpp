@@ -56,6 +56,13 @@ result<std::vector<answer_of<Query>>> view_of(const fetch_each<Query>& what,
   return res;
 }
 
+/// A new device reads all chats of its user, also those that have been silent
+/// for years. Many do that at once after an outage.
+bool is_for_full_list(const look_up& x) {
+  const auto* news = std::get_if<fetch_chat_news>(&x.what);
+  return news != nullptr && news->after.empty();
+}
+
 } // namespace
 
 void applier_reads::start() {
@@ -288,6 +295,8 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
     on_start_checkpoint(*checkpoint);
   else if (auto* user = std::get_if<fetch_user>(&x->what))
     on_fetch_user({x, user});
+  else if (is_for_full_list(*x))
+    queries_.run_cold([this, x] { read_any(x); });
   else
     queries_.run([this, x] { read_any(x); });
 }
