@@ -80,7 +80,7 @@ public:
   /// False if the node has no replica of the group, or has found it corrupt at
   /// its start.
   bool has(std::size_t group) const {
-    return group < groups() && health_of(group) != health::absent;
+    return group < groups() && shared_->all[group].state != health::absent;
   }
 
   // -- reading any replica ----------------------------------------------------
@@ -173,7 +173,7 @@ public:
   /// True if the replica is corrupt. It then applies no entries and serves no
   /// reads.
   bool broken(std::size_t group) const {
-    return health_of(group) == health::broken;
+    return shared_->all[group].state == health::broken;
   }
 
   /// Marks the replica as corrupt. Returns false if it was already marked.
@@ -225,10 +225,6 @@ private:
       return {};
     else
       return *std::move(found);
-  }
-
-  health health_of(std::size_t group) const {
-    return shared_->all[group].state;
   }
 
   locked lock(std::size_t group);

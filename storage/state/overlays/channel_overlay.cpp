@@ -137,22 +137,6 @@ void channel_overlay::append(channel& x, position pos, std::uint16_t hint,
     cache_.used(c);
 }
 
-result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
-  auto& c = cached(x);
-  if (c.senders)
-    if (auto* note = c.senders->find(uid))
-      return *note == dropped_sender ? last_sent{} : *note;
-  auto row = stored_sender(c.row.chan_no, uid);
-  if (!row)
-    return row.error();
-  if (*row)
-    return **row;
-  auto seq = last_unnoted(c);
-  if (!seq)
-    return seq.error();
-  return last_sent{*seq, *seq == 0};
-}
-
 void channel_overlay::drop_sender(channel& x, std::string_view uid) {
   if (notes_of(cached(x)).sent(uid, 0))
     ++compaction_.left().senders;

@@ -12,6 +12,22 @@ std::string_view channel_overlay::recent_sender(channel& x, message_seq seq) {
   return newest_senders_.find(x.row.chan_no, seq);
 }
 
+result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
+  auto& c = static_cast<cached_channel&>(x);
+  if (c.senders)
+    if (auto* note = c.senders->find(uid))
+      return *note == dropped_sender ? last_sent{} : *note;
+  auto row = stored_sender(c.row.chan_no, uid);
+  if (!row)
+    return row.error();
+  if (*row)
+    return **row;
+  auto seq = last_unnoted(c);
+  if (!seq)
+    return seq.error();
+  return last_sent{*seq, *seq == 0};
+}
+
 /// Shape: the sender has no note.
 result<std::optional<last_sent>>
 channel_overlay::stored_sender(chan_t chan_no, std::string_view uid) {
