@@ -65,8 +65,6 @@ struct push_content {
   /// The receivers get it one after the other, within this time. Later pushes
   /// can overtake it.
   std::chrono::milliseconds spread{0};
-  /// Only the sessions that watch the chat get it, also those of members.
-  bool only_for_watchers = false;
 };
 
 /// Returns an EVENT for the sessions that have asked for message updates.
@@ -99,8 +97,6 @@ struct watcher {
   /// It gets the pushes with the numbers from `from` to before `until`.
   std::uint64_t from = 0;
   std::uint64_t until = for_ever;
-  /// It gets only what is `only_for_watchers`, and the rest as a member.
-  bool is_member = false;
 };
 using watcher_list = std::shared_ptr<const std::vector<watcher>>;
 
