@@ -62,6 +62,7 @@ constexpr auto released_tables = std::to_array<released_level>({
   {seventh_feature_level, 7, 0xc07049ce95907d0e},
   {eighth_feature_level, 9, 0x549d682fba9346af},
   {ninth_feature_level, 5, 0x2eea4c624a0f727f},
+  {tenth_feature_level, 14, 0xf8b89f3c0cf95668},
 });
 
 static_assert(released_tables.back().level + 1 >= newest_feature_level,

@@ -143,7 +143,8 @@ constexpr auto all_traits = std::to_array<traits>({
 constexpr std::array last_op_of_released_level{
   op::log_trim,        op::control_drop,     op::reaction_drop,
   op::push_drop,       op::push_options_put, op::draft_put,
-  op::group_erase_end, op::members_assign,   op::finality_put};
+  op::group_erase_end, op::members_assign,   op::finality_put,
+  op::poll_close};
 
 /// Returns the row of a command. Code 0 marks an entry that is no command. Any
 /// other code without a row needs the newest level, because no release has it.
