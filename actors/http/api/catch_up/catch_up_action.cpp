@@ -69,22 +69,29 @@ waiting<result<node_positions>> read_positions(http_call& call,
   co_return res;
 }
 
+waiting<result<reset_reason>> check_history(http_call& call, data_owner home,
+                                            const sync_cursor& given) {
+  const auto lost = co_await is_rolled_back(call, home, given);
+  if (!lost)
+    co_return lost.error();
+  co_return *lost ? reset_reason::other_store : reset_reason::none;
+}
+
 /// Returns why the store cannot continue `given`, and reads the chats that the
 /// user has left since.
 waiting<result<reset_reason>> check_in_store(http_call& call, catch_up& x,
                                              const sync_cursor& given) {
   const auto home = data_owner::user(x.request.uid);
+  // A full list names no left chats. The next round does.
+  if (given.known.empty())
+    co_return co_await check_history(call, home, given);
   // The query is sent now, so it shares the wait of the next ones.
   auto reading_left = call.read(fetch_left_chats{
     x.request.uid, position_in(given.known, call.group_of(home)), {}});
-  const auto lost = co_await is_rolled_back(call, home, given);
+  const auto why = co_await check_history(call, home, given);
   auto left = co_await std::move(reading_left);
-  if (!lost)
-    co_return lost.error();
-  if (*lost)
-    co_return reset_reason::other_store;
-  if (given.known.empty())
-    co_return reset_reason::none;
+  if (!why || *why != reset_reason::none)
+    co_return why;
   if (!left)
     co_return left.error();
   x.left = std::move(left->channels);
