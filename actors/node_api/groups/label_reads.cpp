@@ -17,6 +17,20 @@ constexpr std::size_t filtered_chats_min = 200;
 /// skips, so the skipped ones count as fewer rows of the call.
 constexpr std::size_t skipped_chats_per_row = 4;
 
+/// Appends those of `some` that have the labels `wanted`.
+waiting<result<void>> add_labelled(node_call& call,
+                                   std::vector<conversation_view> some,
+                                   const std::string& wanted,
+                                   std::vector<conversation_view>& to) {
+  auto kept
+    = co_await keep_labelled(call, std::move(some), std::span(&wanted, 1));
+  if (!kept)
+    co_return kept.error();
+  for (auto& x : *kept)
+    to.push_back(std::move(x.of));
+  co_return result<void>{};
+}
+
 } // namespace
 
 waiting<result<std::vector<std::string>>>
@@ -82,12 +96,9 @@ read_chats_with(node_call& call, std::string uid, std::string wanted,
     if (!some)
       co_return some;
     after = some->size() == step ? some->back().channel : channel_key{};
-    auto kept
-      = co_await keep_labelled(call, *std::move(some), std::span(&wanted, 1));
-    if (!kept)
-      co_return kept.error();
-    for (auto& x : *kept)
-      res.push_back(std::move(x.of));
+    if (auto done = co_await add_labelled(call, *std::move(some), wanted, res);
+        !done)
+      co_return done.error();
   }
   res.resize(std::min(res.size(), limit));
   co_return res;
@@ -107,12 +118,9 @@ read_named_chats(node_call& call, std::string uid, std::string wanted,
   call.work.rows_read += channels.size();
   if (!found || wanted.empty())
     co_return found;
-  auto kept
-    = co_await keep_labelled(call, *std::move(found), std::span(&wanted, 1));
-  if (!kept)
-    co_return kept.error();
-  for (auto& x : *kept)
-    res.push_back(std::move(x.of));
+  if (auto done = co_await add_labelled(call, *std::move(found), wanted, res);
+      !done)
+    co_return done.error();
   co_return res;
 }
 
