@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 
 import { ClientApi } from '../e2e/support/client_api.mjs';
+import { exportedRecords } from '../e2e/support/export.mjs';
 import { say, textPayload } from '../e2e/support/pushes.mjs';
-import { exportOf } from '../e2e/support/reminders.mjs';
 import { makeCalls, ownChanges, reads, sendFrames, watch } from './all_requests.mjs';
 import { addUsers, allCalls, comparable, filledChat, quiet } from './hidden_users.mjs';
 
@@ -64,7 +64,7 @@ async function experiences(node, hasNotes) {
       await api.ok('/conversation/sync', { cursor })];
     const frames = await sendFrames(client, [hidden], []);
     const calls = [...await makeCalls(api, reads, [chat], [eva]), ...await makeCalls(api, allCalls, [hidden], [oli])];
-    const exported = (await exportOf(node, api.uid)).map((x) => [x.type, x.channel_id, Object.keys(x)]);
+    const exported = (await exportedRecords(node, api.uid)).map((x) => [x.type, x.channel_id, Object.keys(x)]);
     res.push(...early, meanwhile, frames, ...calls, ...exported);
   }
   return res.map((x) => JSON.stringify(comparable(x)));

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
 import { ClientApi, clientApiOn } from '../e2e/support/client_api.mjs';
+import { exportedRecords } from '../e2e/support/export.mjs';
 import { eventually, NodeProcess } from '../e2e/support/node_process.mjs';
 import { guessedToken } from './all_requests.mjs';
 
@@ -28,8 +29,6 @@ async function clubOf(channel_id, fields = {}, at = node) {
     admins_change_members: 1, members_leave: 1, ...fields });
   return { channel_id, channel_type: 2 };
 }
-
-const exportOf = async (uid) => (await node.post('/user/export', { uid })).body.trim().split('\n').map((x) => JSON.parse(x));
 
 test('only an administrator manages links and requests', async () => {
   const club = await clubOf('managed');
@@ -102,12 +101,12 @@ test('an export has no token, and an erasure ends the links and the requests of 
   const club = await clubOf('erased', { admins: ['maker'], readers_react: 1, slow_seconds: 7 });
   const { token } = await as('maker').ok('/channel/invite_add', { ...club, needs_approval: 1 });
   await as('asker').ok('/invite/join', { token });
-  const lines = [...await exportOf('maker'), ...await exportOf('asker')];
+  const lines = [...await exportedRecords(node, 'maker'), ...await exportedRecords(node, 'asker')];
   assert.deepEqual(lines.map((x) => x.type).filter((x) => /invite|request/.test(x)), ['invite_link', 'join_request']);
   assert.ok(lines.some((x) => x.type === 'membership' && x.readers_react === 1 && x.slow_seconds === 7));
   assert.ok(!JSON.stringify(lines).includes(token.slice(0, 32)));
   for (const uid of ['maker', 'asker'])
-    await node.must('/user/erase', { uid });
+    await node.erase(uid);
   await eventually(async () => {
     const { invites, request_count } = await node.must('/channel/invites', club);
     return invites.length + request_count === 0;

@@ -2,6 +2,7 @@
 // during a membership that has ended. tests/e2e/api/evidence.test.mjs has the edges of such a time.
 import assert from 'node:assert/strict';
 
+import { exportedText } from '../e2e/support/export.mjs';
 import { shown, textOf } from './probes.mjs';
 
 const earlierMax = 5;
@@ -57,8 +58,7 @@ export async function checkReportsAreHidden(w, uid) {
     assert.equal((await w.call(`/report/${call}`, {}, `${uid}-token`)).status, 401, call);
   }
   const { reports } = await w.must('/report/list', { state: 'closed' });
-  const { status, body } = await w.nodes[0].post('/user/export', { uid });
-  assert.equal(status, 200);
-  assert.deepEqual(reports.filter((x) => body.includes(x.report_id)),
+  const exported = await exportedText(w.nodes[0], uid);
+  assert.deepEqual(reports.filter((x) => exported.includes(x.report_id)),
     reports.filter((x) => x.reporter_uid === uid));
 }

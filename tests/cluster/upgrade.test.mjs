@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { exportedText } from '../e2e/support/export.mjs';
 import { publicOptions, readExpiring, readPublic, usePublic } from '../e2e/support/golden_public.mjs';
 import { readSocial, useSocial } from '../e2e/support/golden_social.mjs';
 import { formatOf } from '../e2e/support/golden_stores.mjs';
@@ -291,7 +292,7 @@ test('read marks give equal digests before and after they go to the row journal'
     assert.ok(cluster.nodes.every((x) => journalRowsOf(x) > 0));
   });
   // The first node has compacted its journals, the second reads them at its start, and the third has them in memory.
-  await cluster.node(1).must('/user/export', { uid: 'reader1' });
+  await exportedText(cluster.node(1), 'reader1');
   assert.equal(journalRowsOf(cluster.node(1)), 0);
   await cluster.kill(2);
   await cluster.restart(2);

@@ -237,11 +237,8 @@ export class Checker {
 
   async export(uid) {
     const { model } = this;
-    const lines = [];
     const limit = 8 + (model.exported(uid).length >> 2);
-    for (let end = {}; end.type !== 'end'; end = lines.pop())
-      lines.push(...(await this.driver.call('/user/export',
-        { uid, limit, cursor: end.cursor }, this.node)).lines);
+    const lines = await this.driver.exportOf(uid, limit, this.node);
     const line = (x) => x.type === 'message' ? seen(x)
       : [x.type, x.channel_id && storedName(x), x.message_seq, x.emoji].join(' ').trim();
     // The rows of a hidden message stay until retention has removed it.

@@ -88,6 +88,14 @@ export class Driver {
     return res.body;
   }
 
+  /** Returns the records of all pages of an export. It repeats a page that has failed. */
+  async exportOf(uid, limit, at) {
+    const lines = [];
+    for (let end = {}; end.type !== 'end'; end = lines.pop())
+      lines.push(...(await this.call('/user/export', { uid, limit, cursor: end.cursor }, at)).lines);
+    return lines;
+  }
+
   /** Repeats a read until `isDone` accepts its body. */
   async until(path, body, isDone, at) {
     return (await this.persist(`${path} ${JSON.stringify(body)}`,

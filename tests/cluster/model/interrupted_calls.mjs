@@ -33,7 +33,7 @@ const kinds = {
     write: (group, uid, on) => ['/conversation/settings', { uid, ...group, mute: +on }],
     async halves(driver, group, uid) {
       const { channels } = await driver.ok('/channel/get', { login_uid: uid, channels: [group] });
-      const { lines } = await driver.call('/user/export', { uid });
+      const lines = await driver.exportOf(uid);
       return [Boolean(channels[0].mute),
         lines.some((x) => x.type === 'muted_chat' && x.channel_id === group.channel_id)];
     },

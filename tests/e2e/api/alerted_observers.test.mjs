@@ -4,10 +4,10 @@ import { after, before, describe, it } from 'node:test';
 
 import { Alerted } from '../support/alerted.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { eventually } from '../support/node_process.mjs';
 import { explained } from '../support/pushes.mjs';
 import { newGroup, statusLine, text } from '../support/raw_chat.mjs';
-import { exportOf } from '../support/reminders.mjs';
 import { ask } from '../support/shell.mjs';
 
 const redDot = { header: { red_dot: 1 } };
@@ -85,7 +85,7 @@ describe('one node', { concurrency: true }, () => {
     await alert(1);
     await eventually(() => world.back.requests.some(isHeld), 'the first attempt');
     await alert(0);
-    await eventually(async () => !(await exportOf(world.node, oli.uid)).some((x) => x.type === 'reminder'), 'its end');
+    await eventually(async () => !(await exportedRecords(world.node, oli.uid)).some((x) => x.type === 'reminder'), 'its end');
     world.back.answer = () => 200;
     assert.deepEqual(world.reminders(oli.uid), []);
     await alert(1);

@@ -6,7 +6,7 @@ import { after, before, it } from 'node:test';
 import { unusedBucket } from '../support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
-import { httpCall } from '../support/http_call.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
 
@@ -53,11 +53,7 @@ async function post(channel, from, mention) {
   return { ...channel, message_id: data.message_idstr };
 }
 
-async function exported(uid) {
-  const res = await httpCall(manager.http, '/user/export',
-    { headers: { token: manager.token }, body: JSON.stringify({ uid }) });
-  return res.text.trim().split('\n').map((x) => JSON.parse(x).type);
-}
+const exported = async (uid) => (await exportedRecords(manager, uid)).map((x) => x.type);
 
 it('stops the messages and invitations of a blocked user, until the block ends', async () => {
   const [ann, ben] = await newUsers();

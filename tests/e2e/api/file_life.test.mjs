@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { unusedBucket } from '../support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { exportedText } from '../support/export.mjs';
 import { isStored, putFile, startStore, storeKinds } from '../support/file_store.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 
@@ -153,7 +154,7 @@ function describeStore(kind) {
     for (const [uid, file] of [['eve', sent], ['ann', foreign], ['eve', foreign]])
       await send(uid, group, file.key);
     assert.equal(await forward('ben', sent.key, group, user('fay')), '200');
-    const exported = (await node.post('/user/export', { uid: 'eve' })).body;
+    const exported = await exportedText(node, 'eve');
     assert.deepEqual([sent, logo, foreign].map((x) => exported.includes(`"file","key":"${x.key}"`)),
       [true, true, false]);
 

@@ -12,6 +12,7 @@ import { fileURLToPath } from 'node:url';
 import { Bucket, bucketOptions } from '../support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { exportedText } from '../support/export.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 
 const team = { channel_id: 'team', channel_type: 2 };
@@ -216,9 +217,8 @@ describe('files on three nodes', () => {
 
   it('applies one daily limit on all nodes, and erases its count', async () => {
     const upload = (size) => as('dan').outcome('/file/upload', { ...user('ann'), size });
-    const counted = async () => (await fetch(`http://${node().http}/user/export`,
-      { method: 'POST', headers: { token: cluster.nodes[0].token }, body: '{"uid":"dan"}' })
-      .then((x) => x.text())).match(/"daily_uploads".*"bytes":(\d+)/)?.[1];
+    const counted = async () => (await exportedText(node(), 'dan'))
+      .match(/"daily_uploads".*"bytes":(\d+)/)?.[1];
     // The limit starts again at midnight.
     await eventually(() => Date.now() % 86_400_000 < 86_340_000, 'a new day', 90_000);
     assert.equal(await upload(101), '413 file_too_large');

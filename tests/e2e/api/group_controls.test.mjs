@@ -8,6 +8,7 @@ import { after, before, it } from 'node:test';
 
 import { clientApiOn, clientCall } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { exportedText } from '../support/export.mjs';
 import { secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
@@ -209,15 +210,13 @@ it('chooses a successor who can manage the group, however the owner goes', async
     await go(g);
     assert.equal(await ownerOf(g), 'y-caller', owner);
   }
-  assert.doesNotMatch(JSON.stringify((await node().post('/user/export', { uid: 'erased' })).body),
-    /removed_member/);
+  assert.doesNotMatch(await exportedText(node(), 'erased'), /removed_member/);
 });
 
 it('prefers an administrator who has only connected with a JWT', async () => {
   await login('z-connected');
-  await eventually(async () => JSON.stringify(
-    (await node().post('/user/export', { uid: 'z-connected' })).body).includes('last_seen'),
-  'the note of the login');
+  await eventually(async () => (await exportedText(node(), 'z-connected')).includes('last_seen'),
+    'the note of the login');
   const g = await create('ann', 'z-connected', 'ben');
   await must('ann', '/channel/subscriber_remove', { ...g, subscribers: ['ann'] });
   assert.equal(await ownerOf(g), 'z-connected');

@@ -4,9 +4,10 @@ import { after, before, test } from 'node:test';
 
 import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer, say } from '../support/pushes.mjs';
-import { exportOf, reminderFor, remindersOn } from '../support/reminders.mjs';
+import { reminderFor, remindersOn } from '../support/reminders.mjs';
 import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 import { checkWebhook } from '../support/webhook_schemas.mjs';
@@ -98,7 +99,7 @@ test('a change of labels reaches the devices, and changes nothing else', async (
   assert.deepEqual(await changed(), [[['profile'], labels, 1]]);
   assert.deepEqual(await described(), { ...plain, labels });
   assert.equal((await ask(node, 'channel a1/2', 'look')).labels, labels.join(' '));
-  assert.deepEqual((await exportOf(node, 'ann')).find((x) => x.type === 'membership').labels, labels);
+  assert.deepEqual((await exportedRecords(node, 'ann')).find((x) => x.type === 'membership').labels, labels);
 
   await label('a1', labels);
   await node.must('/channel/settings', { ...group('a1'), labels: null });

@@ -8,7 +8,7 @@ import { after, before, describe, test } from 'node:test';
 
 import { BackEnd } from '../support/back_end.mjs';
 import { clientApiOn } from '../support/client_api.mjs';
-import { httpCall } from '../support/http_call.mjs';
+import { exportedText } from '../support/export.mjs';
 import { secretFile } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { say, textPayload } from '../support/pushes.mjs';
@@ -98,10 +98,8 @@ describe('a live chat', { concurrency: true }, () => {
     assert.equal(await bea.api.outcome('/message/readed', { ...group, read_seq: 2 }), '403 channel_not_accessible');
     await settle(node);
     assert.deepEqual(await node.must('/conversation/sync', { uid: 'bea', msg_count: 9 }), []);
-    const exported = async (uid) => (await httpCall(node.http, '/user/export',
-      { headers: { token: node.token }, body: JSON.stringify({ uid }) })).text;
-    assert.doesNotMatch(await exported('bea'), /"type":"(conversation|membership|receipt|join_position|reminder)/);
-    assert.doesNotMatch(await exported(viewer.uid), /"type":"(profile|last_seen)/);
+    assert.doesNotMatch(await exportedText(node, 'bea'), /"type":"(conversation|membership|receipt|join_position|reminder)/);
+    assert.doesNotMatch(await exportedText(node, viewer.uid), /"type":"(profile|last_seen)/);
     await eventually(() => JSON.stringify(back.taken('user.onlinestatus')).includes('bea'), 'the login of a user');
     assert.doesNotMatch(JSON.stringify(back.requests.map((x) => x.body)), /guest#/);
   });

@@ -5,10 +5,11 @@ import { after, before, it } from 'node:test';
 
 import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { say, textPayload } from '../support/pushes.mjs';
-import { exportOf, reminderFor } from '../support/reminders.mjs';
+import { reminderFor } from '../support/reminders.mjs';
 import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 
@@ -248,7 +249,7 @@ it('erases a user of the staff', async () => {
     await say(node, uid, notes, 'mine');
     await node.post('/user/erase', { uid });
     await eventually(async () => (await node.must('/user/erase_status', { uid })).state !== 'hiding', 'the erasure');
-    assert.deepEqual((await exportOf(node, uid)).map((x) => x.type), ['end']);
+    assert.deepEqual(await exportedRecords(node, uid), []);
   }
   assert.deepEqual([await node.must('/channel/notes', g), await node.must('/channel/subscribers', notes)],
     [{ uids: [sam.uid] }, []]);

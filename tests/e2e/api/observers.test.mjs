@@ -4,9 +4,9 @@ import { after, before, it } from 'node:test';
 
 import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { explained, peer, say, textPayload } from '../support/pushes.mjs';
-import { exportOf } from '../support/reminders.mjs';
 import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 
@@ -206,7 +206,7 @@ it('exports an observer, and delivers nothing to the next user of an erased uid'
   const { g, cus, oli } = await ticket('erased');
   await observe(g, oli.uid);
   await say(node, cus.uid, g, 'before');
-  assert.deepEqual((await exportOf(node, oli.uid)).filter((x) => x.type === 'observer').map((x) => x.channel_id),
+  assert.deepEqual((await exportedRecords(node, oli.uid)).filter((x) => x.type === 'observer').map((x) => x.channel_id),
     ['erased']);
   await node.erase(oli.uid);
   assert.deepEqual(await node.must('/channel/observers', g), { observers: [] });

@@ -10,6 +10,7 @@ import { Machine } from '../../cluster/machine.mjs';
 import { BackEnd } from '../support/back_end.mjs';
 import { unusedBucket } from '../support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { exportedText } from '../support/export.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { ask, run, toNode } from '../support/shell.mjs';
 import { verb } from '../support/verbs.mjs';
@@ -218,10 +219,9 @@ test('only the export of the reporter has a report, and an erasure removes its u
   const id = await file('kim',
     { ...pub, message_id: await say('zoe', pub, '<text of zoe>'), note: '<note of kim>' });
   await resolve([id], [], '<note about zoe>');
-  const exported = async (uid) => JSON.stringify((await node.post('/user/export', { uid })).body);
-  assert.match(await exported('kim'), new RegExp(`filed_report.*${id}.*<note of kim>`));
-  assert.doesNotMatch(await exported('kim'), /of zoe|about zoe/);
-  assert.doesNotMatch(await exported('zoe'), /report|kim/);
+  assert.match(await exportedText(node, 'kim'), new RegExp(`filed_report.*${id}.*<note of kim>`));
+  assert.doesNotMatch(await exportedText(node, 'kim'), /of zoe|about zoe/);
+  assert.doesNotMatch(await exportedText(node, 'zoe'), /report|kim/);
 
   await node.erase('kim');
   const left = await get(id);

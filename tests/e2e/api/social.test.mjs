@@ -9,6 +9,7 @@ import { after, before, describe, it } from 'node:test';
 import { BackEnd } from '../support/back_end.mjs';
 import { clientApiOn, clientCall } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { nowInSeconds, secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
@@ -232,9 +233,7 @@ for (const size of [1, 3]) describe(`profiles, groups and settings on ${size} no
     const g = await c.create('old', ['vic']);
     await c.must('old', '/channel/profile', { ...user('old'), name: 'Old' });
     await c.must('old', '/conversation/settings', { ...g, mute: 1 });
-    const types = async () => (await c.node.must('/user/export', { uid: 'old' }))
-      .trim().split('\n').map((x) => JSON.parse(x).type);
-    const exported = await types();
+    const exported = (await exportedRecords(c.node, 'old')).map((x) => x.type);
     for (const type of ['profile', 'member_role', 'created_group', 'conversation_settings'])
       assert.ok(exported.includes(type), type);
     const token = c.token('old', { iat: nowInSeconds() - 1 });
@@ -244,7 +243,7 @@ for (const size of [1, 3]) describe(`profiles, groups and settings on ${size} no
     assert.equal(await c.roles(g), 'vic1');
     assert.equal((await c.get('vic', user('old'))).name, '');
     assert.equal((await c.call('old', '/channel/members', g, token)).status, 401);
-    assert.deepEqual(await c.node.must('/user/export', { uid: 'old' }), { type: 'end' });
+    assert.deepEqual(await exportedRecords(c.node, 'old'), []);
   });
 });
 

@@ -45,8 +45,12 @@ def main(folder):
     manager.call("set_user_token", "SetUserTokenBody", uid="zoe", token="t", device_flag=1)
     sent = manager.call("send_message", "SendMessageBody", from_uid="zoe", channel_id="yan",
                         channel_type=1, payload={"type": 1})
-    lines = manager.call("export_user", "ExportUserBody", uid="zoe").splitlines()
-    types = [json.loads(line)["type"] for line in lines]
+    lines = [{"type": "more", "cursor": ""}]
+    while lines[-1]["type"] == "more":
+        cursor = lines.pop()["cursor"]
+        page = manager.call("export_user", "ExportUserBody", uid="zoe", cursor=cursor)
+        lines += map(json.loads, page.splitlines())
+    types = [line["type"] for line in lines]
     assert "message" in types and types[-1] == "end", types
 
     zoe = Generated(folder, "user", "client-openapi.json", client_url,

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
-import { httpCall } from '../support/http_call.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { nowInSeconds } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
@@ -35,12 +35,8 @@ const state = (client, uid, online) => eventually(() => {
 
 const presence = async (node, uid) => (await node.must('/user/presence', { uids: [uid] })).users[0];
 
-async function storedTime(node, uid) {
-  const { text } = await httpCall(node.http, '/user/export',
-    { headers: { token: node.token }, body: JSON.stringify({ uid }) });
-  return text.trim().split('\n').map((x) => JSON.parse(x))
-    .find((x) => x.type === 'last_seen')?.last_offline;
-}
+const storedTime = async (node, uid) =>
+  (await exportedRecords(node, uid)).find((x) => x.type === 'last_seen')?.last_offline;
 
 async function checkPrivacy([first, second, third]) {
   const writers = ['ben', 'denies', 'hides', 'left', 'erased'];

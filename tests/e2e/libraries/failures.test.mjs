@@ -67,7 +67,7 @@ for (const library of libraries) describe(library.name, () => {
     await assert.rejects(chat.call('/features', {}), { outcome: 'unknown', status: undefined });
     assert.equal((await chat.call('/features', {}, { repeatable: true })).once, 1);
     assert.equal(proxy.count('/features'), 3);
-    assert.match(await chat.call('/user/export', { uid: 'ann' }), /"type":"end"/);
+    assert.match(await chat.call('/user/export', { uid: 'ann' }), /"type":"(end|more)"/, 'a page comes as text');
   });
 
   it('repeats no final error, and does not forget an unknown result', async (t) => {

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 
+import { exportedRecords } from '../support/export.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { bothKinds, buttonOf, cardWith, chatOptions, newGroup, nodeWithoutReservedTypes, nodeWithoutExpiry, pressOf, replyTo, restartedAndRestored,
   startExpiry, text } from '../support/raw_chat.mjs';
-import { exportOf } from '../support/reminders.mjs';
 
 const forbidden = '403 not_allowed';
 let node;
@@ -219,7 +219,7 @@ it('has no choice on an expired card', async (t) => {
 
 it('exports and erases the presses of a user, but the card stays answered', async () => {
   const { back, ann, ben, press, firsts } = await withCard();
-  const exported = async (user) => (await exportOf(node, user.uid))
+  const exported = async (user) => (await exportedRecords(node, user.uid))
     .filter((x) => x.type === 'first_press').map((x) => x.press_seq);
   await back.recall(await press(ann, 'yes'));
   await press(ben, 'no');

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
+import { exportedRecords } from '../support/export.mjs';
 import { eventually } from '../support/node_process.mjs';
 import { newGroup, newPair, nodeWithoutExpiry, startExpiry, text } from '../support/raw_chat.mjs';
-import { exportOf } from '../support/reminders.mjs';
 import { ask } from '../support/shell.mjs';
 
 it('removes a new message after its time, and keeps older and final ones', async (t) => {
@@ -21,7 +21,7 @@ it('removes a new message after its time, and keeps older and final ones', async
   await ann.send(text('note lasting'), { expire: 3_600 });
   await eventually(async () => !await back.read(brief), 'the expiry');
   assert.deepEqual(await ann.search('note'), ['note lasting', 'note older']);
-  assert.equal((await exportOf(node, ann.uid)).filter((x) => x.type === 'message').length, 2);
+  assert.equal((await exportedRecords(node, ann.uid)).filter((x) => x.type === 'message').length, 2);
   await eventually(async () => await node.metric('jindou_messages_removed_total') > 0, 'the removal');
   assert.ok(await back.read(older) && await record.back.read(final));
 

@@ -7,7 +7,7 @@ import { after, before, it } from 'node:test';
 
 import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
-import { httpCall } from '../support/http_call.mjs';
+import { exportedText } from '../support/export.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
 
@@ -111,7 +111,7 @@ it('names no voter of an anonymous poll, and forgets an erased one', async (t) =
   await settle(node);
   assert.doesNotMatch(JSON.stringify([seen, device.recvs.map((x) => x.text)]), /vera|own/);
   assert.doesNotMatch(node.output, /poll\/vote.*vera|vera.*poll\/vote/);
-  const { text } = await httpCall(node.http, '/user/export', { headers: { token: node.token }, body: '{"uid":"vera"}' });
+  const text = await exportedText(node, 'vera');
   assert.deepEqual(text.split('\n').filter((x) => x.includes('poll')).map((x) => JSON.parse(x)),
     [{ type: 'poll_vote', ...of, message_seq: 1, uid: 'vera', choice: 0 }]);
 

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 import { base64, group, moved, movedId, plain, words } from '../support/api.mjs';
 import { BackEnd } from '../support/back_end.mjs';
+import { exportedText } from '../support/export.mjs';
 import { loadStore } from '../support/golden_stores.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { bothKinds, cardWith, chatOptions, newGroup, pressOf, quoting, text } from '../support/raw_chat.mjs';
@@ -48,7 +49,7 @@ for (const [kind, newChat] of bothKinds) {
       assert.deepEqual([payloadOf(x), x.message_seq, x.version, x.updated_at_ms], [emptied(parent), 2, undefined, undefined]);
     const { extra_version, ...extra } = (await ben.ok('/message/extra/sync')).extras.at(-1);
     assert.deepEqual([extra, extra_version > 0], [{ message_id: reply.id, message_seq: 2 }, true]);
-    const exported = JSON.stringify(await node.post('/user/export', { uid: ben.uid }));
+    const exported = await exportedText(node, ben.uid);
     assert.ok(exported.includes(base64(JSON.stringify(emptied(parent)))));
     await leavesDisk(node, secret);
     assert.equal(await back.edit(reply, quoting(parent, secret), { expected_version: '0' }), '200');

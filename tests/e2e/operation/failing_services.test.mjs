@@ -11,8 +11,8 @@ import { BackupBucket, safeOffsite } from '../support/backup_bucket.mjs';
 import { basesIn, loggedBytes } from '../support/backup_log.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { exportedText } from '../support/export.mjs';
 import { send, team, upload } from '../support/file_nodes.mjs';
-import { httpCall } from '../support/http_call.mjs';
 import { binFolder, eventually, NodeProcess } from '../support/node_process.mjs';
 import { planNode, post, startTeam } from '../support/offsite_nodes.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
@@ -222,10 +222,11 @@ const cases = {
   async exports(t, fail) {
     const node = await startNode(t);
     await say(node, 'my words', 'team', 2);
-    const page = () => httpCall(node.http, '/user/export', { headers: { token: node.token }, body: '{"uid":"ann"}' });
+    const page = () => node.post('/user/export', { uid: 'ann' });
     fail(node);
     assert.notEqual((await page()).status, 200, 'the request in progress gets an error');
-    await eventually(async () => (await page()).text.includes(btoa('my words')), 'the repeated request');
+    await eventually(async () => (await page()).status === 200, 'the repeated request');
+    assert.ok((await exportedText(node, 'ann')).includes(btoa('my words')));
   },
 
   async repairs(t, fail) {

@@ -8,7 +8,7 @@ import { after, before, describe, it } from 'node:test';
 import { unusedBucket } from '../support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
-import { httpCall } from '../support/http_call.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer } from '../support/pushes.mjs';
@@ -26,12 +26,8 @@ describe('a cluster with moderation.on', () => {
   const write = async (from, to) =>
     assert.equal((await (await manager.login(from)).send(text, to, 1)).reason, 1);
 
-  async function exported(uid) {
-    const res = await httpCall(manager.http, '/user/export',
-      { headers: { token: manager.token }, body: JSON.stringify({ uid }) });
-    return res.text.trim().split('\n').map((x) => JSON.parse(x))
-      .filter((x) => x.type.startsWith('invitation'));
-  }
+  const exported = async (uid) =>
+    (await exportedRecords(manager, uid)).filter((x) => x.type.startsWith('invitation'));
 
   before(async () => {
     cluster = await Cluster.start(...strict, '--client-api.calls-per-second=0');

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 
 import { base64, group } from '../support/api.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { eventually } from '../support/node_process.mjs';
 
 const erased = 'reader-to-erase';
@@ -33,8 +34,7 @@ test('no member keeps the uid of a user who is erased under a load of marks', as
   await talk(one, [...others, erased], ++seq);
   await talk(two, [...others, erased], ++seq);
 
-  const text = await three.must('/user/export', { uid: erased });
-  const lines = text.trimEnd().split('\n').map((x) => JSON.parse(x));
+  const lines = await exportedRecords(three, erased);
   assert.deepEqual(lines.filter((x) => x.type === 'receipt').map((x) => x.read_seq), rooms.map(() => seq));
   assert.equal(lines.filter((x) => x.type === 'conversation').length, rooms.length);
 

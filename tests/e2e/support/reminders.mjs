@@ -1,6 +1,5 @@
 // What the tests of the webhook msg.unread share.
 import { eventually } from './eventually.mjs';
-import { httpCall } from './http_call.mjs';
 import { ask } from './shell.mjs';
 
 export const remindersOn = (back, delay) =>
@@ -13,9 +12,8 @@ export const attemptsFor = (back, uid) => back.of('msg.unread').map((x) => x.bod
 export const reminderFor = (back, uid, n = 0) => eventually(() => [...new Map(back.taken('msg.unread')
   .filter((x) => x.uid === uid).map((x) => [x.id, x])).values()][n], `reminder ${n} of ${uid}`, 60_000);
 
-/** Returns the lines of a user's export. It is the only call that shows a stored reminder. */
-export const exportOf = async (node, uid) => (await httpCall(node.http, '/user/export',
-  { headers: { token: node.token }, body: JSON.stringify({ uid }) })).text.trim().split('\n').map((x) => JSON.parse(x));
+// An export is the only call that shows a stored reminder.
+export { exportedRecords as exportOf } from './export.mjs';
 
 export const textsIn = (reminder) => reminder.chats.flatMap((x) => x.messages.map((one) => one.text));
 

@@ -6,9 +6,10 @@ import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
+import { exportedRecords } from '../support/export.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer, say, textPayload } from '../support/pushes.mjs';
-import { attemptsFor, explained, exportOf, reminderFor, remindersOn, textsIn } from '../support/reminders.mjs';
+import { attemptsFor, explained, reminderFor, remindersOn, textsIn } from '../support/reminders.mjs';
 import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 import { checkWebhook } from '../support/webhook_schemas.mjs';
@@ -61,7 +62,7 @@ describe('one node', { concurrency: true }, () => {
     // An attempt that had passed its check before the change must still fail.
     const failed = attemptsFor(back, uid).length;
     await eventually(async () => attemptsFor(back, uid).length > failed + 1
-      || !(await exportOf(node, uid)).some((x) => x.type === 'reminder'), 'the next check');
+      || !(await exportedRecords(node, uid)).some((x) => x.type === 'reminder'), 'the next check');
     rejected.delete(uid);
     return message;
   }
@@ -77,7 +78,7 @@ describe('one node', { concurrency: true }, () => {
       await say(node, 'sam', group, `text ${n}`);
     const message = await say(node, 'sam', peer('una'), 'Hello');
     await explained(node, message, 'una', 'waiting', 'sam');
-    await eventually(async () => (await exportOf(node, 'una')).filter((x) => x.type === 'reminder').length === 3, 'rows');
+    await eventually(async () => (await exportedRecords(node, 'una')).filter((x) => x.type === 'reminder').length === 3, 'rows');
     rejected.delete('una');
     const { id, chats: [direct, team, ...others], ...user } = await reminderFor(back, 'una', 1);
     checkWebhook('msg.unread', await reminderFor(back, 'una', 1));
@@ -236,7 +237,7 @@ it('survives a crash, and reports nothing from before it was turned on', async (
   back.answer = () => 503;
   await explained(node, await say(node, 'ann', peer('cat'), 'waits when it is turned off'), 'cat', 'retried', 'ann');
   await restart('SIGTERM');
-  await eventually(async () => !(await exportOf(node, 'cat')).some((x) => x.type === 'reminder'), 'the deletion');
+  await eventually(async () => !(await exportedRecords(node, 'cat')).some((x) => x.type === 'reminder'), 'the deletion');
   await say(node, 'ann', peer('ben'), 'while it is off');
   back.answer = () => 200;
   await restart('SIGTERM', ...remindersOn(back, '1s'));
