@@ -1,6 +1,7 @@
 // A request for each call of the client API, and each kind of frame, about one chat and one user.
 // A chat has the fields `of`, which name it, and a `message_id`, its `message_seq`, a `streamId` and a file `key`.
 import { textPayload } from '../e2e/support/pushes.mjs';
+import { completeSearch } from '../e2e/support/search.mjs';
 
 const each = (paths, bodies) => Object.fromEntries(paths.map((x) => [x, bodies]));
 const mentioning = (uid) => ({ mention: { uids: [uid] } });
@@ -85,7 +86,7 @@ export async function makeCalls(api, calls, chats, uids) {
   for (const [path, bodiesOf] of Object.entries(calls)) {
     const all = chats.flatMap((chat) => uids.flatMap((uid) => bodiesOf(chat, uid)));
     for (const request of new Map(all.map((x) => [JSON.stringify(x), x])).values()) {
-      const { status, body } = await api.call(path, request);
+      const { status, body } = await completeSearch(() => api.call(path, request));
       res.push({ path, request, status, body });
     }
   }

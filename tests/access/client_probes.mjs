@@ -1,5 +1,6 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
+import { completeSearch } from '../e2e/support/search.mjs';
 import { guessedToken } from './all_requests.mjs';
 import {
   compareCounts, compareFoundChats, compareLink, comparePages, compareReader, compareSearch, compareUnread, compareUpload,
@@ -32,7 +33,7 @@ export const clientListProbes = {
     compareUnread(w, uid, async (name, x) => (await w.client(uid, name, x)).body),
   '/conversation/counts': (w, path, uid) => compareCounts(async (name, x) => (await w.client(uid, name, x)).body),
   '/message/search': async (w, path, uid) => compareSearch(
-    (await w.client(uid, path, search)).body,
+    (await completeSearch(() => w.client(uid, path, search))).body,
     w.model.listed(uid).flatMap((x) => shown(w, x, uid))),
   '/features': async (w, path, uid) => {
     const { files, groups, history } = (await w.client(uid, path)).body;
@@ -90,7 +91,7 @@ export const clientChannelProbes = {
     x.mayRead(uid) ? x.messages.slice(0, 2).filter((text) => shown(w, x, uid).includes(text))
       : 403],
   '/message/search': async (w, path, uid, x) => {
-    const { status, body } = await w.client(uid, path, { ...keyFor(x, uid), ...search });
+    const { status, body } = await completeSearch(() => w.client(uid, path, { ...keyFor(x, uid), ...search }));
     return x.mayRead(uid) ? compareSearch(body, x.chats.has(uid) ? shown(w, x, uid) : [])
       : [status, 403];
   },

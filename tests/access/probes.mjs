@@ -1,6 +1,7 @@
 // The calls that read or change messages for a user. Each returns what the node
 // has responded, and what the model expects.
 import { description } from '../../scripts/docs/api-reference.mjs';
+import { completeSearch } from '../e2e/support/search.mjs';
 import { compareThreads, press, stop } from './threads.mjs';
 
 export const textOf = (x) => JSON.parse(Buffer.from(x.payload, 'base64')).content;
@@ -126,9 +127,9 @@ export const listProbes = {
     textsOf(await w.must(path, { uid, limit: 10_000 })),
     sorted(w.model.missedCommands(uid))],
   '/plugins/wk.plugin.search/usersearch': async (w, path, uid) =>
-    compareSearch(await w.must(path, { uid, ...search }), w.model.visible(uid)),
+    compareSearch(await completeSearch(() => w.must(path, { uid, ...search })), w.model.visible(uid)),
   '/demo/search': async (w, path, uid) => compareSearch(
-    (await w.demo(path, uid, { uid: 'ann', ...search })).body,
+    (await completeSearch(() => w.demo(path, uid, { uid: 'ann', ...search }))).body,
     w.model.listed(uid).flatMap((x) => shown(w, x, uid))),
   '/demo/chats': async (w, path, uid) => [
     recentsOf((await w.demo(path, uid)).body.chats),

@@ -2,6 +2,7 @@
 import { storedToken } from '../../e2e/support/client_api.mjs';
 import { eventually } from '../../e2e/support/eventually.mjs';
 import { httpCall } from '../../e2e/support/http_call.mjs';
+import { completeSearch } from '../../e2e/support/search.mjs';
 import { settle } from '../../e2e/support/settle.mjs';
 import { run, toNode } from '../../e2e/support/shell.mjs';
 import { changes, deliveries, reads, sendNumber } from './actions.mjs';
@@ -44,11 +45,7 @@ async function resultOf(cast, role, chat, name, action) {
     return reason === 1 && await action.counts?.(cast.node, chat, cast.uids[role]) === false ? 'no choice' : `reason ${reason}`;
   }
   const request = action.whole?.(chat) ?? { ...chat.of, ...action.body(chat, cast.uids[role]) };
-  const attempt = async () => {
-    const res = await call(cast, role, name.split(' ')[0], request);
-    return !res.body.incomplete && res;
-  };
-  const { status, body } = await attempt() || await eventually(attempt, 'the search index');
+  const { status, body } = await completeSearch(() => call(cast, role, name.split(' ')[0], request));
   if (status !== 200)
     return `${status} ${body.code}`;
   return action.shows?.(body, chat) === false ? '200 without the chat' : '200';

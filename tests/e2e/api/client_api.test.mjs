@@ -97,7 +97,7 @@ test('no read shows a message from before the join or the deletion', async (t) =
   await node.must('/channel/subscriber_add', { ...team, subscribers: ['ben'] });
   assert.deepEqual(await Promise.all([ann, ben, cem].map((x) => history(x))),
     [['old text', 'new text'], [], ['new text']]);
-  assert.deepEqual((await cem.ok('/message/search', { payload: { content: 'text' } }))
+  assert.deepEqual((await cem.search({ payload: { content: 'text' } }))
     .messages.map(textOf), ['new text']);
 
   await ann.ok('/conversations/delete', team);

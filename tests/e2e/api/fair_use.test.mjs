@@ -128,7 +128,7 @@ test('a search counts by the size of its hits', async () => {
   const lea = await user('lea');
   await send('lea', person('lea'), text(`needle ${'a'.repeat(160_000)}`));
   const earlier = await node.metric('jindou_client_api_extra_calls_total');
-  assert.equal((await lea.ok('/message/search', { payload: { content: 'needle' } })).total, 1);
+  assert.equal((await lea.search({ payload: { content: 'needle' } })).total, 1);
   assert.ok(await node.metric('jindou_client_api_extra_calls_total') - earlier >= 10);
 });
 
@@ -143,7 +143,7 @@ test('a user who has searched for too long gets 429, and others still search', a
     await mal.call('/message/search', slow);
     return await node.metric('jindou_searches_rejected_total') > 0;
   }, 'the end of the share');
-  assert.equal((await fay.ok('/message/search', { payload: { content: 'lunch' } })).total, 1);
+  assert.equal((await fay.search({ payload: { content: 'lunch' } })).total, 1);
 });
 
 test('the connections of a user share one limit of frames', async () => {

@@ -71,7 +71,7 @@ test('labels filter the list, the count and both searches', async () => {
 
   assert.deepEqual((await mara.ok('/conversation/search', { keyword: 't', labels })).conversations,
     ['t1', 't3', 't6', 't7'].map((x) => ({ ...group(x), name: '', labels: sorted })));
-  const hits = await mara.ok('/message/search', { payload: { content: 'cold' }, labels, limit: 3 });
+  const hits = await mara.search({ payload: { content: 'cold' }, labels, limit: 3 });
   assert.deepEqual([hits.total, ids(hits.messages)], [4, ['t7', 't6', 't3']]);
 
   const stranger = await user('stranger');

@@ -153,11 +153,10 @@ it('counts a ticket with its notes as one chat', async () => {
   const push = await eventually(() => back.taken('msg.push').find((x) => x.data.notes_of === 'counted'), 'the push');
   const total = await mem.ok('/conversation/unread', { per_chat: 1, per_label: 1 });
   assert.deepEqual([push.badge, total.chats, total.unread, total.labels], [1, 1, 2, [{ label: 'open', unread: 2, chats: 1 }]]);
-  const hits = () => mem.ok('/message/search', { payload: { content: 'hint' } });
   for (const rows of [total.conversations, await mem.ok('/conversation/sync', { msg_count: 1 }), [await rowOf(mem, notes)],
     (await mem.ok('/conversation/sync', { cursor: '', msg_count: 1 })).conversations,
     (await mem.ok('/conversation/search', { keyword: 'counted' })).conversations,
-    await eventually(async () => (await hits()).messages.length > 0 && (await hits()).messages, 'the index')])
+    (await mem.search({ payload: { content: 'hint' } })).messages])
     assert.deepEqual(rows.filter((x) => x.notes_of).map((x) => [x.channel_id, x.notes_of]), [[notes.channel_id, 'counted']]);
 });
 
@@ -233,7 +232,7 @@ it('erases the notes with their ticket', async () => {
   await setStaff(g, mem);
   assert.equal(await write(device, notes, 'fresh'), 1);
   assert.deepEqual(await historyOf(mem, notes), ['fresh']);
-  assert.deepEqual((await mem.ok('/message/search', { payload: { content: 'obsolete' } })).messages, []);
+  assert.deepEqual((await mem.search({ payload: { content: 'obsolete' } })).messages, []);
 });
 
 it('erases a group whose id leaves no room for notes', async () => {

@@ -61,7 +61,7 @@ it('shows the chat to an observer, and counts it nowhere', async () => {
   for (const [user, expected] of [[oli, 1], [adm, undefined]])
     assert.deepEqual((await user.ok('/conversation/search', { keyword: 'heat' })).conversations
       .map((x) => x.observer), [expected]);
-  assert.equal((await oli.ok('/message/search', { payload: { content: 'cold' } })).messages.length, 1);
+  assert.equal((await oli.search({ payload: { content: 'cold' } })).messages.length, 1);
   await oli.ok('/channel/messageupdates', g);
   assert.deepEqual((await oli.ok('/channel/members', g)).members.map((x) => x.uid), [adm.uid, cus.uid]);
 

@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 
 import { Api, base64, group, moved, plain, words } from '../support/api.mjs';
 import { Cluster } from '../support/cluster.mjs';
-import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { eventually, NodeProcess, retryIfLate } from '../support/node_process.mjs';
 import { ask } from '../support/shell.mjs';
 
 const route = '/plugins/wk.plugin.search/usersearch';
@@ -27,11 +27,12 @@ after(() => node.discard());
 const send = (to, channel, content, more) => to.ok('/message/send',
   { ...channel, from_uid: 'ann', payload: json({ type: 1, content }), ...more });
 
-async function search(at, uid, content, more) {
+/** A search waits up to 3 s for the index, so only a late one may be incomplete. */
+const search = (at, uid, content, more) => retryIfLate(3_000, async () => {
   const res = await at.ok(route, { uid, payload: { content }, ...more });
   assert.equal(res.incomplete, undefined);
   return res;
-}
+});
 
 /** Returns the contents of the hits, and checks that they are all hits. */
 async function contents(...args) {

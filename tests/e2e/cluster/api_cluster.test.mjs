@@ -8,7 +8,7 @@ import { Api, group, moved, movedId, plain, words } from '../support/api.mjs';
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { JsonClient } from '../support/json_client.mjs';
-import { eventually } from '../support/node_process.mjs';
+import { eventually, retryIfLate } from '../support/node_process.mjs';
 import { ask } from '../support/shell.mjs';
 
 let cluster, apis, turn = 0;
@@ -158,9 +158,12 @@ test('/connz sorts the connections of all nodes by their counters', async (t) =>
   for (const api of apis) {
     const rows = async (query) => (await api.ok(`/connz?uid=busy&${query}`))
       .connections.map((x) => [x.node_id, x.in_msgs]);
-    assert.deepEqual(await rows('sort=inMsgDesc'), [[2, 3], [1, 2], [3, 1]]);
-    assert.deepEqual(await rows('sort=inMsgBytes&offset=1&limit=1'), [[1, 2]]);
-    assert.deepEqual(await rows('node_id=2'), [[2, 3]]);
+    // A node waits 2 s for the counters of the other members.
+    await retryIfLate(2_000, async () => {
+      assert.deepEqual(await rows('sort=inMsgDesc'), [[2, 3], [1, 2], [3, 1]]);
+      assert.deepEqual(await rows('sort=inMsgBytes&offset=1&limit=1'), [[1, 2]]);
+      assert.deepEqual(await rows('node_id=2'), [[2, 3]]);
+    });
   }
   assert.equal((await ask(cluster.node(1), 'why 1/busy-3 3 nobody --limit 5')).from,
     'busy-3');

@@ -13,6 +13,7 @@ import { Container, enterPrivateNetwork, hostIp, publishName }
 import { GrpcBackEnd } from '../support/grpc_back_end.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { completeSearch } from '../support/search.mjs';
 
 enterPrivateNetwork();
 
@@ -240,8 +241,8 @@ test('tgo, with its empty and foreign variables', async (t) => {
   await api.ok('/message/byclientmsgno?'
     + new URLSearchParams({ ...desk, client_msg_no: 'answer' }));
   assert.equal((await api.last(desk)).message_seq, 2);
-  const found = await api.ok(searchRoute, { uid: 'staff', limit: 20, page: 1,
-    payload: { content: 'yes' }, highlights: ['payload.content'] });
+  const found = await completeSearch(() => api.ok(searchRoute, { uid: 'staff', limit: 20, page: 1,
+    payload: { content: 'yes' }, highlights: ['payload.content'] }));
   assert.deepEqual([found.total, JSON.parse(plain(found.messages[0].payload))],
     [1, { type: 1, content: '<mark>Yes</mark>' }]);
   assert.equal((await api.ok('/conversation/syncByChannels',
@@ -302,10 +303,10 @@ test('the manual of TangSengDaoDao', async (t) => {
   // Its search sends every field, and the keyword for both keys.
   await api.ok('/message/send', { ...team, from_uid: 'ann',
     payload: base64('{"type":8,"name":"季度报告.pdf"}') });
-  const { messages } = await api.ok(searchRoute, { uid: 'cat', from_uid: '',
+  const { messages } = await completeSearch(() => api.ok(searchRoute, { uid: 'cat', from_uid: '',
     payload: { content: '度报', name: '度报' }, payload_types: null, topic: '',
     channel_id: '', channel_type: 0, start_time: 0, end_time: 0, limit: 100,
-    page: 1, highlights: ['payload.content', 'payload.name'] });
+    page: 1, highlights: ['payload.content', 'payload.name'] }));
   assert.deepEqual(messages.map((x) => JSON.parse(plain(x.payload)).name),
     ['季<mark>度报</mark>告.pdf']);
   assert.doesNotMatch(box.output, /console-secret/);

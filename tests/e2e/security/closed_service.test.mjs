@@ -8,6 +8,7 @@ import { ClientApi, clientApiOn, clientDescription } from '../support/client_api
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 import { peer, say, textPayload } from '../support/pushes.mjs';
+import { completeSearch } from '../support/search.mjs';
 import { settle } from '../support/settle.mjs';
 
 const mark = 'Zanzibar';
@@ -149,7 +150,7 @@ async function leaksTo(uid, targets, wanted = () => true) {
     for (const fields of [...targets, ...single]) {
       const payload = path === '/message/search' ? { content: mark } : textPayload('edit');
       const body = Object.fromEntries(Object.entries({ ...fields, payload }).filter(([x]) => x in properties));
-      const res = await as(uid).call(path, body);
+      const res = await completeSearch(() => as(uid).call(path, body));
       understood ||= res.status !== 400;
       if (hasMark(res.body))
         leaks.add(path);

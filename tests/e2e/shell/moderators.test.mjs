@@ -8,7 +8,7 @@ import { after, before, test } from 'node:test';
 import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
 import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { ask, run, toNode } from '../support/shell.mjs';
+import { ask, run, toNode, wholeTable } from '../support/shell.mjs';
 import { moderateSpamWave, moderatorAddress, moderatorOptions } from '../support/spam_wave.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-moderators-'));
@@ -275,7 +275,8 @@ test('the search by name ignores case in each alphabet, and needs no login of th
   for (const [uid, name] of Object.entries({ n1: 'Éloïse Straße', n2: 'Мария', n3: 'Мария Иванова' }))
     await node.must('/channel/profile', { ...person(uid), name });
   await node.erase('n3');
-  const found = async (text) => (await ask(node, `names "${text}"`)).rows.map((x) => x.uid).join();
+  const found = async (text) =>
+    (await wholeTable((x) => ask(node, x), `names "${text}"`)).rows.map((x) => x.uid).join();
   await eventually(async () => await found('МАРИЯ') === 'n2', 'the erasure of the name');
   for (const [text, uid] of [['éLOÏSE', 'n1'], ['eloise STRASSE', 'n1'], ['АРИ', 'n2'], ['Иванова', '']])
     assert.equal(await found(text), uid, text);

@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
-import { ask, askFresh } from '../support/shell.mjs';
+import { ask, askFresh, wholeTable } from '../support/shell.mjs';
 
 const group = { channel_id: 'team', channel_type: 2 };
 const binary = Buffer.concat([Buffer.from([0]), randomBytes(300_000)]);
@@ -18,7 +18,7 @@ const look = (line, id = 2) => askFresh(c.node(id), line);
 const cells = ({ rows }, ...names) =>
   rows.map((x) => names.map((name) => x[name]).join(' '));
 const found = async (text) =>
-  cells(await look(`find ${text}`), 'kind', 'name', 'seq').map((x) => x.trim());
+  cells(await wholeTable(look, `find ${text}`), 'kind', 'name', 'seq').map((x) => x.trim());
 
 before(async () => {
   c = await Cluster.start('--cluster.groups=3');
@@ -66,7 +66,7 @@ test('find needs no channel', async () => {
     assert.deepEqual(await found(text), rows, text);
   const user = await look('find ann');
   assert.equal(user.scanned, 0);
-  assert.ok(!(await look(`find ann --after ${user.next}`)).next);
+  assert.deepEqual((await look(`find ann --after ${user.next}`)).rows, []);
   await assert.rejects(look(`find ann --after ${user.next}`, 1), /not a cursor/);
 });
 
@@ -91,8 +91,8 @@ test('message shows the stages on all nodes', async () => {
 test('only the operate role reads a payload, and each read is logged', async () => {
   const node = c.node(2);
   await assert.rejects(look('payload team/2 1'), /needs operate/);
-  for (const line of ['find n1', 'history team/2', 'message team/2 1'])
-    assert.doesNotMatch(JSON.stringify(await look(line)), /secret|c2VjcmV0/);
+  for (const table of [await wholeTable(look, 'find n1'), await look('history team/2'), await look('message team/2 1')])
+    assert.doesNotMatch(JSON.stringify(table), /secret|c2VjcmV0/);
   assert.equal((await ask(node, 'payload team/2 1')).payload, 'secret');
   assert.equal((await ask(node, 'payload team/2 2')).payload, '新');
   const deleted = await ask(node, 'payload team/2 3');

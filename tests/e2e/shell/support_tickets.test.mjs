@@ -12,7 +12,7 @@ import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
 import { secretFile, signJwt, tryLogin } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { ask } from '../support/shell.mjs';
+import { ask, wholeTable } from '../support/shell.mjs';
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 const manual = read('docs/operate/support.md');
@@ -39,12 +39,8 @@ async function post(from, channel) {
 }
 
 /** Follows the cursor through pages of one row. */
-async function allPages(line, ...columns) {
-  const res = [];
-  for (let x; !x || x.next; res.push(...x.rows.map((row) => cellsOf(row, columns))))
-    x = await look(`${line} --limit 1 ${x ? `--after ${x.next}` : ''}`);
-  return res;
-}
+const allPages = async (line, ...columns) =>
+  (await wholeTable(look, `${line} --limit 1`)).rows.map((x) => cellsOf(x, columns));
 
 async function search(text) {
   await page.fill('#search', text);

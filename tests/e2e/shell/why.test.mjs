@@ -8,7 +8,7 @@ import { after, before, test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
-import { ask, run, toNode } from '../support/shell.mjs';
+import { ask, run, toNode, wholeTable } from '../support/shell.mjs';
 
 const group = 2;
 const trigger = join(mkdtempSync(join(tmpdir(), 'jindou-why-')), 'fault');
@@ -118,7 +118,7 @@ test('an erased sender is not named', async () => {
   const { id } = await (await node.login('ghost')).send('x', 'erased', group);
   await node.erase('ghost');
   const said = await expectWhy('erased/2', id, 'b', 'deleted');
-  assert.doesNotMatch(JSON.stringify([said, await ask(node, `find ${id}`)]),
+  assert.doesNotMatch(JSON.stringify([said, await wholeTable((x) => ask(node, x), `find ${id}`)]),
     /ghost/);
 });
 

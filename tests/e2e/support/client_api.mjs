@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 
 import { parseWithAllForms } from '../../../scripts/docs/api-reference.mjs';
 import { httpCall } from './http_call.mjs';
+import { completeSearch } from './search.mjs';
 
 export const clientApiOn = '--client-api.addr=127.0.0.1:0';
 
@@ -50,6 +51,9 @@ export class ClientApi {
     assert.equal(res.status, 200, `${path}: ${res.body.msg}`);
     return res.body;
   }
+
+  /** Returns the hits of a search that has seen all messages. */
+  search(body) { return completeSearch(() => this.ok('/message/search', body)); }
 
   /** Returns an error as text, such as "403 not_allowed", or "200". */
   async outcome(path, body) {

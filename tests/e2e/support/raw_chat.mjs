@@ -7,6 +7,7 @@ import { Api, base64, group } from './api.mjs';
 import { ClientApi, clientApiOn } from './client_api.mjs';
 import { eventually, NodeProcess } from './node_process.mjs';
 import { peer } from './pushes.mjs';
+import { completeSearch } from './search.mjs';
 import { verb } from './verbs.mjs';
 
 export const chatOptions = ['--cluster.groups=2', clientApiOn, '--client-api.calls-per-second=0',
@@ -87,10 +88,7 @@ class User extends Caller {
 
   /** Returns the texts that the search finds. */
   async search(content) {
-    const { messages } = await eventually(async () => {
-      const res = await this.ok('/message/search', { payload: { content } });
-      return !res.incomplete && res;
-    }, 'the search index');
+    const { messages } = await completeSearch(() => this.ok('/message/search', { payload: { content } }));
     return messages.map((x) => JSON.parse(Buffer.from(x.payload, 'base64')).content);
   }
 }

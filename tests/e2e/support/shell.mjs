@@ -58,6 +58,19 @@ export const askFresh = (node, line) => eventually(async () => {
   return res.stale !== 'yes' && !res.silent && res;
 }, `a complete response to ${line}`);
 
+/**
+ * Follows the cursor of a command, and returns its last page with the rows of all pages. `find` and
+ * `names` end a page after less than a second, even an empty one. `look(line)` asks for one page.
+ */
+export async function wholeTable(look, line) {
+  let res = await look(line);
+  while (res.next) {
+    const page = await look(`${line} --after ${res.next}`);
+    res = { ...page, rows: [...res.rows, ...page.rows] };
+  }
+  return res;
+}
+
 /** Makes `node` the leader of a Raft group. */
 export const makeLeader = (node, group) => eventually(async () => {
   if (await node.metric(`jindou_raft_leader{group="${group}"}`) === node.id)
