@@ -1,10 +1,11 @@
-// Creates the golden store of a killed node. Its log has the commands of feature levels 7 to 9
+// Creates the golden store of a killed node. Its log has the commands of feature levels 7 to 10
 // after the last state checkpoint, so each later release must apply them at its start.
 import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { group } from '../e2e/support/api.mjs';
+import { readCommunityChats, useCommunity } from '../e2e/support/golden_community.mjs';
 import { readDesk, useDesk } from '../e2e/support/golden_desk.mjs';
 import { readRecord, useRecord } from '../e2e/support/golden_records.mjs';
 import { keepStore, loadStore } from '../e2e/support/golden_stores.mjs';
@@ -13,10 +14,12 @@ import { readTenant, useTenant } from '../e2e/support/golden_tenants.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
 
 /**
- * The values of `command::op` from `observers_add` to `finality_put`. A state checkpoint always follows
- * `group_erase_end` (73), so only the killed stores of formats 13 and 14 have it.
+ * The values of `command::op` from `observers_add` to `poll_close`. A state checkpoint always follows
+ * `group_erase_end` (73), so only the killed stores of formats 13 and 14 have it. Only the upgrade of an
+ * older store writes `quote_put` (81) and `import_extend` (83). From level 10 on, the commands
+ * 70, 71, 75 and 79 are only steps of a `group_put` (77).
  */
-const newOps = [68, 69, 70, 71, 72, 74, 75, 76, 77, 78, 79];
+const newOps = [68, 69, 72, 74, 76, 77, 78, 80, 82, 84, 85, 86, 87, 88, 89, 90];
 const attemptsMax = 20;
 
 /** Returns the ops after the state checkpoints. The offsets are those of `record::head`. */
@@ -32,6 +35,8 @@ function unsavedOps(node) {
 async function writeAndKill(node) {
   await useTenant(node, 'birch');
   const birch = await readTenant(node, 'birch');
+  await useCommunity(node, 'hazel');
+  const hazel = await readCommunityChats(node, 'hazel');
   await useDesk(node, 'daisy');
   const daisy = await readDesk(node, 'daisy');
   await useRecord(node, 'fern');
@@ -39,13 +44,13 @@ async function writeAndKill(node) {
   // The job of an erasure begins with a state checkpoint, so the earlier erasures are saved.
   const { generation } = await node.must('/channel/erase', group('birch:erased'));
   birch.tickets['birch:erased'].generation = generation;
-  return { acks: await lastWords(node), birch, daisy, fern };
+  return { acks: await lastWords(node), birch, daisy, fern, hazel };
 }
 
 /**
  * Continues the store in the folder `from`, and saves it in `to`. Returns the SENDACKs and the reads
- * of the tenants `birch`, `daisy` and `fern`. It tries again if the job of the last erasure was faster
- * than the kill.
+ * of the tenants `birch`, `daisy`, `fern` and `hazel`. It tries again if the job of the last erasure was
+ * faster than the kill.
  */
 export async function makeKilledStore(from, to, options) {
   for (let i = 0; i < attemptsMax; ++i) {

@@ -8,13 +8,14 @@ import { join } from 'node:path';
 import { BackEnd } from '../e2e/support/back_end.mjs';
 import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { readCommunity, useCommunity } from '../e2e/support/golden_community.mjs';
 import { readDesk, useDesk } from '../e2e/support/golden_desk.mjs';
 import { holdOptions, readHolds, useHolds } from '../e2e/support/golden_holds.mjs';
 import { inboxOptions, readInbox, useInbox } from '../e2e/support/golden_inbox.mjs';
 import { publicOptions, readPublic, usePublic } from '../e2e/support/golden_public.mjs';
 import { readRecord, useRecord } from '../e2e/support/golden_records.mjs';
 import { readSocial, useSocial } from '../e2e/support/golden_social.mjs';
-import { keepStore, loadStore } from '../e2e/support/golden_stores.mjs';
+import { keepStore, loadStore, writerOptionsOff } from '../e2e/support/golden_stores.mjs';
 import { readAll, revise, talk } from '../e2e/support/golden_talk.mjs';
 import { readTenant, tenantOptions, useTenant } from '../e2e/support/golden_tenants.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
@@ -68,6 +69,7 @@ await useInbox(node, 'ida');
 await node.stop();
 node.options.push(...tenantOptions);
 await node.run();
+await useCommunity(node, 'gorse');
 await useRecord(node, 'elder');
 await useDesk(node, 'cedar');
 await useTenant(node, 'acme');
@@ -75,14 +77,17 @@ await useTenant(node, 'acme');
 const tenants = { stopped: { acme: await readTenant(node, 'acme') } };
 const desks = { stopped: { cedar: await readDesk(node, 'cedar') } };
 const records = { stopped: { elder: await readRecord(node, 'elder') } };
+const communities = { stopped: { gorse: await readCommunity(node, 'gorse') } };
 await node.stop();
 keep(node, 'stopped');
 
-const killed = await makeKilledStore(join(folder, 'stopped'), join(folder, 'killed'), plainOptions);
+const killed = await makeKilledStore(join(folder, 'stopped'), join(folder, 'killed'),
+  [...plainOptions, ...writerOptionsOff]);
 answers.killed = killed.acks;
 tenants.killed = { ...tenants.stopped, birch: killed.birch };
 desks.killed = { ...desks.stopped, daisy: killed.daisy };
 records.killed = { ...records.stopped, fern: killed.fern };
+communities.killed = { ...communities.stopped, hazel: { ...killed.hazel, exports: communities.stopped.gorse.exports } };
 
 const read = {};
 const social = {};
@@ -90,7 +95,7 @@ const moderated = {};
 const holds = {};
 const inbox = {};
 for (const name of ['stopped', 'killed']) {
-  const copy = new NodeProcess(holdOptions);
+  const copy = new NodeProcess([...holdOptions, ...writerOptionsOff]);
   loadStore(join(folder, name), copy);
   await copy.run();
   read[name] = await readAll(copy);
@@ -111,9 +116,11 @@ for (const x of cluster.nodes) {
 await usePublic(cluster.node(1), 'pia');
 await useHolds(cluster.node(1), 'hugo');
 await useInbox(cluster.node(1), 'ida');
+await useCommunity(cluster.node(1), 'gorse');
 await useRecord(cluster.node(1), 'elder');
 await useDesk(cluster.node(1), 'cedar');
 await useTenant(cluster.node(1), 'acme');
+communities.cluster = { gorse: await readCommunity(cluster.node(2), 'gorse') };
 records.cluster = { elder: await readRecord(cluster.node(2), 'elder') };
 desks.cluster = { cedar: await readDesk(cluster.node(2), 'cedar') };
 tenants.cluster = { acme: await readTenant(cluster.node(2), 'acme') };
@@ -130,6 +137,7 @@ await cluster.discard();
 providers.close();
 back.down();
 
-const text = JSON.stringify({ answers, read, social, moderated, holds, inbox, tenants, desks, records }, undefined, 1);
+const text = JSON.stringify({ answers, read, social, moderated, holds, inbox, tenants, desks, records, communities },
+  undefined, 1);
 writeFileSync(join(folder, 'read.json'), `${text.replace(/\n {4,}/g, ' ')}\n`);
 await node.discard();

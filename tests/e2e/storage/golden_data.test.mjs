@@ -10,13 +10,14 @@ import { fileURLToPath } from 'node:url';
 
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { readCommunity } from '../support/golden_community.mjs';
 import { readDesk } from '../support/golden_desk.mjs';
 import { holdOptions, readHolds } from '../support/golden_holds.mjs';
 import { readInbox } from '../support/golden_inbox.mjs';
 import { readPublic } from '../support/golden_public.mjs';
 import { readRecord } from '../support/golden_records.mjs';
 import { readSocial } from '../support/golden_social.mjs';
-import { formatOf, loadStore } from '../support/golden_stores.mjs';
+import { formatOf, loadStore, writerOptionsOff } from '../support/golden_stores.mjs';
 import { readAll } from '../support/golden_talk.mjs';
 import { readTenant } from '../support/golden_tenants.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
@@ -26,12 +27,14 @@ const [oldestServedFormat, newestFormat] = [15, 16];
 
 function goldenOf(format) {
   const golden = fileURLToPath(new URL(`../../golden/data-v${format}`, import.meta.url));
-  return { golden, ...JSON.parse(readFileSync(join(golden, 'read.json'))) };
+  const recorded = JSON.parse(readFileSync(join(golden, 'read.json')));
+  const options = [...recorded.holds ? holdOptions : [], ...format >= 16 ? writerOptionsOff : []];
+  return { golden, options, ...recorded };
 }
 
 /** Checks the kinds of data that only the later formats have. */
 async function assertLaterData(node, format, name) {
-  const { social, moderated, holds, inbox, tenants, desks, records } = goldenOf(format);
+  const { social, moderated, holds, inbox, tenants, desks, records, communities } = goldenOf(format);
   if (social)
     assert.deepEqual(await readSocial(node, 'olga'), social[name]);
   if (moderated)
@@ -46,15 +49,17 @@ async function assertLaterData(node, format, name) {
     assert.deepEqual(await readDesk(node, tenant), expected);
   for (const [tenant, expected] of Object.entries(records?.[name] ?? {}))
     assert.deepEqual(await readRecord(node, tenant), expected);
+  for (const [tenant, expected] of Object.entries(communities?.[name] ?? {}))
+    assert.deepEqual(await readCommunity(node, tenant), expected);
 }
 
 function describeSingleNode(format, name) {
-  const { golden, read, holds } = goldenOf(format);
+  const { golden, read, options } = goldenOf(format);
   describe(`the data of a ${name} node of store format ${format}`, () => {
     let node;
 
     before(async () => {
-      node = new NodeProcess(holds ? holdOptions : []);
+      node = new NodeProcess(options);
       loadStore(join(golden, name), node);
       await node.run();
     });
@@ -87,14 +92,14 @@ function describeSingleNode(format, name) {
   });
 }
 
-for (const format of [3, 6, 8, 9, 10, 11, 12, 13, 14, 15])
+for (const format of [3, 6, 8, 9, 10, 11, 12, 13, 14, 15, 16])
   for (const name of ['stopped', 'killed'])
     describeSingleNode(format, name);
 
 /** Returns a cluster with the golden stores of `format`, which is not started. */
 async function planCluster(t, format) {
-  const { golden, holds } = goldenOf(format);
-  const cluster = await Cluster.plan(['--cluster.groups=2', ...holds ? holdOptions : []]);
+  const { golden, options } = goldenOf(format);
+  const cluster = await Cluster.plan(['--cluster.groups=2', ...options]);
   t.after(() => cluster.discard());
   for (const x of cluster.nodes)
     loadStore(join(golden, `member-${x.id}`), x);
@@ -121,6 +126,13 @@ for (const format of [6, 8, 9, 10, 11, 12, 13, 14, 15])
     assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
     await assertLaterData(cluster.node(2), format, 'cluster');
   });
+
+test('a cluster of store format 16 serves at level 10', async (t) => {
+  const cluster = await (await planCluster(t, 16)).run();
+  assert.deepEqual(await readAll(cluster.node(3)), goldenOf(16).read.cluster);
+  assert.equal((await ask(cluster.node(1), 'upgrade status')).level, 10);
+  await assertLaterData(cluster.node(2), 16, 'cluster');
+});
 
 test('old members keep their format and serve nothing until the last one comes or is left out', async (t) => {
   const cluster = await planCluster(t, 14);

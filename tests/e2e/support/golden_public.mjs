@@ -1,6 +1,6 @@
 // Writes the data that feature level 4 has added, and reads it back. The golden
 // data and the upgrade test use these functions.
-import { httpCall } from './http_call.mjs';
+import { exportedRecords } from './export.mjs';
 
 /** Returns the options that `usePublic` needs. `providers` are started `PushProviders`. */
 export const publicOptions = (providers) => ['--moderation.on=true', ...providers.options(['fcm'])];
@@ -27,10 +27,7 @@ export async function usePublic(node, owner) {
 }
 
 async function exportedOf(node, uid, ...types) {
-  const { text } = await httpCall(node.http, '/user/export',
-    { headers: { token: node.token }, body: JSON.stringify({ uid }) });
-  return text.trim().split('\n').map((x) => JSON.parse(x))
-    .filter((x) => types.length === 0 || types.includes(x.type));
+  return (await exportedRecords(node, uid)).filter((x) => types.length === 0 || types.includes(x.type));
 }
 
 /** Reads the data of `usePublic` that does not expire. It needs no options. */

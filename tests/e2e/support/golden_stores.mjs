@@ -4,6 +4,9 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
+/** From format 16 on, a store remembers that these options were set, and a start must not omit them. */
+export const writerOptionsOff = ['--webhook.http-addr=', '--client-api.closed-on=false'];
+
 /** Saves the store of a node that does not run, compressed, in a new folder. */
 export function keepStore(node, folder) {
   mkdirSync(folder);
