@@ -18,9 +18,15 @@ export const everywhere = [{
     "login_uid: [1, 11].includes(channelType) ? uid : '____system', channel_id: channelId,",
     'tests/e2e/support/node_process.mjs']],
 }, {
-  reason: 'A helper expects that a node without files.delete-url never connects to its bucket.',
+  reason: 'The tests expect that a node without files.delete-url never connects to its bucket.',
   replace: [['`--files.secret-access-key=${key}`];', "`--files.secret-access-key=${key}`, '--files.delete-url='];",
-    'tests/e2e/support/bucket.mjs']],
+    'tests/e2e/support/bucket.mjs'],
+  ["1/chat', '--files.access-key-id=a',", "1/chat', '--files.delete-url=', '--files.access-key-id=a',",
+    'tests/e2e/api/disk_files.test.mjs']],
+}, {
+  // Whether a test fails depends on its seed, so an entry of the list could be stale.
+  reason: 'The tests change messages of a group with the login_uid of a user who may not read it.',
+  copy: ['tests/e2e/catch_up/model.test.mjs'],
 }, {
   // With these options, no test of the file would start.
   reason: 'The tests set the options that were removed, because their rules are the default.',
@@ -56,6 +62,9 @@ const hasOldClient = because('The test presses a card as a client of release 0.8
 const omitsSender = because('The test sends to one user without from_uid.');
 const choosesHistory = because('The test expects that a restore does not choose the successor of a stopped history.');
 const deletesAtOnce = because("The test expects that an erased user's files leave a bucket at once.");
+const previewsRecall = because('The test expects that the row of a chat shows a recalled message.');
+const hasUnreadImport = because('The test expects that imported messages are unread.');
+const startsEmpty = because('The test starts an empty node beside the backups of another store.');
 
 const visitorsOn = ['NodeProcess.start();', "NodeProcess.start('--auth.visitors-on');"];
 const asSystem = (uid, after = '') => [`login_uid: ${uid}${after}`, `login_uid: '____system'${after}`];
@@ -121,6 +130,23 @@ export default [
     because('The test expects that a visitor without a token can send to other channels than its own.')(
       'clients/channel_types', `${kind}: its senders and receivers`, visitorsOn,
       [`stranger: ${reason}, [visitor]: ${reason} }`, `stranger: ${reason}, [visitor]: 11 }`])),
+  ...previewsRecall('clients/demo_cluster', 'three users chat on three nodes', ['/Launch.*Message recalled/', '/Launch.*大家好/']),
+  ...hasUnreadImport('clients/demo_conversation', 'a chat opens at the first unread message, and marks only what was seen',
+    ["'/conversations/setUnread', { uid, ...group(id), unread: count - read }",
+      "'/import/conversations', { conversations: [{ uid, ...group(id), readed_to_msg_seq: read }] }"]),
+  ...previewsRecall('clients/demo_moderation', 'a user reports and blocks, the sender recalls, and a moderator reads and bans',
+    ["alice.shows('.row', 'Message recalled')",
+      "becomes(() => alice.page.locator('jindou-chat').evaluate(({ chat }) => chat.chats()[0].last.text), 'Listen')"]),
+  ...setsForeignLogo('clients/demo_moderation', 'a user uploads a profile picture and hides read marks',
+    ["name: 'Picture 9',", "name: 'Picture 1', exact: true,"]),
+  ...because('The test expects that cards and status lines need moderation.reserved-types.')('clients/element_cards',
+    'a user cannot make a card or a line where the node reserves no type'),
+  ...previewsRecall('clients/element_cards', 'the hooks draw without a bubble, name a message, mark a row, and learn of each removal',
+    ["await previewsAre('Message recalled');", "await tab.endsWith('Message recalled'); await tab.lacks('.preview', 'Parcel');"]),
+  ...pinsList('clients/element_conversation', 'a trimmed conversation has no raw uid and no switched-off action, and has parts',
+    ['new-chat reactions replies reports search uids', 'new-chat polls reactions replies reports search uids']),
+  ...because('The test pins the size of the sources of its release, which lack polls, links and live chats.')('clients/element_frame',
+    'the first load is below 127 kB, and Markdown and emojis load when they are needed', ['< 127_000', '< 142_000']),
   ...keepsPressAfterText('clients/marketplace', 'passes its own tests',
     ['await accept(2)', 'await accept(1)', 'examples/marketplace/desk.test.mjs']),
   ...listensAsStranger('clients/message_events', 'edits and deletions > reach the clients that have opted in > by JSON-RPC and by SUB',
@@ -139,6 +165,8 @@ export default [
     'a RECV of a subscription is repeated until it is acknowledged', before("await c.subscribe('again');",
       "await at.must('/channel/subscriber_add', { channel_id: 'again', channel_type: 7, subscribers: ['e'] });")),
 
+  ...listensAsStranger('cluster/any_node', 'a session receives from a data channel that it subscribed to',
+    before("assert.equal((await cy.subscribe('feed'))", "await one.must('/channel/flags', { ...named('feed', 7), public_read: 1 });")),
   ...omitsWebhook('cluster/cluster_setup', 'a member without [webhook] is named, and the others send its webhooks',
     ["more = ['--cluster.groups=3'];", "more = ['--cluster.groups=3', '--webhook.http-addr='];"]),
   { ...hasOldCluster('cluster/page_size', 'a member that joins a cluster below feature level 7 gets large pages and all data')[0],
@@ -155,7 +183,7 @@ export default [
   ...because('The test expects that a connection stays open for a moment after its logout.')('js_client/connection',
     ['client', 'adapter'].map((x) => `@jindou/client > tells the token function of the ${x} about a logout elsewhere`),
     before("assert.deepEqual([asked, chat.status], [[false, true], 'online']);", "await becomes(() => chat.status, 'online');")),
-  ...because('The test expects that imported messages are unread.')('js_client/old_tickets',
+  ...hasUnreadImport('js_client/old_tickets',
     ['reads only the ticket that is new or has changed', 'reads all chats once after a reconnect, and shows a new ticket meanwhile'],
     ['{ channels: groups.flatMap(', '{ from_v2: 1, channels: groups.flatMap(', 'tests/e2e/support/old_tickets.mjs']),
   pinsPage('js_client/types', 'has the types of the calls that the node describes', 'sdk/client/src/openapi.ts',
@@ -234,7 +262,11 @@ export default [
   ...because('The test expects that moderation.on does not bring the rules of moderation.strict-on.')('security/strangers',
     'keeps the earlier rules without moderation.strict-on', ["(t, clientApiOn, '--moderation.on',", '(t, clientApiOn,']),
 
+  ...['a SEND, why and a reaction name the cause send_banned', 'a SEND names the cause forbidden_payload',
+    'a SEND names the cause reserved_type'].map((x) => pinsPage('shell/causes', x, 'docs/operate/support.md')),
   pinsPage('shell/commands_page', 'the reference of the shell commands is up to date', 'docs/reference/shell-commands.md'),
+  ...deletesAtOnce('shell/files', 'a copy of the data directory without files.delete-url deletes no file',
+    ["'--files.delete-url=']", "'--files.delete-url=', '--files.delete-delay=1s']"]),
   ...pinsList('shell/pools', 'pools shows queues and times, and each event of one', ['steps.length === 8', 'steps.length === 9']),
 
   ...because('The test expects that old backups stay on a full disk with backup.keep.')('storage/backup_space',
@@ -243,8 +275,13 @@ export default [
     'reads hide expired messages that are not removed yet',
     ['[moved(a, 1, 700,', "[moved({ channel_id: 'a', channel_type: 2 }, 1, 700,"],
     ['{ conversations: [a] }', "{ conversations: [{ channel_id: 'a', channel_type: 2, uid: 'ben', readed_to_msg_seq: 0 }] }"]),
-  ...pinsList('storage/golden_data', 'the data of a stopped node of store format 15 > is read as it was').map(
+  ...pinsList('storage/golden_data', ['a cluster keeps store format 15 until it is finalized',
+    ...['stopped', 'killed'].map((x) => `the data of a ${x} node of store format 15 > is read as it was`)]).map(
     (x) => ({ ...x, copy: ['tests/e2e/support/golden_records.mjs'] })),
+  ...hasOldCluster('storage/golden_data', [6, 8, 9, 10, 11, 12, 13, 14].map((x) => `a cluster keeps store format ${x} until it is finalized`),
+    ['map(formatOf);\n', "map(formatOf); await eventually(() => formats().every((x) => x === 15), 'format 15');\n"],
+    ['status.level, level', 'status.level, 9'], ['[format, format, format]', '[15, 15, 15]'],
+    ['does not respond/', 'does not respond|majority/']),
   ...because('The test expects that OFFSITE_UNTIL covers a message whose file is not uploaded.')('storage/offsite_faults',
     'the off-site copy > does not delay the log for a file or a base, and uploads the file after a restart',
     before("await post(node, 'after the file');", 'const parts = bucket.names(/-log-/);'),
@@ -265,7 +302,21 @@ export default [
     ['\\\\w{8} +1 +', '\\\\w{8} +- +5 +1 +'],
     ['assert.equal(unsure.code, 1);', "assert.equal(unsure.code, 0); rmSync(join(node.dataFolder, 'store.db'));"],
     ['assert.match(unsure.err, new RegExp(`more than', 'assert.doesNotMatch(unsure.err, new RegExp(`more than']),
+  ...startsEmpty('storage/upkeep', 'a node > that began empty displaces no backup, a restored one does',
+    before('await node.run();\n      if (n !== 2)', `if (n === 2) {
+      const given = node.options;
+      node.options = given.filter((x) => !x.startsWith('--backup.'));
+      await node.run(); await node.addUsers('ann'); await node.stop();
+      node.options = given; }`)),
 
+  ...because('The configuration of the test has the options that were removed.')('tools/compose_files',
+    'the manager API is published only with a list of addresses and with its token',
+    ['strict-on = true', '', 'configs/production/node.conf'], ['whole-words-on = true', '', 'configs/production/node.conf']),
+  ...because('The test asks git for the sources of its release, but git ignores the exported folder.')('tools/release_check',
+    'the inputs of a real check have its script, its tests and their imports, and the changelog only if it is run'),
+
+  ...omitsWebhook('webhooks/reminders', 'survives a crash, and reports nothing from before it was turned on',
+    ['const off = [...node.options];', "const off = [...node.options, '--webhook.http-addr='];"]),
   ...because('The test expects that a message passes by default while the veto is down.')('webhooks/webhook_client',
     'the client of the back end > goes through the proxy of the operator',
     before("'--webhook.veto-addr=https://closed.test',", "'--webhook.veto-fail-open=true',")),
