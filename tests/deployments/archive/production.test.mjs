@@ -19,7 +19,7 @@ after(() => machine.halt());
 
 const ca = '/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt';
 const run = (lines) => machine.run(`export CURL_CA_BUNDLE=${ca}\n${lines}`);
-const steps = (heading, language) => blocksOf('production', heading, undefined, language);
+const steps = (heading, language) => blocksOf('production', heading, language);
 const read = (path) => readFileSync(machine.root + path, 'utf8').trim();
 const logIn = async () => site.call(tokenOf(linksIn(await run('jindou-shell -e "login-link alice"'))[0]), '/file/limits', {});
 
@@ -86,7 +86,7 @@ test('a back end on another machine and moderators get in', async () => {
 
 test('the node serves port 443 itself, and takes a renewed certificate', async () => {
   const [certify, start] = blocksOf('nginx', 'Go live without a proxy');
-  const [options] = blocksOf('nginx', 'Go live without a proxy', undefined, 'ini');
+  const [options] = blocksOf('nginx', 'Go live without a proxy', 'ini');
   const renew = async () => {
     await run(certify.replace(/^apt-get .*/m, ''));
     site = new Site(`https://${host}`, read(`/etc/letsencrypt/live/${host}/fullchain.pem`));
