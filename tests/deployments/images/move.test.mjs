@@ -68,10 +68,20 @@ async function assertNoStart(project) {
   assert.match(early.output, /jindou-move/);
 }
 
-/** Sends a message through a real v2, and waits until v2 has stored it. */
+/**
+ * Sends a message through a real v2, and waits until v2 has stored it. Until its slots have
+ * leaders, v2 can accept a message and then drop it. Only its log shows that.
+ */
 async function sayInV2(v2, text) {
-  await v2.until(() => backEnd.say(text).catch(() => false), 'a leader in v2');
-  await v2.until(async () => (await backEnd.history()).includes(text), 'the message in v2');
+  const drops = () => v2.output.split('store message failed').length;
+  for (let isStored = false; !isStored;) {
+    const before = drops();
+    await v2.until(() => backEnd.say(text).catch(() => false), 'a leader in v2');
+    await v2.until(async () => {
+      isStored = (await backEnd.history()).includes(text);
+      return isStored || drops() > before;
+    }, 'the message in v2');
+  }
 }
 
 test(`the three steps move from ${program ? 'a real' : 'a model of'} v2`, async (t) => {
