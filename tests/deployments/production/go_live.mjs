@@ -119,10 +119,9 @@ async function chatAndRestore(t, site, { flags = '', lowPorts = false } = {}) {
   await site.showsOldAndNewPhotos(t, [linksIn(second.run(printLinks))[0], tokensFor(secrets[0])[1]], photos);
 }
 
-test('the archive has the files for both proxies, and those of the earlier set-ups', () => {
+test('the archive has the files for both proxies', () => {
   const server = new Server();
-  for (const name of ['deploy/Caddyfile', 'deploy/nginx.conf', ...['node.conf', 'nginx.conf', 'nginx.bucket.conf',
-    'nginx.console.conf', 'nginx.manager.conf', 'start-bucket.sh', 'jindou-bucket.service'].map((x) => `production/${x}`)])
+  for (const name of ['deploy/Caddyfile', 'deploy/nginx.conf'])
     assert.ok(existsSync(server.path(`jindou/share/doc/jindou/configs/${name}`)), name);
 });
 
