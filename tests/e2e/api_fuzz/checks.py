@@ -15,10 +15,12 @@ REFUSED_BY_RULE = re.compile("stream closed|256 event keys|offset does not match
 
 # The command of these calls checks the state of the group and of its members,
 # because a check before the command could be out of date when it is applied.
-GROUP_CALLS = ("/channel/role", "/channel/silence", "/channel/settings")
+GROUP_CALLS = ("/channel/role", "/channel/silence", "/channel/settings",
+               "/channel/invite_add", "/channel/request_answer")
 REFUSED_BY_GROUP = re.compile("the group is disbanded|not a member of the group"
                               "|role does not allow|the owner keeps the role"
-                              "|only a group that exists can be frozen")
+                              "|only a group that exists (can be frozen|has links)"
+                              "|at most 20 links|no request of this user waits")
 
 # A forward counts toward the user's daily uploads before the target stores it.
 REFUSED_AFTER_QUOTA = ("/file/forward", "an id or a text is too long")
