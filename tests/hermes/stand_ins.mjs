@@ -42,6 +42,14 @@ export default {
   deepEqual: (a, b) => check(isSame(a, b), a, b),
   ifError: (x) => check(x === undefined || x === null, x),
   doesNotMatch: (text, pattern) => check(!pattern.test(text), text),
+  throws(work, type) {
+    try {
+      work();
+    } catch (error) {
+      return check(error instanceof type, String(error));
+    }
+    return check(false, 'no exception');
+  },
   rejects: (work, fields = {}) => work.then(() => check(false, 'no rejection'), (error) =>
     check(fields instanceof RegExp ? fields.test(error)
       : Object.keys(fields).every((x) => error[x] === fields[x]), String(error))),
