@@ -14,10 +14,13 @@
 #   BASE_IMAGE    An image of Debian 12 or 13. A prebuilt jindou package must be for the same version.
 #   APT_MIRROR    A mirror of Debian that also has debian-security. Use http://, because the base
 #                 image has no root certificates.
+#   NODEJS_IMAGE  An image that has Node.js 26 and npm in /usr/local. Only the build uses it.
 #   NPM_REGISTRY  A mirror of the npm registry.
+#   PIP_INDEX_URL A mirror of the Python package index, from which the build takes CMake.
 #   JOBS          The number of compilers that run at once. Allow 2.2 GB of memory for each.
 
 ARG BASE_IMAGE=debian:12-slim
+ARG NODEJS_IMAGE=node:26-bookworm-slim
 
 FROM ${BASE_IMAGE} AS base
 ARG APT_MIRROR
@@ -28,11 +31,21 @@ RUN if [ -n "$APT_MIRROR" ]; then \
       "s#https?://[^ ]+/(debian(-security)?)/?( |\$)#${mirror%/debian}/\\1\\3#" {} +; \
   fi
 
-FROM base AS build
+FROM ${NODEJS_IMAGE} AS nodejs
+
+# Debian's Node.js and CMake are too old.
+FROM base AS tools
+COPY --from=nodejs /usr/local /usr/local
+ARG PIP_INDEX_URL
+RUN apt-get update \
+  && apt-get install -y --no-install-recommends ca-certificates libatomic1 python3-pip \
+  && pip install --break-system-packages --no-cache-dir 'cmake==4.4.*'
 WORKDIR /src
 # Only this script is copied first, so that a changed source does not repeat the installation.
 COPY scripts/install.sh scripts/
 RUN scripts/install.sh package && scripts/install.sh console
+
+FROM tools AS build
 COPY . .
 ARG NPM_REGISTRY
 ARG JOBS

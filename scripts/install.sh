@@ -1,6 +1,7 @@
 #!/bin/bash
-# Installs what is missing, with apt, on any system whose apt offers the packages.
-# usage: scripts/install.sh build|console|libraries|test|peers|count|profile|sanitizers|tsan|python|lint|package|arm64|root|archive|images
+# Installs what is missing, with apt, on any system whose apt offers the packages. Debian's CMake,
+# Node.js and Python are too old, so it only checks the versions of those on the PATH.
+# usage: scripts/install.sh build|console|libraries|test|peers|count|profile|sanitizers|tsan|firefox|lint|package|arm64|root|archive|images
 #        scripts/install.sh --list-libraries     prints the libraries that the programs use
 set -euo pipefail
 
@@ -8,8 +9,8 @@ set -euo pipefail
 give_up() {
   cat >&2 <<TEXT
 install.sh: $1.
-Debian 12 and 13 have all packages. On another system, start the chat page in containers
-(docs/operate/docker.md):
+docs/get-started/installation.md says what a build needs. Without that, start the chat page in
+containers (docs/operate/docker.md):
 
   cd configs/deploy
   docker compose up -d --wait
@@ -30,24 +31,20 @@ library_packages="libcaf-dev libssl-dev libsqlite3-dev libspdlog-dev libfmt-dev
   nlohmann-json3-dev libboost-dev prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev
   libcli11-dev libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev libzstd-dev
   libpugixml-dev libcctz-dev"
-build_packages="clang-19 lld-19 make cmake ninja-build ccache curl $library_packages"
+build_packages="clang-19 lld-19 make ninja-build ccache curl $library_packages"
 # What serves on a system that lacks a package, or has a version that does not fit.
 declare -A substitutes=(
   [libboost-dev]=libboost1.81-dev            # Debian 12
   [chromium-headless-shell]=chromium-browser # Ubuntu, where it installs a snap
   [linux-perf]=linux-tools-generic           # Ubuntu
 )
-test_packages="clang-format-19 chromium-headless-shell sqlite3 pigz age zstd
-  python3-grpcio python3-botocore python3-pip"
-# For the Python library: what it needs, builds it, and calls it in the tests.
-python_packages="python3-httpx python3-flask python3-pytest"
-test_packages+=" $python_packages flit git python3-aiosmtpd python3-django python3-starlette"
+test_packages="clang-format-19 chromium-headless-shell sqlite3 pigz age zstd flit git procps"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
   [build]=""
-  [console]=pigz # and npm, unless it is there; build-console.sh, build-demo.sh
-  [libraries]=flit # and npm; build-libraries.sh
+  [console]=pigz # build-console.sh, build-demo.sh
+  [libraries]=flit # build-libraries.sh
   [test]="" # test_packages, as far as nothing else serves
   [peers]="mosquitto nats-server" # bench/peers.sh
   [count]="linux-perf strace"     # bench/everyday.mjs
@@ -55,9 +52,8 @@ declare -A more_packages=(
   # It can upgrade libc6-dev, after which everything compiles again. So `make test` does without it.
   [sanitizers]=libclang-rt-19-dev # also libFuzzer
   [tsan]="libclang-rt-19-dev llvm-19 xz-utils" # the names in its reports, and the sources of CAF
-  [python]=python3-venv           # api-fuzz.sh
   [firefox]=firefox-esr           # push-test.sh
-  [lint]="clang-tidy-22 shellcheck flake8 mypy $python_packages" # lint.sh
+  [lint]="clang-tidy-22 shellcheck" # lint.sh
   [package]="dpkg-dev fakeroot file flit" # deb.sh
   [arm64]="qemu-user binutils-aarch64-linux-gnu" # arm64-root.sh, and the build with that root
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh
@@ -84,11 +80,18 @@ installed_name() {
 
 is_installed() { installed_name "$1" >/dev/null; }
 
-# A Node.js that is already there stays, wherever it came from, if it knows what
-# the tests ask for: 18.19, 20.10 and later ones do.
-has_node() {
-  command -v node >/dev/null && command -v npm >/dev/null || return 1
-  node --test-concurrency=1 --eval 0 >/dev/null 2>&1
+# Gives up unless the program $1 has version $2 or a later one. $3 is its name for people.
+need_version() {
+  local found=
+  [[ $("$1" --version 2>/dev/null) =~ [0-9]+\.[0-9.]+ ]] && found=${BASH_REMATCH[0]}
+  dpkg --compare-versions "${found:-0}" ge "$2" ||
+    give_up "jindou needs $3 $2 or later on the PATH${found:+, but \`$1\` has version $found}"
+}
+
+check_versions() {
+  [ "$1" = libraries ] || need_version cmake 4.4 CMake
+  [[ $1 != @(console|libraries|test|lint) ]] || need_version node 26 Node.js
+  [[ $1 != @(test|lint) ]] || need_version python3 3.15 Python
 }
 
 missing_packages() {
@@ -97,13 +100,11 @@ missing_packages() {
   for name in $compiler ${more_packages[$1]}; do
     is_installed "$name" || echo "$name"
   done
-  [[ $1 != console && $1 != libraries ]] || command -v npm >/dev/null || echo npm
   [ "$1" = test ] || return 0
   for name in $test_packages; do
     [ "$name" = chromium-headless-shell ] && [ -n "${JINDOU_CHROMIUM:-}" ] && continue
     is_installed "$name" || echo "$name"
   done
-  has_node || { echo nodejs; command -v npm >/dev/null || echo npm; }
 }
 
 as_root() {
@@ -152,6 +153,7 @@ main() {
     sed -n 's/^# usage/usage/p' "$0" >&2
     exit 2
   fi
+  check_versions "$1"
   local missing
   missing=$(missing_packages "$1" | tr '\n' ' ')
   [ -n "$missing" ] || return 0

@@ -16,11 +16,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
-      image: debian:12
+      # This is Debian 12.
+      image: python:3.15-slim-bookworm
       # Some tests create namespaces and mounts, and some leave orphans for process 1 to collect.
       options: --privileged --init --shm-size=1g
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make procps
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git libatomic1 make
+      - run: pip install 'cmake==4.4.*'
       - uses: actions/checkout@v5
         with:
           # The linters skip the files of the first release, which they find in the history.
@@ -30,7 +32,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
@@ -62,9 +64,9 @@ jobs:
         with:
           persist-credentials: false
       - name: Build the files of the release
-        run: >-
-          docker run --rm -v "$PWD:/src" "$BASE_IMAGE" /src/scripts/release/release.sh
-          ${{ matrix.attach && '--arm64' || '' }}
+        run: |
+          docker build --build-arg BASE_IMAGE --target tools -t tools .
+          docker run --rm -v "$PWD:/src" tools scripts/release/release.sh ${{ matrix.attach && '--arm64' || '' }}
       - name: Start the archive on this runner, which is not Debian, and build the image
         working-directory: ${{ runner.temp }}
         run: |

@@ -16,8 +16,8 @@ fi
 scripts/install.sh build # first, because apt runs only once at a time
 [ "$preset" != arm64 ] || scripts/install.sh arm64
 # A prompt for the password would get lost in the output of the compiler.
-if ! command -v npm >/dev/null && [ "$(id -u)" != 0 ]; then
-  echo "The web console and the chat page need npm, which is installed with sudo."
+if ! command -v pigz >/dev/null && [ "$(id -u)" != 0 ]; then
+  echo "The web console and the chat page need pigz, which is installed with sudo."
   sudo -v || true
 fi
 

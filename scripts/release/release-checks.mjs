@@ -59,7 +59,7 @@ const endToEnd = ['.', ':!CHANGELOG.md', ':!CONTRIBUTING.md', ':!tests/unit', ':
  */
 export const builds = {
   install: { minutes: 30, locks: ['all'], inputs: ['scripts/install.sh'],
-    run: `for x in test sanitizers lint package root archive images python firefox; do
+    run: `for x in test sanitizers lint package root archive images firefox; do
         scripts/install.sh "$x"
       done
       scripts/build/npm-install.sh tests/e2e` },

@@ -46,9 +46,9 @@ build a.o: cc a.cpp
 
 /**
  * Runs `install.sh` with an apt that only prints. `offered` and `installed` map packages
- * to versions, where '*' stands for all other packages and '' for none.
+ * to versions, where '*' stands for all other packages and '' for none. `tools` has the output of `--version`.
  */
-function installOn(t, { offered = {}, installed = {}, env = {}, group = 'build' }) {
+function installOn(t, { offered = {}, installed = {}, tools = {}, env = {}, group = 'build' }) {
   const root = mkdtempSync(`${tmpdir()}/jindou-install-`);
   t.after(() => rmSync(root, { recursive: true }));
   const lookUp = ({ '*': other = '', ...named }) => `case $name in ${[...Object.entries(named),
@@ -61,6 +61,9 @@ function installOn(t, { offered = {}, installed = {}, env = {}, group = 'build' 
     'apt-get': `touch ${root}/updated; echo apt "$@" >&2`,
     sudo: '"$@"',
   };
+  const versions = { cmake: 'cmake version 4.4.0', node: 'v26.0.0', python3: 'Python 3.15.0', ...tools };
+  for (const [name, text] of Object.entries(versions))
+    programs[name] = text ? `echo ${text}` : 'exit 127';
   for (const [name, text] of Object.entries(programs))
     writeFileSync(`${root}/${name}`, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   const install = fileURLToPath(new URL('../../../scripts/install.sh', import.meta.url));
@@ -103,6 +106,19 @@ test('the message names each package that apt lacks, and nothing is installed', 
   assert.match(stderr,
     /not offer clang-19, libcaf-dev \(.* 1\.0\.2-1\), libboost-dev \(.* 1\.74\.0\.3\)\.\n/);
   assert.match(stderr, /docker compose up/);
+});
+
+test('a tool that is missing or too old is named before anything is installed', (t) => {
+  const outcome = (group, tools) => {
+    const { status, stderr, packages } = installOn(t, { offered: complete, group, tools });
+    return status === 0 ? 'installed' : [stderr.split('\n')[0], packages];
+  };
+  assert.deepEqual(outcome('build', { cmake: 'cmake version 3.25.1' }),
+    ['install.sh: jindou needs CMake 4.4 or later on the PATH, but `cmake` has version 3.25.1.', undefined]);
+  assert.deepEqual(outcome('console', { node: '' }), ['install.sh: jindou needs Node.js 26 or later on the PATH.', undefined]);
+  assert.match(outcome('test', { python3: 'Python 3.9.2' })[0], /needs Python 3\.15 /);
+  assert.equal(outcome('build', { cmake: 'cmake version 4.10.0-rc1', node: '', python3: '' }), 'installed');
+  assert.equal(outcome('libraries', { cmake: '', python3: '' }), 'installed');
 });
 
 test('a system without apt is pointed to the containers, unless the installation is off', (t) => {
