@@ -26,7 +26,7 @@ run_test() {
   ROOT=$2 timeout --foreground --signal=KILL 900 \
     unshare --net --mount --pid --fork --kill-child --mount-proc bash -ec '
       ip link set lo up
-      node --test-reporter=spec "$0"
+      node "$0"
       exit' "tests/deployments/archive/$1.test.mjs"
 }
 

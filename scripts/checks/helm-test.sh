@@ -26,6 +26,6 @@ for name; do
       ip link add lan type bridge
       ip address add 10.0.0.1/24 dev lan
       ip link set lan up
-      node --test-reporter=spec "tests/deployments/helm/$1.test.mjs"
+      node "tests/deployments/helm/$1.test.mjs"
       exit' "${JINDOU_BIN_DIR:-build/bin}" "$name"
 done

@@ -72,7 +72,7 @@ run_tests() {
       unshare --net --mount --pid --fork --kill-child --mount-proc bash -ec '
         mount -t tmpfs -o mode=0755 tmpfs /run
         ip link set lo up
-        node --test-reporter=spec "$@"
+        node "$@"
         exit' - "$@" "$file" || code=1
   done
   [ "$code" = 0 ] || fail "some tests failed"

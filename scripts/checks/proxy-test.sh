@@ -29,7 +29,7 @@ for file in tests/deployments/production/go_live.mjs tests/deployments/proxies/*
   timeout --foreground --signal=KILL 900 \
     unshare --net --mount --pid --fork --kill-child --mount-proc bash -ec '
       ip link set lo up
-      node --test-reporter=spec "$@"
+      node "$@"
       exit' - "$@" "$file" || code=1
 done
 exit "$code"

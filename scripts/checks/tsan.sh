@@ -40,4 +40,4 @@ scripts/build.sh tsan
 rm -rf "$folder/reports"
 mkdir "$folder/reports"
 timeout --foreground $((1200 + 3 * ${LOAD_SECONDS:-40})) \
-  node --test-reporter=spec "$@" tests/races/races.test.mjs
+  node "$@" tests/races/races.test.mjs

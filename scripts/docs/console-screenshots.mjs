@@ -11,7 +11,6 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { group } from '../../tests/e2e/support/api.mjs';
-import { closeServer } from '../../tests/e2e/support/close_server.mjs';
 import { Cluster, freeAddresses } from '../../tests/e2e/support/cluster.mjs';
 import {
   launchBrowser, logIn, pageOf,
@@ -240,7 +239,7 @@ async function main() {
     await browser?.close();
     await traffic.stop();
     await cluster.discard();
-    closeServer(backEnd);
+    backEnd.close().closeAllConnections();
     rmSync(backups, { recursive: true, force: true });
   }
 }

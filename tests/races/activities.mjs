@@ -4,7 +4,6 @@ import { randomUUID } from 'node:crypto';
 
 import { base64 } from '../e2e/support/api.mjs';
 import { send, team, upload } from '../e2e/support/file_nodes.mjs';
-import { guardedFetch } from '../e2e/support/guarded_fetch.mjs';
 import { httpCall } from '../e2e/support/http_call.mjs';
 import { signJwt } from '../e2e/support/jwt.mjs';
 import { cardWith, pressOf } from '../e2e/support/raw_chat.mjs';
@@ -101,7 +100,7 @@ export const activities = {
     const key = await upload(node, 'ann', 'x'.repeat(200_000));
     const { data } = await send(node, 'ann', key);
     const { files } = await node.must('/file/link', { ...team, login_uid: 'ben', keys: [key] });
-    await (await guardedFetch(files[0].url)).arrayBuffer();
+    await (await fetch(files[0].url)).arrayBuffer();
     await node.must('/message/delete', { ...team, message_ids: [data.message_idstr] });
   },
   async erasure(node) {

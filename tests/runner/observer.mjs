@@ -3,13 +3,15 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { pendingCalls } from '../e2e/support/deadline.mjs';
-import { guardedFetch } from '../e2e/support/guarded_fetch.mjs';
+import { pendingCalls, within } from '../e2e/support/deadline.mjs';
 
 const eventFile = join(process.env.TEST_LOG_FOLDER, 'events.jsonl');
 const note = (event) => appendFileSync(eventFile, `${JSON.stringify(event)}\n`);
 
-globalThis.fetch = guardedFetch;
+// The deadline covers the head of the response. `fetch` itself ends a body that stalls.
+const plainFetch = globalThis.fetch;
+globalThis.fetch = (target, options) => within(plainFetch(target, options),
+  `fetch ${options?.method ?? 'GET'} ${String(target?.url ?? target).split('?')[0]}`);
 
 process.on('SIGUSR2', () =>
   note({ type: 'pending', calls: pendingCalls(), resources: process.getActiveResourcesInfo() }));
@@ -18,7 +20,7 @@ process.on('SIGUSR2', () =>
 export default async function* report(events) {
   for await (const { type, data } of events) {
     if (['test:dequeue', 'test:complete', 'test:pass', 'test:fail'].includes(type)) {
-      note({ type, name: data.name, nesting: data.nesting, isSuite: data.details?.type === 'suite',
+      note({ type, name: data.name, id: data.testId, isSuite: (data.type ?? data.details?.type) === 'suite',
         isSkipped: Boolean(data.skip || data.todo) });
     }
   }

@@ -1,6 +1,6 @@
 // Decides how many jobs run at once, and in which order.
 import { existsSync, readFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, freemem } from 'node:os';
 import { dirname, join } from 'node:path';
 
 /**
@@ -39,9 +39,7 @@ export const limitsFor = (cores, freeBytes) => ({
 
 /** TEST_LANES overrides the lanes. */
 export function limitsOfThisMachine() {
-  // In Node.js 18, `os.freemem` counts the page cache as used.
-  const freeBytes = 1024 * /^MemAvailable: *(\d+)/m.exec(readFileSync('/proc/meminfo', 'utf8'))[1];
-  const limits = limitsFor(availableParallelism(), freeBytes);
+  const limits = limitsFor(availableParallelism(), freemem());
   return { ...limits, lanes: Number(process.env.TEST_LANES) || limits.lanes };
 }
 

@@ -21,18 +21,8 @@ function packageOf(file) {
 
 /** Returns the events of the tests and suites that have begun and not ended. */
 function runningIn(events) {
-  // Before Node.js 20.13, the end of a test is known only after all earlier tests have ended.
-  const ends = events.some((x) => x.type === 'test:complete')
-    ? ['test:complete'] : ['test:pass', 'test:fail'];
-  const running = [];
-  for (const event of events) {
-    const at = running.findIndex((x) => x.name === event.name && x.nesting === event.nesting);
-    if (event.type === 'test:dequeue')
-      running.push(event);
-    else if (ends.includes(event.type) && at >= 0)
-      running.splice(at, 1);
-  }
-  return running;
+  const ended = new Set(events.filter((x) => x.type === 'test:complete').map((x) => x.id));
+  return events.filter((x) => x.type === 'test:dequeue' && !ended.has(x.id));
 }
 
 /** Returns a line for each process that the leader of a session has started. */
@@ -82,7 +72,7 @@ export class TestFile {
     const hang = exit === undefined ? await this.describeHang(() => exit !== undefined) : undefined;
     signalGroup(this.child, 'SIGKILL');
     await exited;
-    return { ...this.result(exit, hang), processorSeconds };
+    return { ...this.result(exit, hang, names), processorSeconds };
   }
 
   start(names) {
@@ -96,7 +86,7 @@ export class TestFile {
     this.child = spawn(process.execPath, [`--import=${observer}`,
       '--test-reporter=spec', '--test-reporter-destination=stdout',
       `--test-reporter=${observer}`, '--test-reporter-destination=stdout',
-      ...names.map((x) => `--test-name-pattern=^${x.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')}$`),
+      ...names.map((x) => `--test-name-pattern=^${RegExp.escape(x)}$`),
       this.path], { cwd: packageOf(this.path), env, detached: true, stdio: ['ignore', output, output] });
     closeSync(output);
   }
@@ -124,20 +114,20 @@ export class TestFile {
         : 'The process does not respond. It is in a loop or in a synchronous call, which can also'
           + ' belong to a later test.',
       ...processes].join('\n');
-    // The name of a suite would select all its tests, and its first event does not mark it as one.
-    const source = readFileSync(this.path, 'utf8');
-    const names = running.map((x) => x.name).filter((x) => !source.includes(`describe('${x}'`));
+    // The name of a suite would select all its tests.
+    const names = running.filter((x) => !x.isSuite).map((x) => x.name);
     return { text, names: resources ? names : [] };
   }
 
-  result(exit, hang) {
+  result(exit, hang, names) {
     const tests = this.events.filter((x) => !x.isSuite && !x.isSkipped);
     const failed = tests.filter((x) => x.type === 'test:fail').map((x) => x.name);
+    const isEmpty = exit === 0 && names.length === 0 && this.events.every((x) => x.isSuite);
     return {
       passed: tests.filter((x) => x.type === 'test:pass').length,
-      failed: hang ? failed.length + 1 : Math.max(failed.length, exit === 0 ? 0 : 1),
+      failed: hang ? failed.length + 1 : Math.max(failed.length, exit === 0 && !isEmpty ? 0 : 1),
       names: [...new Set([...failed, ...hang?.names ?? []])],
-      problem: hang?.text ?? `The process has ended with ${exit}.`,
+      problem: hang?.text ?? (isEmpty ? 'The file has no test.' : `The process has ended with ${exit}.`),
       hangs: Boolean(hang),
     };
   }

@@ -57,7 +57,7 @@ export class Checker {
     try {
       assert.deepEqual(actual, expected);
     } catch (e) {
-      throw new Error(`${what}, node ${this.node?.id ?? 'any'}: ${e.message}`);
+      throw new Error(`${what}, node ${this.node?.id ?? 'any'}: ${e.message}`, { cause: e });
     }
   }
 

@@ -8,7 +8,6 @@ import { after, before, test } from 'node:test';
 
 import { Api, group, moved } from '../support/api.mjs';
 import { becomes, ChatTab, phone, sendAs, sendText, signerOptions } from '../support/chat_page.mjs';
-import { closeServer } from '../support/close_server.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
@@ -183,7 +182,7 @@ test('the page works below a prefix of a proxy, and without the last slash', asy
       (x) => x.pipe(to.writeHead(x.statusCode, x.headers))).on('error', () => to.destroy()));
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  t.after(() => closeServer(proxy));
+  t.after(() => proxy.close().closeAllConnections());
   const tab = await ChatTab.open(t, browser);
   const origin = `http://127.0.0.1:${proxy.address().port}`;
   await tab.logIn(`${origin}/a/chat/#user=ivo&to=jan`, secretOf(inner));

@@ -4,11 +4,8 @@ import { createRequire } from 'node:module';
 import { connect, createServer } from 'node:net';
 import { after, before, it } from 'node:test';
 
-import { WebSocket } from 'ws';
-
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 
-globalThis.WebSocket = WebSocket;
 const { WKIM, WKIMChannelType, WKIMEvent } = createRequire(import.meta.url)('easyjssdk');
 const { Group, Person } = WKIMChannelType;
 

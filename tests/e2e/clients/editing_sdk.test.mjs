@@ -3,14 +3,12 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import WebSocket from 'ws';
 
 import { Api, group } from '../support/api.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
 
 const require = createRequire(import.meta.url);
-globalThis.WebSocket = WebSocket;
 console.log = () => {}; // The SDK writes much.
 console.debug = () => {};
 

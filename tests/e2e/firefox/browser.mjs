@@ -5,7 +5,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import WebSocket from 'ws';
 
 import { eventually } from '../support/eventually.mjs';
 
@@ -25,8 +24,9 @@ export class Firefox {
     self.child.stdout.resume();
     self.child.stderr.on('data', (bytes) => { output += bytes; });
     const [, url] = await eventually(() => /BiDi listening on (\S+)\n/.exec(output), 'Firefox', 180_000);
-    self.socket = new WebSocket(`${url}/session`).on('message', (bytes) => {
-      const response = JSON.parse(bytes);
+    self.socket = new WebSocket(`${url}/session`);
+    self.socket.addEventListener('message', ({ data }) => {
+      const response = JSON.parse(data);
       self.#waiting.get(response.id)?.(response);
     });
     await once(self.socket, 'open');
@@ -82,7 +82,7 @@ export class Firefox {
   }
 
   async close() {
-    this.socket.terminate();
+    this.socket.close();
     this.child.kill();
     await once(this.child, 'exit');
     rmSync(this.#profile, { recursive: true, force: true, maxRetries: 5 });

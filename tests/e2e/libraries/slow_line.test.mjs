@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { after, describe, it } from 'node:test';
 
-import { closeServer } from '../support/close_server.mjs';
 import { libraries } from '../support/libraries.mjs';
 import { retryIfLate } from '../support/node_process.mjs';
 
@@ -20,7 +19,7 @@ async function slowServer(t, count) {
       response.on(name, () => clearInterval(timer));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  t.after(() => closeServer(server));
+  t.after(() => server.close().closeAllConnections());
   return `http://127.0.0.1:${server.address().port}`;
 }
 

@@ -11,7 +11,6 @@ import { setTimeout } from 'node:timers/promises';
 import { jwtVerify } from 'jose';
 
 import { base64 } from '../support/api.mjs';
-import { closeServer } from '../support/close_server.mjs';
 import { fcmSchema } from '../support/fcm_schema.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { apnsError, fcmError, PushProviders } from '../support/push_providers.mjs';
@@ -464,7 +463,7 @@ describe('an endpoint', () => {
       socket.on('error', () => server.destroy()).pipe(server).on('error', () => socket.destroy()).pipe(socket);
     });
     await once(proxy.listen(0, '127.0.0.1'), 'listening');
-    t.after(() => closeServer(proxy));
+    t.after(() => proxy.close().closeAllConnections());
     await restartWith({ 'private-networks': '', proxy: `http://127.0.0.1:${proxy.address().port}` });
     await Promise.all(['webpush', 'apns', 'fcm'].map((x) => pushTo(x)));
     assert.deepEqual(ports, new Set(['webpush', 'apns', 'fcm', 'oauth'].map((x) => providers[x].port)));

@@ -8,7 +8,6 @@ import { createServer } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
 
 import { base64, group } from '../support/api.mjs';
-import { closeServer } from '../support/close_server.mjs';
 import { Cluster, freeAddresses } from '../support/cluster.mjs';
 import {
   launchBrowser, logIn, pageOf, secretOf, submitLogin,
@@ -272,7 +271,7 @@ test('a list is paged, and fits a phone', async (t) => {
 test('a page of another origin cannot act in the session', async (t) => {
   const server = createServer((_, res) => res.end('<p>Another site'));
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  t.after(() => closeServer(server));
+  t.after(() => server.close().closeAllConnections());
   // Another port is the hard case, because the browser sends the cookie.
   const other = await (await ownPage(t, 'operate')).context().newPage();
   await other.goto(`http://127.0.0.1:${server.address().port}/`);

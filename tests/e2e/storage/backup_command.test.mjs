@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 
-import { closeServer } from '../support/close_server.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { ask } from '../support/shell.mjs';
 import { verb } from '../support/verbs.mjs';
@@ -40,7 +39,7 @@ before(async () => {
 
 after(async () => {
   await node.discard();
-  await closeServer(receiver);
+  receiver.close().closeAllConnections();
   rmSync(folder, { recursive: true });
 });
 

@@ -7,7 +7,6 @@ import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import WebSocket from 'ws';
 
 import { freeAddresses } from './cluster.mjs';
 import { nowInSeconds, secretFile, signJwt } from './jwt.mjs';
@@ -15,7 +14,6 @@ import { eventually, NodeProcess } from './node_process.mjs';
 
 export const repository = fileURLToPath(new URL('../../..', import.meta.url));
 const require = createRequire(import.meta.url);
-globalThis.WebSocket = WebSocket;
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-adapter-'));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));

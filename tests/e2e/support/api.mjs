@@ -15,7 +15,10 @@ const stringify = (x) => JSON.stringify(x,
   (_, v) => typeof v === 'bigint' ? `<big>${v}` : v)
   .replace(/"<big>(\d+)"/g, '$1');
 
-const ajv = new Ajv({ format: false, nullable: true }).addSchema(description, 'api');
+/** An OpenAPI description has keywords and formats that JSON Schema does not know. */
+export const validatorOf = (openApi) => new Ajv({ strict: false, validateFormats: false }).addSchema(openApi, 'api');
+
+const ajv = validatorOf(description);
 
 /** Matches the name of a field that holds one message id or several. */
 export const messageIdField = /(message|msg)_?ids?$/i;

@@ -9,7 +9,6 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 
 import { isSigned, keyId, reject, secret } from './bucket.mjs';
-import { closeServer } from './close_server.mjs';
 import { binFolder, eventually } from './node_process.mjs';
 import { ask } from './shell.mjs';
 
@@ -65,7 +64,7 @@ export class BackupBucket {
     const res = new BackupBucket();
     const folder = mkdtempSync(join(tmpdir(), 'jindou-backup-key-'));
     t.after(() => {
-      closeServer(res.server);
+      res.server.close().closeAllConnections();
       rmSync(folder, { recursive: true });
     });
     res.keyFile = backupKey(folder);

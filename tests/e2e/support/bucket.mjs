@@ -5,8 +5,6 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 
-import { closeServer } from './close_server.mjs';
-
 export const keyId = 'test-key';
 export const secret = 'test/secret+of-the-bucket';
 
@@ -76,7 +74,7 @@ export class Bucket {
   get deletingOptions() { return [...this.options, `--files.delete-url=${this.url}`]; }
 
   async stop() {
-    closeServer(this.server);
+    this.server.close().closeAllConnections();
     await once(this.server, 'close');
   }
 

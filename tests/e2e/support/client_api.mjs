@@ -1,9 +1,9 @@
 // Calls the client API, and validates each response against the OpenAPI
 // description that the node serves.
-import Ajv from 'ajv';
 import assert from 'node:assert/strict';
 
 import { parseWithAllForms } from '../../../scripts/docs/api-reference.mjs';
+import { validatorOf } from './api.mjs';
 import { httpCall } from './http_call.mjs';
 import { completeSearch } from './search.mjs';
 
@@ -24,8 +24,7 @@ let validator;
 
 /** Resolves to { status, headers, body }. `body` may be an object or JSON text. */
 export async function clientCall(node, headers, path, body = {}) {
-  validator ??= clientDescription(node)
-    .then((x) => new Ajv({ format: false }).addSchema(x, 'api'));
+  validator ??= clientDescription(node).then(validatorOf);
   const res = await httpCall(node.clientApi, path,
     { headers, body: typeof body === 'string' ? body : JSON.stringify(body) });
   const parsed = JSON.parse(res.text);

@@ -26,7 +26,7 @@ export function fcmSchema() {
   const script = fileURLToPath(new URL('../../../scripts/checks/fcm-schema.sh', import.meta.url));
   const description = JSON.parse(readFileSync(execFileSync(script, { encoding: 'utf8' }).trim()));
   const { request, scopes, flatPath } = description.resources.projects.resources.messages.methods.send;
-  const validate = new Ajv().compile({ ...strict(request), definitions: strictEach(description.schemas) });
+  const validate = new Ajv({ strictTypes: false }).compile({ ...strict(request), definitions: strictEach(description.schemas) });
   return {
     scopes,
     pathFor: (project) => `/${flatPath.replace('{projectsId}', project)}`,

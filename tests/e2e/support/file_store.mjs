@@ -6,7 +6,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import { Bucket, bucketOptions } from './bucket.mjs';
-import { guardedFetch } from './guarded_fetch.mjs';
 
 export const storeKinds = ['disk', 'bucket'];
 
@@ -42,13 +41,13 @@ export async function startStore(kind) {
 
 /** Sends the bytes for a response of /file/upload. */
 export async function putFile({ url, method, headers }, body) {
-  const res = await guardedFetch(url, { method, headers, body });
+  const res = await fetch(url, { method, headers, body });
   assert.equal(res.status, 200, await res.text());
 }
 
 /** True if the store has the file. A download address outlives the right to get one. */
 export async function isStored(url) {
-  const res = await guardedFetch(url);
+  const res = await fetch(url);
   const text = await res.text();
   assert.ok([200, 404].includes(res.status), `${res.status} ${text}`);
   return res.status === 200;

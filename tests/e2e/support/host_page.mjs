@@ -5,7 +5,6 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 
 import { ChatTab } from './chat_page.mjs';
-import { closeServer } from './close_server.mjs';
 import { settle } from './settle.mjs';
 
 const types = { html: 'text/html; charset=utf-8', css: 'text/css', js: 'text/javascript' };
@@ -34,7 +33,7 @@ export class HostSite {
   }
 
   close() {
-    return closeServer(this.server);
+    this.server.close().closeAllConnections();
   }
 
   /** Returns the markup of an element for the user `uid`. An empty one is not logged in. */

@@ -2,8 +2,6 @@
 import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 
-import { closeServer } from './close_server.mjs';
-
 export class LossyProxy {
   /** All requests, each as { path, headers, text }. */
   requests = [];
@@ -21,7 +19,7 @@ export class LossyProxy {
     const server = createServer((...both) => res.#serve(...both).catch(() => both[0].socket.destroy()));
     await once(server.listen(0, '127.0.0.1'), 'listening');
     res.url = `http://127.0.0.1:${server.address().port}`;
-    t.after(() => closeServer(server));
+    t.after(() => server.close().closeAllConnections());
     return res;
   }
 

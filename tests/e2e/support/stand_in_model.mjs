@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 
-import { closeServer } from './close_server.mjs';
 import { eventually } from './eventually.mjs';
 
 export const piece = (content) =>
@@ -38,6 +37,6 @@ export class StandInModel {
   }
 
   close() {
-    closeServer(this.server);
+    this.server.close().closeAllConnections();
   }
 }

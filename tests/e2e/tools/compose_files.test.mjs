@@ -3,11 +3,12 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 
-import yaml from 'js-yaml';
+import { CORE_SCHEMA, load, mergeTag } from 'js-yaml';
 
 const configs = new URL('../../../configs/', import.meta.url);
 const read = (path) => readFileSync(new URL(path, configs), 'utf8');
-const servicesOf = (path) => yaml.safeLoad(read(path).replace(/!(override|reset)\b/g, '')).services;
+const schema = CORE_SCHEMA.withTags(mergeTag);
+const servicesOf = (path) => load(read(path).replace(/!(override|reset)\b/g, ''), { schema }).services;
 
 test('every service of every compose file rotates its log', () => {
   const files = readdirSync(configs, { recursive: true }).filter((x) => /\/compose[^/]*\.yaml$/.test(x));

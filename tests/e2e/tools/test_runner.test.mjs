@@ -109,8 +109,9 @@ test('a file keeps its number of appliers, unless APPLIERS changes it, and so do
   assert.equal(tree.run('APPLIERS=4 node scripts/bench/a.mjs').stdout, '[]\n');
 });
 
-test('a file fails if it cannot be loaded, or if it hides a call that hangs', (t) => {
+test('a file fails if it cannot be loaded, has no test, or hides a call that hangs', (t) => {
   for (const [text, message] of [['import "./none.mjs";', /none\.mjs/],
+    ['', /has no test/], ["describe('s', () => {});", /has no test/],
     [`const { within } = await support('deadline');
       test('a', async () => {
         const busy = setInterval(() => {}, 1_000);
@@ -159,17 +160,6 @@ test('a hang in a synchronous call names its program', async (t) => {
     test('a', () => execSync('echo JINDOU_SEED=7; sleep 600; true', { stdio: 'inherit' }));`).interrupt();
   assert.match(output, /^The process does not respond/m);
   assert.match(output, /^Process \d+: \S+ -c .*sleep 600/m);
-});
-
-test('the first fetch of a process ends if the peer closes the connection at once', (t) => {
-  const tree = new Tree(t, `import { once } from 'node:events';
-    import { createServer } from 'node:net';
-    test('a', async () => {
-      const server = createServer((socket) => socket.destroy()).unref();
-      await once(server.listen(0, '127.0.0.1'), 'listening');
-      await fetch('http://127.0.0.1:' + server.address().port).catch(() => {});
-    });`);
-  assert.deepEqual(lastLines(tree.run(runAll).stdout, 1), ['1 passed, 0 failed']);
 });
 
 test('a gtest program names each test that has failed or has not ended, and the other jobs run', (t) => {

@@ -6,7 +6,6 @@ import { createServer } from 'node:http';
 import { test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
-import { closeServer } from '../support/close_server.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
 
@@ -35,7 +34,7 @@ async function startHandler(t) {
     request.resume().on('end', () => waiting.push(response));
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  t.after(() => closeServer(server));
+  t.after(() => server.close().closeAllConnections());
   return { waiting, options: ['--auth.token-auth-on=false',
     '--webhook.veto-timeout=4s',
     `--webhook.veto-addr=http://127.0.0.1:${server.address().port}/`] };
