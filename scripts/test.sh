@@ -47,6 +47,7 @@ stage_prepare_clients() {
   scripts/build/npm-install.sh examples/support --omit=dev
   scripts/build/npm-install.sh examples/token-signer --omit=dev
   scripts/build/npm-install.sh tests/e2e
+  scripts/build/python-install.sh
   scripts/checks/fcm-schema.sh >/dev/null
 }
 

@@ -29,8 +29,8 @@ is_current() {
 
 pack() {
   if [ "$1" = python ]; then
-    # Only the interpreter of the system finds Debian's package flit.
-    "${JINDOU_PYTHON:-/usr/bin/python3}" -m flit_core.wheel --outdir "$to" sdk/python
+    # The build of the image has only Debian's Python. flit only copies the sources, so that will do.
+    /usr/bin/python3 -m flit_core.wheel --outdir "$to" sdk/python
     # flit renames a temporary file, which only its owner can read.
     chmod 644 "$to"/jindou-*.whl
   else

@@ -11,11 +11,9 @@ cd "$(dirname "$0")/../.."
 
 venv=build/api-fuzz
 scripts/install.sh test
-scripts/install.sh python
 scripts/build/npm-install.sh tests/e2e
 [ -n "${JINDOU_BIN_DIR:-}" ] || scripts/build.sh release jindou-node
-[ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
-"$venv/bin/pip" install --quiet -r tests/e2e/api_fuzz/requirements.txt
+scripts/build/python-install.sh "$venv" tests/e2e/api_fuzz/requirements.txt
 node tests/e2e/api_fuzz/run.mjs "$venv" generated
 # The retention calls run against a separate node without messages. Otherwise
 # the log entries that retention writes in the background would be blamed on a

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs clang-tidy on batches of sources, for scripts/lint/lint.sh.
 
 Nearly all the time of a check goes into the headers, which a batch reads only once. A batch is

@@ -180,12 +180,11 @@ check_react_native_types() {
 }
 
 lint_python() {
-  { grep -E '\.py$' "$1" || true; } | xargs -r -d '\n' flake8 --max-line-length 100
+  { grep -E '\.py$' "$1" || true; } | xargs -r -d '\n' build/python/bin/flake8 --max-line-length 100
 }
 
-# Only the interpreter of the system finds mypy and the libraries of its packages.
 check_python_types() {
-  /usr/bin/python3 -m mypy --strict --no-error-summary --cache-dir build/lint/mypy \
+  build/python/bin/mypy --strict --no-error-summary --cache-dir build/lint/mypy \
     sdk/python/jindou examples/school/app.py examples/live-class/spin.py tests/e2e/libraries/typed_use.py
 }
 
@@ -204,6 +203,7 @@ main() {
     return
   fi
   scripts/install.sh lint
+  scripts/build/python-install.sh
   local files code=0
   files=$(mktemp)
   new_files >"$files"

@@ -39,7 +39,8 @@ const manual = ['README.md', 'docs'];
 
 /** The inputs of a check that runs `paths`, which import the shared modules of tests/e2e. */
 const runs = (...paths) =>
-  [...paths, 'tests/e2e/support', 'tests/e2e/package*.json', 'scripts/docs/api-reference.mjs'];
+  [...paths, 'tests/e2e/support', 'tests/e2e/package*.json', 'tests/requirements.txt',
+    'scripts/docs/api-reference.mjs'];
 /** The same for a check that follows the manual in a Debian root. */
 const follows = (...paths) =>
   runs(...paths, ...manual, 'tests/deployments', 'scripts/checks/debian-root.sh');
@@ -58,11 +59,12 @@ const endToEnd = ['.', ':!CHANGELOG.md', ':!CONTRIBUTING.md', ':!tests/unit', ':
  * @type {Record<string, import('./release-check.mjs').Step>}
  */
 export const builds = {
-  install: { minutes: 30, locks: ['all'], inputs: ['scripts/install.sh'],
+  install: { minutes: 30, locks: ['all'], inputs: ['scripts/install.sh', 'tests/requirements.txt'],
     run: `for x in test sanitizers lint package root archive images firefox; do
         scripts/install.sh "$x"
       done
-      scripts/build/npm-install.sh tests/e2e` },
+      scripts/build/npm-install.sh tests/e2e
+      scripts/build/python-install.sh` },
   // It only gives its inputs to the steps that compile.
   product: { minutes: 1, needs: ['install'], inputs: product, run: 'true' },
   programs: { minutes: 90, needs: ['product'], locks: ['compiler', 'npm'],

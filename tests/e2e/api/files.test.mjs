@@ -14,15 +14,15 @@ import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { exportedText } from '../support/export.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { python, pythonEnv } from '../support/python.mjs';
 
 const team = { channel_id: 'team', channel_type: 2 };
 const user = (uid) => ({ channel_id: uid, channel_type: 1 });
 const picture = { size: 5, content_type: 'image/png' };
 
-/** Only the interpreter of the system finds the package python3-botocore. */
-const presign = (requests) => JSON.parse(execFileSync('/usr/bin/python3',
+const presign = (requests) => JSON.parse(execFileSync(python,
   [fileURLToPath(new URL('../support/presign.py', import.meta.url))],
-  { input: JSON.stringify(requests) }));
+  { env: pythonEnv, input: JSON.stringify(requests) }));
 
 function partsOf(url) {
   const { origin, pathname, searchParams } = new URL(url);

@@ -1,5 +1,5 @@
 // Packs both libraries as a release does, and runs the code of the guide for back ends with them.
-// Only addresses are replaced, and pip takes httpx and Flask from the system instead of a registry.
+// Only addresses are replaced, and pip takes httpx and Flask from the tests' Python, not from a registry.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -9,12 +9,12 @@ import { promisify } from 'node:util';
 
 import { codeBlock, postWebhook, startAsOn, startProgram, temporaryFolder } from '../support/documented_node.mjs';
 import { outcomeOf } from '../support/jwt.mjs';
-import { python, repository } from '../support/libraries.mjs';
+import { repository } from '../support/libraries.mjs';
 import { packedLibraries } from '../support/packed_libraries.mjs';
+import { newVenv } from '../support/python.mjs';
 
 const guide = 'docs/back-end/integration.md';
 const block = (text) => codeBlock(guide, text);
-const newVenv = `${python} -m venv --system-site-packages --without-pip .venv\n`;
 
 const env = { ...process.env, JINDOU: repository, PIP_NO_INDEX: '1',
   npm_config_offline: 'true', npm_config_audit: 'false' };
@@ -32,7 +32,7 @@ async function releaseWith(t, library) {
 
 const languages = {
   Python: { ending: 'py', program: '.venv/bin/python', library: 'python',
-    install: block('-m venv').replace(/.*\n/, newVenv),
+    install: block('-m venv').replace(/.*\n/, () => newVenv),
     client: 'import Jindou', first: 'name="Tess', more: 'with chat.stream', server: 'Flask(' },
   JavaScript: { ending: 'mjs', program: process.execPath, library: 'server',
     install: block('npm install'),

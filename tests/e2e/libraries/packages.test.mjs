@@ -8,8 +8,9 @@ import { before, it } from 'node:test';
 import { promisify } from 'node:util';
 
 import { codeBlock, temporaryFolder } from '../support/documented_node.mjs';
-import { python, repository } from '../support/libraries.mjs';
+import { repository } from '../support/libraries.mjs';
 import { packedLibraries } from '../support/packed_libraries.mjs';
+import { newVenv } from '../support/python.mjs';
 
 const read = (...path) => readFileSync(join(...path), 'utf8');
 const [, version] = /project\(\s*jindou\s+VERSION (\S+)/.exec(read(repository, 'CMakeLists.txt'));
@@ -100,7 +101,7 @@ it('every user can read the wheel', () => {
 
 it('the wheel installs with pip, and has its types and its licence', async (t) => {
   const cwd = temporaryFolder(t);
-  await run(cwd, `${python} -m venv --system-site-packages --without-pip .venv
+  await run(cwd, `${newVenv}
     .venv/bin/python -m pip install --no-index "$LIBRARIES/jindou-${version}-py3-none-any.whl"`);
   const folder = await run(cwd, '.venv/bin/python -c "import jindou; print(*jindou.__path__)"');
   assert.ok(folder.includes('/.venv/'), folder);

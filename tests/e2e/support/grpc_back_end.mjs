@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 import { BackEnd } from './back_end.mjs';
 import { freeAddresses } from './cluster.mjs';
+import { python, pythonEnv } from './python.mjs';
 
 const program = fileURLToPath(new URL('grpc_back_end.py', import.meta.url));
 
@@ -38,10 +39,8 @@ export class GrpcBackEnd extends BackEnd {
   }
 
   async up() {
-    // Only the interpreter of the system finds the package python3-grpcio.
-    const child = spawn('/usr/bin/python3',
-      [program, this.address, ...this.settings],
-      { stdio: ['pipe', 'pipe', 'inherit'] });
+    const child = spawn(python, [program, this.address, ...this.settings],
+      { env: pythonEnv, stdio: ['pipe', 'pipe', 'inherit'] });
     this.child = child;
     this.ended = once(child, 'close');
     child.stdin.on('error', () => {});

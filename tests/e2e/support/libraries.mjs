@@ -9,6 +9,7 @@ import { inspect } from 'node:util';
 import { Jindou } from '../../../sdk/server/build/index.js';
 import { appliersFor, isTest, workersFor } from './appliers.mjs';
 import { binFolder } from './node_process.mjs';
+import { python, pythonEnv } from './python.mjs';
 
 export const repository = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -18,10 +19,7 @@ export const nodeProgram = join(binFolder, 'jindou-node');
 if (isTest)
   process.env.JINDOU_SCHEDULER_MAX_THREADS = `${workersFor(appliersFor())}`;
 
-/** Only the interpreter of the system finds the package python3-httpx. */
-export const python = process.env.JINDOU_PYTHON ?? '/usr/bin/python3';
-export const pythonEnv = { ...process.env, PYTHONPATH: join(repository, 'sdk/python'),
-  PYTHONDONTWRITEBYTECODE: '1' };
+export { python, pythonEnv };
 
 /** In these methods, only the argument at this place has options. Otherwise it is the last one. */
 const optionsAt = { call: 2, parse: 3, link: 1, resumeStream: 1, choice: 1, edit: 1, recall: 1, pin: 1, unpin: 1, thread: 1,

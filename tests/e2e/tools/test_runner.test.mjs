@@ -26,7 +26,7 @@ class Tree {
     for (const x of ['tests/runner', 'tests/e2e/support', 'scripts/test.sh', 'scripts/test-only.sh'])
       cpSync(join(root, x), join(this.cwd, x), { recursive: true });
     for (const x of ['build', 'build-console', 'build-demo', 'checks/fcm-schema', 'install', 'build/npm-install',
-      'lint/format', 'lint/lint'])
+      'build/python-install', 'lint/format', 'lint/lint'])
       this.script(`scripts/${x}.sh`, `echo ${x} "$@"`);
     this.write('sdk/server/tools/bundle.mjs', '');
     this.write('tests/CMakeLists.txt', '');
