@@ -5,8 +5,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-version=2.202.0
-sha256=aaa90064c9bb642ff1d065b22ca8958a2cb6e345909cefe70d0e5452fc50e08b
+version=2.204.1
+sha256=26012074fbe9191b93f910d57083be17dfa9ba9a7da6382466058a3e175873a1
 schema=$PWD/build/fcm-schema/$version.json
 
 if [ ! -s "$schema" ]; then
