@@ -12,6 +12,7 @@ from ._stream import Stream
 from ._users import ErasureState
 from ._webhooks import Reminder, UnreadChat, UnreadMessage, WebhookEvent
 
+# The aliases among these are no `type` statements, which would hide their values from `get_args`.
 __all__ = [
     "Async", "AsyncJindou", "Choice", "ErasureState", "Group", "Invite", "InvitePreview",
     "InviteState", "Jindou", "JindouError", "Message", "PollResult", "PollTotals",

@@ -1,11 +1,9 @@
-from __future__ import annotations
-
 import math
 import re
 import time
 import uuid
 from collections.abc import AsyncIterator, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, Self
 
 from ._arguments import (check_can_log_in, checked, checked_text, count_or, guest_groups_in,
                          number_or, optional_flag, optional_object, optional_text, uids_in)
@@ -41,8 +39,8 @@ async def _read_page(nodes: Nodes, fixed: Json, start: float, size: float) -> Js
     return page
 
 
-class Client(Part[Mode]):
-    _mode_class: type[Mode]
+class Client[M: Mode](Part[M]):
+    _mode_class: type[M]
 
     def __init__(self, url: str | Sequence[str], *, token: str | None = None,
                  jwt_secret: str | None = None, webhook_secret: str | Sequence[str] | None = None,
@@ -59,12 +57,12 @@ class Client(Part[Mode]):
                                     timeout_or(TIMEOUT, timeout))
         self._jwt_secret = secret_in("jwt_secret", jwt_secret)
         secrets = [y for x in _each(webhook_secret) if (y := secret_in("webhook_secret", x))]
-        self.users: Users[Mode] = Users(mode, nodes)
-        self.contacts: Contacts[Mode] = Contacts(mode, nodes)
-        self.groups: Groups[Mode] = Groups(mode, nodes)
-        self.invites: Invites[Mode] = Invites(mode, nodes)
-        self.files: Files[Mode] = Files(mode, nodes)
-        self.webhooks: Webhooks[Mode] = Webhooks(mode, secrets)
+        self.users: Users[M] = Users(mode, nodes)
+        self.contacts: Contacts[M] = Contacts(mode, nodes)
+        self.groups: Groups[M] = Groups(mode, nodes)
+        self.invites: Invites[M] = Invites(mode, nodes)
+        self.files: Files[M] = Files(mode, nodes)
+        self.webhooks: Webhooks[M] = Webhooks(mode, secrets)
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}({self._nodes.urls})"
@@ -148,7 +146,7 @@ class Client(Part[Mode]):
     def stream(self, *, group: str | None = None, to: str | None = None, sender: str | None = None,
                idempotency_key: str | None = None, red_dot: bool = True, keep_unread: bool = False,
                reply_to: Message | str | None = None,
-               stoppable_by: Iterable[str] | None = None) -> Stream[Mode]:
+               stoppable_by: Iterable[str] | None = None) -> Stream[M]:
         """Returns a message whose text you write piece by piece. Use it in a `with` block.
 
         The users in `stoppable_by` may stop it. All members of the chat can read that list.
@@ -160,7 +158,7 @@ class Client(Part[Mode]):
             address_of(group, to, sender), payload, idempotency_key, red_dot, keep_unread,
             parent=parent_of(reply_to, group, to, sender), is_stream=True))
 
-    def resume_stream(self, message: Message) -> Stream[Mode]:
+    def resume_stream(self, message: Message) -> Stream[M]:
         """Continues a message of the history that is still `streaming`, as after a crash."""
         check_message(message)
         if not message.streaming:
@@ -293,7 +291,7 @@ class Jindou(Client[Sync]):
 
     _mode_class = Sync
 
-    def __enter__(self) -> Jindou:
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -305,7 +303,7 @@ class AsyncJindou(Client[Async]):
 
     _mode_class = Async
 
-    async def __aenter__(self) -> AsyncJindou:
+    async def __aenter__(self) -> Self:
         return self
 
     async def __aexit__(self, *_: object) -> None:

@@ -5,7 +5,7 @@ import math
 import re
 from typing import Any
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 # Python parses, prints and compares by recursion, which ends at about 1,000 calls.
 DEPTH_MAX = 100

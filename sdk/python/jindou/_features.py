@@ -4,7 +4,7 @@ from typing import Literal
 from ._errors import JindouError
 from ._transport import Call
 
-Feature = Literal["cards", "lines"]
+type Feature = Literal["cards", "lines"]
 
 NEEDS: dict[Feature, str] = {
     "cards": "buttons need 1200 in moderation.reserved-types",

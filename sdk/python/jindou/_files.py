@@ -18,7 +18,7 @@ KEY_FORM = re.compile(r"([0-9a-f]{32}/){2}[0-9a-f]{32}(\.[a-z0-9]{1,4})?")
 BYTES_PER_SECOND = 100_000
 
 
-class Files(Subject[Mode]):
+class Files[M: Mode](Subject[M]):
     @method
     async def upload(self, data: bytes, *, name: str, group: str | None = None,
                      to: str | None = None, sender: str | None = None,

@@ -91,7 +91,7 @@ async def _read_group(call: Call, channel: Json) -> Json:
     return group
 
 
-class Groups(Subject[Mode]):
+class Groups[M: Mode](Subject[M]):
     @method
     async def set(
         self, group: str, *, name: str | None = None, picture: str | None = None,

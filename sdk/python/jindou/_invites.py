@@ -1,6 +1,6 @@
 import builtins
 from dataclasses import dataclass, field
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import Literal
 
 from ._arguments import checked, optional_flag, optional_seconds
@@ -35,7 +35,7 @@ class InvitePreview:
 
 
 def _invite_of(x: Json) -> Invite:
-    return Invite(x["token"], datetime.fromtimestamp(x["expires_at"], timezone.utc),
+    return Invite(x["token"], datetime.fromtimestamp(x["expires_at"], UTC),
                   x["needs_approval"] == 1, x["made_by"] or None)
 
 
@@ -46,7 +46,7 @@ def _checked_token(token: object) -> str:
     return token
 
 
-class Invites(Subject[Mode]):
+class Invites[M: Mode](Subject[M]):
     """The links that let users join a group."""
 
     @method

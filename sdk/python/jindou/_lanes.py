@@ -7,7 +7,7 @@ from typing import Literal, Protocol
 from ._errors import JindouError
 
 # Each has a limit of its own, so that a mass mailing delays no stream and no page view.
-LaneName = Literal["sends", "streams", "uploads", "others"]
+type LaneName = Literal["sends", "streams", "uploads", "others"]
 
 # This many calls keep a node busy. More would only wait there, and use up their timeouts.
 CALLS_MAX = 32

@@ -1,6 +1,6 @@
 import base64
 from dataclasses import dataclass, field
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ._channels import GROUP, PERSON, SYSTEM_UID, address_of
 from ._encoding import Json, object_in
@@ -55,7 +55,7 @@ def payload_in(row: Json) -> Json | None:
 
 
 def time_of(row: Json) -> datetime:
-    return datetime.fromtimestamp(row["timestamp"], timezone.utc)
+    return datetime.fromtimestamp(row["timestamp"], UTC)
 
 
 def message_of(row: Json) -> Message:

@@ -3,39 +3,26 @@
 All logic is written with `async def`, and waits only through a mode. `Async` really suspends.
 `Sync` blocks instead, so a coroutine runs to its end in one step, without an event loop.
 """
-from __future__ import annotations
-
 import asyncio
 import concurrent.futures
 import contextlib
 import functools
 import os
-import socket
 import ssl
 import time
 from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator
-from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, cast, overload
+from typing import Any, Concatenate, cast, overload
 
 import httpx
 
 from ._lanes import Lane, LaneName
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 def _client_options() -> dict[str, Any]:
     # A proxy from the environment would get the manager token. The lanes limit the connections.
     return {"trust_env": False, "verify": ssl.create_default_context(),
             "limits": httpx.Limits(max_connections=None, max_keepalive_connections=None)}
-
-
-def _turn_off_nagle(response: httpx.Response) -> None:
-    """With httpx 0.23, each later request of a connection would wait 40 ms to send its body."""
-    if stream := response.extensions.get("network_stream"):
-        with contextlib.suppress(OSError):
-            stream.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
 
 
 class Sync:
@@ -66,7 +53,6 @@ class Sync:
         request.extensions = {"timeout": httpx.Timeout(silence).as_dict()}
         response = client.send(request, stream=True)
         try:
-            _turn_off_nagle(response)
             parts = []
             # The timeout of httpx applies to each read, and not to their sum.
             for part in response.iter_raw():
@@ -98,8 +84,7 @@ class _LoopState:
 
 
 async def _discard(client: httpx.AsyncClient) -> None:
-    # A pool raises an error if it still counts a cancelled request.
-    with contextlib.suppress(RuntimeError, OSError, asyncio.TimeoutError):
+    with contextlib.suppress(OSError, TimeoutError):
         await asyncio.wait_for(client.aclose(), 1)
 
 
@@ -137,7 +122,7 @@ class Async:
             response = await asyncio.wait_for(client.send(request), seconds)
         except BaseException as error:
             await _discard(client)
-            if isinstance(error, asyncio.TimeoutError):
+            if isinstance(error, TimeoutError):
                 raise httpx.ReadTimeout("timeout") from None
             raise
         state.idle.append(client)
@@ -152,16 +137,16 @@ class Async:
             await idle.pop().aclose()
 
 
-Mode = TypeVar("Mode", Sync, Async)
+type Mode = Sync | Async
 
 
-class Part(Generic[Mode]):
+class Part[M: Mode]:
     """An object whose methods block or are coroutines, as its mode says."""
 
-    _mode: Mode
+    _mode: M
 
 
-def finish(steps: Coroutine[Any, Any, T]) -> T:
+def finish[T](steps: Coroutine[Any, Any, T]) -> T:
     """Runs a coroutine that waits only through `Sync`."""
     try:
         steps.send(None)
@@ -193,7 +178,7 @@ def _bind(function: Any, part: Part[Any] | None, adapt: Callable[[Any], object])
     return blocking
 
 
-class method(Generic[P, T]):
+class method[**P, T]:
     """Makes an `async def` a plain method in the mode `Sync`."""
 
     def __init__(self, function: Callable[Concatenate[Any, P], Coroutine[Any, Any, T]]) -> None:
@@ -209,7 +194,7 @@ class method(Generic[P, T]):
         return _bind(self._function, part, finish)
 
 
-class iterator(Generic[P, T]):
+class iterator[**P, T]:
     """Makes an asynchronous generator a plain one in the mode `Sync`."""
 
     def __init__(self, function: Callable[Concatenate[Any, P], AsyncIterator[T]]) -> None:

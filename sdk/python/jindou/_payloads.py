@@ -9,7 +9,7 @@ from ._encoding import Json, to_json
 from ._polls import checked_label, checked_poll
 
 # Each has a "label", and either an "id" or a "url".
-Buttons = Sequence[Mapping[str, str]]
+type Buttons = Sequence[Mapping[str, str]]
 
 TEXT_TYPE = 1
 LINE_TYPE = 1100

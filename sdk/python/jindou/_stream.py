@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import contextlib
 import uuid
 
@@ -12,14 +10,14 @@ from ._sending import Outgoing
 from ._transport import Call, Nodes, Subject
 
 
-class Stream(Subject[Mode]):
+class Stream[M: Mode](Subject[M]):
     """A message whose text arrives piece by piece. Use it from one thread or task at a time.
 
     A `with` block sends the message at its start and closes it at its end. After an exception, it
     lets the stream fail.
     """
 
-    def __init__(self, mode: Mode, nodes: Nodes, start: Outgoing | Message) -> None:
+    def __init__(self, mode: M, nodes: Nodes, start: Outgoing | Message) -> None:
         self._mode = mode
         self._nodes = nodes
         self._has_ended = False

@@ -1,13 +1,11 @@
 """Sends requests, and decides when a failed one is sent again."""
-from __future__ import annotations
-
 import math
 import random
 import re
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any, Literal, Self
 
 import httpx
 
@@ -16,11 +14,11 @@ from ._encoding import Json, object_in, parse_json, to_json
 from ._errors import JindouError, Outcome
 from ._lanes import LaneName
 from ._late_writes import late_seconds_of
-from ._modes import Async, Mode, Part, Sync
+from ._modes import Mode, Part
 
 # A "repeatable" write has the same effect if it arrives twice, but a late copy can undo a later
 # write. A "harmless" one can also arrive late. A "single" one must not arrive twice.
-Kind = Literal["read", "harmless", "repeatable", "single"]
+type Kind = Literal["read", "harmless", "repeatable", "single"]
 
 PAUSE_MIN = 0.1
 PAUSE_MAX = 2.0
@@ -87,7 +85,7 @@ def timeout_or(default: float, value: object) -> float:
 class Nodes:
     """The nodes of one cluster."""
 
-    def __init__(self, mode: Sync | Async, urls: Sequence[str], token: str, timeout: float) -> None:
+    def __init__(self, mode: Mode, urls: Sequence[str], token: str, timeout: float) -> None:
         if not urls or not all(re.fullmatch(r"https?://[^\s/@?#]+(/[^\s?#]*)?", x) for x in urls):
             raise ValueError("url must be like http://127.0.0.1:5001, without a user or a query")
         if not (token.isascii() and token.isprintable()):
@@ -153,7 +151,7 @@ class Call:
         self._lane_name: LaneName = lane
         self._timeout = timeout_or(nodes.timeout, timeout)
 
-    async def __aenter__(self) -> Call:
+    async def __aenter__(self) -> Self:
         self._lane, self._deadline = await self.nodes.mode.enter(self._lane_name, self._timeout)
         return self
 
@@ -237,9 +235,9 @@ class Call:
         return "unknown" if may_be_done or self.has_written else "not_done"
 
 
-class Subject(Part[Mode]):
+class Subject[M: Mode](Part[M]):
     """A part of a client that makes calls."""
 
-    def __init__(self, mode: Mode, nodes: Nodes) -> None:
+    def __init__(self, mode: M, nodes: Nodes) -> None:
         self._mode = mode
         self._nodes = nodes

@@ -16,7 +16,7 @@ from ._transport import Call, Subject
 ErasureState = Literal["none", "hiding", "erasing", "done"]
 
 
-class Users(Subject[Mode]):
+class Users[M: Mode](Subject[M]):
     @method
     async def set(self, uid: str, *, name: str | None = None, picture: str | None = None,
                   extra: Mapping[str, Any] | None = None) -> bool:
@@ -101,7 +101,7 @@ class Users(Subject[Mode]):
         return await self._nodes.write(path, body)
 
 
-class Contacts(Subject[Mode]):
+class Contacts[M: Mode](Subject[M]):
     """Who may write to whom in a closed service. In any other service, everybody may."""
 
     @method

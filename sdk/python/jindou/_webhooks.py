@@ -132,8 +132,8 @@ def _attribute(request: object, *names: str) -> Any:
     raise TypeError("give a request, or its raw body, headers and event name")
 
 
-class Webhooks(Part[Mode]):
-    def __init__(self, mode: Mode, secrets: list[str]) -> None:
+class Webhooks[M: Mode](Part[M]):
+    def __init__(self, mode: M, secrets: list[str]) -> None:
         self._mode = mode
         self._secrets = secrets
 

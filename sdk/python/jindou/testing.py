@@ -1,6 +1,4 @@
 """Starts a throw-away node for the tests of a product. `jindou.pytest_plugin` has a fixture."""
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess
@@ -10,7 +8,7 @@ import time
 from collections import deque
 from collections.abc import Sequence
 from queue import Empty, Queue
-from typing import IO
+from typing import IO, Self
 
 from ._arguments import checked, optional_flag
 from ._client import AsyncJindou, Jindou
@@ -136,7 +134,7 @@ class ThrowAwayNode:
         self.chat.close()
         self._process.stop()
 
-    def __enter__(self) -> ThrowAwayNode:
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:
