@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 # A build without a preset is fully optimised.
 if(NOT CMAKE_BUILD_TYPE AND NOT DEFINED ENV{CMAKE_BUILD_TYPE})
   set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
@@ -11,9 +11,14 @@ if(NOT CMAKE_BUILD_TYPE AND NOT DEFINED ENV{CMAKE_BUILD_TYPE})
 endif()
 project(jindou VERSION 0.11.0 LANGUAGES CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "jindou needs clang 19 or GCC 16, but this is GCC ${CMAKE_CXX_COMPILER_VERSION}.")
+endif()
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+# No source is a C++ module, and the scan for them would turn the batches off.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(toolchain) # flags, ccache, sanitizers, allocator
@@ -49,7 +54,7 @@ include(units) # which sources are compiled together
 # Who may use what: rooms include only messages, apps see all.
 jindou_room(messages MAY_USE CAF::core OpenSSL::SSL
                              nlohmann_json::nlohmann_json ${JINDOU_UTF8PROC} ${JINDOU_CCTZ})
-jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog ${JINDOU_ZSTD})
+jindou_room(storage MAY_USE jindou_messages SQLite3::SQLite3 spdlog::spdlog ${JINDOU_ZSTD})
 jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)
 jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_asio
                            OpenSSL::SSL nlohmann_json::nlohmann_json

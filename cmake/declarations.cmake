@@ -11,7 +11,7 @@ function(jindou_without_help source copy)
   set(source "${PROJECT_SOURCE_DIR}/${source}")
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${source}")
   list(TRANSFORM ARGN PREPEND -D)
-  execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -E -P -undef -x c++ -std=c++20 ${ARGN} "${source}"
+  execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -E -P -undef -x c++ -std=c++${CMAKE_CXX_STANDARD} ${ARGN} "${source}"
                   OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
   # A longer help text must not change the empty lines.
   string(REGEX REPLACE "[ \n]*\n[ \n]*" "\n" text "${text}")

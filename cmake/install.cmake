@@ -1,6 +1,6 @@
 # The part of `cmake --install` that needs the prefix or the finished programs.
 # package.cmake sets jindou_source, jindou_build, jindou_programs, jindou_emulator, jindou_version.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 get_filename_component(prefix "${CMAKE_INSTALL_PREFIX}/" ABSOLUTE)
 set(made "${jindou_build}/install")
 file(REMOVE_RECURSE "${made}")

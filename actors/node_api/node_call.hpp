@@ -40,8 +40,7 @@ places_by_group(const std::vector<group_id>& groups, std::size_t most);
 /// A call waits only for the Raft groups that it reads or changes, so a group
 /// without a leader fails no other calls. On a single node, no barrier waits.
 ///
-/// Leave the member `answer` of a request empty. Build no aggregate within a
-/// `co_await`: g++ 12 destroys some such temporaries twice.
+/// Leave the member `answer` of a request empty.
 /// Errors: every function returns `errc::unknown` if the deadline passes.
 class node_call {
 public:

@@ -18,14 +18,7 @@ namespace jindou::wire {
 /// Turns the bytes of `x` around where the machine is little-endian.
 template <std::integral T>
 constexpr T big_endian(T x) {
-  if constexpr (std::endian::native == std::endian::big || sizeof(T) == 1)
-    return x;
-  else if constexpr (sizeof(T) == 2)
-    return static_cast<T>(__builtin_bswap16(static_cast<std::uint16_t>(x)));
-  else if constexpr (sizeof(T) == 4)
-    return static_cast<T>(__builtin_bswap32(static_cast<std::uint32_t>(x)));
-  else
-    return static_cast<T>(__builtin_bswap64(static_cast<std::uint64_t>(x)));
+  return std::endian::native == std::endian::big ? x : std::byteswap(x);
 }
 
 /// Counts the bytes of a body and notices texts that are too long.
