@@ -1,6 +1,6 @@
 // The rules for all projects of the workspace, and for the web console.
-import { fileURLToPath } from 'node:url';
 import js from '@eslint/js';
+import { defineConfig } from 'eslint/config';
 import hooks from 'eslint-plugin-react-hooks';
 import globals from 'globals';
 import ts from 'typescript-eslint';
@@ -8,11 +8,11 @@ import ts from 'typescript-eslint';
 const markup = '/^(dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)$/';
 
 /**
- * @param {URL} folder Has the tsconfig.json of the sources.
+ * @param {string} folder Has the tsconfig.json of the sources.
  * @param {{ sources: string, pages: string }} patterns All TypeScript folders, and those with hooks.
- * @returns {import('typescript-eslint').ConfigArray}
+ * @returns {import('eslint').Linter.Config[]}
  */
-export const rulesFor = (folder, { sources, pages }) => ts.config(
+export const rulesFor = (folder, { sources, pages }) => defineConfig(
   js.configs.recommended,
   {
     files: ['**/*.{js,mjs}'],
@@ -22,7 +22,7 @@ export const rulesFor = (folder, { sources, pages }) => ts.config(
     files: [`${sources}/**/*.{ts,tsx}`],
     extends: [ts.configs.strict, ts.configs.recommendedTypeCheckedOnly],
     languageOptions: {
-      parserOptions: { project: 'tsconfig.json', tsconfigRootDir: fileURLToPath(folder) },
+      parserOptions: { project: 'tsconfig.json', tsconfigRootDir: folder },
     },
     rules: {
       'eqeqeq': 'error',
@@ -47,7 +47,7 @@ export const rulesFor = (folder, { sources, pages }) => ts.config(
 
 export default [
   { ignores: ['*/build', 'client/src/openapi.ts'] },
-  ...rulesFor(new URL('.', import.meta.url), { sources: '*/src', pages: '{element,react-native}/src' }),
+  ...rulesFor(import.meta.dirname, { sources: '*/src', pages: '{element,react-native}/src' }),
   // The workspace lacks the types of React Native.
   { ...ts.configs.disableTypeChecked, files: ['react-native/src/react/*'] },
   // A language has one file with all its texts.

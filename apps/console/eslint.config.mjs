@@ -3,5 +3,5 @@ import { rulesFor } from '../../sdk/eslint.config.mjs';
 
 export default [
   { ignores: ['src/text/alert_texts.ts', 'src/text/causes.ts'] },
-  ...rulesFor(new URL('.', import.meta.url), { sources: 'src', pages: 'src' }),
+  ...rulesFor(import.meta.dirname, { sources: 'src', pages: 'src' }),
 ];

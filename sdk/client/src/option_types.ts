@@ -29,7 +29,7 @@ export interface Options {
   readonly deviceFlag?: number;
   /** Makes the HTTP requests and the uploads in place of the global `fetch`. */
   readonly fetch?: (url: string, request: RequestInit) => Promise<Response>;
-  /** Replaces the global `WebSocket`, which Node.js lacks before version 22. */
+  /** Replaces the global `WebSocket`. */
   readonly WebSocket?: SocketClass;
   /**
    * The list of chats gets only this many bytes of a message, from 64 to 65,536. Large messages

@@ -3,3 +3,6 @@ declare module 'jindou-styles' {
   const text: string;
   export default text;
 }
+
+/** esbuild bundles the style sheets that a page imports. */
+declare module '*.css';

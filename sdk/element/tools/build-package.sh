@@ -10,7 +10,7 @@ source tools/bundler.sh
 rm -rf build
 # The bundler of the product follows the imports of the parts.
 scripts src/index.ts --format=esm --splitting --outdir=build
-# Node.js 18 cannot require an ES module.
+# Jest cannot require an ES module.
 scripts src/index.ts --format=cjs --outfile=build/index.cjs
 
 cp ../client/jindou-push.js build/

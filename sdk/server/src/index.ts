@@ -11,7 +11,7 @@ import { checkMessage, history, type HistoryOptions, type Message, targetOf } fr
 import { type Content, contentKeys, payloadOf } from './payloads.js';
 import { type PollRow, type PollTotals, totalsOf } from './polls.js';
 import { type Choice, choiceOf, thread } from './replies.js';
-import { randomId, secretIn, signJwt } from './secrets.js';
+import { secretIn, signJwt } from './secrets.js';
 import { type LineOptions, sendKeys, sendLine, sendMessage, type SendOptions } from './sending.js';
 import {
   type ChatOfId,
@@ -126,7 +126,7 @@ export class Jindou {
   async guestToken(groups: Iterable<string>, options: GuestTokenOptions = {}): Promise<string> {
     checkKeys(options, ['expiresIn', 'claims']);
     const ids = guestGroupsIn(groups);
-    return this.#sign(options, {}, { sub: `guest#${await randomId()}`, guest_of: ids });
+    return this.#sign(options, {}, { sub: `guest#${crypto.randomUUID()}`, guest_of: ids });
   }
 
   /** The caller's claims can replace `defaults`, but not `identity`. */

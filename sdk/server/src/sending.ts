@@ -4,7 +4,6 @@ import type { Json } from './encoding.js';
 import { type Feature, needFeature } from './features.js';
 import type { Message, MessageRow } from './messages.js';
 import { encodePayload, lineOf, textType } from './payloads.js';
-import { randomId } from './secrets.js';
 import { chatOf, placeOf, readMessage } from './stored.js';
 import type { Call, Nodes } from './transport.js';
 
@@ -54,7 +53,7 @@ export async function sendMessage(
 ) {
   const key = options.idempotencyKey;
   const keepUnread = optionalFlag('keepUnread', options.keepUnread ?? undefined);
-  const number = key === undefined ? await randomId() : checked('idempotencyKey', key);
+  const number = key === undefined ? crypto.randomUUID() : checked('idempotencyKey', key);
   const address = { ...addressOf(options), client_msg_no: number };
   const parent = parentOf(options);
   const body = {

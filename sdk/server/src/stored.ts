@@ -12,7 +12,6 @@ import {
   fieldsOf,
   withFields,
 } from './payloads.js';
-import { randomId } from './secrets.js';
 import type { Call, Nodes } from './transport.js';
 
 /** The id of a message needs its chat. A `Message` names the chat itself. */
@@ -105,7 +104,7 @@ export async function edit(
       message_id: place.id,
       payload,
       keep_presses: keepPresses,
-      request_id: await randomId(),
+      request_id: crypto.randomUUID(),
       expected_version: old.raw.version ?? '0',
       expected_content_epoch: call.contentEpoch,
     });

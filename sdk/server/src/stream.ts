@@ -2,7 +2,6 @@ import { checkedText, optionalText } from './arguments.js';
 import { type Json, utf8 } from './encoding.js';
 import { StoppedError } from './errors.js';
 import type { Message } from './messages.js';
-import { randomId } from './secrets.js';
 import { type Call, type Nodes, sleepUntil } from './transport.js';
 
 /** A message whose text arrives piece by piece. Its calls take effect in their order. */
@@ -118,7 +117,7 @@ export class Stream {
    */
   async #post(type: string, payload: Json, offset?: number): Promise<void> {
     if (this.stopped) return;
-    const event = { event_id: await randomId(), event_type: `stream.${type}`, payload, offset };
+    const event = { event_id: crypto.randomUUID(), event_type: `stream.${type}`, payload, offset };
     const kind = type === 'snapshot' ? 'repeatable' : 'harmless';
     if (type === 'snapshot') await sleepUntil(this.#lateUntil);
     const post = (call: Call) =>

@@ -1,10 +1,9 @@
 // Writes the package as an ES module and as a CommonJS module to the folder build.
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
+const root = join(import.meta.dirname, '..');
 mkdirSync(join(root, 'build'), { recursive: true });
 
 for (const entry of ['index', 'testing']) {

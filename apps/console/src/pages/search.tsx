@@ -1,5 +1,5 @@
 // The results of the search box. The node scans the stored messages in steps.
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 
 import { asFailure } from '../api/http';
 import { type Answer, every, repeat, useCommand } from '../api/polling';
@@ -39,7 +39,8 @@ function onlyHit({ rows: [hit, other], facts }: Table) {
 
 function useSearch(text: string, from?: string): Answer & { busy?: boolean } {
   const [answer, setAnswer] = useState<Answer & { busy?: boolean }>({});
-  useEffect(() => {
+  // `useEffect` cleans up after the next paint, so a late hit could replace the next page.
+  useLayoutEffect(() => {
     let cursor = from;
     let steps = 0;
     let current = true;

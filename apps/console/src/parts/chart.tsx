@@ -91,7 +91,7 @@ interface Props {
 
 export function Chart({ title, table, series, details }: Props) {
   const box = useRef<HTMLDivElement>(null);
-  const plot = useRef<uPlot>();
+  const plot = useRef<uPlot>(undefined);
   const [pointed, setPointed] = useState<number>();
   const kind = table.columns[series[0] ?? ''] ?? 'number';
   const looks = [theme.value, language.value];

@@ -13,7 +13,8 @@ export function indexedDbStorage(name: string): ChatStorage {
     new Promise<IDBDatabase>((done, fail) => {
       const request = indexedDB.open(name);
       request.onupgradeneeded = () => request.result.createObjectStore(table);
-      request.onerror = () => fail(request.error as DOMException);
+      // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- This event sets the error.
+      request.onerror = () => fail(request.error);
       request.onsuccess = () => {
         const database = request.result;
         // An open connection would block the page that deletes the database.
@@ -33,7 +34,8 @@ export function indexedDbStorage(name: string): ChatStorage {
       transaction.commit?.();
       return await new Promise<Result>((done, fail) => {
         transaction.oncomplete = () => done(result);
-        transaction.onabort = () => fail(transaction.error as DOMException);
+        // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- Only a call of `abort` leaves no error.
+        transaction.onabort = () => fail(transaction.error);
       });
     } catch (error) {
       // Safari can lose a connection without an event.

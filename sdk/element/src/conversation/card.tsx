@@ -18,7 +18,7 @@ const reactionMs = 400;
 /** Returns the copy of a card that a tap means. It follows an edit only after `reactionMs`. */
 function useSeen(message: ChatMessage, isOpen?: boolean): ChatMessage {
   const [settled, settle] = useState(message);
-  const opened = useRef<ChatMessage>();
+  const opened = useRef<ChatMessage>(undefined);
   // Nobody is about to tap a disabled button, so the version that enables it counts at once.
   opened.current = isOpen ? (opened.current ?? message) : undefined;
   useEffect(() => {
@@ -81,7 +81,7 @@ export function Card({ message, answer, children }: Props) {
   const seen = useSeen(message, isOpen);
   const isSettling = seen !== message;
   // A finger or a key can stay down while the card changes.
-  const held = useRef<ChatMessage>();
+  const held = useRef<ChatMessage>(undefined);
   const hold = () => (held.current = seen);
   function press(id: string, clicks: number) {
     // A press moves the list, so a double click can end on another card.

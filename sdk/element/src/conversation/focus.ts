@@ -10,7 +10,7 @@ export const focusMessage = (part: Element | null) =>
 /** Returns the handlers for the element around the list. */
 export function useFocusKeeping(box: { current: HTMLElement | null }) {
   const { root, dialog, mayFocus } = useSession();
-  const last = useRef<{ element: HTMLElement; message: HTMLElement | null }>();
+  const last = useRef<{ element: HTMLElement; message: HTMLElement | null }>(undefined);
   useChanges(dialog);
   useLayoutEffect(() => {
     if (!last.current || last.current.element.isConnected || dialog.value) return;

@@ -1,5 +1,5 @@
 import { type ChatId, type Member, person } from '@jindou/client';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
 import { InvitesItem } from '../dialogs/invites';
 import { AddMembers } from '../dialogs/people';
@@ -54,11 +54,10 @@ export function Members({ id }: { id: ChatId }) {
   const session = useSession();
   const { chat, t, has, openChat, single, dialog, shownGroup } = session;
   const [rows, setRows] = useState(pageRows);
-  useEffect(() => {
-    shownGroup.set(id);
-    return () => shownGroup.set(undefined);
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- Each chat has its own component, but `id` can be a new object.
-  }, []);
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- Each chat has its own component, but `id` can be a new object.
+  useEffect(() => shownGroup.set(id), []);
+  // `useEffect` cleans up after the next paint, when another group can be shown already.
+  useLayoutEffect(() => () => shownGroup.set(undefined), [shownGroup]);
   const members = [...chat.members(id)].sort((a, b) => ranks[a.role] - ranks[b.role]);
   return (
     <section>

@@ -29,8 +29,9 @@ function usePlace(id: ChatId, source: Source) {
   const view = useMemo(() => {
     const target = shown?.at ? messages.find((x) => x.seq >= (shown.at ?? 0)) : firstUnread;
     const isFirst = !hasOlder || (messages[0]?.seq ?? 0) <= readTo + 1;
+    const range: Range = { first: target?.key };
     return {
-      range: { first: target?.key } as Range,
+      range,
       hit: shown?.at && target?.seq,
       placed: false,
       line: isFirst || !shown?.at ? firstUnread?.seq : undefined,

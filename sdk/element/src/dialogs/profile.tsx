@@ -23,7 +23,8 @@ const dataUrlOf = (file: File) =>
   new Promise<string>((done, fail) => {
     const reader = new FileReader();
     reader.onload = () => done(reader.result as string);
-    reader.onerror = () => fail(reader.error as DOMException);
+    // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- This event sets the error.
+    reader.onerror = () => fail(reader.error);
     reader.readAsDataURL(file);
   });
 

@@ -13,7 +13,7 @@ import { DialogHost } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { Toast } from '../parts/toast';
 import { useChanges, useStore } from '../store';
-import type { Label, Translate } from '../text/language';
+import type { Translate } from '../text/language';
 import { dayOf } from '../text/times';
 import { Announcer } from './announcer';
 import { hasEnded, isFinal } from './connection';
@@ -72,7 +72,7 @@ function Ended() {
     <div class="messenger ended" data-status={status}>
       <div class="empty" role="status">
         <Icon name="lock" />
-        <p>{t(label as Label)}</p>
+        <p>{t(label)}</p>
         {status !== 'closed' && (
           <button class="button primary" onClick={sessionEnd ? () => chat.reconnect() : restart}>
             {t('reconnect')}

@@ -45,7 +45,7 @@ interface Props<Item> {
 export function LongList<Item extends { key: string }>(props: Props<Item>) {
   const { items, draw, fallback } = props;
   const { list, view } = useSlice(items.length === 0);
-  const focused = useRef<string>();
+  const focused = useRef<string>(undefined);
   const kept = [0, items.findIndex((x) => x.key === focused.current)];
   const indexes = indexesIn(view, items.length, kept);
   const places = new Map(indexes.map((at, i) => [items[at] as Item, { at, next: indexes[i + 1] }]));

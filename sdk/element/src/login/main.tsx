@@ -62,7 +62,7 @@ function Inbox({ login, onEnd }: { login: LoggedIn; onEnd: () => void }) {
   const element = useRef<ChatElement>(null);
   const [unread, setUnread] = useState(0);
   const [name, setName] = useState(uid);
-  const openChat = useRef<Fragment['chat']>();
+  const openChat = useRef<Fragment['chat']>(undefined);
 
   function showOpenChat() {
     if (element.current?.isConnected) writeFragment({ user: uid, chat: openChat.current });
@@ -149,7 +149,7 @@ function Page() {
   const [link, setLink] = useState(firstLink);
   const [login, setLogin] = useState<LoggedIn>();
   /** The client that this tab has shown last, unless its user has logged out. */
-  const shown = useRef<Omit<LoggedIn, 'connector'> & { chat: Chat }>();
+  const shown = useRef<Omit<LoggedIn, 'connector'> & { chat: Chat }>(undefined);
   useLayoutEffect(() => {
     if (t) Object.assign(document.documentElement, { lang: t.locale, dir: t.dir });
     document.documentElement.dataset.theme = colours;
@@ -163,7 +163,7 @@ function Page() {
     setLink(next);
   }
 
-  const onNewAddress = useRef<() => void>();
+  const onNewAddress = useRef<() => void>(undefined);
   onNewAddress.current = () => {
     const next = takeLink();
     if (login && !next.token && (next.user ?? login.uid) === login.uid) return;

@@ -71,6 +71,7 @@ function useZoom({ useRef, useState }: Kit) {
 }
 
 export function Viewer({ message: first, ...kit }: Kit & { message: ChatMessage }) {
+  // eslint-disable-next-line no-useless-assignment -- The JSX below calls `h`.
   const { chat, t, h, useChanges, useState, oneLine, Dialog, IconButton } = kit;
   useChanges(chat);
   const [chosen, choose] = useState(first);

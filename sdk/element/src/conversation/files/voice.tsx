@@ -34,7 +34,11 @@ function useRecorder(props: Props) {
   const { toast } = useSession();
   const { code, failed } = usePart('recorder');
   const [recorder, setRecorder] = useState<Recorder>();
-  const state = useRef({ props, outcome: 'keep' as Outcome, isShown: true }).current;
+  const state = useRef<{ props: Props; outcome: Outcome; isShown: boolean }>({
+    props,
+    outcome: 'keep',
+    isShown: true,
+  }).current;
   state.props = props;
 
   function close(failure?: Label) {

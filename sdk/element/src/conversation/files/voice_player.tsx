@@ -38,6 +38,7 @@ const lengthText = (seconds: number, { t, localDuration }: Kit) =>
   localDuration(Math.round(seconds), t);
 
 function PlayButton(props: Props) {
+  // eslint-disable-next-line no-useless-assignment -- The JSX below calls `h`.
   const { message, chat, t, h, localDuration, Icon } = props;
   const playback = playbackOf(chat);
   const { seconds, length } = playback.placeOf(message);
