@@ -81,9 +81,8 @@ it('TypeScript with node16 imports each npm package, from CommonJS and from an E
     writeFileSync(join(cwd, name), code);
   await run(cwd, `${join(sdk, 'node_modules/.bin/tsc')} --strict --module node16 --lib es2022,dom \
     --skipDefaultLibCheck use.cts use.mts >&2`);
-  // Later versions of Node.js can require an ES module, which would hide a missing CommonJS file.
-  const flag = process.features.require_module ? '--no-experimental-require-module' : '';
-  assert.equal(await run(cwd, `node ${flag} use.cjs`), `${Array(6).fill('function')}\n`);
+  // Node.js can require an ES module, which would hide a missing CommonJS file. Jest needs that file.
+  assert.equal(await run(cwd, 'node --no-require-module use.cjs'), `${Array(6).fill('function')}\n`);
 });
 
 it('the hosts for apps are beside the packages, and have the lines that the manual quotes', () => {
