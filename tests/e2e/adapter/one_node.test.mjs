@@ -121,7 +121,7 @@ it('follows edits and recalls, also in the preview of the SDK', async (t) => {
   await becomes(() => [shown(fay, person('eve')), fay.chats()[0].unread], [['final', null], 1]);
   for (const { sdk } of [eve, fay]) {
     await becomes(() => sdk.conversationManager.conversations.map(({ lastMessage: x }) =>
-      [x.content.conversationDigest, x.remoteExtra.revoke]), [['final', false]]);
+      [x?.content.conversationDigest, x?.remoteExtra.revoke]), [['final', false]]);
   }
   const extras = await fay.sdk.chatManager.syncMessageExtras(new fay.library.Channel('eve', 1), 0);
   assert.deepEqual(extras.map((x) => [x.messageID, x.revoke, x.contentEdit?.text]),

@@ -42,6 +42,8 @@ buildSync({
     contents: "export * from './src/index.ts'; export * as library from 'wukongimjssdk';" },
   alias: { wukongimjssdk: require.resolve('wukongimjssdk5') },
   bundle: true, platform: 'node', format: 'cjs', outfile: bundle, logLevel: 'error',
+  // `settleChats` sends a PING frame, which the global WebSocket cannot do.
+  banner: { js: `const WebSocket = require(${JSON.stringify(require.resolve('ws'))});` },
   pure: ['console.log'], minifySyntax: true,
 });
 
