@@ -40,8 +40,9 @@ export function enterPrivateNetwork() {
     throw new Error('This test needs network and mount namespaces, and the '
       + 'program ip. Run `scripts/install.sh test`. Then run the test as root, '
       + `or allow user namespaces. Cause: ${probe.error ?? probe.stderr}`);
-  process.exit(unshare(user, [process.execPath, process.argv[1]], 'inherit')
-    .status ?? 1);
+  // With the same flags, the second process reports its tests to the runner.
+  const command = [process.execPath, ...process.execArgv, process.argv[1]];
+  process.exit(unshare(user, command, 'inherit').status ?? 1);
 }
 
 /** Makes `name` resolve, for the test process and for all containers. */
