@@ -19,7 +19,7 @@ process.on('SIGUSR2', () =>
 // eslint-disable-next-line require-yield -- a reporter is a generator, and this one prints nothing
 export default async function* report(events) {
   for await (const { type, data } of events) {
-    if (['test:dequeue', 'test:complete', 'test:pass', 'test:fail'].includes(type)) {
+    if (['test:enqueue', 'test:dequeue', 'test:complete', 'test:pass', 'test:fail'].includes(type)) {
       note({ type, name: data.name, id: data.testId, isSuite: (data.type ?? data.details?.type) === 'suite',
         isSkipped: Boolean(data.skip || data.todo) });
     }

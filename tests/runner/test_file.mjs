@@ -19,10 +19,12 @@ function packageOf(file) {
   return process.cwd();
 }
 
-/** Returns the events of the tests and suites that have begun and not ended. */
+/** Returns an event for each test and suite that has begun and not ended. */
 function runningIn(events) {
-  const ended = new Set(events.filter((x) => x.type === 'test:complete').map((x) => x.id));
-  return events.filter((x) => x.type === 'test:dequeue' && !ended.has(x.id));
+  const idsOf = (type) => new Set(events.filter((x) => x.type === type).map((x) => x.id));
+  const running = idsOf('test:dequeue').difference(idsOf('test:complete'));
+  // In `test:dequeue`, Node.js can give a test the type of its parent.
+  return events.filter((x) => x.type === 'test:enqueue' && running.has(x.id));
 }
 
 /** Returns a line for each process that the leader of a session has started. */
@@ -122,7 +124,8 @@ export class TestFile {
   result(exit, hang, names) {
     const tests = this.events.filter((x) => !x.isSuite && !x.isSkipped);
     const failed = tests.filter((x) => x.type === 'test:fail').map((x) => x.name);
-    const isEmpty = exit === 0 && names.length === 0 && this.events.every((x) => x.isSuite);
+    const isEmpty = exit === 0 && names.length === 0
+      && !this.events.some((x) => x.type === 'test:enqueue' && !x.isSuite);
     return {
       passed: tests.filter((x) => x.type === 'test:pass').length,
       failed: hang ? failed.length + 1 : Math.max(failed.length, exit === 0 && !isEmpty ? 0 : 1),
