@@ -1,6 +1,6 @@
 #!/bin/bash
 # Packs @jindou/element, and uses it in React, Vue and SvelteKit, and in the dialogs of Radix, MUI
-# and Bootstrap: checks the types of each app, builds it, and runs it in Chromium. It needs Node.js 20.19.
+# and Bootstrap: checks the types of each app, builds it, and runs it in Chromium.
 # usage: scripts/checks/frameworks-test.sh
 #        JINDOU_BIN_DIR=directory  use these programs instead of building them
 set -euo pipefail
