@@ -1,6 +1,6 @@
 #!/bin/bash
 # Runs the Kotlin host with Robolectric, and the logic of the Dart host with plain Dart. It needs
-# Java 17, Maven and Dart 3.7. Without `dart` on the PATH, micromamba installs it from conda-forge.
+# Java 25, Maven 3.10 and Dart 3.7. Without `dart` on the PATH, micromamba installs it from conda-forge.
 # usage: scripts/checks/hosts-test.sh [android|flutter]
 set -euo pipefail
 cd "$(dirname "$0")/../.."

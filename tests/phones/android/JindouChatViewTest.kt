@@ -66,7 +66,7 @@ private object SeveralFiles : WebChromeClient.FileChooserParams() {
 }
 
 @RunWith(RobolectricTestRunner::class)
-@Config(sdk = [26, 35], manifest = Config.NONE, shadows = [RecordingWebView::class])
+@Config(sdk = [26, 37], shadows = [RecordingWebView::class])
 class JindouChatViewTest {
   private val controller = Robolectric.buildActivity(Activity::class.java).setup()
   private val activity = controller.get()
@@ -87,7 +87,9 @@ class JindouChatViewTest {
 
   /** On a phone, the window manager does this. */
   private fun showWindow(visible: Boolean) {
-    (activity.window.decorView.parent as ViewRootImpl).dispatchAppVisibility(visible)
+    // At newer API levels, this hidden method also takes a sequence number.
+    val dispatch = ViewRootImpl::class.java.methods.single { it.name == "dispatchAppVisibility" }
+    dispatch.invoke(activity.window.decorView.parent, *arrayOf<Any>(visible, 0).copyOf(dispatch.parameterCount))
     pass(1)
   }
 
@@ -268,7 +270,7 @@ class JindouChatViewTest {
   }
 
   @Test
-  @Config(sdk = [35])
+  @Config(sdk = [37])
   fun `makes room for the bars and the keyboard`() {
     chat.dispatchApplyWindowInsets(WindowInsets.Builder()
       .setInsets(WindowInsets.Type.systemBars(), Insets.of(0, 24, 0, 16))

@@ -7,7 +7,10 @@
   <version>1</version>
 
   <properties>
-    <kotlin.version>2.0.21</kotlin.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <!-- The daemon would go on running after the check. -->
+    <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <repository>${project.basedir}/../../..</repository>
   </properties>
@@ -26,7 +29,7 @@
     <dependency>
       <groupId>org.robolectric</groupId>
       <artifactId>robolectric</artifactId>
-      <version>4.14.1</version>
+      <version>4.19</version>
       <!-- Maven Central lacks these. The folder `androidx` has the few classes that Robolectric calls. -->
       <exclusions>
         <exclusion><groupId>androidx.test</groupId><artifactId>*</artifactId></exclusion>
@@ -36,13 +39,28 @@
     <dependency>
       <groupId>org.robolectric</groupId>
       <artifactId>android-all</artifactId>
-      <version>15-robolectric-12650502</version>
+      <version>17-robolectric-16653203</version>
     </dependency>
   </dependencies>
 
   <build>
     <directory>${repository}/build/hosts/android</directory>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion><version>${maven.compiler.release}</version></requireJavaVersion>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-maven-plugin</artifactId>
@@ -62,7 +80,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.2</version>
+        <version>3.7.0</version>
         <configuration>
           <failIfNoTests>true</failIfNoTests>
         </configuration>
