@@ -1,15 +1,20 @@
 #!/bin/bash
 # Generates clients with openapi-generator, and lets each one run a ticket against a real node.
-# It needs Java 17, Maven and Go.
+# It needs Java 25, Maven 3.10 and Go 1.27.
 # usage: scripts/checks/generated-clients.sh [native|restclient|go ...]
 #        JINDOU_BIN_DIR=directory  use these programs instead of building them
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-version=7.10.0
+# Maven could not fetch 7.29.0, because it did not find the parent POM of that release.
+version=7.27.0
 folder=$PWD/build/generated-clients
 generator=$folder/openapi-generator-cli-$version.jar
 maven=(timeout 1800 mvn --batch-mode --quiet)
+# The generated projects name older versions, and each has its own property for Jackson.
+# Their plugins and small helper libraries stay as the generator writes them, as they do for users.
+java_versions=(-Dmaven.compiler.release=25 -Dspring-web-version=7.1.1
+  -Djackson-version=3.3.1 -Djackson3-version=3.3.1 -Djackson-annotations-version=2.23)
 
 generate() {
   rm -rf "${folder:?}/$1"
@@ -25,11 +30,12 @@ run_ticket() {
 # The two libraries differ only in how a client gets its address and its token.
 test_java() {
   local project=$folder/$1
-  generate "$1" --generator-name java --library "$1" "${@:2}"
+  generate "$1" --generator-name java --library "$1" \
+    --additional-properties "useJackson3=true,$2"
   cp tests/generated_clients/java/Ticket.java "$project/src/main/java"
   cp "tests/generated_clients/java/$1/Connection.java" "$project/src/main/java"
   "${maven[@]}" --file "$project/pom.xml" compile dependency:build-classpath \
-    -Dmdep.outputFile="$project/classpath"
+    "${java_versions[@]}" -Dmdep.outputFile="$project/classpath"
   run_ticket java -enableassertions -classpath "$project/target/classes:$(cat "$project/classpath")" Ticket
 }
 
@@ -38,7 +44,7 @@ test_go() {
     --git-user-id shop --git-repo-id jindou --name-mappings has_events=HasAnyEvents
   mkdir "$folder/go/ticket"
   cp tests/generated_clients/go/ticket.go "$folder/go/ticket"
-  (cd "$folder/go" && go mod tidy && go build -o run-ticket ./ticket)
+  (cd "$folder/go" && go mod tidy -go=1.27 && go build -o run-ticket ./ticket)
   run_ticket "$folder/go/run-ticket"
 }
 
@@ -50,8 +56,8 @@ scripts/build/npm-install.sh tests/e2e
 for name in "$@"; do
   case $name in
     go) test_go ;;
-    restclient) test_java restclient --additional-properties openApiNullable=false ;;
-    *) test_java "$name" ;;
+    restclient) test_java restclient useSpringBoot4=true ;;
+    *) test_java "$name" useJakartaEe=true ;;
   esac
   echo "The generated client $name works."
 done

@@ -20,8 +20,9 @@ export const tools = {
   compose: { probe: '${COMPOSE:-docker compose} version || docker-compose version',
     advice: 'Install Docker Compose 2.24.4 or later, or set COMPOSE to its program.'
       + ' It needs no Docker engine.' },
-  Maven: { probe: 'command -v mvn', advice: 'Run `apt-get install maven default-jdk-headless`.' },
-  Go: { probe: 'command -v go', advice: 'Run `apt-get install golang-go`.' },
+  Maven: { probe: 'command -v mvn',
+    advice: 'Put Maven 3.10 (https://maven.apache.org) and Java 25 (https://adoptium.net) on the PATH.' },
+  Go: { probe: 'command -v go', advice: 'Put Go 1.27 on the PATH (https://go.dev/dl).' },
   Dart: { probe: 'command -v dart || command -v micromamba',
     advice: 'Put Dart 3.7 or later on the PATH, or micromamba, which then installs it.' },
   'x86-64': { probe: '[ "$(uname -m)" = x86_64 ]',

@@ -60,8 +60,8 @@ func main() {
 	sent := must(send(text(id, "rita", "It is cold")).Execute()).Data.MessageIdstr
 	check(must(set(takenBy("mara", ticket.Version)).Execute()).Changed == 1, "the first agent")
 	_, _, err := set(takenBy("omar", ticket.Version)).Execute()
-	var rejection *jindou.GenericOpenAPIError
-	check(errors.As(err, &rejection), "the second agent")
+	rejection, rejected := errors.AsType[*jindou.GenericOpenAPIError](err)
+	check(rejected, "the second agent")
 	conflict := rejection.Model().(jindou.GroupConflict)
 	check(conflict.Code == "version_conflict" && conflict.Group.Members[0] == "mara", "the conflict")
 	must(send(text(*ticket.NotesGroup, "mara", "Call first")).Execute())
