@@ -1,5 +1,5 @@
 // Runs the unit tests of @jindou/client, and a chat through a real node, on Hermes.
-import babel from '@babel/core';
+import { transformSync } from '@babel/core';
 import { build } from 'esbuild';
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -28,7 +28,7 @@ async function scriptOf(file, define) {
         ({ path }) => ({ path: join(client, path.replace(/^\.\.\/build(.*)js$/, 'src$1ts')) }));
     } }],
   });
-  return babel.transformSync(text, { cwd: here, compact: true,
+  return transformSync(text, { cwd: here, compact: true,
     plugins: ['@babel/transform-classes', '@babel/transform-block-scoping'] }).code;
 }
 
