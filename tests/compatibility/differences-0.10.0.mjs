@@ -37,6 +37,21 @@ export const everywhere = [{
     [", '--moderation.strict-on'", '', 'tests/e2e/security/strangers.test.mjs'],
     [", '--moderation.whole-words-on=true'", '', 'tests/e2e/security/word_list.test.mjs'],
     ["'--moderation.strict-on=true', '--moderation.whole-words-on=true',", '', 'tests/e2e/shell/causes.test.mjs']],
+}, {
+  reason: "The tests take their Python packages from Debian's interpreter, and not from a virtual environment.",
+  replace: [
+    ...['api/files.test.mjs', 'support/grpc_back_end.mjs']
+      .map((x) => ["'/usr/bin/python3'", 'process.env.JINDOU_PYTHON', `tests/e2e/${x}`]),
+    ...['git_install', 'guide', 'packages'].map((x) => ['--system-site-packages --without-pip .venv',
+      `--without-pip .venv
+      \${python} -c 'import site; print(*site.getsitepackages())' >"$(echo .venv/lib/*/site-packages)/tests.pth"`,
+      `tests/e2e/libraries/${x}.test.mjs`])],
+}, {
+  reason: 'The library needs flit_core 3, which still follows the link to the licence.',
+  replace: [
+    ['"${JINDOU_PYTHON:-/usr/bin/python3}"', '/usr/bin/python3', 'scripts/build/build-libraries.sh'],
+    ['>=3.8,<4', '>=3.8,<5', 'sdk/python/pyproject.toml'],
+    ['verbatimSymlinks: true', 'dereference: true', 'tests/e2e/libraries/git_install.test.mjs']],
 }];
 
 /** Returns a function that makes the entries with this reason for some tests of a file. */
