@@ -70,6 +70,7 @@ function Inbox({ chat, uid, onLoggedOut }: ScreenProps & { chat: Chat }) {
   }, [status, unread]);
   useEffect(() => {
     if (tap?.uid === uid && typeof tap.channel_id === 'string')
+      // eslint-disable-next-line react-hooks/set-state-in-effect -- The tap is an event of the phone.
       setOpen({ id: tap.channel_id, type: Number(tap.channel_type) });
   }, [tap, uid]);
   useBackButton(!!open, () => setOpen(undefined));
@@ -105,6 +106,7 @@ export function OwnScreen(props: ScreenProps) {
   useEffect(() => {
     const options = { uid, deviceFlag: appFlag, storage, keepChats: true, previewBytes: 1024 };
     const next = connectChat(clientApi, () => fetchToken(uid), options);
+    // eslint-disable-next-line react-hooks/set-state-in-effect -- The effect owns the connection.
     setChat(next);
     return () => void next.close();
   }, [uid]);

@@ -38,6 +38,7 @@ export function useTappedNotification() {
   const [response, setResponse] = useState<Notifications.NotificationResponse | null>(null);
   useEffect(() => {
     const subscription = Notifications.addNotificationResponseReceivedListener(setResponse);
+    // eslint-disable-next-line react-hooks/set-state-in-effect -- The tap can have come before the listener.
     setResponse(Notifications.getLastNotificationResponse());
     return () => subscription.remove();
   }, []);

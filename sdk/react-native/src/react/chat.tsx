@@ -41,7 +41,7 @@ function usePhoneEvents(host: ChatHost, takesBack: boolean): void {
     // The state can be unknown at the start.
     const follow = (state: string) => host.onAppState(!['background', 'inactive'].includes(state));
     const subscription = AppState.addEventListener('change', follow);
-    follow(AppState.currentState);
+    follow(AppState.currentState ?? 'unknown');
     return () => subscription.remove();
   }, [host]);
   // The newest listener is asked first. So this one comes before that of the app's navigator.
@@ -53,7 +53,7 @@ function usePhoneEvents(host: ChatHost, takesBack: boolean): void {
 }
 
 const ChatOfServer = forwardRef<JindouChatRef, JindouChatProps>(function ChatOfServer(props, ref) {
-  const webView = useRef<WebView>(null);
+  const webView = useRef<WebView<object>>(null);
   const [screen, render] = useState<Screen>({ attempt: 0, phase: 'loading' });
   const [host] = useState(
     () =>

@@ -7,7 +7,8 @@ import type { ChatHost } from '../host';
 interface Props {
   host: ChatHost;
   attempt: number;
-  webView: Ref<WebView>;
+  /** Without a type argument, the types of WebView 14 allow no properties. */
+  webView: Ref<WebView<object>>;
 }
 
 export function PageView({ host, attempt, webView }: Props) {

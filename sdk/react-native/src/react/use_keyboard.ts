@@ -1,10 +1,10 @@
 // Android does not make the window of an edge-to-edge app smaller for the keyboard.
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { type ComponentRef, useCallback, useEffect, useRef, useState } from 'react';
 import { Keyboard, Platform, type View } from 'react-native';
 
 /** `overlap` is how much of `frame` the keyboard covers. It is 0 if the app has made room. */
 export function useKeyboardOverlap() {
-  const frame = useRef<View>(null);
+  const frame = useRef<ComponentRef<typeof View>>(null);
   const keyboardTop = useRef(Infinity);
   const [overlap, setOverlap] = useState(0);
   const measure = useCallback(() => {
