@@ -1,24 +1,21 @@
 # Compiler flags, ccache, sanitizers and the allocator.
 
 add_library(jindou_flags INTERFACE)
-target_compile_options(
-  jindou_flags INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Werror
-                         -fno-omit-frame-pointer)
-if(NOT CMAKE_UNITY_BUILD) # in a batch, names would shadow those of other files
-  target_compile_options(jindou_flags INTERFACE -Wshadow)
-endif()
+target_compile_options(jindou_flags INTERFACE -fno-omit-frame-pointer)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  # g++ 12 sees in every moved std::variant a value that may not be there, and
-  # takes the sources of a batch for headers.
-  target_compile_options(jindou_flags INTERFACE -Wno-maybe-uninitialized
-                                                -Wno-subobject-linkage)
+  # GCC 16 crashes on some coroutines in an included source.
+  set(CMAKE_UNITY_BUILD OFF)
 else()
-  # The first is no part of -Wconversion for g++; the second is for what
-  # std::stable_sort of libstdc++ 12 calls. Valgrind 3.19 cannot read DWARF 5 of
-  # clang, nor ccache keep a precompiled header with a time in it.
+  # Only clang is checked for warnings. std::stable_sort of libstdc++ 12 and the HTTP client
+  # each need a deprecated function. Valgrind 3.19 cannot read DWARF 5 of clang, nor ccache
+  # keep a precompiled header with a time in it.
   target_compile_options(
-    jindou_flags INTERFACE -Wno-sign-conversion -Wno-deprecated-declarations
+    jindou_flags INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Werror
+                           -Wno-sign-conversion -Wno-deprecated-declarations
                            -fdebug-default-version=4 "SHELL:-Xclang -fno-pch-timestamp")
+  if(NOT CMAKE_UNITY_BUILD) # in a batch, names would shadow those of other files
+    target_compile_options(jindou_flags INTERFACE -Wshadow)
+  endif()
 endif()
 target_compile_definitions(jindou_flags INTERFACE BOOST_ASIO_NO_DEPRECATED
                                                   BOOST_ASIO_SEPARATE_COMPILATION

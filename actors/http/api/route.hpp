@@ -85,20 +85,29 @@ struct route {
   /// Has a value if the client API has the call.
   std::optional<user_rule> users = {};
   /// The path and the handler in the client API.
-  std::string_view user_path = path;
-  any_handler user_handler = handler;
+  std::string_view user_path;
+  any_handler user_handler;
+
+  static constexpr route of(std::string_view method, std::string_view at,
+                            any_handler by) {
+    return {.method = method,
+            .path = at,
+            .handler = by,
+            .user_path = at,
+            .user_handler = by};
+  }
 
   static constexpr route get(std::string_view at, any_handler by) {
-    return {"GET", at, by};
+    return of("GET", at, by);
   }
 
   /// A POST that changes nothing.
   static constexpr route read(std::string_view at, any_handler by) {
-    return {"POST", at, by};
+    return of("POST", at, by);
   }
 
   static constexpr route write(std::string_view at, checked_handler by) {
-    return {"POST", at, by, true};
+    return read(at, by).with(&route::writes, true);
   }
 
   /// Returns a copy with one other member. The following functions use it.

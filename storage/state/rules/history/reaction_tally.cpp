@@ -81,7 +81,7 @@ result<void> reaction_tally::mark_own(const std::string& reader,
     return users.error();
   const auto at = std::ranges::find(in.top, own->emoji, &emoji_total::emoji);
   (at != in.top.end() ? *at : in.top.emplace_back())
-    = {own->emoji, *users, true};
+    = emoji_total{own->emoji, *users, true};
   return {};
 }
 
