@@ -55,9 +55,9 @@ sources_of() {
     } }' "$1"
 }
 
-# -Wshadow is the one warning that builds in batches cannot give.
+# -Wshadow is the one warning that builds in batches cannot give. libstdc++ 12 has no std::print.
 with_tidy() {
-  with_jemalloc "$@" clang-tidy-22 --extra-arg=-Wno-everything \
+  with_jemalloc "$@" clang-tidy-22 --extra-arg=-Wno-everything --checks=-modernize-use-std-print \
     --extra-arg=-Wshadow --quiet --exclude-header-filter="$older_headers" "${tidy_more[@]}"
 }
 
