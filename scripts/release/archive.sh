@@ -21,7 +21,9 @@ top=$work/jindou
 
 root=
 emulator=()
-list_libraries() { env -u LD_LIBRARY_PATH -u LD_PRELOAD ldd "$1"; }
+# A newer GCC can put its own libraries before Debian's, and redirect the link to libstdc++.
+ln -s "$(dpkg-query --listfiles libstdc++6 | grep '/libstdc++\.so\.6\.[0-9.]*$')" "$work/libstdc++.so.6"
+list_libraries() { env -u LD_PRELOAD LD_LIBRARY_PATH="$work:/lib/$(uname -m)-linux-gnu" ldd "$1"; }
 if [[ $(dpkg-deb --field "$package" Architecture) = arm64 && $(dpkg --print-architecture) != arm64 ]]; then
   root=$("$project/scripts/build/arm64-root.sh")
   export DPKG_ADMINDIR=$root/var/lib/dpkg
@@ -65,7 +67,7 @@ copy_libraries() {
   mapfile -t borrowed < <({
     awk '$2 == "=>" { print $3 }' <<<"$needed"
     printf '%s\n' "${libc%/*}"/{libdl.so.2,libpthread.so.0,librt.so.1}
-  } | sort -u)
+  } | xargs realpath --no-symlinks -m | sort -u)
   borrowed=("${borrowed[@]/#/"$root"}")
   install -m 0644 "${borrowed[@]}" "$top/lib/"
   install "$loader" "$top/bin/loader"
