@@ -5,6 +5,8 @@ target_compile_options(jindou_flags INTERFACE -fno-omit-frame-pointer)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   # GCC 16 crashes on some coroutines in an included source.
   set(CMAKE_UNITY_BUILD OFF)
+  # After a precompiled header, it rejects an intrinsic in a build without optimisation.
+  set_source_files_properties(messages/wire/avx2_lanes.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 else()
   # Only clang is checked for warnings. std::stable_sort of libstdc++ 12 and the HTTP client
   # each need a deprecated function. Valgrind 3.19 cannot read DWARF 5 of clang, nor ccache
