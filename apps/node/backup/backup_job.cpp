@@ -30,7 +30,7 @@ backup_job::backup_job(backup_parts parts, std::string dir, bool is_scheduled)
       target_free_min_(is_scheduled ? parts_.config->backup.free_bytes_min : 0),
       state_{backup_state::step::copying, std::move(dir), 0, 0, {}, {}} {
   spdlog::info("[backup-started] starting a backup into {}", state_.dir);
-  parts_.status->publish(state_);
+  parts_.status->publish(state_, is_scheduled_);
 }
 
 backup_job::~backup_job() {
@@ -41,7 +41,7 @@ backup_job::~backup_job() {
 void backup_job::note_behind() {
   spdlog::warn("[backup-behind] {}", backup_behind_words);
   state_.behind = true;
-  parts_.status->publish(state_);
+  parts_.status->publish(state_, is_scheduled_);
 }
 
 bool backup_job::prepare() {
@@ -201,7 +201,7 @@ bool backup_job::show_and_go_on(backup_state::step at, std::uint64_t done,
   state_.at = at;
   state_.done = done;
   state_.total = total;
-  parts_.status->publish(state_);
+  parts_.status->publish(state_, is_scheduled_);
   return !stop_.stop_requested();
 }
 
@@ -221,14 +221,14 @@ void backup_job::succeed() {
                     words_of(done.error()));
   if (!is_scheduled_ && state_.good() && state_.partial.empty())
     parts_.status->last_good_manual = machine_clock_ms();
-  parts_.status->publish(state_);
+  parts_.status->publish(state_, is_scheduled_);
 }
 
 void backup_job::fail(std::string why) {
   spdlog::error("[backup-failed] backup failed: {}", why);
   state_.at = backup_state::step::failed;
   state_.why = std::move(why);
-  parts_.status->publish(state_);
+  parts_.status->publish(state_, is_scheduled_);
 }
 
 } // namespace jindou::app

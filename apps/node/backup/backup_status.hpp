@@ -52,6 +52,12 @@ public:
     return *state_.load();
   }
 
+  /// The same for the latest manual backup. Its caller polls for the result,
+  /// and a scheduled backup can begin between two polls.
+  backup_state manual_state() const {
+    return *manual_state_.load();
+  }
+
   storage::log_progress log() const {
     return *log_.load();
   }
@@ -72,8 +78,12 @@ public:
     last_ = std::make_shared<const report>(std::move(x));
   }
 
-  void publish(backup_state x) {
-    state_ = std::make_shared<const backup_state>(std::move(x));
+  void publish(backup_state x, bool is_scheduled) {
+    const auto next = std::make_shared<const backup_state>(std::move(x));
+    state_ = next;
+    // This comes last, so that a caller who sees the end can begin another one.
+    if (!is_scheduled)
+      manual_state_ = next;
   }
 
   /// Returns the state of the backups for the shell, without reading the disk.
@@ -100,6 +110,7 @@ private:
     std::make_shared<const report>()};
   std::atomic<std::shared_ptr<const backup_state>> state_{
     std::make_shared<const backup_state>()};
+  std::atomic<std::shared_ptr<const backup_state>> manual_state_{state_.load()};
   std::atomic<std::shared_ptr<const storage::log_progress>> log_{
     std::make_shared<const storage::log_progress>()};
   std::atomic<std::shared_ptr<const actors::inspection::offsite_report>>

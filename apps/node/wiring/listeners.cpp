@@ -225,7 +225,8 @@ actors::http::node_functions node::impl::node_functions_of() {
     return data_holders(host.get(), replicas_->node());
   };
   x.begin_backup = std::bind_front(ask_for_backup, backups_);
-  x.backup_state = [this] { return backup_json(backup_status_->state()); };
+  x.backup_state
+    = [this] { return backup_json(backup_status_->manual_state()); };
   if (shell_relay_)
     x.ask_member = std::bind_front(ask_member, shell_relay_);
   return x;

@@ -161,8 +161,7 @@ test('files that do not fit leave the store and the last complete backup', async
 
   const manual = await eventually(async () => {
     const got = await backUp(node, 'manual');
-    return !/under way|no longer reports/.test(got.err) ? got
-      : rmSync(join(node.backups, 'manual'), { recursive: true, force: true });
+    return !/under way/.test(got.err) && got;
   }, 'a turn for a manual backup', 60_000);
   assert.equal(manual.code, 65);
   assert.match(manual.err, /this one lacks files/);
@@ -172,6 +171,8 @@ test('files that do not fit leave the store and the last complete backup', async
   rmSync(huge);
   await eventually(async () => await node.metric('jindou_backup_missing') === 0 && !existsSync(complete[0]),
     'a complete backup', 60_000);
+  const last = await (await fetch(`http://${node.monitor}/backup`, { headers: { token: node.token } })).json();
+  assert.deepEqual([last.dir, last.state], [join(node.backups, 'manual'), 'done'], 'scheduled backups hide no result');
 });
 
 /** The shell's exit code is not 0 while an alert is active. */
