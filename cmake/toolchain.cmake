@@ -7,6 +7,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   set(CMAKE_UNITY_BUILD OFF)
   # After a precompiled header, it rejects an intrinsic in a build without optimisation.
   set_source_files_properties(messages/wire/avx2_lanes.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+  # Such a build turns on assertions, and CAF dereferences a null pointer to an empty tuple.
+  target_compile_definitions(jindou_flags INTERFACE _GLIBCXX_NO_ASSERTIONS)
 else()
   # Only clang is checked for warnings. std::stable_sort of libstdc++ 12 and the HTTP client
   # each need a deprecated function. Valgrind 3.19 cannot read DWARF 5 of clang, nor ccache
