@@ -3,7 +3,8 @@ import { ClientApi } from './client_api.mjs';
 import { pick } from './golden_social.mjs';
 import { eventually } from './node_process.mjs';
 import { peer, say } from './pushes.mjs';
-import { exportOf, remindersOn } from './reminders.mjs';
+import { exportedRecords } from './export.mjs';
+import { remindersOn } from './reminders.mjs';
 
 /** `back` must reject the reminders, so that they still wait when the store is saved. */
 export const inboxOptions = (back) => remindersOn(back, '1s');
@@ -31,7 +32,8 @@ export async function useInbox(node, owner) {
   await node.must('/conversation/settings',
     { uid: ben, ...group, marked_unread: 1, draft: 'why', draft_reply_seq: 1 });
   await node.must('/conversation/settings', { uid: ben, ...peer(cem), archived: 1 });
-  await eventually(async () => (await exportOf(node, cem)).some((x) => x.type === 'reminder'),
+  // An export is the only call that shows a stored reminder.
+  await eventually(async () => (await exportedRecords(node, cem)).some((x) => x.type === 'reminder'),
     'a waiting reminder');
 }
 

@@ -12,9 +12,6 @@ export const attemptsFor = (back, uid) => back.of('msg.unread').map((x) => x.bod
 export const reminderFor = (back, uid, n = 0) => eventually(() => [...new Map(back.taken('msg.unread')
   .filter((x) => x.uid === uid).map((x) => [x.id, x])).values()][n], `reminder ${n} of ${uid}`, 60_000);
 
-// An export is the only call that shows a stored reminder.
-export { exportedRecords as exportOf } from './export.mjs';
-
 export const textsIn = (reminder) => reminder.chats.flatMap((x) => x.messages.map((one) => one.text));
 
 /** Returns the response of `why` for a receiver, as soon as `reminder_cause` is `cause`. */
