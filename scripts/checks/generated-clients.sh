@@ -6,7 +6,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-# Maven could not fetch 7.29.0, because it did not find the parent POM of that release.
+# Maven does not find the parent POM of 7.29.0.
 version=7.27.0
 folder=$PWD/build/generated-clients
 generator=$folder/openapi-generator-cli-$version.jar
