@@ -12,7 +12,7 @@ cd "$(dirname "$0")/../.."
 command -v weed >/dev/null ||
   { echo "backup-test.sh: install SeaweedFS, and put weed in PATH" >&2 && exit 1; }
 scripts/install.sh root
-command -v node >/dev/null || scripts/install.sh test
+scripts/install.sh test
 [ -n "${PACKAGE:-}" ] || PACKAGE=$(scripts/release/deb.sh)
 
 work=$(mktemp -d /var/tmp/jindou-backup.XXXXXX)

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 
 [ "$(id -u)" = 0 ] || { echo "cluster-manual.sh: run as root" >&2 && exit 1; }
 if [ -z "${JINDOU_BIN_DIR:-}" ]; then
-  command -v node >/dev/null || scripts/install.sh test
+  scripts/install.sh test
   scripts/build.sh release jindou-node jindou-shell
 fi
 

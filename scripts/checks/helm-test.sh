@@ -11,7 +11,7 @@ fail() { echo "helm-test.sh: $1" >&2 && exit 1; }
 command -v helm >/dev/null || fail "this test needs Helm 3 or 4 on the PATH, as helm"
 [ "$(id -u)" = 0 ] || fail "run as root"
 [ $# -gt 0 ] || set -- templates clients pods
-command -v node >/dev/null || scripts/install.sh test
+scripts/install.sh test
 scripts/build/npm-install.sh tests/e2e
 [ -n "${JINDOU_BIN_DIR:-}" ] || scripts/build.sh release jindou-node jindou-shell
 

@@ -14,7 +14,7 @@ export COMPOSE
 $COMPOSE -f configs/docker/compose.yaml config --format json >/dev/null ||
   fail "install Docker Compose 2.24.4 or later, or set COMPOSE to its program"
 scripts/install.sh images
-command -v node >/dev/null || scripts/install.sh test
+scripts/install.sh test
 
 work=$(mktemp -d /var/tmp/jindou-images.XXXXXX)
 trap 'rm -rf --one-file-system "$work"' EXIT

@@ -12,7 +12,7 @@ v2=$(realpath "$1")
 shift
 cd "$(dirname "$0")/../.."
 if [ -z "${JINDOU_BIN_DIR:-}" ]; then
-  command -v node >/dev/null || scripts/install.sh test
+  scripts/install.sh test
   scripts/build.sh release jindou-node jindou-move
 fi
 

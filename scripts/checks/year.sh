@@ -13,7 +13,7 @@ cd "$(dirname "$0")/../.."
 
 [ "$(id -u)" = 0 ] || { echo "year.sh: run as root" >&2 && exit 1; }
 scripts/install.sh root
-command -v node >/dev/null || scripts/install.sh test
+scripts/install.sh test
 
 [ -n "${OLD:-}" ] || OLD=$(scripts/release/release-package.sh 0.1.0)
 [ -n "${PACKAGE:-}" ] || PACKAGE=$(scripts/release/deb.sh)

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-command -v node >/dev/null || scripts/install.sh test
+scripts/install.sh console
 scripts/build.sh release jindou-node jindou-shell test_messages
 build/bin/jindou-node --manual >configs/node.conf
 node scripts/docs/api-reference.mjs
