@@ -109,13 +109,36 @@ const steps = {
   reload: (x) => x.load(below(2) === 0),
 };
 
-it('shows the history of the node after each step, and can reach both of its ends', async (t) => {
+/** Returns a reader who has not started, and whose chat has `count` messages. */
+async function readerOf(t, count) {
   const node = await chatNode('--cluster.groups=2', '--client-api.calls-per-second=0', '--rates.user-per-second=0');
   t.after(() => node.discard());
   await node.must('/channel/subscriber_add', { ...named, subscribers: ['ann', 'ben'] });
   const reader = new Reader(t, node);
-  await reader.receive(60);
-  await node.must('/message/readed', { ...named, uid: 'ann', read_seq: 59 - below(14) });
+  await reader.receive(count);
+  return reader;
+}
+
+it('does not end before the recalled messages that follow the last message of the row', async (t) => {
+  const reader = await readerOf(t, 86);
+  const { node } = reader;
+  await node.must('/message/delete', { ...named, message_ids: (await reader.history()).slice(46).map((x) => x.id) });
+  // The first pages end at 16, 17 and 46, and the last one begins past that message.
+  for (const read of [0, 1, 30, 44]) {
+    if (read > 0)
+      await node.must('/message/readed', { ...named, uid: 'ann', read_seq: read });
+    await reader.start(false);
+    await reader.check();
+    await reader.chat.loadNewer(id);
+    await reader.check();
+    assert.equal(reader.chat.timeline(id).messages.at(-1).seq, 86);
+    await reader.chat.close();
+  }
+});
+
+it('shows the history of the node after each step, and can reach both of its ends', async (t) => {
+  const reader = await readerOf(t, 60);
+  await reader.node.must('/message/readed', { ...named, uid: 'ann', read_seq: 59 - below(14) });
   await reader.start(true);
   await reader.check();
   const done = [];

@@ -79,13 +79,14 @@ export class ChatLoader {
       const { window, sequencer, hasNewer, unread } = this.state;
       const around = goal === 'unread' ? unread.value > 0 && unread.readTo + 1 : goal;
       if (around ? window.find(around) : window.loaded && !hasNewer) return;
-      // A page that begins past the end has fewer messages.
+      // A page that begins past the end has fewer messages, but shows where the chat ends.
       const start = around
-        ? Math.max(around, Math.min(around + screenRows / 2, sequencer.newest))
+        ? Math.max(around, Math.min(around + screenRows / 2, sequencer.newest + 1))
         : 0;
       const { messages, more } = await this.page(start, towardOlder, screenRows);
       const last = lastOf(messages)?.seq ?? 0;
       this.state.start(last);
+      if (start && last === start) await this.findEndAfter(last);
       const end = Math.max(last, Math.min(start || Infinity, sequencer.released ?? 0));
       // The node takes such a short page for the beginning of the chat.
       const mayHaveOlder = last < start && (messages[0]?.seq ?? start) > this.state.hiddenTo + 1;
@@ -134,7 +135,8 @@ export class ChatLoader {
     const after = window.end;
     return this.load(async () => {
       if (!this.state.hasNewer || after !== window.end) return;
-      const { messages, through } = await this.pageAfter(after, screenRows);
+      const { messages, through, more } = await this.pageAfter(after, screenRows);
+      if (more) await this.findEndAfter(through);
       window.addNewer(messages, after, through);
       messages.forEach((x) => sequencer.offer(x));
     });
@@ -189,7 +191,15 @@ export class ChatLoader {
     const known = this.state.sequencer.newest;
     const { messages, more, missing } = await this.page(after + 1, towardNewer, limit);
     const last = Math.max(0, lastOf(messages)?.seq ?? 0, ...missing);
-    return { messages, through: more && last > 0 ? last : Math.max(last, known) };
+    return { messages, more, through: more && last > 0 ? last : Math.max(last, known) };
+  }
+
+  /** A row does not count the recalled messages at the end, so they can follow a full page. */
+  private async findEndAfter(last: number): Promise<void> {
+    const { sequencer } = this.state;
+    if (last < sequencer.newest) return;
+    const { messages } = await this.page(0, towardOlder, 1);
+    messages.forEach((x) => sequencer.offer(x));
   }
 
   private async repair(): Promise<void> {
