@@ -186,10 +186,15 @@ export const readRuleProbes = Object.fromEntries(Object.entries({
   '/retention/get': () => ({}),
   '/channel/purge': () => ({}),
 }).map(([call, more]) => [call, async (w, path, uid, x) => {
+  const outcomeOf = async (fields) => {
+    const { status, body } = await (description.paths[path].get
+      ? w.post(query(path, fields)) : w.post(path, fields));
+    return `${status} ${body.code}`;
+  };
   const fields = { ...named(x, uid), ...more(x) };
-  const { status, body } = await (description.paths[path].get
-    ? w.post(query(path, fields)) : w.post(path, fields));
-  return [`${status} ${body.code}`, '403 channel_not_accessible'];
+  // Another error for a message that does not exist would show which ones do.
+  const all = 'message_id' in fields ? [fields, { ...fields, message_id: '1' }] : [fields];
+  return [await Promise.all(all.map(outcomeOf)), all.map(() => '403 channel_not_accessible')];
 }]));
 
 /** The calls that name a channel. The demo calls claim to be from an end. */

@@ -91,14 +91,21 @@ waiting<std::optional<api_error>> objection_to_reader(const route& row,
   co_return not_accessible();
 }
 
+/// A failure of the node says nothing about a channel. Neither does a request
+/// that names no valid one, and its handler has the better error for that.
+bool can_reveal(const api_error& x, const http_request& request) {
+  return x.status < 500 && claimed_reader_of(request);
+}
+
 /// A read is checked after its handler, so that the response has nothing from
-/// after a removal.
+/// after a removal. An error is checked too, because it can show whether a
+/// message exists.
 waiting<api_result> run_checked_for_reader(const route& row, http_call& call) {
   if (row.writes)
     if (auto why = co_await objection_to_reader(row, call))
       co_return *std::move(why);
   auto res = co_await row.handler.with_caller(call);
-  if (res && !row.writes)
+  if (!row.writes && (res || can_reveal(res.error(), call.request)))
     if (auto why = co_await objection_to_reader(row, call))
       co_return *std::move(why);
   co_return res;

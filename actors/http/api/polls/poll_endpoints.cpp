@@ -1,4 +1,3 @@
-#include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/polls/shown_polls.hpp"
 #include "actors/http/api/reactions/feedback_calls.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -127,37 +126,16 @@ std::string voter_json(const keyed::vote_row& x) {
     .end();
 }
 
-struct voters_request {
-  feedback_list_request page;
-  std::string login_uid;
-};
-
-voters_request parse_voters(json_fields& x) {
-  return {parse_feedback_list(x), x.name("login_uid")};
-}
-
-/// An error shows what kind of message it is, so the reader is checked first.
-json_response list_voters(http_call& call, voters_request request) {
-  if (call.caller.is_manager() && !request.login_uid.empty()) {
-    std::vector one{request.page.target.channel};
-    const auto allowed
-      = co_await allowed_for_reader(call, request.login_uid, std::move(one));
-    if (!allowed)
-      co_return message_error_of(allowed.error());
-    // Anybody else passes only as a watcher.
-    if (allowed->front())
-      request.login_uid.clear();
-  }
-  const auto poll
-    = co_await find_poll(call, request.page.target, request.login_uid);
+json_response list_voters(http_call& call, feedback_list_request request) {
+  const auto poll = co_await find_poll(call, request.target);
   if (!poll)
     co_return poll.error();
   const auto& x = poll->row;
   if (x.terms.anonymous)
     co_return poll_is_anonymous();
   auto all = keyed::rows_with<keyed::vote_row>(x.channel, x.seq);
-  co_return co_await list_feedback(call, std::move(request.page),
-                                   std::move(all), "voters", voter_json);
+  co_return co_await list_feedback(call, std::move(request), std::move(all),
+                                   "voters", voter_json);
 }
 
 } // namespace
@@ -182,7 +160,7 @@ std::span<const route> poll_routes() {
       .coded()
       .with_reader()
       .for_users(policy::action::react, close_fields),
-    route::read("/poll/voters", steps<parse_voters, list_voters>)
+    route::read("/poll/voters", steps<parse_feedback_list, list_voters>)
       .coded()
       .with_reader()
       .for_users(policy::action::watch, feedback_list_fields),
