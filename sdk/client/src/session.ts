@@ -274,9 +274,11 @@ export class Session implements Host {
     // Only the node knows whether this is a line of the back end, which need not be unread.
     const mayBeLine = hasStatus(message) && message.from && !this.account.features.lines;
     if (mayBeLine && !this.crowds.has(message.chat)) this.list.request();
-    // The SENDACK does not say whether a press is quiet, which leaves its chat in the archive.
-    if (sentHere && message.choice && this.list.of(message.chat).state.inbox.saved.archivedTo)
-      this.list.request(message.chat);
+    // A quiet press leaves its chat in the archive, and so does the user's mute. But a SENDACK does
+    // not show the first, and the row of an observer does not show the second.
+    const state = this.list.find(message.chat)?.state;
+    const mayStay = state?.onlyObserved || (sentHere && message.choice);
+    if (mayStay && state?.inbox.saved.archivedTo !== undefined) this.list.request(message.chat);
     // A message with the flag syncOnce was passed on when it was pushed.
     if (message.flags.syncOnce || commandOf(message).kind === 'forged' || this.status === 'closed')
       return;

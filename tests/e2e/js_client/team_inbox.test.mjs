@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 
 import { becomes, chatNode, Line, numbered, say, sign } from '../support/adapter.mjs';
+import { within } from '../support/deadline.mjs';
 import { jindou, online } from '../support/js_client.mjs';
 import { settle } from '../support/settle.mjs';
 import { settleChats } from '../support/settle_chats.mjs';
@@ -108,4 +109,69 @@ it('counts tabs and notes, also among the chats that are not loaded', async (t) 
   await ann.deleteChat(group('a2'));
   await has(0, 0, 0);
   assert.deepEqual([ids(ann, { labels: ['open'] }), ann.errors], [[], []]);
+});
+
+it('does not take an observed chat out of the archive if the observer has muted it', async (t) => {
+  for (const [id, mute] of [['m1', 1], ['m2', 0]]) {
+    await ticket(id, 'bot', []);
+    await must('/channel/observer_add', id, { observers: ['mia'] });
+    await post(id, 'res', 'help');
+    await settle(node);
+    await must('/conversation/settings', id, { uid: 'mia', mute, archived: 1 });
+  }
+  await settle(node, { timersOf: ['notices'] });
+  const mia = await online(t, node.url, 'mia');
+  await settleChats(node, [mia]);
+  assert.deepEqual(ids(mia, 'archived'), ['m1', 'm2']);
+  await Promise.all(['m1', 'm2'].map((id) => post(id, 'res', 'still there?')));
+  await settleChats(node, [mia]);
+  assert.deepEqual([ids(mia, 'archived'), ids(mia, 'inbox')], [['m1'], ['m2']]);
+});
+
+for (const [uid, path] of [['lea', '/channel/subscriber_remove'], ['leo', '/channel/erase']]) {
+  it(`does not keep a group of a later page if ${path} follows a push at once`, async (t) => {
+    const [lost, ...others] = numbered(uid, 4);
+    for (const id of [lost, ...others]) {
+      await ticket(id, uid, []);
+      await post(id, 'res', 'help');
+    }
+    await settle(node);
+    // The first page has only this chat.
+    await must('/conversation/settings', others[0], { uid, stick: 1 });
+    await settle(node, { timersOf: ['notices'] });
+    const [asked, removed] = [Promise.withResolvers(), Promise.withResolvers()];
+    const chat = await online(t, node.url, uid, { async fetch(url, init) {
+      if (url.endsWith('/conversation/page') && init.body.includes(`"${lost}"`)) {
+        asked.resolve();
+        await removed.promise;
+      }
+      return fetch(url, { ...init, body: init.body?.replace('"limit":50', '"limit":1') });
+    } });
+    await settleChats(node, [chat]);
+    await post(lost, 'res', 'still there?');
+    await within(asked.promise, 'the lookup of the group');
+    await must(path, lost, { subscribers: [uid] });
+    removed.resolve();
+    await settleChats(node, [chat], { timersOf: ['notices'] });
+    assert.deepEqual(ids(chat), [others[0]]);
+  });
+}
+
+it('does not keep a recalled text in the row if the history brings the recall first', async (t) => {
+  await ticket('r1', 'rea', []);
+  await post('r1', 'res', 'help');
+  const { data } = await post('r1', 'res', 'my password');
+  await settle(node);
+  const line = await Line.to(t, node);
+  const rea = await online(t, node.url, 'rea', { socketUrl: line.socketUrl });
+  await settleChats(node, [rea]);
+  line.cut();
+  await becomes(() => rea.status, 'offline');
+  await must('/message/delete', 'r1', { message_ids: [data.message_idstr] });
+  await rea.open(group('r1'));
+  line.restore();
+  rea.reconnect();
+  await becomes(() => rea.status, 'online');
+  await settleChats(node, [rea]);
+  assert.equal(rea.summary(group('r1')).last.text, 'help');
 });

@@ -246,6 +246,11 @@ export class ChatState {
     this.release();
   }
 
+  /** Takes a message for the parts that keep a copy of it outside the window. */
+  updateCopies(message: ChatMessage): void {
+    for (const part of [this.preview, this.pins, this.singles]) part.update(message);
+  }
+
   applyEvent(type: string, event: Payload): void {
     // A stream from the history can end without a further delta. Listeners must still learn that
     // it was open, or its end would look like a change of an old message.
@@ -337,10 +342,8 @@ export class ChatState {
 
   private store(message: ChatMessage): void {
     this.sequencer.offer(message);
-    this.preview.update(message);
     this.window.update(message);
-    this.pins.update(message);
-    this.singles.update(message);
+    this.updateCopies(message);
   }
 
   private count(message: ChatMessage, sentHere: boolean): void {

@@ -3,7 +3,7 @@ import { afterLeaving } from '../logic/after_leaving.js';
 import { takeAssignment } from '../logic/assignment.js';
 import type { ConversationRow } from '../logic/chat_inputs.js';
 import { ChatState } from '../logic/chat_state.js';
-import { chatKey, chatOf, group, type Named, personType } from '../logic/ids.js';
+import { chatKey, chatOf, group, groupType, type Named, personType } from '../logic/ids.js';
 import { type Badge, hasLabels, type Selection, selectionKey } from '../logic/labels.js';
 import { afterRestore } from '../logic/restore.js';
 import { UnloadedChats, type UnreadRow } from '../logic/unloaded_chats.js';
@@ -289,7 +289,9 @@ export class ChatList {
     // Only a sync says whether the group was erased. A long list leaves that to the periodic one.
     // The same holds for deleted notes, which have no row, but can have a draft.
     const needsSync = state?.generation !== undefined || (state?.links.ticket && !state.isLost);
-    if (isLost && needsSync && !this.hasMore) this.request();
+    // A push lists a group without a row. Only a sync says whether it is new or already lost.
+    const isPushed = chat.type === groupType && !state?.hasHadRow && !!state?.sequencer.newest;
+    if (isLost && ((needsSync && !this.hasMore) || isPushed)) this.request();
     // A new chat gets its conversation a moment later, and a data channel never gets one.
     if (isLost && !state?.hasHadRow) return this.uncount(chat);
     // The chat can have got a new message while this response was on its way.

@@ -110,7 +110,6 @@ export class ChatLoader {
         state.sequencer.settle(messages, last);
         if (more && first > (released ?? first) + 1) skip = first;
       }
-      messages.forEach((x) => state.pins.update(x));
       state.window.replace(messages, more, Math.max(last, state.sequencer.released ?? 0));
     });
     return skip;
@@ -182,7 +181,7 @@ export class ChatLoader {
     });
     const messages = (page.messages ?? []).map((x) => this.state.read(x));
     // The feed of changes skips a message that the window already has in its new state.
-    messages.forEach((x) => this.state.singles.update(x));
+    messages.forEach((x) => this.state.updateCopies(x));
     return { messages, more: page.more === 1, missing: page.missing_seqs ?? [] };
   }
 

@@ -173,7 +173,10 @@ export class ListSync {
     this.unnamed = undefined;
     for (const chat of unnamed?.chats ?? []) {
       const isNamed = (lookups.named.get(chatKey(chat))?.[1] ?? 0) > (unnamed?.began ?? 0);
-      if (!isNamed) list.remove(chat, chat.type === personType ? 'deleted' : 'left');
+      const state = list.find(chat)?.state;
+      // A lookup also names a chat that has no row.
+      if (!isNamed || (state?.listed && !state.hasHadRow))
+        list.remove(chat, chat.type === personType ? 'deleted' : 'left');
     }
   }
 
