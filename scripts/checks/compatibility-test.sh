@@ -17,7 +17,7 @@ JINDOU_BIN_DIR=$(realpath -e "${JINDOU_BIN_DIR:-build/bin}")
 export JINDOU_BIN_DIR
 
 scripts/build/python-install.sh
-export JINDOU_PYTHON=${JINDOU_PYTHON:-$PWD/build/python/bin/python}
+export TEST_PYTHON=${TEST_PYTHON:-$PWD/build/python/bin/python}
 
 install=$release/scripts/build/npm-install.sh
 for folder in tests/e2e sdk examples/marketplace; do

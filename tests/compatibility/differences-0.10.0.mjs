@@ -28,9 +28,14 @@ export const everywhere = [{
   reason: 'The tests change messages of a group with the login_uid of a user who may not read it.',
   copy: ['tests/e2e/catch_up/model.test.mjs'],
 }, {
+  // A test fails only if it is slower than the expiry, so an entry of the list could be stale.
+  reason: 'The tests expect that a new message with expire stays without retention.expire-on.',
+  replace: [['...chatOptions.filter(', "'--node.v2-rules', ...chatOptions.filter(", 'tests/e2e/support/raw_chat.mjs']],
+}, {
   // With these options, no test of the file would start.
   reason: 'The tests set the options that were removed, because their rules are the default.',
   replace: [
+    ...['strict-on = true', 'whole-words-on = true'].map((x) => [x, '', 'configs/single.conf']),
     [", '--moderation.strict-on'", '', 'tests/e2e/api/json_order.test.mjs'],
     ["'--http.read-rule-on=true'", "'--node.v2-rules=true'", 'tests/e2e/api/tangsengdaodao.test.mjs'],
     [", '--moderation.strict-on'", '', 'tests/e2e/clients/element_closed.test.mjs'],
@@ -40,8 +45,9 @@ export const everywhere = [{
 }, {
   reason: "The tests take their Python packages from Debian's interpreter, and not from a virtual environment.",
   replace: [
+    ['JINDOU_PYTHON', 'TEST_PYTHON', 'tests/e2e/support/libraries.mjs'],
     ...['api/files.test.mjs', 'support/grpc_back_end.mjs']
-      .map((x) => ["'/usr/bin/python3'", 'process.env.JINDOU_PYTHON', `tests/e2e/${x}`]),
+      .map((x) => ["'/usr/bin/python3'", 'process.env.TEST_PYTHON', `tests/e2e/${x}`]),
     ...['git_install', 'guide', 'packages'].map((x) => ['--system-site-packages --without-pip .venv',
       `--without-pip .venv
       \${python} -c 'import site; print(*site.getsitepackages())' >"$(echo .venv/lib/*/site-packages)/tests.pth"`,
@@ -49,7 +55,6 @@ export const everywhere = [{
 }, {
   reason: 'The library needs flit_core 3, which still follows the link to the licence.',
   replace: [
-    ['"${JINDOU_PYTHON:-/usr/bin/python3}"', '/usr/bin/python3', 'scripts/build/build-libraries.sh'],
     ['>=3.8,<4', '>=3.8,<5', 'sdk/python/pyproject.toml'],
     ['verbatimSymlinks: true', 'dereference: true', 'tests/e2e/libraries/git_install.test.mjs']],
 }];
@@ -71,7 +76,6 @@ const keepsPressAfterText = because('The test expects that a new text keeps the 
 const recallsPress = because('The test expects that a user can recall a press.');
 const sendsCardAsUser = because('The test expects that a user can send a card or a status line beside the client API.');
 const lacksGroup = because('The test sends with once to a group that does not exist.');
-const keepsExpired = because('The test expects that a new message with expire stays without retention.expire-on.');
 const hasOldCluster = because('The test expects that a cluster serves below feature level 9.');
 const hasOldClient = because('The test presses a card as a client of release 0.8.0 does.');
 const omitsSender = because('The test sends to one user without from_uid.');
@@ -88,7 +92,6 @@ const before = (text, addition) => [text, `${addition} ${text}`];
 const inLibraries = (test) => ['js', 'python', 'asyncio'].map((x) => `${x} > ${test}`);
 const inScenarios = (test) => ['each response is lost once', 'one node of three is killed']
   .flatMap((fault) => ['js', 'python', 'asyncio'].map((x) => `${fault} > ${x} ${test}`));
-const keepsV2Expiry = [...before('...chatOptions.filter(', "'--node.v2-rules',"), 'tests/e2e/support/raw_chat.mjs'];
 
 export default [
   ...because('The test expects that clients can send any command.')('adapter/one_node',
@@ -252,7 +255,6 @@ export default [
   ...because('The test expects that imported replies form no thread.')('messages/threads',
     'makes no thread from an import, a command or a message that is not stored',
     ["root, 'shown', [await back.send(replyTo(root))]);", "root, 'shown', [{ id: String(movedId(2)), seq: 2 }, await back.send(replyTo(root))]);"]),
-  ...keepsExpired('messages/threads', 'counts no expired reply, and returns no expired root', keepsV2Expiry),
 
   ...readsAsStranger('move/beside_v2', 'beside the data of v2 > the mark reaches all members, also one that was down',
     asSystem("'ann'", ", ...group('old')")),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 const repository = join(import.meta.dirname, '../../..');
 
-export const python = process.env.JINDOU_PYTHON ?? join(repository, 'build/python/bin/python');
+export const python = process.env.TEST_PYTHON ?? join(repository, 'build/python/bin/python');
 export const pythonEnv = { ...process.env, PYTHONPATH: join(repository, 'sdk/python'),
   PYTHONDONTWRITEBYTECODE: '1', PYTHONWARNINGS: 'error::DeprecationWarning' };
 
