@@ -220,6 +220,8 @@ it('pushes a post in a large read-only group to each reader who has not muted it
   const club = await groupOf('ann', 'reader', 'muter', ...Array.from({ length: 60 }, (_, i) => `fan${i}`));
   await mute(quiet, club);
   await explained(node, await say(node, 'ann', club, 'talk'), 'reader', 'large_group');
+  // `why` names that cause before the node has decided on the push.
+  await settle(node);
   await node.must('/channel/settings', { ...club, read_only: 1 });
   const post = await say(node, 'ann', club, 'news');
   assert.equal((await reader.device.next()).body, 'news');
