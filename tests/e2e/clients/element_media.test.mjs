@@ -240,7 +240,9 @@ test('a dropped folder and a file that has changed get their own reasons', async
       await session.send('Input.dispatchDragEvent', { type, x: 500, y: 400, data });
     return tab.page.locator('.drop-sign').count();
   }, 1);
-  await session.send('Input.dispatchDragEvent', { type: 'drop', x: 500, y: 400, data });
+  // The pointer enters another part with the drop, as if a message had just appeared below it.
+  const { x, y } = await tab.page.locator('.attach').boundingBox();
+  await session.send('Input.dispatchDragEvent', { type: 'drop', x: x + 5, y: y + 5, data });
   await tab.shows('.toast', /Holiday.? is a folder/);
   await has(tab, "[...a.shadowRoot.querySelectorAll('.uploads .name')].map((x) => x.textContent)", ['notes.txt']);
   await tab.page.waitForSelector('.uploads li[aria-busy=false]');

@@ -159,7 +159,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     signal.onabort = languageChanges.subscribe(() => this.changed());
     adaptToDialogs(this.#place.root, signal);
     this.#place.fieldGuard.follow(this.#place.root, signal);
-    keepPageAtDrop(this, signal);
+    // A `dragenter` from one part to another does not reach the host.
+    for (const x of [this, this.#place.root]) keepPageAtDrop(x, signal);
     this.changed();
   }
 

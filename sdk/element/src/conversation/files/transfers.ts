@@ -18,7 +18,10 @@ export function isPastedText(data: Pick<DataTransfer, 'getData' | 'files'>): boo
   return lines.some((x) => isDocument || !namesFile(x));
 }
 
-/** A browser opens a file that nobody takes, in place of the page. */
+/**
+ * A browser opens a file that nobody takes, in place of the page. It also delivers no drop that
+ * directly follows a `dragenter` which nobody has taken.
+ */
 export function keepPageAtDrop(target: EventTarget, signal?: AbortSignal): void {
   function keep(event: Event) {
     const x = event.composedPath()[0];
@@ -27,5 +30,6 @@ export function keepPageAtDrop(target: EventTarget, signal?: AbortSignal): void 
     if ((event as DragEvent).dataTransfer?.types.includes('Files') && !isTaken)
       event.preventDefault();
   }
-  for (const name of ['dragover', 'drop']) target.addEventListener(name, keep, { signal });
+  for (const name of ['dragenter', 'dragover', 'drop'])
+    target.addEventListener(name, keep, { signal });
 }
