@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { Alerted } from '../support/alerted.mjs';
 import { group } from '../support/api.mjs';
 import { ClientApi } from '../support/client_api.mjs';
+import { eventually } from '../support/eventually.mjs';
 import { peer, say } from '../support/pushes.mjs';
 import { settle } from '../support/settle.mjs';
 
@@ -93,4 +94,22 @@ test('the counts name their chats', async () => {
 test('reading the long list has used up no further calls', async () => {
   await mara.ok('/conversation/sync', { cursor: (await mara.ok('/conversation/page')).cursor, msg_count: 1 });
   assert.equal(await extraCalls(), 0);
+});
+
+test('a page with channels names a deleted chat once while a message brings it back', async () => {
+  await save('returning', { members: ['rita', 'omar'] });
+  await write('returning');
+  const owner = { uid: 'omar', ...group('returning') };
+  const lookUp = () => node.must('/conversation/page', { uid: 'omar', channels: [group('returning')] });
+  await eventually(async () => (await lookUp()).conversations.length > 0, 'the first row');
+  for (let round = 0; round < 40; round += 1) {
+    await node.must('/conversations/delete', owner);
+    const readUntilListed = async () => {
+      for (let page; !page?.conversations.length;) {
+        page = await lookUp();
+        assert.equal(page.conversations.length + page.removed.length, 1, JSON.stringify(page));
+      }
+    };
+    await Promise.all([...Array.from({ length: 4 }, readUntilListed), write('returning')]);
+  }
 });

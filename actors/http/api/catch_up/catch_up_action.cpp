@@ -311,7 +311,7 @@ waiting<result<void>> add_ranked_rows(http_call& call, const catch_up& x,
 }
 
 waiting<result<std::string>> read_ranked_page(http_call& call,
-                                              const chat_page_request& by) {
+                                              chat_page_request by) {
   json_object res;
   catch_up x{by.rows};
   if (!by.after && !by.channels) {
@@ -324,18 +324,22 @@ waiting<result<std::string>> read_ranked_page(http_call& call,
       co_return errc::unavailable;
     res.text("cursor", *text);
   }
-  const auto ranked = co_await rank_chats(call, by);
-  if (!ranked)
-    co_return ranked.error();
-  if (auto done = co_await add_ranked_rows(call, x, *ranked, res); !done)
-    co_return done.error();
+  // The removals come first. Otherwise a chat that a message brings back
+  // between the two reads would be in neither part, and no notice would follow.
   if (by.channels && !by.after && by.filter == chat_filter::all
       && by.rows.labels.empty()) {
     const auto removed = co_await removed_chats(call, by);
     if (!removed)
       co_return removed.error();
     add_removed(res, by.rows.uid, *removed);
+    for (const auto& gone : *removed)
+      by.channels->erase(gone.of.channel);
   }
+  const auto ranked = co_await rank_chats(call, by);
+  if (!ranked)
+    co_return ranked.error();
+  if (auto done = co_await add_ranked_rows(call, x, *ranked, res); !done)
+    co_return done.error();
   co_return res.end();
 }
 
