@@ -2,7 +2,7 @@
 jindou_test(messages unit/messages MAY_USE jindou_messages
             jindou_app_vectors LABELS unit)
 jindou_test_support(stores support MAY_USE jindou_storage)
-jindou_test(storage unit/storage MAY_USE jindou_test_stores LABELS unit)
+jindou_test(storage unit/storage LONG MAY_USE jindou_test_stores LABELS unit)
 jindou_test(contract contract LONG MAY_USE jindou_test_stores LABELS unit)
 # A program of its own, because its test tables become a part of every store.
 jindou_test(tables unit/tables MAY_USE jindou_test_stores jindou_actors LABELS unit)
@@ -110,7 +110,7 @@ foreach(name contract mutants simulation storage tables)
 endforeach()
 
 # The longest tests start first, so that none runs alone at the end.
-set_tests_properties(simulation storage whole_cluster PROPERTIES COST 2)
+set_tests_properties(simulation whole_cluster PROPERTIES COST 2)
 
 # The sanitizers make the simulations many times slower. Further seeds mostly repeat
 # the same code, and a search for deliberate bugs checks only the tests themselves.
