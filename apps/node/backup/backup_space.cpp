@@ -20,6 +20,11 @@ namespace {
 /// two measurements.
 constexpr std::uint64_t free_for_messages_min = 32 << 20;
 
+/// A backup measures the disk again after the deletions. Without a margin, the
+/// messages that arrive meanwhile would make it fail. An upload already asks
+/// for more than it needs at once.
+constexpr std::uint64_t margin_for_messages = 4 << 20;
+
 const char* words_of_need(space_need x) {
   switch (x) {
   case space_need::messages:
@@ -117,7 +122,9 @@ void backup_space::expect_backup() {
 
 void backup_space::make_space(std::uint64_t free_wanted, space_need need) {
   using enum storage::backup_proof;
-  if (spare_bytes() == 0 || free_bytes() >= free_wanted)
+  const auto goal
+    = free_wanted + (need == space_need::backup ? margin_for_messages : 0);
+  if (spare_bytes() == 0 || free_bytes() >= goal)
     return;
   const std::lock_guard lock{mutex_};
   check_stamps();
@@ -132,7 +139,7 @@ void backup_space::make_space(std::uint64_t free_wanted, space_need need) {
       || storage::spare_backup_bytes(all_, verified) >= free_wanted - free;
   // The indexes descend, so a deletion changes none of the later ones.
   for (const auto i : spare) {
-    if (!helps || free >= free_wanted)
+    if (!helps || free >= goal)
       break;
     // Some file systems show the freed space only after seconds.
     if (const auto freed = all_[i].freed_bytes; delete_backup(i, need))

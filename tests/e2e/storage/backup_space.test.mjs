@@ -154,6 +154,14 @@ crowded('an upload and a manual backup get only space that exists', async (node,
   await node.says(/\[backup-removed-early\].*a new backup/);
 });
 
+crowded('a backup that only just fits gets a margin for the messages that arrive meanwhile', async (node, disk) => {
+  const all = await node.fillWithBackups();
+  disk.leave(statSync(join(node.dataFolder, 'store.db')).size + freeMin + 2 * mib);
+  assert.equal((await node.backUp('manual')).code, 0);
+  await node.says(/\[backup-removed-early\].*a new backup/);
+  assert.deepEqual(node.backups(), all.slice(1));
+});
+
 crowded('the last copy of a missing file stays', async (node) => {
   const key = await node.sendPicture(1_000);
   const all = await node.fillWithBackups();
