@@ -3,6 +3,7 @@
 #include "actors/basics/steady_ms.hpp"
 #include "actors/pools/channel/channel.hpp"
 #include "actors/pools/channel/list_effects.hpp"
+#include "messages/log/commands/command.hpp"
 
 #include <memory>
 #include <utility>

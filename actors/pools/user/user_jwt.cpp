@@ -2,6 +2,7 @@
 
 #include "actors/pools/user/user.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
+#include "actors/sessions/session_table.hpp"
 #include "messages/users/guests.hpp"
 
 #include <caf/send.hpp>
