@@ -4,7 +4,7 @@
 //   JINDOU_RESTORE_ROUNDS  how often each fault happens. Without it, the run has only the short list of faults.
 //   JINDOU_RESTORE_FAULTS  the names of the faults to run instead, in their order and with commas between them
 import assert from 'node:assert/strict';
-import { readdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
@@ -33,6 +33,13 @@ async function loseStore(node) {
   for (const name of readdirSync(node.dataFolder).filter((x) => !node.more || !/\.(token|secret)$/.test(x)))
     rmSync(join(node.dataFolder, name), { recursive: true });
   node.machine.forgetWrites();
+}
+
+/** Returns the name of the newest finished backup, without those of a clock that was ahead. */
+function newestBackup({ backupDir }, now) {
+  const limit = new Date(now).toISOString().replaceAll(/:|\.\d+/g, '');
+  return readdirSync(backupDir).sort()
+    .findLast((x) => x.slice(-limit.length) <= limit && existsSync(join(backupDir, x, 'backup.txt')));
 }
 
 function loseBackups({ backupDir }) {
@@ -114,9 +121,11 @@ const faults = {
     await s.change();
     const node = s.dice.pick(s.uploaders);
     const before = node.output.length;
+    const newest = newestBackup(node, s.now());
     loseBackups(node);
     await s.change();
-    await eventually(() => /\[backup-gone\]/.test(node.output.slice(before)), 'the notice of the loss');
+    // The node can notice the loss of an older backup first, but only that of the newest starts the hour below.
+    await eventually(() => node.output.slice(before).includes(`${newest} is gone`), 'the notice of the loss');
     await check({ healthy: s.uploaders.filter((x) => x !== node) });
     // A disk that has lost a backup gets the next one after an hour.
     s.pass(hour);
