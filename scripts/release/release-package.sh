@@ -11,8 +11,9 @@ version=$(scripts/release/export-release.sh --version "${1:-}")
 package=$(realpath -m "${RELEASES:-${XDG_CACHE_HOME:-$HOME/.cache}/jindou/releases}/jindou-$version.deb")
 if [ ! -f "$package" ]; then
   sources=$(scripts/release/export-release.sh "$version")
-  # The releases up to 0.7.0 have this script in another folder.
-  built=$("$(find "$sources/scripts" -name deb.sh)")
+  # The releases up to 0.7.0 have this script in another folder. The first ones take the default
+  # compiler, and its warnings stop their build if it is newer than Debian's.
+  built=$(CXX=g++-12 "$(find "$sources/scripts" -name deb.sh)")
   mkdir -p "${package%/*}"
   # A move to another file system is not atomic.
   mv "$sources/$built" "$package.part"
