@@ -4,11 +4,12 @@
 //   JINDOU_RESTORE_ROUNDS  how often each fault happens. Without it, the run has only the short list of faults.
 //   JINDOU_RESTORE_FAULTS  the names of the faults to run instead, in their order and with commas between them
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
 import { Dice } from '../../cluster/rig.mjs';
+import { basesIn } from '../support/backup_log.mjs';
 import { membersAt } from '../support/cluster.mjs';
 import { GuardedService, hasRestored, restoreAsAdvised } from '../support/guarded_service.mjs';
 import { eventually } from '../support/node_process.mjs';
@@ -35,11 +36,10 @@ async function loseStore(node) {
   node.machine.forgetWrites();
 }
 
-/** Returns the name of the newest finished backup, without those of a clock that was ahead. */
+/** Returns the path of the newest finished backup, without those of a clock that was ahead. */
 function newestBackup({ backupDir }, now) {
   const limit = new Date(now).toISOString().replaceAll(/:|\.\d+/g, '');
-  return readdirSync(backupDir).sort()
-    .findLast((x) => x.slice(-limit.length) <= limit && existsSync(join(backupDir, x, 'backup.txt')));
+  return basesIn(backupDir).findLast((x) => x.slice(-limit.length) <= limit);
 }
 
 function loseBackups({ backupDir }) {
