@@ -50,20 +50,24 @@ constexpr feature_level eighth_feature_level = 8;
 /// and who may press the buttons of a card.
 constexpr feature_level ninth_feature_level = 9;
 
-/// The level of release 0.11.0.
+/// The level of release 0.11.0. It adds public groups, polls, invitation links
+/// and the expiry of messages.
 constexpr feature_level tenth_feature_level = 10;
+
+/// The level of release 0.12.0.
+constexpr feature_level eleventh_feature_level = 11;
 
 /// The highest level that this program knows. A feature asks for its own level
 /// and never for this one, which rises after each release.
-constexpr feature_level newest_feature_level = tenth_feature_level;
+constexpr feature_level newest_feature_level = eleventh_feature_level;
 
 /// The lowest level at which a node serves, which is that of the last release.
 /// So only the rules of `apply` and the readers of stored data know lower ones.
 /// Raise it after each release, and delete the checks that `tests/tidy` names.
-constexpr feature_level oldest_served_level = ninth_feature_level;
+constexpr feature_level oldest_served_level = tenth_feature_level;
 
 /// The release that has `oldest_served_level`.
-constexpr const char* oldest_served_release = "0.10.0";
+constexpr const char* oldest_served_release = "0.11.0";
 
 /// Returns the sentences that tell an operator why the node stops at `level`,
 /// which is above `newest_feature_level`. There is no final full stop.

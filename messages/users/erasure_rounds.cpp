@@ -57,7 +57,7 @@ void erasure_rounds::finish(const std::string& name, group_id group,
 
 /// A change is due at once, because a new leader would not find it again.
 bool erasure_rounds::is_due(const job_state& x, const writer& by) const {
-  if (!by.collects || by.writes_all
+  if (by.writes_all
       || std::ranges::any_of(x.unsaved, has_changed_in_last_round))
     return true;
   for (group_id group = 1; group <= groups_; ++group)
@@ -71,7 +71,7 @@ erasure_rounds::write erasure_rounds::write_of(const job_state& x,
   write res{x.job, {}};
   part_map quiet;
   for (const auto& part : x.unsaved) {
-    if (by.collects && !has_changed_in_last_round(part))
+    if (!has_changed_in_last_round(part))
       quiet.insert(part);
     else
       res.commands.push_back(x.job->progress(part.first, part.second));

@@ -28,8 +28,6 @@ public:
   struct writer {
     node_id node = 0;
     std::function<bool(group_id)> leads;
-    /// False below feature level 10, where each group needs its own value.
-    bool collects = true;
     /// True if even a job that has further groups to scan stores its rounds.
     bool writes_all = false;
   };

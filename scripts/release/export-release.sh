@@ -7,7 +7,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 # The newest release comes first.
-releases="0.10.0 865b59cb
+releases="0.11.0 94097b68
+0.10.0 865b59cb
 0.9.0 a666b01c
 0.8.0 03a26a8e
 0.7.0 428a13d0

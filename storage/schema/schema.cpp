@@ -52,6 +52,8 @@ constexpr std::array all_migrations{
   migration{14},
   // Feature level 10. This step also runs while the node serves requests.
   migration{15},
+  // Feature level 11. This step also runs while the node serves requests.
+  migration{16},
 };
 
 static_assert(std::ssize(all_migrations) == version);

@@ -20,7 +20,7 @@ constexpr std::int64_t application_id = 0x6a646f75;
 /// until then. Therefore a group must not use a table or a column of a later
 /// format than that of its level.
 constexpr auto level_formats
-  = std::to_array<std::int64_t>({6, 8, 9, 10, 11, 12, 13, 14, 15, 16});
+  = std::to_array<std::int64_t>({6, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17});
 
 static_assert(level_formats.size() == newest_feature_level,
               "each feature level needs a format that earlier releases reject");

@@ -20,9 +20,9 @@ assert.ok(process.env.JINDOU_OLD_BIN_DIR, 'run `make upgrade-test`');
 const [older, newer] = [process.env.JINDOU_OLD_BIN_DIR, binFolder]
   .map((x) => join(x, 'jindou-node'));
 
-assert.match(execFileSync(older, ['--version']).toString(), / 0\.10\.0\b/);
-const old = { level: 9, format: 15 };
-const [newestLevel, newestFormat] = [10, 16];
+assert.match(execFileSync(older, ['--version']).toString(), / 0\.11\.0\b/);
+const old = { level: 10, format: 16 };
+const [newestLevel, newestFormat] = [11, 17];
 
 process.env.JINDOU_SEARCH_ON = 'true';
 

@@ -32,8 +32,6 @@ cluster_copy cluster_copy_of(const raft_snapshot& x) {
   cluster_copy res;
   auto has_uploader = false;
   for (const auto& member : x.members) {
-    // An older release does not say whether it uploads.
-    has_uploader = has_uploader || (member.alive && !member.is_upgraded());
     if (!is_current_claim(x, member))
       continue;
     const auto& said = *member.profile;

@@ -14,18 +14,14 @@ namespace {
 /// Stores the user's bans under a hash, before the job clears the flags.
 /// Returns false for a user who has none.
 waiting<result<bool>> keep_bans(node_call& call, std::string uid) {
-  namespace bits = command::channel_flags;
   fetch_user query;
   query.uid = uid;
   const auto view = co_await call.read(std::move(query));
   if (!view)
     co_return view.error();
-  auto flags = view->channel_flags;
-  if (!call.is_upgraded())
-    flags &= bits::ban;
   std::vector<command::any> put;
   for (const auto flag : kept_ban_flags)
-    if ((flags & flag) != 0)
+    if ((view->channel_flags & flag) != 0)
       put.emplace_back(command::control_put{kept_ban_name(uid, flag), "1"});
   if (put.empty())
     co_return false;
@@ -44,14 +40,11 @@ waiting<result<std::size_t>> count_erasures(node_call& call, data_owner home) {
   co_return erasure_jobs_in(*all).size();
 }
 
-/// A member of an earlier release reads all jobs after each of its steps, so it
-/// could not cope with more of them.
 waiting<result<bool>> has_room_for_erasure(node_call& call, std::string uid) {
   const auto count = co_await count_erasures(call, data_owner::user(uid));
   if (!count)
     co_return count.error();
-  if (call.is_upgraded()
-      && *count < erasures_per_home_max(call.data_groups().size()))
+  if (*count < erasures_per_home_max(call.data_groups().size()))
     co_return true;
   co_return !co_await has_many_erasures(call);
 }

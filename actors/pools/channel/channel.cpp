@@ -326,8 +326,6 @@ void channel_state::begin_subscription(waiting_batch next) {
     blocked_subscription_ = std::move(next);
     return;
   }
-  if (services_->slots->is_upgraded())
-    follower_.lists.obey_public_read();
   what.verdict = what.wanted ? follower_.lists.subscribe(what)
                              : follower_.lists.unsubscribe(what);
   next.x->answer(errc::none);

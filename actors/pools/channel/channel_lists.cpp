@@ -206,9 +206,7 @@ member_facts channel_lists::facts_of(std::string_view uid) const {
 
 errc channel_lists::ask_as_listener(std::string_view uid) const {
   static const option_values defaults;
-  policy::chat_facts facts{policy::fact::member, facts_of(uid)};
-  if (!obeys_public_read_ && key.type == channel_type::data)
-    facts.member.flags |= command::channel_flags::public_read;
+  const policy::chat_facts facts{policy::fact::member, facts_of(uid)};
   return policy::decide(policy::action::listen, key, uid, facts,
                         config == nullptr ? defaults : **config)
     .why.error;
@@ -271,11 +269,6 @@ void channel_lists::review_listeners(bool may_end) {
     listeners_->remove_users([](std::string_view) { return true; });
     note_watchers();
   }
-}
-
-void channel_lists::obey_public_read() {
-  if (!std::exchange(obeys_public_read_, true))
-    review_listeners();
 }
 
 bool channel_lists::is_receiver(std::string_view uid) const {

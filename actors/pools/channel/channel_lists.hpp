@@ -107,10 +107,6 @@ public:
   /// Returns false if the session did not listen.
   bool remove_listener(connection_id session);
 
-  /// Until this call, every data channel counts as having `public_read`,
-  /// because the back end cannot set that flag below feature level 10.
-  void obey_public_read();
-
   /// What has happened to the watchers of a group.
   struct watcher_news {
     /// The users who may not watch any more, by the cause.
@@ -158,7 +154,6 @@ private:
   std::uint32_t flags_ = 0;
   std::uint32_t slow_seconds_ = 0;
   bool has_roles_ = false;
-  bool obeys_public_read_ = false;
   std::uint64_t assigned_version_ = 0;
   subscriber_set readers_;
   subscriber_set denied_;

@@ -124,7 +124,7 @@ errc encode_message(const channel_services& services,
 
 /// True if a new message gets `detail_flags::expires`.
 bool ends_lifetimes(const channel_services& services) {
-  return !services.config->node.v2_rules && services.slots->is_upgraded();
+  return !services.config->node.v2_rules;
 }
 
 /// The id as it was sent; empty if the stored one tells it.

@@ -141,8 +141,6 @@ void fan_out::end_gathering(channel_lists& of) {
 void fan_out::push_gathered(channel_lists& to) {
   const auto content = std::exchange(gathered_, {});
   gathered_bytes_ = 0;
-  if (to.has_listeners() && services_->slots->is_upgraded())
-    to.obey_public_read();
   if (auto* watchers = to.listeners(); watchers && !content->is_notice)
     watchers->gather(content);
   auto receivers = to.receivers(quiet());

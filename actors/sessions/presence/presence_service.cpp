@@ -75,7 +75,6 @@ void presence_service::on_link(const peer::link_state& x) {
     state_.link_down(x.node, options_.steady_ms());
   } else if (known == epochs_.end() || known->second != x.epoch) {
     epochs_[x.node] = x.epoch;
-    is_upgraded_[x.node] = x.is_upgraded();
     // A node that returns with an empty data directory can repeat a boot
     // number, but none of its former sessions exists.
     state_.link_up(x.node, x.boot + hash64{}.add(x.data_uuid).value());
@@ -163,8 +162,6 @@ void presence_service::flush(guard_type guard) {
     auto update = state_.take(node);
     if (!update)
       continue;
-    if (!is_upgraded_[node])
-      name_all_levels(*update);
     send(node, presence_kind::update, encode_presence(*update));
   }
   auto confirmed = state_.confirmed();

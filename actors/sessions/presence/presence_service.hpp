@@ -102,8 +102,6 @@ private:
   /// link. Each new link gets a new number, so data from an earlier link can be
   /// ignored.
   std::map<node_id, std::uint64_t> epochs_;
-  /// See `peer::link_state::is_upgraded`.
-  std::map<node_id, bool> is_upgraded_;
   std::deque<waiter> waiters_;
   std::int64_t sender_reported_ms_ = light_senders::never;
 };

@@ -157,12 +157,6 @@ byte_vector encode_presence(const presence_update& x) {
   return out;
 }
 
-void name_all_levels(presence_update& x) {
-  for (auto& change : x.changes)
-    if (auto* row = std::get_if<presence_row>(&change))
-      row->device.without_level = false;
-}
-
 std::optional<presence_update> decode_presence(byte_span bytes) {
   if (bytes.size() > presence_update::full_bytes + 3 * limits::name_bytes_max)
     return std::nullopt;

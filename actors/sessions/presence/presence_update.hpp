@@ -109,9 +109,6 @@ std::size_t encoded_size_of(const presence_change& x);
 /// closed is limited to about 65 s.
 byte_vector encode_presence(const presence_update& x);
 
-/// Makes each device `without_level` a slave, for peers below feature level 10.
-void name_all_levels(presence_update& x);
-
 /// Decodes an update. Returns nothing if it is malformed or larger than any
 /// update that a node can produce.
 std::optional<presence_update> decode_presence(byte_span bytes);

@@ -99,9 +99,9 @@ void member_join::report_silence() {
   report_missing("no member has sent them");
   if (is_incomplete())
     spdlog::warn(
-      "[secrets-awaited] node is not ready until a member of release "
-      "0.11.0 or later sends jwt.secret and web-push.key. Or copy those "
-      "files into its data directory, and restart this node.");
+      "[secrets-awaited] node is not ready until a member sends "
+      "jwt.secret and web-push.key. Or copy those files into its data "
+      "directory, and restart this node.");
 }
 
 void member_join::reload_secrets() {

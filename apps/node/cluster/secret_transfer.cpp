@@ -13,8 +13,7 @@ namespace jindou::app {
 namespace {
 
 /// The record types. A request has no body. A response has one line for each
-/// secret, and the JWT secrets take the rest. Releases up to 0.10.0 ignore that
-/// rest, and the types above 2.
+/// secret, and the JWT secrets take the rest.
 constexpr std::uint8_t secrets_wanted = 1;
 constexpr std::uint8_t secrets_given = 2;
 constexpr std::uint8_t webhook_secret_wanted = 3;
@@ -36,9 +35,6 @@ shared_bytes encode_secrets(const secret_set& x) {
 std::optional<secret_set> decode_secrets(std::string_view text) {
   secret_set res;
   for (auto& one : std::span{res}.first(jwt_secrets_place)) {
-    // Releases up to 0.4.0 have only the first four.
-    if (text.empty() && &one >= &res[4])
-      break;
     auto end = text.find('\n');
     if (end > secret_bytes_max
         || (end > 0 && static_cast<unsigned char>(text[end - 1]) <= ' '))
@@ -115,12 +111,7 @@ void secret_transfer::on_batch(const peer::batch& x, const member_list* list) {
 }
 
 void secret_transfer::receive(std::string_view text) {
-  // Releases up to 0.10.0 do not say whether the cluster has JWT secrets.
-  const auto lines = static_cast<std::size_t>(std::ranges::count(text, '\n'));
-  const auto lacks_jwt
-    = lines <= jwt_secrets_place
-      && std::ranges::count(options_.awaited, jwt_secrets_place) != 0;
-  if (options_.generated && !received_ && !lacks_jwt)
+  if (options_.generated && !received_)
     received_ = decode_secrets(text);
 }
 

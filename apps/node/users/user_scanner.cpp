@@ -156,12 +156,9 @@ actors::waiting<void> user_scanner::save_rounds() {
   const auto writes_all = context_.now() >= save_all_at_;
   if (writes_all)
     save_all_at_ = context_.now() + rounds_save_interval;
-  // A member of an earlier release would wait for ever for the values that it
-  // knows.
   auto due = rounds_.due_writes(
     {.node = options_.own_id,
      .leads = [this](group_id x) { return leads_group(context_, x); },
-     .collects = context_.node().slots().is_upgraded(),
      .writes_all = writes_all});
   std::erase_if(due, [this](auto& x) { return failures_.delays(*x.job); });
   const auto save = [&](std::size_t i) {

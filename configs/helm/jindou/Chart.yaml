@@ -2,6 +2,6 @@ apiVersion: v2
 name: jindou
 description: An instant-messaging server, as a single node or a Raft cluster
 type: application
-version: 0.11.0
-appVersion: "0.11.0"
+version: 0.12.0
+appVersion: "0.12.0"
 keywords: [chat, messaging, wukongim]

@@ -118,7 +118,7 @@ const commands = {
   'compose build': () => { delete engine.tags.jindou; },
   'compose images -q': ([name]) => engine.project.services[name].image,
   'tag': ([from, to]) => { engine.tags[to] = engine.tags[from] ?? from; },
-  'load -i images.tar': () => { engine.tags['jindou:0.11.0'] = 'jindou'; },
+  'load -i images.tar': () => { engine.tags['jindou:0.12.0'] = 'jindou'; },
   'compose exec -T': exec,
   'compose exec': exec,
   'compose run --rm': runOnce,

@@ -23,7 +23,7 @@ import { readTenant } from '../support/golden_tenants.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { ask, run, toNode } from '../support/shell.mjs';
 
-const [oldestServedFormat, newestFormat] = [15, 16];
+const [oldestServedFormat, newestFormat] = [16, 17];
 
 function goldenOf(format) {
   const golden = fileURLToPath(new URL(`../../golden/data-v${format}`, import.meta.url));
@@ -114,25 +114,18 @@ const finalize = (node, more = '') => eventually(() => ask(node, `upgrade finali
 
 const formatReaches = (nodes, format) => eventually(() => nodes.every((x) => formatOf(x) === format), 'the migration');
 
-for (const format of [6, 8, 9, 10, 11, 12, 13, 14, 15])
-  test(`a cluster of store format ${format} serves at level 9 until it is finalized`, async (t) => {
+for (const format of [6, 8, 9, 10, 11, 12, 13, 14, 15, 16])
+  test(`a cluster of store format ${format} serves at level 10 until it is finalized`, async (t) => {
     const { read } = goldenOf(format);
     const cluster = await (await planCluster(t, format)).run();
     await formatReaches(cluster.nodes, oldestServedFormat);
     assert.deepEqual(await readAll(cluster.node(3)), read.cluster);
-    assert.equal((await ask(cluster.node(1), 'upgrade status')).level, 9);
+    assert.equal((await ask(cluster.node(1), 'upgrade status')).level, 10);
     await finalize(cluster.node(1));
     await formatReaches(cluster.nodes, newestFormat);
     assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
     await assertLaterData(cluster.node(2), format, 'cluster');
   });
-
-test('a cluster of store format 16 serves at level 10', async (t) => {
-  const cluster = await (await planCluster(t, 16)).run();
-  assert.deepEqual(await readAll(cluster.node(3)), goldenOf(16).read.cluster);
-  assert.equal((await ask(cluster.node(1), 'upgrade status')).level, 10);
-  await assertLaterData(cluster.node(2), 16, 'cluster');
-});
 
 test('old members keep their format and serve nothing until the last one comes or is left out', async (t) => {
   const cluster = await planCluster(t, 14);

@@ -68,17 +68,6 @@ TEST_F(secret_transfer_test, fetches_after_a_kill_even_if_it_is_promoted_soon) {
   EXPECT_EQ(joiner.next(&list, false, 0), action::restart);
 }
 
-TEST_F(secret_transfer_test, accepts_the_four_secrets_of_release_0_4_0) {
-  link();
-  const auto text = as_bytes(std::string_view{"token\nlook\noperate\n\n"});
-  const shared_bytes body{byte_vector{text.begin(), text.end()}};
-  joiner.on_batch(
-    {1, 7, peer::service::secrets, {{2, peer::lane::control, body}}}, &list);
-  ASSERT_EQ(joiner.next(&list, true, 0), action::store);
-  EXPECT_EQ(joiner.received(),
-            (secret_set{"token", "look", "operate", "", ""}));
-}
-
 TEST_F(secret_transfer_test, responds_only_to_the_directory_that_joins) {
   link("another");
   EXPECT_EQ(exchange(), 0U);
@@ -115,9 +104,6 @@ TEST_F(secret_transfer_test, never_continues_without_an_awaited_secret) {
   EXPECT_TRUE(joiner.is_incomplete());
   list.all[1].state = member_state::active;
   link("another");
-  const auto text = as_bytes(std::string_view{"of\nrelease\n0.10.0\n\n\n\n"});
-  const shared_bytes body{byte_vector{text.begin(), text.end()}};
-  joiner.on_batch({1, 7, peer::service::secrets, {{2, {}, body}}}, &list);
   EXPECT_EQ(joiner.next(&list, true, 99'000), action::none);
   EXPECT_EQ(exchange(), 0U) << "only the listed directory gets them";
   member.on_link({.node = 3}, &list);
@@ -143,8 +129,8 @@ TEST_F(secret_transfer_test, keeps_its_secrets_only_after_a_bootstrap) {
 
 TEST_F(secret_transfer_test, ignores_secrets_that_it_could_not_read_back) {
   for (const auto& text :
-       {std::string{"a\nb\nc\n"}, std::string{" \nb\nc\nd\n"},
-        std::string(1'025, 'a') + "\nb\nc\nd\n"}) {
+       {std::string{"a\nb\nc\n"}, std::string{" \nb\nc\nd\ne\nf\n"},
+        std::string(1'025, 'a') + "\nb\nc\nd\ne\nf\n"}) {
     link();
     auto bytes = as_bytes(text);
     shared_bytes body{byte_vector{bytes.begin(), bytes.end()}};

@@ -61,8 +61,7 @@ struct scanning_cluster {
   /// With `fails`, only the first command is applied.
   void save(node_id node, bool writes_all = false, bool fails = false) {
     const auto leads = [&](group_id x) { return leaders[x] == node; };
-    for (auto& x :
-         nodes[node].due_writes({node, leads, collects, writes_all})) {
+    for (auto& x : nodes[node].due_writes({node, leads, writes_all})) {
       x.commands.resize(fails ? 1 : x.commands.size());
       apply(x.commands);
       commands += x.commands.size();
@@ -102,7 +101,6 @@ struct scanning_cluster {
   std::array<node_id, groups + 1> leaders{};
   std::array<std::uint32_t, groups + 1> dirty_rounds{};
   std::array<std::uint32_t, groups + 1> scanned{};
-  bool collects = true;
   std::size_t scans = 0;
   std::size_t commands = 0;
 };
@@ -110,7 +108,6 @@ struct scanning_cluster {
 void expect_complete_rounds(unsigned seed) {
   std::mt19937 random{seed};
   scanning_cluster x;
-  x.collects = seed % 4 != 0;
   const auto dirty = seed % 3;
   x.dirty_rounds[1 + (random() % x.groups)] = dirty;
   for (int i = 0; i < 5'000 && x.job().round(x.groups) != 0; ++i)
@@ -137,14 +134,6 @@ TEST(erasure_rounds_test, stores_one_value_for_all_groups_without_the_user) {
   EXPECT_EQ(x.scans, 2U * x.groups);
   EXPECT_EQ(x.commands, 3U);
   EXPECT_EQ(x.stored.size(), 3U);
-}
-
-TEST(erasure_rounds_test, stores_each_group_for_a_member_of_an_older_release) {
-  scanning_cluster x;
-  x.collects = false;
-  x.run_round();
-  EXPECT_EQ(x.job().parts.size(), x.groups);
-  EXPECT_TRUE(x.job().known_rounds.empty());
 }
 
 TEST(erasure_rounds_test, stores_a_change_at_once_and_the_rest_on_request) {

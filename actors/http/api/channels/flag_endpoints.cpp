@@ -1,4 +1,5 @@
-#include "actors/http/api/groups/group_writes.hpp"
+#include "actors/http/api/groups/group_request.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -49,15 +50,13 @@ group_request parse_flag_changes(json_fields& x) {
 /// It also writes a flag that does not change, because that clears its mark.
 /// Only a group has an entry for several commands. In another channel, the
 /// flags go on first, so that a failure lifts no ban without its replacement.
-result<std::vector<command::any>> commands_for(const group_request& x,
-                                               bool has_switches) {
+result<std::vector<command::any>> commands_for(const group_request& x) {
   std::vector<command::any> res;
   if (const auto on = x.flags_on & ~flags::switches; on != 0)
     res.emplace_back(command::flag_put{x.channel, on, true});
   if (const auto off = x.flags_off & ~flags::switches; off != 0)
     res.emplace_back(command::flag_put{x.channel, off, false});
-  if (const auto mask = (x.flags_on | x.flags_off) & flags::switches;
-      mask != 0 && has_switches)
+  if (const auto mask = (x.flags_on | x.flags_off) & flags::switches; mask != 0)
     res.emplace_back(command::flags_put{x.channel, mask, x.flags_on & mask});
   if (res.size() < 2 || x.channel.type != channel_type::group)
     return res;
@@ -72,7 +71,7 @@ waiting<result<std::uint32_t>> change_flags(http_call& call,
                                             const group_request& x) {
   const auto& channel = x.channel;
   const auto is_user = channel.type == channel_type::person;
-  auto commands = commands_for(x, call.is_upgraded());
+  auto commands = commands_for(x);
   if (!commands)
     co_return commands.error();
   if (is_user && x.flags_off != 0)
@@ -99,7 +98,8 @@ waiting<result<std::uint32_t>> change_flags(http_call& call,
 }
 
 json_response put_flags(http_call& call, group_request x) {
-  if (auto why = objection_to_change(call, x))
+  if (auto why
+      = objection_to_flags(*call.options.config, x.channel, x.flags_on))
     co_return *std::move(why);
   const auto after = co_await change_flags(call, x);
   if (!after)

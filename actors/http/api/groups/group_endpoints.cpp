@@ -168,7 +168,8 @@ private:
 waiting<api_result> set_whole_group(http_call& call, group_request request) {
   constexpr std::int64_t rounds_max = 50;
   constexpr std::int64_t pause_us_per_round = 4'000;
-  if (auto why = objection_to_change(call, request))
+  if (auto why = objection_to_flags(*call.options.config, request.channel,
+                                    request.flags_on))
     co_return *std::move(why);
   // The change of an earlier attempt may not be visible on all nodes yet.
   if (!request.is_dry_run)

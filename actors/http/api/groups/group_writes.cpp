@@ -121,17 +121,6 @@ bool shows_other_change(const command::any& step, errc e) {
 
 } // namespace
 
-/// The Raft host does not see a new command that is a step of an old one. No
-/// group has such a setting yet, so a request can still turn it off.
-std::optional<api_error> objection_to_change(const http_call& call,
-                                             const group_request& x) {
-  const auto is_new = (x.flags_on & command::channel_flags::switches) != 0
-                      || x.slow_seconds.value_or(0) != 0;
-  if (is_new && !call.is_upgraded())
-    return error_of(errc::needs_upgrade);
-  return objection_to_flags(*call.options.config, x.channel, x.flags_on);
-}
-
 std::optional<command::group_put> entry_for_plan(const http_call& call,
                                                  const channel_key& group,
                                                  const group_state& before,

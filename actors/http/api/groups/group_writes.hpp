@@ -10,10 +10,6 @@
 ///         that it needs a new plan. Otherwise those of the steps.
 namespace jindou::actors::http {
 
-/// Returns an error if the options or an unfinished upgrade forbid a setting.
-std::optional<api_error> objection_to_change(const http_call& call,
-                                             const group_request& x);
-
 /// Returns the entry with all steps. There is none for a plan that is too
 /// large.
 std::optional<command::group_put> entry_for_plan(const http_call& call,

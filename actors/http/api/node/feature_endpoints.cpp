@@ -77,7 +77,7 @@ std::string features_json(const http_call& call) {
     .number("group_controls", bit(config->client_api.groups_on))
     .number("groups", bit(config->client_api.groups_on))
     .text("history", config->client_api.history)
-    .number("invites", bit(call.is_upgraded() && users_make_invites(*config)))
+    .number("invites", bit(users_make_invites(*config)))
     .number("member_lists", bit(config->client_api.member_lists_on))
     .number("presence", bit(config->client_api.watches_max != 0))
     .number("receipt_members_max", config->receipts.members_max)

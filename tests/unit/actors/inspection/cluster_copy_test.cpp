@@ -15,7 +15,6 @@ protected:
       auto& member = x.members.emplace_back();
       member.listed.address.node = id;
       member.alive = true;
-      member.level = tenth_feature_level;
       says(id, 0, 0);
     }
   }
@@ -50,8 +49,6 @@ TEST_F(cluster_copy_test, believes_others_only_about_an_unknown_member) {
   EXPECT_FALSE(cluster_copy_of(x).is_gone);
   says(1, 3, 50);
   EXPECT_TRUE(cluster_copy_of(x).is_gone);
-  x.members[1].level = tenth_feature_level - 1;
-  EXPECT_FALSE(cluster_copy_of(x).is_gone);
 }
 
 TEST_F(cluster_copy_test, takes_no_safe_time_from_a_clock_that_is_ahead) {

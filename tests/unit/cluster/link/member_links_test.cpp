@@ -223,7 +223,7 @@ TEST_F(member_links_test, never_turns_a_probe_into_a_link) {
 
 TEST_F(peer_transport_test, names_the_step_for_a_release_that_is_too_old) {
   b.self.level_max = oldest_served_level - 1;
-  expect_refusal("node 2 runs a release before 0.10.0. Stop all members, and "
+  expect_refusal("node 2 runs a release before 0.11.0. Stop all members, and "
                  "then start all of them with the new release");
 }
 

@@ -36,6 +36,10 @@ TEST_F(channel_lists_test, applies_only_successful_commands) {
 }
 
 TEST_F(channel_lists_test, removes_a_denied_listener) {
+  using command::channel_flags::public_read;
+  const command::any open
+    = command::flags_put{aut.key, public_read, public_read};
+  aut.edit({&open, 1}, std::vector<command::applied>(1), true);
   subscription x{aut.key, "ann", 7, true, ann};
   ASSERT_EQ(aut.subscribe(x), errc::none);
   EXPECT_TRUE(aut.has_listeners());
@@ -43,12 +47,10 @@ TEST_F(channel_lists_test, removes_a_denied_listener) {
   EXPECT_FALSE(aut.has_listeners());
 }
 
-TEST_F(channel_lists_test,
-       removes_a_stranger_when_public_read_begins_to_count) {
+TEST_F(channel_lists_test, admits_a_stranger_only_with_public_read) {
   using command::channel_flags::public_read;
   subscription x{aut.key, "ann", 7, true, ann};
-  ASSERT_EQ(aut.subscribe(x), errc::none);
-  aut.obey_public_read();
+  ASSERT_EQ(aut.subscribe(x), errc::not_subscribed);
   EXPECT_FALSE(aut.has_listeners());
   for (const auto values : {public_read, 0U}) {
     const command::any put = command::flags_put{aut.key, public_read, values};

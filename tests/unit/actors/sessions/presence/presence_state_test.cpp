@@ -166,13 +166,10 @@ TEST(remote_rows_test, rejects_new_rows_above_the_limit) {
   EXPECT_TRUE(aut.add("u", phone_at(1, 1).device));
 }
 
-TEST(presence_update_test, shows_a_device_without_level_to_old_peers_as_slave) {
+TEST(presence_update_test, keeps_that_a_device_has_no_level) {
   presence_update x{true, false, 7, {presence_row{"u", {3, 2}, 4, 5}}};
-  const auto of_slave = encode_presence(x);
   std::get<presence_row>(x.changes[0]).device.without_level = true;
   EXPECT_EQ(decode_presence(encode_presence(x)), x);
-  name_all_levels(x);
-  EXPECT_EQ(encode_presence(x), of_slave);
 }
 
 TEST(presence_update_test, has_a_stable_encoding_and_rejects_truncation) {
