@@ -3,6 +3,7 @@
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/erasure/erasure.hpp"
+#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/sessions/jwt/own_claims.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
 #include "actors/sessions/rules/device_policy.hpp"
@@ -82,6 +83,23 @@ waiting<result<user_view, table>> read_link_user(shell_call& call,
   co_return *std::move(view);
 }
 
+/// Returns a name for a user who has none, and "" for any other. It differs
+/// from the uid, because the lines of a group show no uid.
+waiting<result<std::string>> read_missing_name(shell_call& call,
+                                               std::string uid) {
+  std::vector<channel_key> user(1);
+  user[0] = {channel_type::person, uid};
+  const auto profiles = co_await read_profiles(call, std::move(user));
+  if (!profiles)
+    co_return profiles.error();
+  if (!profiles->front().name.empty())
+    co_return std::string{};
+  if (uid.empty() || uid[0] < 'a' || uid[0] > 'z')
+    co_return "User " + uid;
+  uid[0] = static_cast<char>(uid[0] - 'a' + 'A');
+  co_return uid;
+}
+
 /// The link is a row, so that it has a line of its own.
 table login_link_table(const option_values& config, const jwt::claims& claims,
                        const std::string& token, bool is_new) {
@@ -114,9 +132,12 @@ waiting<table> run_login_link(shell_call& call) {
       && device_policy::is_visitor(uid, config.auth.visitors_suffix))
     co_return ended(outcome::failed, "a uid that ends in auth.visitors-suffix "
                                      "is reserved for visitors");
+  const auto name = co_await read_missing_name(call, uid);
+  if (!name)
+    co_return failed_read(name.error());
   const auto& signer = *call.of.jwt;
-  const auto token
-    = signer.sign(jwt::own_claims(config.jwt, uid, signer.now_ms() / 1'000));
+  const auto token = signer.sign(
+    jwt::own_claims(config.jwt, uid, signer.now_ms() / 1'000, *name));
   const auto claims = co_await verify_link_token(call, token);
   if (!claims)
     co_return login_link_rejected(claims.error());

@@ -13,7 +13,7 @@ std::chrono::seconds own_token_life(const option_sections::jwt& rules) {
 }
 
 std::string own_claims(const option_sections::jwt& rules, std::string_view uid,
-                       std::int64_t now_s) {
+                       std::int64_t now_s, std::string_view name) {
   wire::json_object res;
   res.text("sub", uid).number("iat", now_s);
   res.number("exp", now_s + own_token_life(rules).count());
@@ -23,6 +23,9 @@ std::string own_claims(const option_sections::jwt& rules, std::string_view uid,
     res.text("iss", rules.issuer);
   if (!rules.audience.empty())
     res.text(rules.audience_claim, first_audience(rules));
+  if (!name.empty() && !rules.name_claim.empty() && rules.name_claim != "sub"
+      && rules.name_claim != rules.uid_claim)
+    res.text(rules.name_claim, name);
   return res.end();
 }
 

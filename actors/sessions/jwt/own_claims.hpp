@@ -15,8 +15,9 @@ namespace jindou::actors::jwt {
 std::chrono::seconds own_token_life(const option_sections::jwt& rules);
 
 /// Returns a JSON object that has the issuer, the audience and the uid where
-/// `rules` expect them. Units: `now_s` in seconds since 1970.
+/// `rules` expect them. The same holds for `name`, unless it is empty.
+/// Units: `now_s` in seconds since 1970.
 std::string own_claims(const option_sections::jwt& rules, std::string_view uid,
-                       std::int64_t now_s);
+                       std::int64_t now_s, std::string_view name = {});
 
 } // namespace jindou::actors::jwt

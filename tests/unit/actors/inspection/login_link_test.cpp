@@ -1,6 +1,7 @@
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/port/dispatcher.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
+#include "messages/tables/feature_rows.hpp"
 #include "messages/users/erasure_job.hpp"
 #include "tests/support/call_runner.hpp"
 
@@ -25,6 +26,8 @@ protected:
   void ask_applier(look_up_ptr query) override {
     if (auto* x = std::get_if<fetch_user>(&query->what))
       x->answer->answer(user);
+    else if (auto* rows = std::get_if<fetch_rows>(&query->what))
+      rows->answer->answer(profile);
     else
       std::get<fetch_named_values>(query->what).answer->answer(erasures);
   }
@@ -110,6 +113,8 @@ protected:
   jwt::key_list keys{{.material = std::string(32, 'a')},
                      {.material = std::string(32, 'b')}};
   user_view user;
+  std::vector<keyed::row_values> profile{
+    keyed::values_of(keyed::profile_row{.channel = {}, .name = "A. Liddell"})};
   std::vector<named_value> erasures;
   std::vector<admin_action> recorded;
 };
@@ -134,6 +139,19 @@ TEST_F(login_link_test, follows_the_options_of_jwt_login) {
   EXPECT_EQ(jwt::parse_token(token)->payload,
             R"({"sub":"alice","iat":1000000,"exp":1000600,"uid":"alice",)"
             R"("iss":"https://id.example","azp":"chat"})");
+}
+
+TEST_F(login_link_test, gives_a_user_without_a_name_one_that_is_not_the_uid) {
+  const auto claims_of = [this](const std::string& uid) {
+    return jwt::parse_token(token_in(link_for(uid)))->payload;
+  };
+  profile.clear();
+  EXPECT_TRUE(says(claims_of("alice"), R"("name":"Alice")"));
+  EXPECT_TRUE(says(claims_of("Bob"), R"("name":"User Bob")"));
+  for (const auto* claim : {"", "sub"}) {
+    chosen.jwt.name_claim = claim;
+    EXPECT_FALSE(says(claims_of("alice"), "Alice"));
+  }
 }
 
 TEST_F(login_link_test, takes_every_uid_that_can_log_in) {
