@@ -69,14 +69,14 @@ export async function comparePages(w, uid, ask, visibleIn = (x) => x.undeleted(u
   return [[recentsOf(rows), recentsOf(named.conversations)], [expected, expected]];
 }
 
-/** Searches for each channel by the id that the user sees. A deleted chat is not found. */
+/** Searches for each channel by the id that the user sees. A deleted chat is found only if it is a group. */
 export async function compareFoundChats(w, uid, ask) {
   const idOf = (x) => x.type === 1 ? x.ends.find((end) => end !== uid) : x.id;
   const found = new Set();
   for (const x of w.model.channels)
     for (const row of (await ask({ keyword: idOf(x) })).conversations)
       found.add(`${row.channel_type}/${row.channel_id}`);
-  const listed = w.model.listed(uid).filter((x) => !x.chats.get(uid) || x.undeleted(uid).length > 0);
+  const listed = w.model.listed(uid).filter((x) => x.type === 2 || !x.chats.get(uid) || x.undeleted(uid).length > 0);
   return [sorted(found), sorted(listed.map((x) => `${x.type}/${idOf(x)}`))];
 }
 

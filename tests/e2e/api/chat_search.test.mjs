@@ -51,7 +51,11 @@ test('a stranger, a member of a group, and a chat that has gone are not found', 
   await eventually(async () => (await ids('zora')).length === 4, 'the chats');
   assert.deepEqual((await new ClientApi(node, 'mal').ok(path, { keyword: 'zora' })).conversations, []);
 
-  await ann.ok('/conversations/delete', peer('deleted'));
+  await say(node, 'member', group('left'), 'Hello');
+  for (const x of [peer('deleted'), group('left')])
+    await ann.ok('/conversations/delete', x);
+  const { conversations } = await ann.ok(path, { keyword: 'zora and' });
+  assert.deepEqual(conversations.map((x) => [x.channel_id, x.deleted]), [['left', 1]], 'a member finds a deleted group');
   await node.must('/channel/subscriber_remove', { ...group('left'), subscribers: ['ann'] });
   await node.erase('erased');
   await eventually(async () => (await ids('zora')).join() === 'kept', 'the end of the erasure');

@@ -86,6 +86,8 @@ std::string found_chats_json(std::vector<named_chat> found, std::size_t limit,
              add_notes_of(row, x.shown.type, x.shown.id);
              if (x.observer)
                row.number("observer", 1);
+             if (x.deleted)
+               row.number("deleted", 1);
              return row.end();
            })
     .number("more", scanned ? 1 : 0);

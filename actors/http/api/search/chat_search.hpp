@@ -37,6 +37,8 @@ struct named_chat {
   /// The user only observes the group.
   bool observer = false;
   std::string labels = {};
+  /// The user has deleted the group from the list, and is still in it.
+  bool deleted = false;
 };
 
 /// True if the name has all terms, at any place. A chat without a name has its

@@ -50,7 +50,8 @@ read_chat_names(http_call& call, const std::string& uid,
   co_return res;
 }
 
-/// Adds those of `some` that match, and that the user's list has.
+/// Adds those of `some` that match, and that the user's list has. It also adds
+/// deleted groups, because their members have no other way back.
 waiting<result<void>> add_found_chats(http_call& call, const chat_search& by,
                                       std::vector<conversation_view> some,
                                       std::vector<named_chat>& to) {
@@ -81,7 +82,8 @@ waiting<result<void>> add_found_chats(http_call& call, const chat_search& by,
   for (std::size_t i = 0; i < some.size(); ++i) {
     (*named)[i].labels = std::move((*labels)[i]);
     (*named)[i].observer = !(*takes_part)[i];
-    if (reading_of(some[i], (*ends)[i]).is_listed)
+    (*named)[i].deleted = !reading_of(some[i], (*ends)[i]).is_listed;
+    if (!(*named)[i].deleted || some[i].channel.type == channel_type::group)
       to.push_back(std::move((*named)[i]));
   }
   co_return result<void>{};
