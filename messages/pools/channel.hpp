@@ -140,6 +140,8 @@ struct subscription {
   errc verdict = errc::none;
   /// Says whether the channel pushes to this very session from now on.
   bool kept = false;
+  /// The rest of the user's pause in slow mode.
+  std::uint32_t wait_ms = 0;
 };
 
 /// Entries of one channel that the applier has carried out, in the order of the

@@ -37,6 +37,8 @@ struct header_flags {
   bool red_dot = false;    // bit 1
   bool sync_once = false;  // bit 2
   bool dup = false;        // bit 3
+  /// Only a SEND in JSON-RPC has it, so it has no bit.
+  bool keep_unread = false;
 
   friend bool operator==(const header_flags&, const header_flags&) = default;
 };
@@ -191,6 +193,7 @@ struct suback_frame {
   std::uint8_t channel_type = 0;
   std::uint8_t action = 0;
   std::uint8_t reason = 0;
+  std::uint32_t retry_after_ms = 0; // only in JSON-RPC
 
   friend bool operator==(const suback_frame&, const suback_frame&) = default;
 };

@@ -41,6 +41,7 @@ outcome send(members& m, number_source fresh) {
   params_reader p{m, "SendParams"};
   send_frame f;
   f.flags = p.header();
+  f.flags.keep_unread = p.flag(field::keep_unread);
   f.setting = p.setting();
   f.client_msg_no = p.text(field::client_msg_no);
   f.stream_no = p.text(field::stream_no);

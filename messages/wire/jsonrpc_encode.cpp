@@ -126,6 +126,7 @@ void add_members(json_writer& w, const suback_frame& f) {
   w.number("channelType", f.channel_type);
   w.number("action", f.action);
   w.number("reasonCode", f.reason);
+  add_number(w, "retryAfterMs", f.retry_after_ms);
 }
 
 void add_members(json_writer& w, const event_frame& f) {

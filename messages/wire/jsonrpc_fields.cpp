@@ -55,6 +55,7 @@ constexpr std::array<known_field, field_count> known{{
   {scope::header, "redDot"},
   {scope::header, "syncOnce"},
   {scope::header, "dup"},
+  {scope::header, "keepUnread"},
   {scope::setting, "receipt"},
   {scope::setting, "signal"},
   {scope::setting, "stream"},

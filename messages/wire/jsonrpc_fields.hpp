@@ -50,6 +50,7 @@ enum class field : std::uint8_t {
   red_dot,
   sync_once,
   dup,
+  keep_unread,
   // -- params.setting
   receipt,
   signal,

@@ -328,6 +328,9 @@ void channel_state::begin_subscription(waiting_batch next) {
   }
   what.verdict = what.wanted ? follower_.lists.subscribe(what)
                              : follower_.lists.unsubscribe(what);
+  if (what.kept && pace_)
+    what.wait_ms = static_cast<std::uint32_t>(pace_->wait_ms_of(
+      what.uid, pace_handler::pace_rules(*this), services_->steady_ms()));
   next.x->answer(errc::none);
   note_if_made_up();
 }

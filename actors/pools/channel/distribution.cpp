@@ -32,7 +32,7 @@ command::append_message record_of(const submit_batch& batch,
   if (batch.system_device)
     m.flags |= batch.once ? command::append_flags::once
                           : command::append_flags::no_duplicate_check;
-  if (batch.keeps_unread)
+  if (batch.keeps_unread || item.flags.keep_unread)
     m.flags |= command::append_flags::keeps_unread;
   if (batch.receivers || batch.event == event_type::store)
     m.flags |= command::append_flags::no_fan_out;

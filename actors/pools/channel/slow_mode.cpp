@@ -37,6 +37,14 @@ void slow_mode::take_back(const message& x) {
     senders_.erase(i);
 }
 
+std::int64_t slow_mode::wait_ms_of(std::string_view uid, const rules& by,
+                                   std::int64_t now_ms) const {
+  const auto i = senders_.find(uid);
+  if (i == senders_.end())
+    return 0;
+  return std::max<std::int64_t>(0, i->second.at_ms + by.pause_ms - now_ms);
+}
+
 /// The table doubles between two sweeps, so each message pays little for them.
 void slow_mode::forget_old(std::int64_t before_ms) {
   constexpr std::size_t unswept_senders = 64;

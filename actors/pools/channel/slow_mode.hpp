@@ -57,6 +57,10 @@ public:
   /// Ends the pause after a counted message that was not stored.
   void take_back(const message& x);
 
+  /// Returns the rest of a sender's pause, or 0.
+  std::int64_t wait_ms_of(std::string_view uid, const rules& by,
+                          std::int64_t now_ms) const;
+
   /// True if forgetting everything would let nobody write earlier.
   bool is_idle(const rules& by, std::int64_t now_ms) const {
     return senders_.empty() || now_ms - last_ms_ >= by.pause_ms;

@@ -45,9 +45,16 @@ errc note_subscription(subscriptions& all, subscription& x, std::size_t most) {
   return errc::none;
 }
 
+struct sub_answer {
+  errc verdict = errc::none;
+  std::uint32_t wait_ms = 0;
+};
+
 /// Writes the one SUBACK of a SUB that was taken up at `began_ns`. Any thread.
 void answer_sub(const user_services& services, const user_delivery& from,
-                const sub_request& x, std::int64_t began_ns, errc verdict) {
+                const sub_request& x, std::int64_t began_ns,
+                sub_answer answer) {
+  const auto [verdict, wait_ms] = answer;
   auto& f = x.frame;
   auto& to = from.content.from;
   auto& kind
@@ -58,9 +65,9 @@ void answer_sub(const user_services& services, const user_delivery& from,
     return;
   services.stats->add(counter::frames_out);
   auto request = who->json_rpc ? to->take_request(x.number) : std::string{};
-  to->send(encoded_frame(*who, to->transport().websocket,
-                         answer_to(f, wire::reason_of(verdict)), request),
-           to);
+  auto ack = answer_to(f, wire::reason_of(verdict));
+  ack.retry_after_ms = wait_ms;
+  to->send(encoded_frame(*who, to->transport().websocket, ack, request), to);
   to->answered(1);
 }
 
@@ -90,7 +97,7 @@ void user_state::subscribe(const user_delivery_ptr& from,
     verdict = note_subscription(subscriptions_, what,
                                 services_->config->gateway.subscriptions_max);
   if (verdict != errc::none)
-    return answer_sub(*services_, *from, x, began, verdict);
+    return answer_sub(*services_, *from, x, began, {verdict});
   // The channel itself writes the SUBACK, so that it stands in front of the
   // first RECV. The batch of the socket is held until then: for the texts of
   // the SUB, and so that its place stays taken.
@@ -99,7 +106,7 @@ void user_state::subscribe(const user_delivery_ptr& from,
     auto& done = std::get<subscription>(content);
     auto decided = outcome == errc::none;
     answer_sub(*services, *from, *request, began,
-               decided ? done.verdict : outcome);
+               {decided ? done.verdict : outcome, done.wait_ms});
     caf::anon_send(me, subscribed{done, decided});
   };
   services_->submit(std::make_shared<channel_delivery>(

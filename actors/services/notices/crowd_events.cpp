@@ -3,6 +3,8 @@
 #include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/history/message_search.hpp"
 #include "actors/node_api/history/totals.hpp"
+#include "messages/polls/poll.hpp"
+#include "messages/reactions/reaction_totals.hpp"
 #include "messages/users/audience.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/json_text.hpp"
@@ -44,6 +46,31 @@ wire::json_object settings_of_crowd(const channel_key& group,
   return res;
 }
 
+/// Adds the reactions and the votes of a pinned message, as all readers see
+/// them.
+waiting<errc> add_pinned_totals(node_call& call, const pin_row& pin,
+                                wire::json_object& to) {
+  using namespace keyed;
+  fetch_reactions query{pin.channel, std::vector<message_seq>(1, pin.seq), {}};
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  if (auto& rows = found->rows; !rows.empty()) {
+    std::ranges::sort(rows, {}, &reaction_row::number);
+    found->totals.push_back(totals_of(rows, {}));
+    found->totals.back().number = rows.back().number;
+  }
+  for (const auto& x : found->totals)
+    to.members_of(totals_json(x));
+  auto polls
+    = co_await call.read(query_rows(row_with<poll_row>(pin.channel, pin.seq)));
+  if (!polls)
+    co_return polls.error();
+  for (const auto& x : rows_as<poll_row>(*std::move(polls)))
+    to.json("poll", listed_poll_json(x));
+  co_return errc::none;
+}
+
 /// Adds the message of a pin, so that the viewers need not fetch it.
 waiting<errc> add_pinned_message(node_call& call, const pin_row& pin,
                                  wire::json_object& to) {
@@ -69,8 +96,9 @@ waiting<errc> add_pinned_message(node_call& call, const pin_row& pin,
     .number("timestamp", x.time / 1'000)
     .number("version", x.version)
     .text("payload", wire::base64_encode(as_bytes(x.body.payload)));
+  const auto e = co_await add_pinned_totals(call, pin, res);
   to.json("pinned", res.end());
-  co_return errc::none;
+  co_return e;
 }
 
 /// Adds the group's name and its pins. It reads the version first, so that the

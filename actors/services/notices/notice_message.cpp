@@ -25,6 +25,7 @@ std::string_view command_name_of(chat_change::kind x) {
   case chat_change::kind::profile:
   case chat_change::kind::bans:
   case chat_change::kind::allowed:
+  case chat_change::kind::denied:
     return "channelUpdate";
   case chat_change::kind::members:
   case chat_change::kind::removal:
@@ -59,6 +60,8 @@ std::string notice_payload(chat_change::kind what, const channel_key& shown,
     param.text("group_no", shown.id);
   if (what == kind::removal)
     param.number("removed", 1);
+  if (what == kind::denied)
+    param.number("own_rights", 1);
   if (read)
     param.number("unread", read->unread)
       .number("readed_to_msg_seq", read->read_to)

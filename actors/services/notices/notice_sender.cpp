@@ -2,11 +2,13 @@
 
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/attention/unread.hpp"
+#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/name_before.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/services/notices/notice_message.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/audience.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -148,6 +150,20 @@ waiting<result<void>> announce_reading(node_call& call, const notice_ports& to,
   co_return result<void>{};
 }
 
+/// The viewers of a crowd make no call after `memberUpdate`, and a watcher does
+/// not get it.
+waiting<result<void>> announce_denial(node_call& call, const notice_ports& to,
+                                      const chat_change& x) {
+  const auto facts = co_await read_member_facts(call, x.channel, x.uid);
+  if (!facts)
+    co_return facts.error();
+  if (is_public_group(x.channel, facts->flags)
+      || (facts->subscribed
+          && is_crowd(x.channel, facts->flags, facts->member_count)))
+    push_to_user(to, x, x.uid);
+  co_return result<void>{};
+}
+
 /// False for a change of a user's list that has no effect with these options.
 bool is_announced(const notice_ports& to, chat_change::kind what) {
   if (what == chat_change::kind::blocks)
@@ -170,6 +186,8 @@ waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
       push_to_users(to, {x.uid}, notice_payload(x.what, x.channel));
     co_return result<void>{};
   }
+  if (x.what == kind::denied)
+    co_return co_await announce_denial(call, to, x);
   // These say only what the user's own data has.
   if (x.what == kind::settings || x.what == kind::listing
       || x.what == kind::profile) {

@@ -37,6 +37,8 @@ struct chat_change {
     bans,
     /// The user has entered or left the allow list of the person `channel`.
     allowed,
+    /// The user has entered or left the deny list of a group.
+    denied,
   };
 
   chat_change::kind what = kind::extras;

@@ -202,7 +202,9 @@ result<void> applying::drop_list(channel& of, command::list list,
   if (count == 0)
     return {};
   // Only the notices need the whole list.
-  auto uids = state_.reported_changes != nullptr && list != command::list::deny
+  const auto is_block_list
+    = list == command::list::deny && of.row.key.type != channel_type::group;
+  auto uids = state_.reported_changes != nullptr && !is_block_list
                 ? uids_on_list(state_.rows(), of.row.chan_no, list)
                 : std::vector<std::string>{};
   if (!uids)

@@ -116,6 +116,8 @@ void change_marks::listed(const channel_key& channel, command::list list,
                           const std::string& uid) {
   if (channel.type == channel_type::person && list == command::list::allow)
     report(chat_change::kind::allowed, channel, uid);
+  else if (channel.type == channel_type::group && list == command::list::deny)
+    report(chat_change::kind::denied, channel, uid);
 }
 
 void change_marks::observer(chat_change::kind what, const channel_key& group,

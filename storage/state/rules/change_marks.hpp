@@ -56,7 +56,7 @@ public:
   result<void> list_changed(const channel_key& channel, command::list list);
 
   /// For a user who has entered or left a list. It only makes a notice, for the
-  /// allow list of a person.
+  /// allow list of a person and the deny list of a group.
   void listed(const channel_key& channel, command::list list,
               const std::string& uid);
 

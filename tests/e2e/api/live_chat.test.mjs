@@ -79,6 +79,7 @@ describe('a live chat', { concurrency: true }, () => {
     const state = await viewer.gets('group_state', (x) => x.pinned);
     assert.deepEqual([state.watchers, state.member_count, state.name, state.pinned_seqs, state.pinned.payload],
       [3, 1, 'Spin', [rules.messageSeq], textPayload('Rules')]);
+    assert.deepEqual([state.pinned.reaction_total, state.pinned.reaction_seq], [1, 1]);
     assert.equal((await viewer.gets('group_state', (x) => x.totals)).totals.counts[0].reaction_total, 1);
 
     ann.close();
@@ -132,6 +133,8 @@ describe('a live chat', { concurrency: true }, () => {
       await (await user(t, 'rude')).say(group, 'second device'));
     for (const x of rest)
       assert.ok(x.reasonCode === 11 && x.retryAfterMs > 0 && x.retryAfterMs <= 3_600_000, JSON.stringify(x));
+    const waitOf = async (x) => (await (await x).subscribe(group)).retryAfterMs;
+    assert.deepEqual([await waitOf(user(t, 'rude')) > 0, await waitOf(user(t, 'calm'))], [true, undefined]);
     assert.equal((await rude.say(group, '1', { clientMsgNo: '1' })).messageId, first.messageId);
     const { body, headers } = await edit(rude, group, first, 'edited');
     assert.deepEqual([body.code, Number(headers['retry-after']) > 1], ['slow_mode', true]);
@@ -156,6 +159,9 @@ describe('a live chat', { concurrency: true }, () => {
     assert.equal((await troll.say(group, 'Boo')).reasonCode, 4);
     await coach.say(group, 'Silenced');
     await troll.hears('Silenced');
+    const noticesOf = (x) => x.recvs.filter((y) => y.channelId !== 'bars' && /own_rights/.test(JSON.stringify(y.content)));
+    await settle(node);
+    assert.deepEqual([troll, fan, coach].map((x) => noticesOf(x).length), [1, 0, 0]);
 
     await coach.api.ok('/channel/bar', { ...target, barred: 1 });
     assert.deepEqual(await troll.gets('watch_ended'), { ...group, reason: 4 });

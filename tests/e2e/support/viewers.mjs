@@ -28,9 +28,13 @@ export class Viewer extends JsonClient {
     return this.send(channel_id, 2, typeof content === 'string' ? { type: 1, content } : content, more);
   }
 
+  subscribe({ channel_id: channelId, channel_type: channelType }) {
+    return this.request('subscribe', { subNo: '1', channelId, channelType });
+  }
+
   /** Returns the reason code of a SUB. */
-  async watch({ channel_id: channelId, channel_type: channelType }) {
-    return (await this.request('subscribe', { subNo: '1', channelId, channelType })).reasonCode;
+  async watch(group) {
+    return (await this.subscribe(group)).reasonCode;
   }
 
   texts({ channel_id }) {

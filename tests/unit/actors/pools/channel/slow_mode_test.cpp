@@ -23,6 +23,9 @@ TEST_F(slow_mode_test, gives_each_sender_the_rest_of_the_pause) {
   EXPECT_EQ(admit("ann", 1, 0), kind::counted);
   EXPECT_EQ(admit("ben", 1, 0), kind::counted);
   EXPECT_EQ(mode.admit({"ann", 2}, rules, 2'700).wait_ms, 7'300);
+  EXPECT_EQ(mode.wait_ms_of("ann", rules, 2'700), 7'300);
+  EXPECT_EQ(mode.wait_ms_of("ann", rules, 10'001), 0);
+  EXPECT_EQ(mode.wait_ms_of("cem", rules, 2'700), 0);
   EXPECT_FALSE(mode.is_idle(rules, 9'999));
   EXPECT_TRUE(mode.is_idle(rules, 10'000));
   EXPECT_EQ(admit("ann", 2, 10'000), kind::counted) << "a rejection is free";
