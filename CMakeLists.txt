@@ -70,9 +70,9 @@ jindou_program(jindou-shell shell MAY_USE jindou_actors jindou_configs ${JINDOU_
 # The shell uses a small part of `actors`. Without these flags, each start would load
 # libcurl and the 30 libraries that it needs.
 target_link_options(jindou-shell PRIVATE LINKER:--gc-sections,--as-needed)
-jindou_program(jindou-move move MAY_USE jindou_app_cli jindou_storage CURL::libcurl
-                                        spdlog::spdlog)
-# It uses only the sorted file of `storage`.
+jindou_program(jindou-move move MAY_USE jindou_actors jindou_app_cli jindou_storage
+                                        CURL::libcurl spdlog::spdlog)
+# It uses only the sorted file of `storage`, and the checks of addresses of `actors`.
 target_link_options(jindou-move PRIVATE LINKER:--gc-sections,--as-needed)
 jindou_program(jindou-vectors vectors FROM tests/vectors MAY_USE jindou_messages)
 # The in-process benchmarks are released commands of jindou-bench, so it links them.

@@ -54,6 +54,9 @@ std::string read_content_type(json_fields& x) {
 
 upload_request parse_upload(json_fields& x) {
   upload_request res{needed_user(x, "login_uid"), read_channel_of_files(x)};
+  // The back end's own files can go to the chat of any two users.
+  if (res.uid == well_known::system_uid && is_foreign_chat(res.channel))
+    res.channel.id = std::string{foreign_chat_id(res.channel)};
   x.refuse_if(!x.optional_flag("size"), "field size is needed");
   res.size = static_cast<std::uint64_t>(x.number("size", 0, INT64_MAX));
   res.content_type = read_content_type(x);

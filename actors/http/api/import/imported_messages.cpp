@@ -16,13 +16,15 @@ namespace jindou::actors::http {
 namespace {
 
 // Each list ends with the fields of a response that follow from other data.
+// The lines of `--export` have `red_dot` and `sync_once` outside a header.
 constexpr std::string_view imported_message_fields[]{
-  "header",        "setting",        "message_id",     "message_idstr",
-  "client_msg_no", "message_seq",    "from_uid",       "topic",
-  "expire",        "timestamp",      "payload",        "reactions",
-  "pinned_by",     "pinned_at_ms",   "is_deleted",     "deleted_at_ms",
-  "version",       "channel_id",     "channel_type",   "notes_of",
-  "reply_count",   "last_reply_seq", "thread_root_seq"};
+  "header",         "setting",        "message_id",    "message_idstr",
+  "client_msg_no",  "message_seq",    "from_uid",      "topic",
+  "expire",         "timestamp",      "payload",       "reactions",
+  "pinned_by",      "pinned_at_ms",   "is_deleted",    "deleted_at_ms",
+  "red_dot",        "sync_once",      "updated_at_ms", "version",
+  "channel_id",     "channel_type",   "notes_of",      "reply_count",
+  "last_reply_seq", "thread_root_seq"};
 constexpr std::string_view imported_header_fields[]{"red_dot", "sync_once",
                                                     "keep_unread"};
 constexpr std::string_view imported_reaction_fields[]{
@@ -60,6 +62,8 @@ command::append_message read_imported_numbers(json_fields& x,
   res.setting = static_cast<std::uint8_t>(x.number("setting", 0, UINT8_MAX));
   auto header = read_header(x);
   header.no_persist = false;
+  header.red_dot = x.flag("red_dot") || header.red_dot;
+  header.sync_once = x.flag("sync_once") || header.sync_once;
   res.flags = wire::to_bits(header);
   res.flags |= bits::imported | bits::no_duplicate_check;
   auto flags = x.object("header");
@@ -117,6 +121,15 @@ void make_imported_tombstone(json_fields& x, imported_message& to) {
   to.numbers.put_details({command::detail_flags::was_deleted});
 }
 
+/// An edited message has its latest payload, which becomes its first one here.
+void need_whole_edit(json_fields& x) {
+  x.refuse_if((x.id("version") != 0)
+                != (read_imported_ms(x, "updated_at_ms") != 0),
+              R"(version and the field "updated_at_ms" need each other)");
+  x.refuse_if(read_imported_ms(x, "deleted_at_ms") != 0,
+              "the import keeps deleted_at_ms only with is_deleted");
+}
+
 } // namespace
 
 imported_message read_imported_message(json_fields& x, const import_form& form,
@@ -135,10 +148,8 @@ imported_message read_imported_message(json_fields& x, const import_form& form,
     make_imported_tombstone(x, res);
   } else {
     read_imported_content(x, res);
-    x.refuse_if(
-      !form.is_from_v2()
-        && (x.id("version") != 0 || read_imported_ms(x, "deleted_at_ms") != 0),
-      "the import keeps version and deleted_at_ms only with is_deleted");
+    if (!form.is_from_v2())
+      need_whole_edit(x);
   }
   x.refuse_if(res.numbers.imported_seq == 0, "message_seq must not be 0");
   x.refuse_if(res.time == 0, "timestamp must not be 0");

@@ -1,5 +1,7 @@
 #include "actors/http/api/import/imported_state_calls.hpp"
 
+#include "actors/http/api/content_epoch.hpp"
+#include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/reads.hpp"
 
 #include <algorithm>
@@ -160,7 +162,11 @@ read_imported_state(http_call& call, imported_state_request request) {
                                  out);
   if (e != errc::none)
     co_return e;
-  out += ']';
+  const auto epoch = co_await read_epoch(call);
+  if (!epoch)
+    co_return epoch.error();
+  out += R"(],"cluster_id":)" + json_text(call.options.cluster_id)
+         + R"(,"content_epoch":)" + json_text(std::to_string(*epoch));
   if (!call.options.config->auth.whitelist_off_of_person)
     out += R"(,"whitelist_on_of_person":1)";
   co_return out + '}';
