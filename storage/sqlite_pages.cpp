@@ -1,101 +1,109 @@
 #include "storage/sqlite_pages.hpp"
 
-#include "storage/log.hpp"
-#include "storage/schema/page_size.hpp"
+#include "storage/btree_pages.hpp"
 #include "storage/sqlite.hpp"
 
 #include <sqlite3.h>
 
-#include <algorithm>
-#include <atomic>
 #include <map>
+#include <utility>
 
 namespace jindou::storage {
 
 namespace {
 
-/// Maps pages to their caches. A changed page stays pinned until the commit.
-using pinned_pages = std::map<sqlite3_pcache_page*, sqlite3_pcache*>;
-
 /// The methods of SQLite's own page cache, which still does all the work.
 sqlite3_pcache_methods2 builtin_cache;
 
-/// Null unless this thread is in `connection::overwriting`.
-thread_local pinned_pages* watched_pages = nullptr;
+struct page_watch;
 
-/// Collects the pages that this thread pins while the object lives.
+/// Null unless this thread is in `connection::overwriting`.
+thread_local page_watch* current_watch = nullptr;
+
+/// Follows the pages that this thread uses while the object lives. SQLite
+/// reaches each of them from its root, so the watch also sees all their
+/// parents.
 struct page_watch {
-  page_watch() {
-    watched_pages = &pages;
+  explicit page_watch(std::size_t bytes) : page_bytes(bytes) {
+    current_watch = this;
   }
 
   page_watch(const page_watch&) = delete;
   page_watch& operator=(const page_watch&) = delete;
 
   ~page_watch() {
-    watched_pages = nullptr;
+    current_watch = nullptr;
   }
 
-  pinned_pages pages;
+  std::span<std::byte> bytes_of(const sqlite3_pcache_page* page) const {
+    return {static_cast<std::byte*>(page->pBuf), page_bytes};
+  }
+
+  std::size_t page_bytes;
+  /// The first cache that is used. Temporary tables have others.
+  sqlite3_pcache* cache = nullptr;
+  /// A changed page stays pinned until the commit.
+  std::map<sqlite3_pcache_page*, page_number> pinned;
+  btree_paths paths;
 };
+
+page_watch* watch_of(sqlite3_pcache* cache) {
+  auto* res = current_watch;
+  if (res != nullptr && res->cache == nullptr)
+    res->cache = cache;
+  return res != nullptr && res->cache == cache ? res : nullptr;
+}
 
 sqlite3_pcache_page* fetch_page(sqlite3_pcache* cache, unsigned key,
                                 int create) noexcept {
   auto* res = builtin_cache.xFetch(cache, key, create);
-  if (watched_pages != nullptr && res != nullptr)
-    watched_pages->insert_or_assign(res, cache);
+  if (auto* watch = watch_of(cache); watch != nullptr && res != nullptr)
+    watch->pinned.insert_or_assign(res, key);
   return res;
 }
 
 void unpin_page(sqlite3_pcache* cache, sqlite3_pcache_page* page,
                 int discard) noexcept {
-  if (watched_pages != nullptr)
-    watched_pages->erase(page);
+  if (auto* watch = watch_of(cache))
+    if (const auto was = watch->pinned.extract(page); was && discard == 0)
+      watch->paths.note(was.mapped(), watch->bytes_of(page));
   builtin_cache.xUnpin(cache, page, discard);
 }
 
-/// Truncating or destroying a cache frees its pages without unpinning them.
-void forget_pages(const sqlite3_pcache* cache) {
-  if (watched_pages != nullptr)
-    std::erase_if(*watched_pages,
-                  [cache](const auto& x) { return x.second == cache; });
+/// SQLite sorts neighbouring pages when it moves rows between them.
+void renumber_page(sqlite3_pcache* cache, sqlite3_pcache_page* page,
+                   unsigned from, unsigned to) noexcept {
+  if (auto* watch = watch_of(cache))
+    watch->pinned.insert_or_assign(page, to);
+  builtin_cache.xRekey(cache, page, from, to);
 }
 
+/// This frees pages without unpinning them.
 void truncate_cache(sqlite3_pcache* cache, unsigned limit) noexcept {
-  forget_pages(cache);
+  if (auto* watch = watch_of(cache))
+    std::erase_if(watch->pinned,
+                  [limit](const auto& x) { return x.second >= limit; });
   builtin_cache.xTruncate(cache, limit);
 }
 
-void destroy_cache(sqlite3_pcache* cache) noexcept {
-  forget_pages(cache);
-  builtin_cache.xDestroy(cache);
+result<std::vector<page_number>> root_pages(connection& db) {
+  std::vector<page_number> res;
+  statement all{db, "SELECT rootpage FROM sqlite_master"};
+  auto row = all.step();
+  for (; row && *row; row = all.step())
+    res.push_back(static_cast<page_number>(all.integer(0)));
+  if (!row)
+    return row.error();
+  return res;
 }
 
-void warn_once_of_fragments() {
-  static std::atomic_flag is_logged;
-  if (!is_logged.test_and_set())
-    log().warn("[erasure-incomplete] store.db has so many pages that erased "
-               "data can leave fragments in it. Stop the node, and run "
-               "jindou-node --shrink.");
-}
-
-result<void> clear_pages(connection& db, const pinned_pages& all) {
-  // A store has pointer map pages only if another program has turned on
-  // auto-vacuum. Their first byte can look like the kind of a b-tree page.
-  auto mapped = db.number("PRAGMA auto_vacuum");
-  if (!mapped || *mapped != 0)
-    return mapped ? result<void>{} : mapped.error();
-  auto size = db.number("PRAGMA page_size");
-  auto count = size ? db.number("PRAGMA page_count") : size;
-  if (!count)
-    return count.error();
-  if (static_cast<std::uint64_t>(*count) >= erasable_pages_max)
-    warn_once_of_fragments();
-  for (const auto& [page, cache] : all)
-    clear_unused_bytes(
-      {static_cast<std::byte*>(page->pBuf), static_cast<std::size_t>(*size)},
-      static_cast<std::uint64_t>(*count));
-  return {};
+void clear_pages(page_watch& seen, std::vector<page_number> roots) {
+  for (const auto& [page, number] : seen.pinned)
+    seen.paths.note(number, seen.bytes_of(page));
+  const auto of_btrees = seen.paths.reached_from(std::move(roots));
+  for (const auto& [page, number] : seen.pinned)
+    if (of_btrees.contains(number))
+      clear_unused_bytes(seen.bytes_of(page));
 }
 
 } // namespace
@@ -106,41 +114,28 @@ bool wrap_page_cache() {
   auto wrapped = builtin_cache;
   wrapped.xFetch = fetch_page;
   wrapped.xUnpin = unpin_page;
+  wrapped.xRekey = renumber_page;
   wrapped.xTruncate = truncate_cache;
-  wrapped.xDestroy = destroy_cache;
   return sqlite3_config(SQLITE_CONFIG_PCACHE2, &wrapped) == SQLITE_OK;
-}
-
-/// The layout is that of "B-tree Pages" in SQLite's file format: the kind at
-/// offset 0, the number of rows at 3, and the start of the rows at 5.
-void clear_unused_bytes(std::span<std::byte> page, std::uint64_t page_count) {
-  auto kind = std::to_integer<unsigned>(page[0]);
-  auto leaf = kind == 10 || kind == 13;
-  auto interior = kind == 2 || kind == 5;
-  // Overflow pages and free list pages begin with a big-endian page number. In
-  // a database of 2^25 pages or more, its first byte can look like a kind.
-  if ((!leaf && !interior) || kind <= page_count >> 24)
-    return;
-  auto number_at = [page](std::size_t at) {
-    return std::to_integer<std::size_t>(page[at]) << 8
-           | std::to_integer<std::size_t>(page[at + 1]);
-  };
-  auto first = (leaf ? 8 : 12) + (2 * number_at(3));
-  auto end = number_at(5);
-  if (first < end && end <= page.size())
-    std::ranges::fill(page.subspan(first, end - first), std::byte{0});
 }
 
 result<void>
 connection::overwriting(const std::function<result<void>()>& change) {
-  if (watched_pages != nullptr)
+  if (current_watch != nullptr)
     return change();
-  page_watch watch;
+  const auto size = number("PRAGMA page_size");
+  if (!size)
+    return size.error();
+  page_watch watch{static_cast<std::size_t>(*size)};
+  // This first read also shows the watch the cache of this connection.
+  auto roots = root_pages(*this);
+  if (!roots)
+    return roots.error();
   if (auto done = run("PRAGMA secure_delete=ON"); !done)
     return done;
   auto done = change();
   if (done)
-    done = clear_pages(*this, watch.pages);
+    clear_pages(watch, *std::move(roots));
   auto back = run("PRAGMA secure_delete=FAST");
   return done ? back : done;
 }

@@ -198,8 +198,6 @@ std::string node::impl::not_ready() const {
   if (joining_ && joining_->is_incomplete())
     return "the node waits for the secrets of the cluster";
   auto why = replicas_->condition().not_ready();
-  if (why.empty() && member_ && member_->needs_large_pages())
-    return "the node is about to restart, to change its page size";
   return why.empty() || !member_ ? why : member_->with_reasons(why);
 }
 
@@ -225,12 +223,6 @@ node::request node::impl::poll() {
       "[member-restarts] node joins the cluster, and restarts inside "
       "this process to use a new boot number and the cluster's secrets");
     requested_ = request::restart;
-  }
-  if (requested_ != request::exit && member_ && member_->needs_large_pages()) {
-    spdlog::info("[store-pages-enlarged] node restarts inside this process to "
-                 "give its new store pages of 8 KiB, because the cluster has "
-                 "more than 32 GiB of data or a very old store format");
-    requested_ = request::enlarge_pages;
   }
   return requested_;
 }

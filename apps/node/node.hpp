@@ -29,8 +29,6 @@ public:
     none,
     /// Stop the node and start it again, because it joins a cluster.
     restart,
-    /// Like `restart`, but give the store large pages in between.
-    enlarge_pages,
     /// Stop the node for good, because the cluster has removed it.
     exit,
   };

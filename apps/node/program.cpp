@@ -30,8 +30,6 @@
 #include "configs/src/logging/logging.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
-#include "storage/schema/page_size.hpp"
-#include "storage/start/shrink.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -226,8 +224,8 @@ public:
     for (auto& warning : option_warnings(chosen_))
       spdlog::warn("[option-doubtful] {}", warning);
     state_ = service::member_state{clock::now()};
-    for (auto x = wait(); x != node::request::exit; x = wait())
-      if (auto done = restart(x); !done)
+    while (wait() != node::request::exit)
+      if (auto done = restart(); !done)
         return failed(done.error());
     service::stopping();
     watch_stop(chosen_.node.shutdown_time, running_->shutdown_state());
@@ -263,17 +261,13 @@ private:
   }
 
   /// Signals stay pending during the restart, and `wait` handles them.
-  result<void, start_error> restart(node::request why) {
+  result<void, start_error> restart() {
     auto ports = running_->ports();
     running_ = nullptr;
     if (++restarts_ > restarts_max)
       return start_error{.text = "cannot store a new boot number in "
                                  + chosen_.node.data_dir
                                  + ". Check that the disk has free space"};
-    if (const auto& dir = chosen_.node.data_dir;
-        why == node::request::enlarge_pages)
-      if (auto done = storage::shrink(dir, storage::large_page_bytes); !done)
-        return store_fault(dir, done.error());
     use_fetched_secrets();
     if (auto done = start([] {}); !done)
       return done;

@@ -7,7 +7,6 @@
 #include "storage/schema/schema.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/start_rows.hpp"
-#include "storage/store_size.hpp"
 
 #include <cerrno>
 #include <cstdio>
@@ -36,22 +35,10 @@ result<void> erase_rest(connection& db) {
   return done;
 }
 
-/// Sets the page size of the copy that `VACUUM INTO` makes.
-result<void> choose_page_size(connection& db, std::int64_t format,
-                              std::uint32_t page_bytes) {
-  const auto size = size_of_pages(db);
-  if (!size)
-    return size.error();
-  if (page_bytes == 0)
-    page_bytes = page_bytes_for(format, size->used);
-  return db.run("PRAGMA page_size=" + std::to_string(page_bytes));
-}
-
 /// Writes a compacted copy of the store `from` to the file `to`. It first
 /// empties the write-ahead log, because SQLite must never apply the old log to
 /// the new file.
-result<void> write_compacted(const std::string& from, const std::string& to,
-                             std::uint32_t page_bytes) {
+result<void> write_compacted(const std::string& from, const std::string& to) {
   auto db = connection::open({.path = from});
   auto ours = db ? schema::check(*db) : result<std::int64_t>{db.error()};
   if (!ours)
@@ -64,15 +51,16 @@ result<void> write_compacted(const std::string& from, const std::string& to,
     return emptied.error();
   if (emptied->log_frames > 0)
     return error{fault::locked, 0, 0, "another program is reading " + from};
-  if (auto done = choose_page_size(*db, *ours, page_bytes); !done)
+  if (auto done
+      = db->run("PRAGMA page_size=" + std::to_string(small_page_bytes));
+      !done)
     return done;
   return statement{*db, "VACUUM INTO ?"}.bind(std::string_view{to}).run();
 }
 
 result<std::uint64_t> make_draft(const std::string& path,
                                  const std::string& draft,
-                                 const struct stat& old,
-                                 std::uint32_t page_bytes) {
+                                 const struct stat& old) {
   auto file = plain_file::open(draft, plain_file::mode::create);
   if (!file)
     return file.error();
@@ -81,7 +69,7 @@ result<std::uint64_t> make_draft(const std::string& path,
   if (::chown(draft.c_str(), old.st_uid, old.st_gid) != 0
       || ::chmod(draft.c_str(), old.st_mode & ACCESSPERMS) != 0)
     return system_error(errno, "set the owner and mode of " + draft);
-  if (auto done = write_compacted(path, draft, page_bytes); !done)
+  if (auto done = write_compacted(path, draft); !done)
     return done.error();
   if (auto done = file->sync(); !done)
     return done.error();
@@ -92,8 +80,7 @@ result<std::uint64_t> make_draft(const std::string& path,
 
 } // namespace
 
-result<shrunk_store> shrink(const std::string& data_dir,
-                            std::uint32_t page_bytes) {
+result<shrunk_store> shrink(const std::string& data_dir) {
   auto path = data_dir + "/store.db";
   struct stat old{};
   if (::stat(path.c_str(), &old) != 0)
@@ -102,7 +89,7 @@ result<shrunk_store> shrink(const std::string& data_dir,
   if (!folder)
     return folder.error();
   const auto draft = folder->shrinking_path();
-  auto size = make_draft(path, draft, old, page_bytes);
+  auto size = make_draft(path, draft, old);
   auto done = size ? sync_folder(data_dir) : result<void>{size.error()};
   if (done && std::rename(draft.c_str(), path.c_str()) != 0)
     done = system_error(errno, "rename " + draft);

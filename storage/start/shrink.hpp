@@ -15,12 +15,10 @@ struct shrunk_store {
 };
 
 /// Rewrites the store of a data directory without its free pages, so the new
-/// file contains no remains of deleted data. It gets `page_bytes`, or with 0
-/// the page size of `page_bytes_for`. The old file is replaced only when the
-/// new one is complete.
+/// file contains no remains of deleted data. It gets `small_page_bytes`. The
+/// old file is replaced only when the new one is complete.
 /// Errors: `fault::locked` while a node uses the directory, `fault::not_found`,
 /// `fault::full` and disk I/O errors.
-result<shrunk_store> shrink(const std::string& data_dir,
-                            std::uint32_t page_bytes = 0);
+result<shrunk_store> shrink(const std::string& data_dir);
 
 } // namespace jindou::storage

@@ -66,14 +66,13 @@ std::int64_t format_after_start(std::int64_t found, const store_options& x) {
                          : schema::version;
 }
 
-/// A new member does not know its cluster yet. If that needs large pages, the
-/// node rewrites its store while it is still almost empty.
 result<void> set_up_pages(connection& db, const store_options& x) {
   auto done = db.use_wal(x.page_bytes != 0 ? x.page_bytes : small_page_bytes);
-  if (!done || x.bytes_max == 0)
+  if (!done)
     return done;
-  return db.run("PRAGMA max_page_count="
-                + std::to_string(x.bytes_max / db.page_bytes()));
+  const auto pages
+    = x.bytes_max == 0 ? store_pages_max : x.bytes_max / db.page_bytes();
+  return db.run("PRAGMA max_page_count=" + std::to_string(pages));
 }
 
 result<void> make_store(connection& db, const store_options& x) {

@@ -23,7 +23,7 @@ struct store_options {
   /// The size that the store may grow to, as if the disk were full then;
   /// 0 = no bound but the disk.
   std::uint32_t bytes_max = 0;
-  /// The page size of a store that is made now. With 0, its format decides.
+  /// The page size of a store that is made now. 0 means small pages.
   std::uint32_t page_bytes = 0;
   /// The file which says that the store was made before, so that it is not made
   /// again when it is gone; empty = there is none. `start_store` finds it.

@@ -1,7 +1,6 @@
 #include "apps/node/cluster/cluster_member.hpp"
 
 #include "actors/inspection/alerts/cluster_copy.hpp"
-#include "apps/node/cluster/member_pages.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/cluster/peer_tls.hpp"
 #include "apps/node/start/start_deadline.hpp"
@@ -115,15 +114,6 @@ result<void, start_error> cluster_member::read_certificates() {
   tls_ = *tls;
   next_file_check_ = {};
   return {};
-}
-
-bool cluster_member::needs_large_pages() const {
-  std::error_code unknown;
-  const auto bytes
-    = std::filesystem::file_size(config_->node.data_dir + "/store.db", unknown);
-  return app::needs_large_pages({replicas_.node(), replicas_.page_bytes(),
-                                 replicas_.first_format(), unknown ? 0 : bytes},
-                                *replicas_.host()->snapshot());
 }
 
 std::string cluster_member::why_no_return() const {

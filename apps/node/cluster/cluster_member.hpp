@@ -42,9 +42,6 @@ public:
     offsite_until_ms_ = until_ms;
   }
 
-  /// See `member_pages.hpp`. Any thread may call it.
-  bool needs_large_pages() const;
-
   /// Reads the certificate files, and returns why this node could not rejoin
   /// the cluster after a restart, or "". Any thread may call it.
   std::string why_no_return() const;

@@ -32,8 +32,6 @@ test('a new cluster and a member that joins it get small pages', async (t) => {
   await replaceThird(cluster);
   await cluster.ready();
   assert.deepEqual(cluster.nodes.map(pageBytesOf), [2048, 2048, 2048]);
-  for (const x of cluster.nodes)
-    assert.doesNotMatch(x.output, /\[store-pages-enlarged\]/);
 });
 
 test('a member that joins an upgraded cluster with large pages gets small pages and all data', async (t) => {

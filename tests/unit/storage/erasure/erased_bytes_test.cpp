@@ -1,5 +1,4 @@
 #include "messages/basics/little_endian.hpp"
-#include "storage/sqlite_pages.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <algorithm>
@@ -70,17 +69,6 @@ TEST_P(erased_pages_test, leaves_no_copies_of_rows_that_moved_between_pages) {
   EXPECT_FALSE(files_hold("secret"));
   EXPECT_EQ(rows_with("kept"), 12'000 - std::ssize(gone.drops));
   EXPECT_EQ(count("pragma_integrity_check WHERE integrity_check = 'ok'"), 1);
-}
-
-TEST_F(erased_bytes_test, clears_no_page_that_may_begin_with_a_page_number) {
-  // As a b-tree page, it has no rows and 248 unused bytes after its header.
-  byte_vector page(512, std::byte{1});
-  page[0] = std::byte{13};
-  page[3] = page[4] = page[6] = std::byte{0};
-  clear_unused_bytes(page, 13 << 24);
-  EXPECT_EQ(std::ranges::count(page, std::byte{0}), 3);
-  clear_unused_bytes(page, (13 << 24) - 1);
-  EXPECT_EQ(std::ranges::count(page, std::byte{0}), 3 + 248);
 }
 
 TEST_F(erased_bytes_test, clears_no_pointer_map_page) {
