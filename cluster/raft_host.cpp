@@ -76,6 +76,8 @@ void raft_host_state::start(raft_host_options options) {
 raft_host_state::~raft_host_state() {
   if (!host_)
     return;
+  for (auto& x : wait_.take_all())
+    host_->enqueue(std::move(x));
   host_->abandon(); // killed, or the drain took too long
   auto out = host_->take();
   for (const auto& x : out.answers)
@@ -91,6 +93,8 @@ void raft_host_state::stop(const caf::error& why) {
   stopping_ = why;
   self_->let_in();
   host_->close();
+  for (auto& x : wait_.take_all())
+    host_->enqueue(std::move(x));
   dispatch();
   // What was let in is refused in front of this flush, and not before it.
   flush_sent_ = true;
@@ -105,8 +109,12 @@ void raft_host_state::quit_if_idle() {
 // -- messages -----------------------------------------------------------------
 
 void raft_host_state::on_propose(const propose_ptr& what) {
-  host_->enqueue(what);
-  plan_flush();
+  if (!options_.waits_for_senders || stopping_) {
+    host_->enqueue(what);
+    return plan_flush();
+  }
+  wait_.add(what->from.id(), what, self_->clock().now());
+  end_wait_if_due();
 }
 
 void raft_host_state::on_peer_batch(const peer::batch& what) {
@@ -120,6 +128,11 @@ void raft_host_state::on_link(const peer::link_state& state) {
 }
 
 void raft_host_state::on_flush() {
+  if (wait_timer_ && self_->clock().now() >= *wait_timer_) {
+    // If this is a planned flush, that of the timer follows in its place.
+    wait_timer_.reset();
+    return end_wait_if_due();
+  }
   flush_sent_ = false;
   if (has_peers())
     take_inputs();
@@ -193,6 +206,29 @@ void raft_host_state::plan_flush() {
     self_->send(static_cast<raft_host_actor>(self_), atom::flush::value);
 }
 
+/// Most waits of a busy node end early, so they share one timer.
+void raft_host_state::end_wait_if_due() {
+  const auto now = self_->clock().now();
+  for (auto& x : wait_.take_due(now)) {
+    host_->enqueue(std::move(x));
+    plan_flush();
+  }
+  if (const auto due = wait_.due(); due && !wait_timer_) {
+    wait_timer_ = due;
+    self_->delayed_send(static_cast<raft_host_actor>(self_), *due - now,
+                        atom::flush::value);
+  }
+}
+
+/// It runs before a sender can get its response and send again.
+void raft_host_state::note_responses(const host::output& out) {
+  for (const auto& order : out.apply)
+    for (const auto& x : order->origins)
+      wait_.note_response(x.from.id(), x.request);
+  for (const auto& x : out.answers)
+    wait_.note_response(x.to.id(), x.what->request);
+}
+
 void raft_host_state::after_input() {
   if (has_peers())
     return plan_flush();
@@ -215,6 +251,7 @@ void raft_host_state::dispatch() {
   auto out = host_->take();
   if (out.unknown_level != 0)
     return options_.fatal(unknown_level_text(out.unknown_level));
+  note_responses(out);
   for (auto& batch : out.write) { // first: the disk is what everybody waits for
     auto order = std::make_shared<log_order>();
     order->from = static_cast<raft_host_actor>(self_);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "cluster/batch_wait.hpp"
 #include "cluster/coalescing_actor.hpp"
 #include "cluster/host.hpp"
 #include "cluster/host_log.hpp"
@@ -45,6 +46,8 @@ struct raft_host_options {
   /// How long an ordered stop waits for what is on its way to the disk.
   std::uint32_t drain_ticks = 40;
   host_limits limits;
+  /// True if new messages pass a `batch_wait`.
+  bool waits_for_senders = false;
   /// That of the node, started above the last log time of its store.
   std::shared_ptr<id_generator> ids = std::make_shared<id_generator>(0, 0);
   std::function<std::uint64_t()> now = wall_clock_ms;
@@ -113,6 +116,8 @@ private:
 
   bool is_quiet() const;
   void plan_flush();
+  void end_wait_if_due();
+  void note_responses(const host::output& out);
   void after_input();
   void take_inputs();
   void flush();
@@ -129,6 +134,9 @@ private:
   std::optional<host> host_;
   std::vector<group_id> groups_;
   host_log log_;
+  batch_wait wait_;
+  /// When the one timer of `wait_` sends its flush, if it runs.
+  std::optional<batch_wait::time_point> wait_timer_;
   std::uint64_t ticks_ = 0;
   bool flush_sent_ = false;
   bool full_ = false;

@@ -116,11 +116,16 @@ void node::impl::look_at_resources() {
     files_.add_moderators();
   if (!config_->files.dir.empty())
     files_.add_transfers(rate_limits::node_transfers.amount);
-  if (config_->gateway.connections_max > files_.clients)
+  // What only follows from a large memory also follows the open files.
+  const auto wanted = given_.contains("gateway.connections-max")
+                        ? config_->gateway.connections_max
+                        : std::min(config_->gateway.connections_max,
+                                   option_values{}.gateway.connections_max);
+  if (wanted > files_.clients)
     spdlog::warn("[few-open-files] the process may open only {} files, so at "
                  "most {} clients can connect instead of {}. Raise the limit "
                  "with LimitNOFILE in the systemd unit or with `ulimit -n`.",
-                 files, files_.clients, config_->gateway.connections_max);
+                 files, files_.clients, wanted);
 }
 
 result<void, start_error> node::impl::open_store() {
@@ -128,9 +133,10 @@ result<void, start_error> node::impl::open_store() {
   if (!may_begin)
     return may_begin.error();
   system_ = std::make_unique<caf::actor_system>(caf_config_);
-  auto replicas = local_replicas::open(
-    *system_, config_, stats_,
-    {peers_, change_router_, memory_, observer_for(log_inlet_), *may_begin});
+  auto replicas = local_replicas::open(*system_, config_, stats_,
+                                       {peers_, change_router_, memory_,
+                                        observer_for(log_inlet_), *may_begin,
+                                        !given_.contains("storage.linger")});
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);

@@ -40,6 +40,8 @@
 
 #include <atomic>
 #include <chrono>
+#include <set>
+#include <string>
 #include <thread>
 
 namespace jindou::app {
@@ -56,7 +58,8 @@ public:
       : node_core(
           configs::fitted_to_memory(chosen, configs::memory_limit(chosen))),
         caf_config_(chosen),
-        config_file_(chosen.config_file) {
+        config_file_(chosen.config_file),
+        given_(chosen.given) {
     caf_config_.add_message_types<caf::id_block::jindou_messages>();
   }
 
@@ -123,6 +126,8 @@ private:
 
   configs::node_config caf_config_;
   std::string config_file_;
+  /// See `configs::options::given`.
+  std::set<std::string> given_;
   /// At the start. `backup_space_` follows a reload.
   std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();

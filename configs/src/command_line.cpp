@@ -324,6 +324,9 @@ std::variant<options, ending> carry_out(const request& asked,
     return *std::move(done);
   }
   all.values.maintenance = asked.maintenance;
+  for (const auto& x : all.origins)
+    if (all.is_given(x.first))
+      all.values.given.insert(x.first);
   return std::move(all.values);
 }
 

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -62,6 +63,8 @@ struct options : option_values {
   std::vector<std::string> omitted{};
   /// Why no node may serve with these options, or "". Commands still work.
   std::string start_rejection{};
+  /// The options that the operator has set, even to their defaults.
+  std::set<std::string> given{};
   /// The flag `--throw-away`.
   bool is_throw_away = false;
 };

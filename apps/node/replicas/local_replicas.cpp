@@ -76,10 +76,9 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   x->memory_ = std::move(others.memory);
   x->committed_ = std::move(others.committed);
   x->may_bootstrap_ = others.may_bootstrap;
+  x->waits_for_senders_ = others.waits_for_senders;
   x->node_ = report->node_id;
   x->boot_ = report->boot_id;
-  x->page_bytes_ = static_cast<std::uint32_t>(store->page_bytes());
-  x->first_format_ = report->format;
   x->ids_ = std::make_shared<id_generator>(x->node_, newest_log_time(*report));
   x->lineage_ = storage::lineage_of(*report);
   x->report_ = report;
@@ -186,6 +185,7 @@ void local_replicas::introduce(caf::actor_system& system,
     hosting.appliers.push_back(appliers_->of_group(i));
   hosting.limits.appliers = appliers_->all().size();
   hosting.ids = ids_;
+  hosting.waits_for_senders = waits_for_senders_;
   hosting.committed = committed_;
   hosting.cluster.may_bootstrap = may_bootstrap_;
   hosting.restart_above = [to = requests_](auto x) { to->restart_above = x; };

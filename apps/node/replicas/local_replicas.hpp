@@ -51,6 +51,8 @@ struct replica_neighbours {
   std::function<void(const apply_order&)> committed = nullptr;
   /// See `member_options::may_bootstrap`.
   std::function<bool()> may_bootstrap = nullptr;
+  /// See `raft_host_options::waits_for_senders`.
+  bool waits_for_senders = false;
 };
 
 /// The replicas of this node: store, log writer, readers, appliers
@@ -98,15 +100,6 @@ public:
   /// How often the store has been started.
   std::uint64_t boot() const {
     return boot_;
-  }
-
-  std::uint32_t page_bytes() const {
-    return page_bytes_;
-  }
-
-  /// The store format when the store was opened.
-  std::int64_t first_format() const {
-    return first_format_;
   }
 
   /// Makes message ids above all that are stored.
@@ -230,8 +223,7 @@ private:
   std::vector<reader_actor> readers_;
   node_id node_ = 1;
   std::uint64_t boot_ = 0;
-  std::uint32_t page_bytes_ = 0;
-  std::int64_t first_format_ = 0;
+  bool waits_for_senders_ = false;
   std::shared_ptr<id_generator> ids_;
   storage::store_lineage lineage_;
   std::uint32_t groups_ = 0;
