@@ -56,6 +56,21 @@ void lower_default(T& value, T by_default, std::uint64_t to) {
     value = static_cast<T>(std::min<std::uint64_t>(by_default, to));
 }
 
+/// A connection with TLS, its ten watches and its share of the client API take
+/// about a third of the 126 KiB that this leaves for each.
+void raise_limits(option_values& x, const std::set<std::string>& given,
+                  std::uint64_t limit) {
+  constexpr std::uint64_t usual_gib = 12;
+  constexpr std::uint64_t most_gib = 100 * usual_gib; // The options' ranges.
+  const auto raise = [&](const char* name, std::size_t& value) {
+    if (!given.contains(name))
+      value = value * std::clamp(limit >> 30, usual_gib, most_gib) / usual_gib;
+  };
+  raise("gateway.connections-max", x.gateway.connections_max);
+  raise("client-api.connections-max", x.client_api.connections_max);
+  raise("client-api.watches-max", x.client_api.watches_max);
+}
+
 } // namespace
 
 resources within_cgroups(resources machine, const std::string& root) {
@@ -106,8 +121,10 @@ std::uint64_t state_cache_bytes(std::uint64_t limit) {
                                    scaled_to_memory(64 << 20, limit), 1 << 30);
 }
 
-option_values fitted_to_memory(option_values x, std::uint64_t limit) {
+option_values fitted_to_memory(const options& chosen, std::uint64_t limit) {
   static const option_values usual;
+  option_values x = static_cast<const option_values&>(chosen);
+  raise_limits(x, chosen.given, limit);
   auto scale = [limit](auto& value, auto by_default, std::uint64_t least) {
     lower_default(value, by_default,
                   std::max(scaled_to_memory(by_default, limit), least));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/options.hpp"
+#include "configs/src/options.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -39,7 +39,8 @@ std::size_t io_threads(const option_sections::gateway& x, std::size_t cores,
 std::uint64_t state_cache_bytes(std::uint64_t limit);
 
 /// Lowers the options for caches and buffers so that they fit into `limit`
-/// bytes. An option that differs from its default stays as it is.
-option_values fitted_to_memory(option_values x, std::uint64_t limit);
+/// bytes. An option that differs from its default stays as it is. With much
+/// memory, it raises the limits of connections and watches that are not given.
+option_values fitted_to_memory(const options& chosen, std::uint64_t limit);
 
 } // namespace jindou::configs

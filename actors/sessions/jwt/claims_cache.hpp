@@ -1,9 +1,12 @@
 #pragma once
 
 #include "actors/sessions/jwt/claims.hpp"
+#include "messages/memory_gate.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <cstring>
 #include <unordered_map>
 #include <utility>
@@ -17,14 +20,20 @@ using token_digest = std::array<std::byte, 32>;
 /// When it is full, it forgets the older half. Pure.
 class claims_cache {
 public:
+  /// Enough for about 60,000 tokens.
   static constexpr std::size_t usual_bytes = 16 << 20;
 
   /// The memory of an entry without its texts.
   static constexpr std::size_t entry_bytes = 256;
 
-  /// The default is enough for about 60,000 tokens.
-  explicit claims_cache(std::size_t bytes_max = usual_bytes)
-      : bytes_max_(bytes_max) {
+  /// Returns the size for a memory limit. From 12 GiB on, it holds the tokens
+  /// of as many clients as the node accepts by default.
+  static std::size_t bytes_for(std::uint64_t memory_limit) {
+    return std::max(scaled_to_memory(usual_bytes, memory_limit),
+                    memory_limit / 256);
+  }
+
+  explicit claims_cache(std::size_t bytes_max) : bytes_max_(bytes_max) {
     // nop
   }
 

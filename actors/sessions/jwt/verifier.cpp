@@ -26,7 +26,7 @@ bool lacks_key(const verdict& x) {
 
 verifier::verifier(verifier_parts parts)
     : parts_(std::move(parts)),
-      cache_(scaled_to_memory(claims_cache::usual_bytes, parts_.memory_limit)),
+      cache_(claims_cache::bytes_for(parts_.memory_limit)),
       failures_(parts_.config->jwt.failures_per_minute),
       expired_checks_(rate_limits::expired_tokens.amount) {
   static_assert(rate_limits::expired_tokens.period == rate_limits::minute);

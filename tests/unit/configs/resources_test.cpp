@@ -84,7 +84,7 @@ TEST_F(resources_test, ignores_limits_that_are_absent_invalid_or_too_high) {
 
 TEST_F(resources_test, lowers_only_defaults_and_only_in_little_memory) {
   options given;
-  EXPECT_TRUE(fitted_to_memory(given, machine_bytes) == given);
+  EXPECT_TRUE(fitted_to_memory(given, 12ULL << 30) == given);
   given.storage.cache_kib = 100'000;
   const options x{fitted_to_memory(given, 256 << 20), {}};
   EXPECT_EQ(x.storage.cache_kib, 100'000U);
@@ -93,6 +93,18 @@ TEST_F(resources_test, lowers_only_defaults_and_only_in_little_memory) {
   EXPECT_EQ(x.http.body_bytes_max, 4U << 20);
   EXPECT_LT(x.inspection.user_history_bytes_max, 3U << 20);
   EXPECT_TRUE(validate(x));
+}
+
+TEST(machine_defaults_test, lets_three_large_servers_take_a_million_clients) {
+  options given;
+  const auto x = fitted_to_memory(given, 62'000'000'000);
+  EXPECT_GT(x.gateway.connections_max, 1'000'000U / 3);
+  EXPECT_EQ(x.client_api.connections_max, x.gateway.connections_max / 10);
+  EXPECT_EQ(x.client_api.watches_max, x.gateway.connections_max * 10);
+  EXPECT_TRUE(validate(options{fitted_to_memory(given, 1ULL << 50), {}}));
+  given.given.insert("gateway.connections-max");
+  EXPECT_EQ(fitted_to_memory(given, 1ULL << 40).gateway.connections_max,
+            100'000U);
 }
 
 TEST(machine_defaults_test, gives_the_sockets_half_of_the_cores) {
