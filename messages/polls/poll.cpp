@@ -21,11 +21,22 @@ using maybe_terms = std::optional<poll_terms>;
 class poll_listener final : public wire::text_reader<maybe_terms> {
 public:
   maybe_terms finish(std::string_view, wire::json_extent read) override {
-    if (read.is != wire::json_extent::verdict::good || !seen_.contains("type")
-        || !seen_.contains("content")
-        || terms_.options < poll_terms::options_min)
+    if (read.is != wire::json_extent::verdict::good)
       return std::nullopt;
-    return terms_;
+    if (!seen_.contains("type"))
+      at_ = "type";
+    else if (!seen_.contains("content"))
+      at_ = "content";
+    else if (terms_.options < poll_terms::options_min)
+      at_ = "poll.options";
+    else
+      return terms_;
+    return std::nullopt;
+  }
+
+  /// The path of the part for which `finish` has returned nothing.
+  std::string_view wrong_part() const {
+    return at_;
   }
 
   bool null() override {
@@ -103,6 +114,25 @@ private:
   bool in_poll_ = false;
 };
 
+std::string_view rule_of_poll_part(std::string_view path) {
+  static constexpr std::pair<std::string_view, std::string_view> rules[]{
+    {"type", "type must be 1"},
+    {"content", "content must be one text that is not empty"},
+    {"poll", "poll must be one object"},
+    {"poll.options", "poll.options must be one list of 2 to 10 texts"},
+    {"poll.options[]", "poll.options must have 2 to 10 texts, each with 1 to "
+                       "80 characters"},
+    {"poll.multiple", "poll.multiple must be true or false"},
+    {"poll.anonymous", "poll.anonymous must be true or false"},
+    {"poll.closes_at", "poll.closes_at must be a whole number of seconds "
+                       "since 1970, not of milliseconds"},
+  };
+  for (const auto& [part, rule] : rules)
+    if (part == path)
+      return rule;
+  return "poll can only have options, multiple, anonymous and closes_at";
+}
+
 bool has_option(poll_choice x, std::size_t option) {
   return (x >> option & 1U) != 0;
 }
@@ -123,6 +153,15 @@ bool may_be_poll(const command::append_message& x) {
 maybe_terms poll_terms_of(const command::append_message& x) {
   return may_be_poll(x) ? wire::read_with(poll_listener{}, x.payload)
                         : std::nullopt;
+}
+
+std::string_view broken_poll_rule(const command::append_message& x) {
+  if (!may_be_poll(x))
+    return "a poll cannot have no_persist, sync_once or is_stream";
+  poll_listener reader;
+  return reader.finish(x.payload, wire::read_json(x.payload, reader))
+           ? std::string_view{}
+           : rule_of_poll_part(reader.wrong_part());
 }
 
 bool offers(const poll_terms& terms, poll_choice choice) {
@@ -161,10 +200,12 @@ std::string votes_json(const keyed::poll_row& x) {
 
 std::string poll_json(const keyed::poll_row& x,
                       std::optional<poll_choice> own) {
+  // Each change of the counts would show the choice of the latest voter.
+  const auto is_secret = x.terms.anonymous && x.close_event == 0;
   wire::json_object res;
   res.number("message_seq", x.seq)
     .number("seq", x.number)
-    .json("counts", votes_json(x))
+    .json("counts", is_secret ? "[]" : votes_json(x))
     .number("voters", x.voters)
     .number("closed", x.close_event != 0 ? 1 : 0);
   if (own)

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 /// A *poll* is a text message with the member `poll`, so an SDK that knows no
 /// polls shows its question. Pure.
@@ -18,6 +19,9 @@ bool may_be_poll(const command::append_message& x);
 /// repeated member, in which a client could read other terms than the node.
 /// Replicas decide by this function, so a change needs a feature level.
 std::optional<poll_terms> poll_terms_of(const command::append_message& x);
+
+/// Says why `x` is no valid poll, or returns "" if it is one.
+std::string_view broken_poll_rule(const command::append_message& x);
 
 /// True if a user can make this choice. 0 is always possible.
 bool offers(const poll_terms& terms, poll_choice choice);
@@ -35,6 +39,7 @@ std::string choice_json(poll_choice x);
 std::string votes_json(const keyed::poll_row& x);
 
 /// Returns the totals, with the choice of the user who gets them, if any.
+/// An anonymous poll has no counts until it is closed.
 std::string poll_json(const keyed::poll_row& x, std::optional<poll_choice> own);
 
 /// Returns the totals as every reader gets them.

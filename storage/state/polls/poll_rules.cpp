@@ -120,6 +120,10 @@ result<void> poll_rules::on_erased(row_values vote) {
   auto& poll = *found;
   if (!poll)
     return {};
+  // A change of the result would reveal the erased vote.
+  if (state_.mark().feature_level >= eleventh_feature_level
+      && !takes_votes(*poll, head_.time))
+    return {};
   move_vote(*poll, x.own_choice(), 0);
   return store(*std::move(poll));
 }

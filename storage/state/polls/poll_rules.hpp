@@ -15,7 +15,7 @@ public:
   result<void> on(const command::vote_put& x);
   result<void> on(const command::poll_close& x);
 
-  /// Corrects the totals for a `vote_row` that an erasure has deleted.
+  /// Takes a `vote_row` that an erasure has deleted out of an open poll.
   result<void> on_erased(row_values vote);
 
 private:

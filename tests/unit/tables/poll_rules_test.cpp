@@ -90,6 +90,12 @@ struct poll_rules_test : testing::Test, feedback_world {
   }
 };
 
+struct level_10_poll_test : testing::Test, feedback_world {
+  level_10_poll_test() {
+    begin_at_level(tenth_feature_level);
+  }
+};
+
 using emoji_by_uid = std::map<std::string, std::string>;
 
 /// Counts as the store does, which orders equal counts by their emoji.
@@ -137,6 +143,28 @@ TEST(poll_test, reads_the_terms_in_any_order) {
              R"("multiple":true},"x":[{"type":2,"poll":null}],"content":"?",)"
              R"("type":1})"),
     (poll_terms{2, true, true, 7}));
+}
+
+TEST(poll_test, names_the_part_that_is_invalid) {
+  const std::pair<std::string, std::string_view> cases[]{
+    {poll_with(R"(,"anonymous":"yes")"), "poll.anonymous must"},
+    {poll_with(R"(,"closes_at":1900000000000)"), "poll.closes_at must"},
+    {poll_with(R"(,"closesAt":1)"), "poll can only have"},
+    {R"({"type":1,"content":"?","poll":{"options":["a"]}})", "poll.options "},
+    {R"({"type":1,"content":"?","poll":{"options":[""]}})", "poll.options "},
+    {R"({"type":1,"content":"?","poll":[]})", "poll must"},
+    {R"({"type":1,"poll":{"options":["a","b"]}})", "content must"},
+  };
+  command::append_message x;
+  for (const auto& [payload, start] : cases) {
+    x.payload = payload;
+    EXPECT_TRUE(broken_poll_rule(x).starts_with(start)) << payload;
+  }
+  const auto valid = poll_with("");
+  x.payload = valid;
+  EXPECT_EQ(broken_poll_rule(x), "");
+  x.flags = command::append_flags::no_persist;
+  EXPECT_NE(broken_poll_rule(x), "");
 }
 
 TEST(poll_test, rejects_what_a_client_could_read_differently) {
@@ -216,7 +244,21 @@ TEST_F(poll_rules_test, takes_no_vote_after_its_time_and_closes_once) {
   EXPECT_EQ(stored_rows(), 0);
 }
 
-TEST_F(poll_rules_test, erases_the_votes_of_a_user_and_corrects_the_totals) {
+TEST_F(poll_rules_test, shows_no_counts_of_an_open_anonymous_poll) {
+  const auto seq = post(poll_with(R"(,"multiple":true,"anonymous":true)"));
+  vote(seq, "<ann>", 3);
+  vote(seq, "ben", 2);
+  EXPECT_EQ(poll_json(poll(seq), 2),
+            R"({"message_seq":1,"seq":2,"counts":[],"voters":2,"closed":0,)"
+            R"("own":[1]})");
+  erase_user("<ann>");
+  run(command::poll_close{a, seq});
+  EXPECT_EQ(
+    listed_poll_json(feed().polls.at(0)),
+    R"({"message_seq":1,"seq":4,"counts":[0,1,0],"voters":1,"closed":1})");
+}
+
+TEST_F(poll_rules_test, erases_a_vote_and_keeps_the_result_of_a_closed_poll) {
   const auto seq = post(poll_with(R"(,"multiple":true,"anonymous":true)"));
   vote(seq, "<ann>", 3);
   vote(seq, "ben", 2);
@@ -225,8 +267,16 @@ TEST_F(poll_rules_test, erases_the_votes_of_a_user_and_corrects_the_totals) {
   erase();
   EXPECT_EQ(
     listed_poll_json(feed().polls.at(0)),
-    R"({"message_seq":1,"seq":4,"counts":[0,1,0],"voters":1,"closed":1})");
+    R"({"message_seq":1,"seq":3,"counts":[1,2,0],"voters":2,"closed":1})");
   EXPECT_FALSE(files_hold("<ann>"));
+}
+
+TEST_F(level_10_poll_test, takes_an_erased_vote_out_of_a_closed_poll) {
+  const auto seq = post(poll_with(""));
+  vote(seq, "ann", 1);
+  run(command::poll_close{a, seq});
+  erase_user("ann");
+  EXPECT_EQ(poll(seq).voters, 0U);
 }
 
 TEST_F(reaction_tally_test, counts_the_reactions_from_before_level_10) {

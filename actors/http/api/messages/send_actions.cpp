@@ -3,6 +3,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
+#include "actors/http/api/polls/poll_checks.hpp"
 #include "actors/http/api/streams/event_owner.hpp"
 #include "actors/http/api/threads/card_checks.hpp"
 #include "actors/node_api/history/message_search.hpp"
@@ -44,6 +45,12 @@ std::optional<api_error> error_of_closed_channel(errc verdict) {
   if (verdict == errc::not_found)
     return api_error{404, "channel_not_found", "the group does not exist"};
   return std::nullopt;
+}
+
+result<void, api_error> check_content(const http_call& call,
+                                      const send_request& request) {
+  const auto card = check_pressers(request.payload);
+  return card ? check_poll(call, request) : card;
 }
 
 /// Lets a retry spell its payload differently.
@@ -176,7 +183,7 @@ std::vector<submit_batch> wave_of(const send_request& request,
 } // namespace
 
 json_response send_message(http_call& call, send_request request) {
-  if (auto ready = check_pressers(request.payload); !ready)
+  if (auto ready = check_content(call, request); !ready)
     co_return ready.error();
   add_sorted_checksum(request);
   // As in v2, a message to a list has no number and no id for its sender.
@@ -194,7 +201,7 @@ json_response send_message(http_call& call, send_request request) {
 }
 
 json_response send_to_each(http_call& call, send_request request) {
-  if (auto ready = check_pressers(request.payload); !ready)
+  if (auto ready = check_content(call, request); !ready)
     co_return ready.error();
   add_sorted_checksum(request);
   batch_report report{request, reports_refusals(call, request)};
