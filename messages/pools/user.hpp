@@ -53,6 +53,7 @@ struct set_token {
 struct end_sessions {
   /// Nothing: those of all flags.
   std::optional<std::uint8_t> device_flag;
+  /// With `unknown`, only the sessions with a JWT end, without a DISCONNECT.
   wire::reason why = wire::reason::connect_kick;
   /// A value says that they have been told.
   reply_ptr<void> answer;

@@ -10,6 +10,7 @@ namespace {
 /// A `user_put` changes nothing for a user who exists. So it can carry this
 /// mark at every feature level, and earlier releases ignore it.
 constexpr std::string_view logout_mark = "logout";
+constexpr std::string_view jwt_logout_mark = "jwt_logout";
 
 } // namespace
 
@@ -36,6 +37,15 @@ logout_commands(const std::string& uid, std::optional<std::uint8_t> flag,
 
 bool logs_out_all_flags(const command::user_put& x) {
   return x.plugin_no == logout_mark;
+}
+
+std::vector<command::any> jwt_logout_commands(const std::string& uid) {
+  return {command::user_put{uid, {}},
+          command::user_put{uid, std::string{jwt_logout_mark}}};
+}
+
+bool logs_out_jwts(const command::user_put& x) {
+  return x.plugin_no == jwt_logout_mark;
 }
 
 } // namespace jindou

@@ -22,4 +22,11 @@ logout_commands(const std::string& uid, std::optional<std::uint8_t> flag,
 /// True if `x` ends the sessions of its user, whatever their flags are.
 bool logs_out_all_flags(const command::user_put& x);
 
+/// Returns the commands that close the user's sessions with a JWT. They create
+/// the user.
+std::vector<command::any> jwt_logout_commands(const std::string& uid);
+
+/// True if `x` closes its user's sessions with a JWT.
+bool logs_out_jwts(const command::user_put& x);
+
 } // namespace jindou

@@ -334,7 +334,9 @@ void user_state::recv_acks(const user_delivery& from,
 
 /// The flag of a visitor is what he says: it keeps none of his sessions.
 void user_state::end_named(const end_sessions& which) {
-  kick_request x{.uid = uid_, .why = which.why};
+  auto x = which.why == wire::reason::unknown
+             ? kick_for_revocation(uid_)
+             : kick_request{.uid = uid_, .why = which.why};
   if (!services_->is_visitor(uid_))
     x.flag = which.device_flag;
   sessions_.end(x);

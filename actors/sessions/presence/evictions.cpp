@@ -29,6 +29,8 @@ std::optional<kick_request> kick_for_command(const command::any& x) {
   const auto* user = std::get_if<command::user_put>(&x);
   if (user != nullptr && logs_out_all_flags(*user))
     return kick_request{.uid = user->uid};
+  if (user != nullptr && logs_out_jwts(*user))
+    return kick_for_revocation(user->uid);
   if (const auto* erased = std::get_if<command::user_drop>(&x))
     return kick_request{.uid = erased->uid};
   if (const auto* flag = std::get_if<command::flag_put>(&x))

@@ -36,4 +36,12 @@ inline kick_request kick_for_token(const std::string& uid, std::uint8_t flag) {
     .uid = uid, .flag = flag, .text = std::string{close_texts::token_replaced}};
 }
 
+/// Returns the request that closes the sessions with a JWT. They get no
+/// DISCONNECT, so those that have a valid token return.
+inline kick_request kick_for_revocation(const std::string& uid) {
+  return {.uid = uid,
+          .why = wire::reason::unknown,
+          .text = std::string{close_texts::jwt_revoked}};
+}
+
 } // namespace jindou::actors

@@ -14,11 +14,13 @@ online_device online_device_of(const session& x) {
 }
 
 void kick_request::apply_to(session& x) const {
-  if (names(online_device_of(x)))
+  const auto has_jwt = x.identity()->expires_ms != 0;
+  if (names(online_device_of(x))
+      && (has_jwt || text != close_texts::jwt_revoked))
     x.close(why, text, linger);
   // The logout of one device revokes all JWTs of its user. The other devices
   // get no DISCONNECT, so that they return with a new token.
-  else if (is_logout_of_device() && x.identity()->expires_ms != 0)
+  else if (is_logout_of_device() && has_jwt)
     x.close(wire::reason::unknown, close_texts::jwt_revoked, {});
 }
 

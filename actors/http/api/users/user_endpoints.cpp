@@ -118,6 +118,29 @@ std::string parse_jwt_owner(json_fields& x) {
   return needed_user(x, "uid");
 }
 
+/// `commands` has the revocation. The user actor also finds a login that was
+/// checked just before it.
+waiting<result<void>> revoke_and_close(http_call& call, std::string uid,
+                                       std::vector<command::any> commands) {
+  fetch_user query;
+  query.uid = uid;
+  query.with_revocation = true;
+  const auto view = co_await call.read(std::move(query));
+  if (!view)
+    co_return view.error();
+  if (!view->never_seen) // An erased user must not come back.
+    for (auto& x : jwt_logout_commands(uid))
+      commands.push_back(std::move(x));
+  call.note_change(data_owner::user(uid));
+  if (auto done = co_await propose_for(call, uid, std::move(commands)); !done)
+    co_return done;
+  if (auto visible = co_await call.wait_until_visible(); !visible)
+    co_return visible;
+  end_sessions event;
+  event.why = wire::reason::unknown;
+  co_return co_await call.ask_user(uid, std::move(event));
+}
+
 /// A user keeps the newer JWTs, such as that of a further login link.
 json_response revoke_jwts(http_call& call, std::string uid) {
   std::vector<command::any> commands;
@@ -128,8 +151,8 @@ json_response revoke_jwts(http_call& call, std::string uid) {
                                         call.options.config->jwt.life_max));
   else
     co_return invalid_request("this call needs a JWT");
-  call.note_change(data_owner::user(uid));
-  if (auto done = co_await propose_for(call, uid, std::move(commands)); !done)
+  const auto done = co_await revoke_and_close(call, uid, std::move(commands));
+  if (!done)
     co_return error_of(done.error(), call.options.node);
   co_return ok_json();
 }
