@@ -28,6 +28,11 @@ inline bool is_status_line(const command::append_message& x) {
              || x.payload.starts_with(R"({"type":1100,"action":"status",)"));
 }
 
+/// True for a line that can name members, which watchers must not see.
+inline bool is_member_line(const command::append_message& x) {
+  return is_own_group_line(x) && !is_status_line(x);
+}
+
 /// True for a line that makes no chat unread, if the feature level of its chat
 /// allows that. Replicas decide by the functions of this file, so they must
 /// never change.

@@ -101,9 +101,9 @@ std::string_view rejection_text(errc why) {
     return "The channel id, the client message number or the topic is not "
            "valid.";
   case errc::forbidden_channel:
-    return "Clients may not send to a command channel, or to a type that "
-           "moderation.channel-types lacks. A visitor without a token may send "
-           "only to its own channels.";
+    return "Clients may not send to a guest, to a command channel, or to a "
+           "type that moderation.channel-types lacks. A visitor without a "
+           "token may send only to its own channels.";
   case errc::payload_too_large:
     return "The payload is larger than moderation.payload-bytes-max, or names "
            "more than 100 files.";

@@ -1,6 +1,7 @@
 #include "actors/http/api/content_rules.hpp"
 
 #include "actors/basics/moderation/back_end_types.hpp"
+#include "actors/basics/moderation/payload_facts.hpp"
 #include "actors/basics/moderation/send_rules.hpp"
 #include "actors/http/api/policy_check.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
@@ -99,11 +100,13 @@ waiting<std::optional<api_error>> objection_to_content(http_call& call,
   if (auto why = objection_to_type(call, payload))
     co_return why;
   const auto words = moderation::current(call.options.words);
-  const auto found
-    = moderation::judge_payload(rules, words.get(), channel.type, payload);
+  const auto content = moderation::facts_of_payload(payload);
+  const auto found = moderation::judge_payload(rules, words.get(), channel.type,
+                                               payload, &content);
   if (found.error != errc::none)
     co_return broken_content_rule(call, found.error, found.word_line);
-  if (!found.needs_role)
+  // The rule for watchers needs no option.
+  if (!content.mentions_all || channel.type != channel_type::group)
     co_return std::nullopt;
   const auto facts = co_await read_member_facts(call, std::move(channel),
                                                 call.caller.user().uid);

@@ -113,6 +113,11 @@ waiting<api_result> run_checked_for_reader(const route& row, http_call& call) {
 
 } // namespace
 
+std::string claimed_uid_of(const http_request& x) {
+  const auto reader = claimed_reader_of(x);
+  return reader ? reader->uid : std::string{};
+}
+
 waiting<result<std::vector<bool>>>
 allowed_for_reader(http_call& call, std::string uid,
                    std::vector<channel_key> all) {

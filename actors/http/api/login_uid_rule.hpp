@@ -10,6 +10,9 @@
 /// account, to act for itself. With `node.v2-rules`, only groups are checked.
 namespace jindou::actors::http {
 
+/// Returns the `login_uid` of a call of the manager, or "".
+std::string claimed_uid_of(const http_request& x);
+
 /// Returns for each channel whether a manager call for the user `uid` may
 /// return it.
 waiting<result<std::vector<bool>>>

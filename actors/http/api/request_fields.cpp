@@ -4,8 +4,11 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/users/guests.hpp"
 #include "messages/users/labels.hpp"
 #include "messages/users/read_rule.hpp"
+
+#include <algorithm>
 
 namespace jindou::actors::http {
 
@@ -222,6 +225,13 @@ std::vector<std::string> parse_names(json_fields& x) {
 
 void need_uids(json_fields& x, const std::vector<std::string>& uids) {
   x.refuse_if(uids.empty(), "at least one uid is needed");
+}
+
+std::vector<std::string> read_receivers(json_fields& x, std::string_view name) {
+  auto res = x.names(name);
+  x.refuse_if(std::ranges::any_of(res, is_guest),
+              "a guest can only watch, and cannot be in " + std::string{name});
+  return res;
 }
 
 } // namespace jindou::actors::http

@@ -111,6 +111,9 @@ std::vector<std::string> parse_names(json_fields& x);
 /// Rejects a request that lists no uid.
 void need_uids(json_fields& x, const std::vector<std::string>& uids);
 
+/// Reads a list of users who get messages, and rejects a guest among them.
+std::vector<std::string> read_receivers(json_fields& x, std::string_view name);
+
 /// The maximum number of rows in one request to an /import endpoint.
 constexpr std::size_t import_rows_max = 10'000;
 

@@ -326,8 +326,14 @@ void channel_state::begin_subscription(waiting_batch next) {
     blocked_subscription_ = std::move(next);
     return;
   }
-  what.verdict = what.wanted ? follower_.lists.subscribe(what)
-                             : follower_.lists.unsubscribe(what);
+  auto& lists = follower_.lists;
+  // The commands of a public channel are not public, so they have no listeners.
+  if (!follower_.owns_lists())
+    what.verdict
+      = lists.is_receiver(what.uid) ? errc::none : errc::not_subscribed;
+  else
+    what.verdict
+      = what.wanted ? lists.subscribe(what) : lists.unsubscribe(what);
   if (what.kept && pace_)
     what.wait_ms = static_cast<std::uint32_t>(pace_->wait_ms_of(
       what.uid, pace_handler::pace_rules(*this), services_->steady_ms()));

@@ -2,6 +2,7 @@
 // of it when one throws.
 
 #include "actors/basics/log.hpp"
+#include "actors/basics/moderation/payload_facts.hpp"
 #include "actors/pools/channel/channel.hpp"
 #include "actors/pools/channel/channel_pace.hpp"
 #include "messages/basics/channel_flags.hpp"
@@ -9,6 +10,7 @@
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/policy.hpp"
+#include "messages/policy/send_rights.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
@@ -71,6 +73,22 @@ policy::chat_facts cached_facts_of(distribution& x, const channel_follower& of,
   if (of.reader.knows_accounts(x.from->arrived_ns()))
     res.known |= fact::accounts;
   return res;
+}
+
+/// The cached facts have no number of members, so this only stops watchers. The
+/// user actor checks the members, if an option limits them.
+void reject_mentions_of_all(submit_batch& x, const policy::chat_facts& sender,
+                            const option_values& options) {
+  if (x.system_device || sender.is_system)
+    return;
+  const auto why
+    = moderation::may_mention_all(options.moderation, sender.member);
+  if (why == errc::none)
+    return;
+  for (auto& item : x.items)
+    if (item.verdict == errc::none
+        && moderation::facts_of_payload(item.payload).mentions_all)
+      item.verdict = why;
 }
 
 } // namespace
@@ -155,8 +173,12 @@ step channel_state::check_permission(distribution& x) {
   for (auto facts = cached_facts_of(x, of, services);;) {
     const auto res = policy::decide(policy::action::send, of.key(), x.from_uid,
                                     facts, *services.config);
-    if (res.needs == 0)
-      return res.why == errc::none ? step::next() : reject_batch(x, res.why);
+    if (res.needs == 0 && res.why != errc::none)
+      return reject_batch(x, res.why);
+    if (res.needs == 0) {
+      reject_mentions_of_all(x.batch(), facts, *services.config);
+      return step::next();
+    }
     if (res.needs == policy::fact::accounts)
       return of.reader.ask_accounts(came);
     const auto of_peer = res.needs == policy::fact::peer;

@@ -138,6 +138,9 @@ public:
   /// line.
   std::string describe() const;
 
+  /// True if the user gets the messages without a SUB.
+  bool is_receiver(std::string_view uid) const;
+
 private:
   subscriber_set& list_of(command::list which);
   void edit_one(const command::any& x, bool may_move);
@@ -149,7 +152,6 @@ private:
   watcher_news& note_watchers();
   bool keeps_listeners() const;
   errc ask_as_listener(std::string_view uid) const;
-  bool is_receiver(std::string_view uid) const;
 
   std::uint32_t flags_ = 0;
   std::uint32_t slow_seconds_ = 0;

@@ -94,7 +94,7 @@ void pace_handler::apply_pace(channel_state& self, distribution& x) {
     self.pace_ = std::make_unique<slow_mode>();
   auto& items = x.batch().items;
   for (std::size_t i = 0; i < items.size(); ++i) {
-    if (is_typing_notice(items[i]))
+    if (is_typing_notice(items[i]) || items[i].verdict != errc::none)
       continue;
     const auto res
       = self.pace_->admit(paced_message_of(x, items[i]), pace_rules(self),

@@ -198,7 +198,7 @@ void distribution::build(const channel_services& services,
     }
     if (stored && item.expire != 0 && !is_final && ends_lifetimes(services))
       record.put_details({command::detail_flags::expires});
-    if (item.verdict != errc::slow_mode && !item.is_dropped)
+    if (item.verdict == errc::none && !item.is_dropped)
       item.verdict = encode_message(services, b.channel, record, item, *to);
     if (item.verdict != errc::none)
       stored = false; // an empty record keeps the order and is not pushed

@@ -118,8 +118,10 @@ errc verdict_on_names(const wire::send_frame& f, bool is_strict) {
       || !wire::is_valid_utf8(f.client_msg_no) || !wire::is_valid_utf8(f.topic)
       || !wire::is_valid_utf8(f.stream_no))
     return errc::bad_name;
-  return is_strict && is_command_channel(f.channel_id) ? errc::forbidden_channel
-                                                       : errc::none;
+  return is_guest(f.channel_id)
+             || (is_strict && is_command_channel(f.channel_id))
+           ? errc::forbidden_channel
+           : errc::none;
 }
 
 /// Anybody can take the uid of a visitor who has no token. So such a client

@@ -6,6 +6,7 @@
 #include "messages/polls/poll.hpp"
 #include "messages/reactions/reaction_totals.hpp"
 #include "messages/users/audience.hpp"
+#include "messages/users/group_line_type.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/update_events.hpp"
@@ -80,7 +81,8 @@ waiting<errc> add_pinned_message(node_call& call, const pin_row& pin,
   if (!found || found->empty())
     co_return found ? errc::none : found.error();
   const auto& x = found->front();
-  if (x.deleted || x.body.payload.size() > payload_bytes_max)
+  if (x.deleted || x.body.payload.size() > payload_bytes_max
+      || is_member_line(x.body))
     co_return errc::none;
   std::vector<channel_key> sender(1);
   sender[0] = {channel_type::person, std::string{x.body.from_uid}};

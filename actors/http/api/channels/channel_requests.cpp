@@ -131,7 +131,7 @@ channel_request parse_channel(json_fields& x) {
   auto out = order_of(key, event_type::channel_create,
                       command::channel_put{key, read_flags(x), false});
   auto reset = x.flag("reset");
-  auto uids = x.names("subscribers");
+  auto uids = read_receivers(x, "subscribers");
   need_plain_id(x, key);
   need_no_command(x, key);
   need_type(x, key);
@@ -168,7 +168,7 @@ channel_key parse_subscriber_list(json_fields& x) {
 channel_order parse_subscriber_add(json_fields& x) {
   auto key = read_channel(x);
   auto reset = x.flag("reset");
-  auto uids = x.names("subscribers");
+  auto uids = read_receivers(x, "subscribers");
   if (key.type == 0)
     key.type = channel_type::group;
   x.refuse_if(x.flag("temp_subscriber"),
@@ -208,7 +208,7 @@ channel_order parse_subscriber_remove_all(json_fields& x) {
 
 channel_order parse_temp_subscribers(json_fields& x) {
   channel_key key{channel_type::temp, x.name("channel_id")};
-  auto uids = x.names("uids");
+  auto uids = read_receivers(x, "uids");
   need_plain_id(x, key);
   need_uids(x, uids);
   // A command channel has the receivers of the channel before its suffix.

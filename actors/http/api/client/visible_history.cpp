@@ -1,8 +1,10 @@
 #include "actors/http/api/client/visible_history.hpp"
 
+#include "actors/http/api/login_uid_rule.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/history/message_search.hpp"
 #include "messages/policy/attention.hpp"
+#include "messages/users/group_line_type.hpp"
 #include "messages/users/guests.hpp"
 
 #include <algorithm>
@@ -33,6 +35,18 @@ waiting<result<void>> need_public_access(http_call& call, std::string uid,
   if (!res || res->why != errc::none)
     co_return res ? errc::not_subscribed : res.error();
   co_return result<void>{};
+}
+
+waiting<result<bool>> reader_only_watches(http_call& call,
+                                          channel_key channel) {
+  if (call.caller.is_user())
+    co_return call.only_watches;
+  std::vector one{std::move(channel)};
+  const auto reads = co_await allowed_for_reader(
+    call, claimed_uid_of(call.request), std::move(one));
+  if (!reads)
+    co_return reads.error();
+  co_return !reads->front();
 }
 
 } // namespace
@@ -83,6 +97,24 @@ waiting<result<message_seq>> hidden_up_to(http_call& call,
   co_return call.hidden_to;
 }
 
+waiting<result<std::vector<message_seq>>>
+hide_member_lines(http_call& call, const channel_key& channel,
+                  std::vector<stored_message>& from) {
+  std::vector<message_seq> res;
+  for (const auto& x : from)
+    if (is_member_line(x.body))
+      res.push_back(x.seq);
+  if (res.empty())
+    co_return res;
+  const auto watches = co_await reader_only_watches(call, channel);
+  if (!watches)
+    co_return watches.error();
+  if (!*watches)
+    co_return std::vector<message_seq>{};
+  std::erase_if(from, [](const auto& x) { return is_member_line(x.body); });
+  co_return res;
+}
+
 waiting<result<std::vector<stored_message>>>
 find_visible(http_call& call, const message_query& wanted) {
   if (call.caller.is_user()
@@ -92,8 +124,12 @@ find_visible(http_call& call, const message_query& wanted) {
   if (!hidden)
     co_return hidden.error();
   auto found = co_await find_messages(call, wanted);
-  if (found)
-    std::erase_if(*found, [&](const auto& x) { return x.seq <= *hidden; });
+  if (!found)
+    co_return found;
+  std::erase_if(*found, [&](const auto& x) { return x.seq <= *hidden; });
+  const auto lines = co_await hide_member_lines(call, wanted.channel, *found);
+  if (!lines)
+    co_return lines.error();
   co_return found;
 }
 

@@ -28,6 +28,13 @@ waiting<result<void>> need_watch_access(http_call& call, std::string uid,
 waiting<result<message_seq>> hidden_up_to(http_call& call,
                                           const channel_key& channel);
 
+/// Removes the lines that name members if the reader only watches the group,
+/// and returns their sequence numbers. For the manager, the reader is
+/// `login_uid`. Call `hidden_up_to` first.
+waiting<result<std::vector<message_seq>>>
+hide_member_lines(http_call& call, const channel_key& channel,
+                  std::vector<stored_message>& from);
+
 /// Like `find_messages`, without those that the caller may not see.
 /// Errors: `errc::too_large` if a client names more than a page of messages.
 waiting<result<std::vector<stored_message>>>

@@ -34,7 +34,8 @@ std::vector<group_line> lines_of_plan(const http_call& call,
                                       const group_plan& plan) {
   const auto& options = call.options.config->client_api;
   std::vector<group_line> res;
-  if (before.facts.member_count > line_members_max)
+  if (before.facts.member_count > line_members_max
+      || (plan.after.facts.flags & command::channel_flags::public_read) != 0)
     return res;
   if (plan.after.facts.has_system_lines(options.group_lines_on)
       && (before.facts.user_group || options.member_lists_on))

@@ -7,6 +7,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/reads.hpp"
 
+#include <algorithm>
 #include <functional>
 #include <span>
 
@@ -52,6 +53,12 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
     request.limit = range->limit; // the answer says that there are more
   if (!found)
     co_return found.error();
+  const auto lines
+    = co_await hide_member_lines(call, request.channel, found->messages);
+  if (!lines)
+    co_return lines.error();
+  found->missing.insert(found->missing.end(), lines->begin(), lines->end());
+  std::ranges::sort(found->missing);
   const wanted_details details{request.brief, request.snapshots,
                                found->last_reaction != 0, found->has_replies};
   auto streams = co_await prepare_messages(call, request.channel,

@@ -78,7 +78,7 @@ send_request parse_send(json_fields& x) {
   out.keep_unread = x.flag("keep_unread");
   out.expire = static_cast<std::uint32_t>(x.number("expire", 0, UINT32_MAX));
   out.stream = x.flag("is_stream");
-  out.subscribers = x.names("subscribers");
+  out.subscribers = read_receivers(x, "subscribers");
   out.lacks_sender = out.from_uid.empty() && out.subscribers.empty()
                      && out.channel_type == channel_type::person
                      && !out.flags.no_persist && !out.flags.sync_once;

@@ -4,6 +4,7 @@
 #include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/users/audience.hpp"
 #include "messages/users/group_line_type.hpp"
 
 #include <algorithm>
@@ -19,16 +20,18 @@ using group_lines = std::vector<group_line>;
 constexpr std::uint32_t messages_checked_for_repeats = 100;
 
 /// A line about members names them, so `client-api.member-lists-on` applies.
+/// Every line can name its author, so a public group gets none.
 waiting<result<bool>> gets_line(http_call& call, channel_key group,
                                 bool names_members) {
   const auto& options = call.options.config->client_api;
   result<member_facts> facts = call.access.facts.member;
   if (call.access.chat != group
       || (call.access.facts.known & policy::fact::member) == 0)
-    facts = co_await read_member_facts(call, std::move(group), {});
+    facts = co_await read_member_facts(call, group, {});
   if (!facts)
     co_return facts.error();
   co_return facts->has_system_lines(options.group_lines_on)
+    && !is_public_group(group, facts->flags)
     && facts->member_count <= line_members_max
     && (!names_members || facts->user_group || options.member_lists_on);
 }

@@ -31,7 +31,7 @@ channel_key parse_observed_group(json_fields& x) {
 
 template <class Command>
 Command parse_observer_change(json_fields& x) {
-  Command res{parse_observed_group(x), x.names("observers")};
+  Command res{parse_observed_group(x), read_receivers(x, "observers")};
   need_uids(x, res.uids);
   x.refuse_if(res.uids.size() > observer_row::observers_max,
               "field observers has more than 500 elements");

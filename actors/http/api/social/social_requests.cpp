@@ -69,7 +69,7 @@ channel_key read_via(json_fields& x, const std::string& uid) {
 /// Reads `subscribers`, and returns each uid once.
 std::vector<std::string> read_group_members(json_fields& x,
                                             const std::string& also = {}) {
-  auto res = x.names("subscribers");
+  auto res = read_receivers(x, "subscribers");
   if (!also.empty())
     res.push_back(also);
   std::ranges::sort(res);

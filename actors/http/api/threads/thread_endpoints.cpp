@@ -64,6 +64,10 @@ waiting<result<void>> load_thread(http_call& call,
   to.messages = *std::move(found);
   std::erase_if(to.messages,
                 [root](const auto& x) { return x.deleted && x.seq != root; });
+  if (auto lines
+      = co_await hide_member_lines(call, wanted.channel, to.messages);
+      !lines)
+    co_return lines.error();
   const wanted_details shown{request.brief};
   auto details
     = co_await prepare_messages(call, wanted.channel, to.messages, shown);
