@@ -34,6 +34,7 @@
 #include "messages/tables/social_tables.hpp"
 #include "messages/tables/staff_row.hpp"
 #include "messages/tables/upload_row.hpp"
+#include "messages/tables/watcher_chat_row.hpp"
 #include "messages/threads/card_tables.hpp"
 #include "messages/threads/quote_tables.hpp"
 #include "messages/threads/thread_tables.hpp"
@@ -87,7 +88,7 @@ using feature_tables = table_list<
   change_author_row, back_end_extra_row, quote_row, stale_quotes_row,
   imported_reading_row, invite_row, join_request_row, own_move_row,
   slow_mode_row, poll_row, vote_row, poll_list_row, emoji_total_row,
-  emoji_rank_row, barred_row>;
+  emoji_rank_row, barred_row, watcher_chat_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -34,12 +34,30 @@ std::uint64_t purged_since(const report& x) {
   return x.opened - std::min(x.opened, purged_age_ms);
 }
 
-/// Returns the reported chat, the chats that the user has left, and the user's
-/// conversations, each once. No index lists the messages of a sender.
+/// Adds the public groups to which `uid` has written as a watcher.
+waiting<result<void>> add_watched_chats(node_call& call, std::string uid,
+                                        std::vector<channel_key>& to) {
+  std::vector<fetch_watcher_chats> queries;
+  for (const auto owner : call.data_groups())
+    queries.push_back({call.group_of(owner), uid});
+  const auto found = co_await call.read_all(std::move(queries));
+  for (const auto& some : found) {
+    if (!some)
+      co_return some.error();
+    to.insert(to.end(), some->begin(), some->end());
+  }
+  co_return result<void>{};
+}
+
+/// Returns the reported chat, the chats that the user has watched or left, and
+/// the user's conversations, each once. No index lists the messages of a
+/// sender.
 waiting<result<std::vector<channel_key>>> chats_to_purge(node_call& call,
                                                          const report& x) {
   using keyed::left_chat_row;
   std::vector<channel_key> res{x.channel};
+  if (auto done = co_await add_watched_chats(call, x.target.id, res); !done)
+    co_return done.error();
   auto query = keyed::query_rows(keyed::rows_with<left_chat_row>(x.target.id),
                                  left_chat_row::kept_max);
   auto left = co_await call.read(std::move(query));

@@ -30,9 +30,9 @@ struct purged_user {
 };
 
 /// Deletes the recent messages of the user `x.target` in the chats that the
-/// user has or has left, revokes the user's recent uploads, and clears the
-/// user's name and picture. The claims of the last JWT stay stored, so that the
-/// same claims do not set them again.
+/// user has, has left or has watched, revokes the user's recent uploads, and
+/// clears the user's name and picture. The claims of the last JWT stay stored,
+/// so that the same claims do not set them again.
 waiting<result<purged_user>> purge_user(node_call& call, metrics& stats,
                                         const report& x, purge_budget& budget);
 

@@ -12,6 +12,7 @@
 #include "messages/log/queries/fetch_invites.hpp"
 #include "messages/log/queries/fetch_labels.hpp"
 #include "messages/log/queries/fetch_listed_chats.hpp"
+#include "messages/log/queries/fetch_watcher_chats.hpp"
 #include "messages/log/queries/log_page.hpp"
 #include "messages/log/queries/presence_queries.hpp"
 #include "messages/log/queries/push_facts.hpp"
@@ -363,7 +364,7 @@ struct look_up {
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,
     fetch_thread, fetch_reply_receivers, fetch_reaction_news,
     fetch_listed_chats, fetch_group, fetch_invites, fetch_stale_quotes,
-    fetch_changed_totals, fetch_polls>
+    fetch_changed_totals, fetch_polls, fetch_watcher_chats>
     what;
 };
 

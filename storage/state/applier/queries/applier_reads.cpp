@@ -29,6 +29,7 @@
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
+#include "storage/state/rules/social/watcher_chats.hpp"
 #include "storage/state/threads/quote_rules.hpp"
 #include "storage/state/threads/thread_reads.hpp"
 

@@ -16,6 +16,7 @@
 #include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
 #include "storage/state/rules/social/apply_notes.hpp"
+#include "storage/state/rules/social/watcher_chats.hpp"
 #include "storage/state/threads/card_rules.hpp"
 #include "storage/state/threads/thread_rules.hpp"
 
@@ -209,6 +210,8 @@ result<void> applying::on(const command::append_message& x) {
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
   if (auto noted = note_kept_unread(state_, *to, x); !noted)
+    return noted;
+  if (auto noted = note_watcher_message(state_, to->row, x.from_uid); !noted)
     return noted;
   store(*to, x, hash);
   if (stored_seq_ == 1)

@@ -74,6 +74,7 @@ protected:
     source.run(source.make(command::push_claim{{"id", "ben"}}));
     source.run(source.make(command::reminders_put{{{"ben", group, 0, 5}}}));
     add_ticket(group);
+    source.replica().rows().put(watcher_chat_row{"guy", group});
     add_finished_stream(group);
     add_files(group);
     add_evidence(group);
