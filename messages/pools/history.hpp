@@ -37,6 +37,8 @@ struct history_range {
   /// If true, the response has `last_reaction`, `last_mention`, `observes` and
   /// `has_replies`.
   bool with_reaction_state = false;
+  /// If true, it also has the expired messages that are not removed yet.
+  bool with_expired = false;
 };
 
 /// The first seq that can be part of the answer.

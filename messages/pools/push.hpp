@@ -37,6 +37,9 @@ struct push_item {
   std::string from_name = {};
   /// Only the messages of a public group have it.
   keyed::member_role from_role = keyed::member_role::member;
+  /// When the message expires, or 0 if the node keeps it.
+  /// Units: ms since 1970.
+  std::uint64_t expires_at = 0;
 };
 
 /// The fields of an EVENT.
@@ -65,6 +68,8 @@ struct push_content {
   /// The receivers get it one after the other, within this time. Later pushes
   /// can overtake it.
   std::chrono::milliseconds spread{0};
+  /// In a round, only the watchers with `is_ended` get it, as their last push.
+  bool ends_watching = false;
 };
 
 /// Returns an EVENT for the sessions that have asked for message updates.
@@ -97,6 +102,14 @@ struct watcher {
   /// It gets the pushes with the numbers from `from` to before `until`.
   std::uint64_t from = 0;
   std::uint64_t until = for_ever;
+  /// True if the last of them says that the user may no longer watch.
+  bool is_ended = false;
+
+  /// True if it gets `x`, which is the push with that `number`.
+  bool gets(const push_content& x, std::uint64_t number) const {
+    return x.ends_watching ? is_ended && number + 1 == until
+                           : from <= number && number < until;
+  }
 };
 using watcher_list = std::shared_ptr<const std::vector<watcher>>;
 

@@ -145,6 +145,7 @@ struct recv_frame {
   judged_press press = {};         // only in JSON-RPC
   std::string_view from_name = {}; // only in JSON-RPC
   std::uint8_t from_role = 0;      // only in JSON-RPC
+  std::uint64_t expires_at_ms = 0; // only in JSON-RPC
 
   friend bool operator==(const recv_frame&, const recv_frame&) = default;
 };

@@ -103,6 +103,7 @@ void add_members(json_writer& w, const recv_frame& f) {
   add_setting(w, f.setting);
   add_text(w, "msgKey", f.msg_key);
   add_number(w, "expire", f.expire);
+  add_number(w, "expiresAtMs", f.expires_at_ms);
   w.number_text("messageId", f.message_id);
   w.number("messageSeq", f.message_seq);
   add_text(w, "clientMsgNo", f.client_msg_no);

@@ -13,6 +13,8 @@ constexpr std::string_view enable = "message_updates.enable";
 constexpr std::string_view ready = "message_updates.ready";
 constexpr std::string_view updated = "message_updated";
 constexpr std::string_view deleted = "message_deleted";
+constexpr std::string_view expired = "message_expired";
+constexpr std::string_view hidden = "messages_hidden";
 constexpr std::string_view group_state = "group_state";
 constexpr std::string_view watch_ended = "watch_ended";
 

@@ -8,6 +8,7 @@ history_range bisection::next(const channel_key& channel) const {
   history_range res{channel, std::midpoint(left.first, left.last), left.last, 1,
                     history_range::order::oldest};
   res.with_deleted = with_deleted;
+  res.with_expired = with_expired;
   return res;
 }
 

@@ -18,6 +18,8 @@ struct message_query {
   std::vector<std::string> client_msg_nos = {};
   /// If true, an id or a sequence number also finds a tombstone.
   bool with_deleted = false;
+  /// If true, an id also finds an expired message that is not removed yet.
+  bool with_expired = false;
 };
 
 /// A binary search for one message in a channel. Each read halves the remaining
@@ -28,6 +30,7 @@ struct bisection {
   message_id id = 0;
   std::optional<stored_message> found = {};
   bool with_deleted = false;
+  bool with_expired = false;
 
   bool done() const {
     return found || left.first > left.last;

@@ -74,7 +74,8 @@ waiting<errc> add_by_id(node_call& call, const message_query& wanted,
   std::vector<bisection> all;
   all.reserve(ids.size());
   for (std::size_t i = 0; i < ids.size(); ++i)
-    all.push_back({(*spans)[i], ids[i], {}, wanted.with_deleted});
+    all.push_back(
+      {(*spans)[i], ids[i], {}, wanted.with_deleted, wanted.with_expired});
   co_return co_await bisect_all(call, wanted.channel, std::move(all), to);
 }
 

@@ -12,6 +12,19 @@
 
 namespace jindou::actors {
 
+namespace {
+
+/// Returns false if `x` has nothing to announce.
+bool note_revisions(const channel_news& x, recent_revisions& to) {
+  auto all = revised_by(x);
+  for (auto& one : all)
+    if (one.id != 0)
+      to.note(one.id, std::move(one.record), steady_ms());
+  return !all.empty();
+}
+
+} // namespace
+
 change_router::change_router(traces_ptr traces)
     : recorder_(std::make_unique<change_recorder>(std::move(traces))) {
   // nop
@@ -121,9 +134,8 @@ void change_router::on_channel_change(channel_news x, const read_fun& read) {
   if (!to)
     return;
   auto revises = revises_messages(x);
-  if (revises)
-    for (auto& one : revised_by(x))
-      revisions_->note(one.id, std::move(one.record), steady_ms());
+  if (revises && !note_revisions(x, *revisions_))
+    return;
   // The node where a message was sent always pushes it, because the push also
   // counts the receivers that are offline.
   auto sent_here = !revises && (x.request != 0 || !to->slots->barrier);

@@ -10,8 +10,6 @@
 #include "messages/log/state/sent_id.hpp"
 #include "messages/policy/attention.hpp"
 #include "messages/users/audience.hpp"
-#include "messages/wire/json_text.hpp"
-#include "messages/wire/update_events.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -44,16 +42,6 @@ commands_with_results applied_steps(std::span<const command::any> commands,
     res.results.resize(res.commands.size(), results[i]);
   }
   return res;
-}
-
-std::shared_ptr<push_content> end_of_watching(const channel_key& group,
-                                              errc why) {
-  auto json = wire::json_object{}
-                .text("channel_id", group.id)
-                .number("channel_type", group.type)
-                .number("reason", static_cast<unsigned>(wire::reason_of(why)))
-                .end();
-  return opt_in_push(group, wire::update_events::watch_ended, std::move(json));
 }
 
 } // namespace
@@ -185,12 +173,15 @@ void channel_follower::push_entries(const channel_news& x,
       {key_, sent_id_of(key_, *body), foreign, bytes.size()}, lists);
     add_item(to, {bytes, *body, x.results[i].seq, x.results[i].time},
              own ? origin_of(x.first + i) : 0, x.results[i]);
-    add_name(to.items.back());
+    complete(to.items.back());
   }
 }
 
 /// A group that is not public can hide its roles from its members.
-void channel_follower::add_name(push_item& to) const {
+void channel_follower::complete(push_item& to) const {
+  if (const auto& x = to.stored; x.seq != 0 && x.body.expire != 0)
+    to.expires_at
+      = x.body.end_of_life(x.time, services_->config->retention.expire_on);
   if (!lists.is_crowd())
     return;
   const auto& sender = names.of(to.stored.body.from_uid);
@@ -223,7 +214,7 @@ void channel_follower::push_revisions(const channel_news& x) {
 void channel_follower::push(std::shared_ptr<push_content> content,
                             const subscriber_set::part& receivers) {
   for (auto& item : content->items)
-    add_name(item);
+    complete(item);
   if (content->event)
     return pushes.push_alone(std::move(content), lists);
   if (!receivers)
@@ -259,18 +250,11 @@ void channel_follower::flush() {
   announce_watchers();
 }
 
-/// A data channel has no events, because the SDKs of WuKongIM listen to it.
 void channel_follower::announce_watchers() {
-  const auto news = lists.take_watcher_news();
-  if (!news || key_.type != channel_type::group)
+  if (!lists.take_watcher_news() || key_.type != channel_type::group)
     return;
   services_->count_watchers(
     key_.id, static_cast<std::uint32_t>(lists.listeners()->size()));
-  for (auto& [why, uids] : news->ended) {
-    subscriber_set ended{limits::lanes_of_given_receivers};
-    ended.assign_in_place(std::move(uids));
-    pushes.push_to(end_of_watching(key_, why), ended.parts());
-  }
 }
 
 // -- pushes from other nodes --------------------------------------------------

@@ -121,7 +121,7 @@ private:
   void edit_by(const channel_news& x);
   void push_entries(const channel_news& x, const origin_fun& origin_of);
   void push_revisions(const channel_news& x);
-  void add_name(push_item& to) const;
+  void complete(push_item& to) const;
   void announce_watchers();
   step turn_of(const channel_delivery& x);
   void release_held();

@@ -6,6 +6,8 @@
 #include "messages/policy/policy.hpp"
 #include "messages/tables/barred_row.hpp"
 #include "messages/users/audience.hpp"
+#include "messages/wire/json_text.hpp"
+#include "messages/wire/update_events.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -46,6 +48,18 @@ bool only_adds_members(const command::any& x) {
   const auto* add = std::get_if<command::members_add>(&x);
   return add != nullptr && add->list == command::list::subscriber
          && !add->reset;
+}
+
+/// A data channel has no events, because the SDKs of WuKongIM listen to it.
+std::shared_ptr<push_content> end_of_watching(const channel_key& x, errc why) {
+  if (x.type != channel_type::group)
+    return nullptr;
+  auto json = wire::json_object{}
+                .text("channel_id", x.id)
+                .number("channel_type", x.type)
+                .number("reason", static_cast<unsigned>(wire::reason_of(why)))
+                .end();
+  return opt_in_push(x, wire::update_events::watch_ended, std::move(json));
 }
 
 } // namespace
@@ -217,12 +231,6 @@ bool channel_lists::keeps_listeners() const {
   return key.type == channel_type::data || is_public_group(key, flags_);
 }
 
-channel_lists::watcher_news& channel_lists::note_watchers() {
-  if (!watcher_news_)
-    watcher_news_ = std::make_unique<watcher_news>();
-  return *watcher_news_;
-}
-
 errc channel_lists::subscribe(subscription& x) {
   const auto verdict = ask_as_listener(x.uid);
   if (verdict != errc::none || !keeps_listeners())
@@ -232,7 +240,7 @@ errc channel_lists::subscribe(subscription& x) {
   if (!listeners_)
     listeners_ = std::make_unique<listener_set>();
   listeners_->add(x.connection, readers_.contains(x.uid));
-  note_watchers();
+  has_watcher_news_ = true;
   x.kept = true;
   return errc::none;
 }
@@ -240,7 +248,7 @@ errc channel_lists::subscribe(subscription& x) {
 bool channel_lists::remove_listener(connection_id session) {
   if (!listeners_ || !listeners_->remove(session))
     return false;
-  note_watchers();
+  has_watcher_news_ = true;
   return true;
 }
 
@@ -259,16 +267,15 @@ void channel_lists::review_listeners(bool may_end) {
   listeners_->review_members(readers_);
   if (!may_end)
     return;
-  listeners_->remove_users([this](std::string_view uid) {
-    const auto why = ask_as_listener(uid);
-    if (why != errc::none)
-      note_watchers().ended[why].emplace_back(uid);
-    return why != errc::none;
-  });
-  if (!keeps_listeners() && has_listeners()) {
+  const auto before = listeners_->size();
+  for (const auto why : listeners_->objections(
+         [this](std::string_view uid) { return ask_as_listener(uid); }))
+    listeners_->remove_users(
+      [this, why](std::string_view uid) { return ask_as_listener(uid) == why; },
+      end_of_watching(key, why));
+  if (!keeps_listeners())
     listeners_->remove_users([](std::string_view) { return true; });
-    note_watchers();
-  }
+  has_watcher_news_ = has_watcher_news_ || listeners_->size() != before;
 }
 
 bool channel_lists::is_receiver(std::string_view uid) const {

@@ -10,7 +10,6 @@
 #include "messages/users/social_rules.hpp"
 
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <span>
 #include <string>
@@ -107,15 +106,9 @@ public:
   /// Returns false if the session did not listen.
   bool remove_listener(connection_id session);
 
-  /// What has happened to the watchers of a group.
-  struct watcher_news {
-    /// The users who may not watch any more, by the cause.
-    std::map<errc, std::vector<std::string>> ended;
-  };
-
-  /// Returns null if no watcher has come or gone since the last call.
-  std::unique_ptr<watcher_news> take_watcher_news() {
-    return std::move(watcher_news_);
+  /// Returns true if a watcher has come or gone since the last call.
+  bool take_watcher_news() {
+    return std::exchange(has_watcher_news_, false);
   }
 
   bool has_listeners() const {
@@ -149,7 +142,6 @@ private:
   void clear(command::list which, bool may_move);
   void edit_observers(const command::any& x);
   void review_listeners(bool may_end = true);
-  watcher_news& note_watchers();
   bool keeps_listeners() const;
   errc ask_as_listener(std::string_view uid) const;
 
@@ -167,7 +159,7 @@ private:
   /// The sessions that have subscribed to a data channel or a public group.
   /// Null until the first session subscribes.
   std::unique_ptr<listener_set> listeners_;
-  std::unique_ptr<watcher_news> watcher_news_;
+  bool has_watcher_news_ = false;
 };
 
 } // namespace jindou::actors

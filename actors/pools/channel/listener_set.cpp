@@ -11,6 +11,9 @@ void listener_set::add(session_ptr x, bool is_member) {
   watcher fresh{std::move(x), std::move(who), start_for(is_member)};
   if (watchers_.try_emplace(id, std::move(fresh)).second)
     parts_.clear();
+  // The end of its earlier watching would arrive after its SUBACK.
+  for (auto& one : leaving_)
+    one.is_ended = one.is_ended && one.to->id() != id;
 }
 
 bool listener_set::remove(connection_id session) {
@@ -21,15 +24,33 @@ bool listener_set::remove(connection_id session) {
 }
 
 std::vector<session_ptr>
-listener_set::remove_users(const std::function<bool(std::string_view)>& gone) {
+listener_set::remove_users(const std::function<bool(std::string_view)>& gone,
+                           std::shared_ptr<push_content> last) {
   std::vector<session_ptr> res;
-  for (const auto& [id, x] : watchers_)
-    if (gone(x.who->uid)) {
+  for (const auto& [id, x] : watchers_) {
+    if (!gone(x.who->uid))
+      continue;
+    res.push_back(x.to);
+    if (last)
+      leaving_.push_back({x.to, x.who, x.from, queue_.next() + 1, true});
+    else
       end_here(x);
-      res.push_back(x.to);
-    }
+  }
   for (const auto& x : res)
-    watchers_.erase(x->id());
+    remove(x->id());
+  if (last && !res.empty()) {
+    last->ends_watching = true;
+    queue_.add(std::move(last));
+  }
+  return res;
+}
+
+std::set<errc> listener_set::objections(
+  const std::function<errc(std::string_view)>& ask) const {
+  std::set<errc> res;
+  for (const auto& [id, x] : watchers_)
+    res.insert(ask(x.who->uid));
+  res.erase(errc::none);
   return res;
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/pools/channel/round_queue.hpp"
 #include "actors/pools/channel/subscriber_set.hpp"
+#include "messages/basics/errc.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/pools/push.hpp"
 
@@ -10,6 +11,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <unordered_map>
 #include <vector>
@@ -34,9 +36,14 @@ public:
   bool remove(connection_id session);
 
   /// Removes and returns the sessions of the uids that `gone` selects. They
-  /// still get the waiting pushes.
+  /// still get the waiting pushes, and then `last` if that is not null.
   std::vector<session_ptr>
-  remove_users(const std::function<bool(std::string_view)>& gone);
+  remove_users(const std::function<bool(std::string_view)>& gone,
+               std::shared_ptr<push_content> last = nullptr);
+
+  /// Returns the errors that `ask` has for the uids, each once.
+  std::set<errc>
+  objections(const std::function<errc(std::string_view)>& ask) const;
 
   /// Notes who is a member. Call it after each change of the members.
   void review_members(const subscriber_set& members);

@@ -48,6 +48,7 @@ wire::recv_frame recv_for(const push_content& content, const push_item& item,
   if (f.channel_type == channel_type::person && f.channel_id == receiver)
     f.channel_id = f.from_uid;
   f.expire = body.expire;
+  f.expires_at_ms = item.expires_at;
   f.client_msg_no = body.client_msg_no;
   f.stream_no = item.stream_no;
   f.stream_id = body.message_id;

@@ -100,7 +100,7 @@ round_writer::encoding& round_writer::encoding_for(const watcher& x) {
 }
 
 bool round_writer::can_share(const watcher& x) const {
-  return !x.who->encrypted && x.from <= round_.first
+  return !x.who->encrypted && !x.is_ended && x.from <= round_.first
          && x.until >= round_.first + round_.contents.size()
          && std::ranges::all_of(round_.contents, [&x](const auto& one) {
               return is_as_for_others(*one, x.who->uid, *x.to);
@@ -109,8 +109,7 @@ bool round_writer::can_share(const watcher& x) const {
 
 bool round_writer::gets(const watcher& x, std::size_t index) const {
   const auto& content = *round_.contents[index];
-  const auto number = round_.first + index;
-  return x.from <= number && number < x.until
+  return x.gets(content, round_.first + index)
          && can_read(*x.to, *x.who, content);
 }
 

@@ -13,7 +13,7 @@ namespace jindou {
 /// An applied change of a chat, of which connected devices get a notice.
 struct chat_change {
   enum class kind : std::uint8_t {
-    /// A message was edited, deleted or purged, or its stream has finished.
+    /// A message was edited or has ended, or its stream has finished.
     extras,
     /// It concerns the senders of the messages that `raised` has passed.
     receipts,

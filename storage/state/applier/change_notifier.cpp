@@ -18,7 +18,7 @@ struct notification_kind {
   bool pushed = false;
   /// True if only channel actors propose entries of this kind.
   bool by_channel = false;
-  /// True for an edit or a deletion.
+  /// True for an edit, and for the end of messages.
   bool revises = false;
 
   bool operator==(const notification_kind&) const = default;

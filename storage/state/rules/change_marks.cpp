@@ -66,10 +66,6 @@ result<void> change_marks::extras(const channel_key& channel) {
   return mark(channel, &channel_row::extras);
 }
 
-result<void> change_marks::expiry(const channel_key& channel) {
-  return mark(channel, &channel_row::extras);
-}
-
 void change_marks::reactions(const channel_key& channel, std::uint32_t number) {
   report({chat_change::kind::reactions, channel, {}, {}, number - 1});
 }

@@ -31,9 +31,6 @@ public:
 
   result<void> extras(const channel_key& channel);
 
-  /// Like `extras`, but without a notice: a device knows a message's lifetime.
-  result<void> expiry(const channel_key& channel);
-
   /// Only makes the notice, because `reaction_state_row` has the position.
   /// `number` is the reaction number of the change.
   void reactions(const channel_key& channel, std::uint32_t number);

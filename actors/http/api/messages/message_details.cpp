@@ -61,6 +61,17 @@ waiting<result<void>> add_senders(http_call& call, const channel_key& group,
   co_return result<void>{};
 }
 
+/// `expire` alone does not say whether the node will remove the message.
+void add_expiry_times(const http_call& call,
+                      std::span<const stored_message> messages,
+                      shown_streams& to) {
+  const auto all_expire = call.options.config->retention.expire_on;
+  for (const auto& x : messages)
+    if (const auto end = x.body.end_of_life(x.time, all_expire); end != 0)
+      add_shown_members(to, x.seq,
+                        json_object{}.number("expires_at_ms", end).end());
+}
+
 } // namespace
 
 waiting<result<shown_streams>>
@@ -72,6 +83,8 @@ prepare_messages(http_call& call, const channel_key& channel,
     co_return members;
   const auto most = wanted.brief.payload_bytes_max;
   const auto long_bytes = mark_previews(messages, *members, most);
+  if (call.caller.is_user())
+    add_expiry_times(call, messages, *members);
   result<void> done;
   if (wanted.reactions)
     done

@@ -56,8 +56,10 @@ waiting<result<void>> add_report_target(node_call& call, report& x,
       x.target.id = peer_channel_id(x.channel, x.reporter);
     co_return result<void>{};
   }
-  const message_query wanted{
-    .channel = x.channel, .ids = {x.message_id}, .with_deleted = true};
+  const message_query wanted{.channel = x.channel,
+                             .ids = {x.message_id},
+                             .with_deleted = true,
+                             .with_expired = true};
   const auto found = co_await find_messages(call, wanted);
   if (!found || found->empty() || !view.has(found->front()))
     co_return found ? errc::not_found : found.error();

@@ -26,7 +26,16 @@ void add_deletions(const command::messages_delete& x, std::uint32_t bits,
                    std::vector<revised_message>& to) {
   for (std::size_t i = 0; i < x.messages.size(); ++i)
     if (((bits >> i) & 1U) != 0)
-      to.push_back({x.messages[i].message_id, x.messages[i].seq});
+      to.push_back({wire::update_events::deleted, x.messages[i].message_id,
+                    x.messages[i].seq});
+}
+
+void add_removal(const command::any& x, const command::applied& done,
+                 std::vector<revised_message>& to) {
+  if (const auto* old = std::get_if<command::message_expire>(&x))
+    to.push_back({wire::update_events::expired, old->message_id, old->seq});
+  else if (std::holds_alternative<command::messages_hide>(x))
+    to.push_back({wire::update_events::hidden, 0, done.seq});
 }
 
 void append_revision_line(const channel_key& shown, const revised_message& x,
@@ -37,7 +46,8 @@ void append_revision_line(const channel_key& shown, const revised_message& x,
   wire::json_writer writer{json};
   writer.text("channel_id", shown.id);
   writer.number("channel_type", shown.type);
-  writer.text("message_id", std::to_string(x.id));
+  if (x.type != wire::update_events::hidden)
+    writer.text("message_id", std::to_string(x.id));
   writer.text("message_seq", std::to_string(x.seq));
   if (x.record.size() != 0)
     writer.text("version", std::to_string(x.version));
@@ -60,6 +70,7 @@ bool revises_messages(const channel_news& x) {
 }
 
 std::vector<revised_message> revised_by(const channel_news& x) {
+  namespace events = wire::update_events;
   std::vector<revised_message> res;
   for (std::size_t i = 0; i < x.entries.size(); ++i) {
     auto any = command::decode(x.entries[i].record.span());
@@ -67,13 +78,15 @@ std::vector<revised_message> revised_by(const channel_news& x) {
       continue;
     const auto& done = x.results[i];
     if (auto* edit = std::get_if<command::message_edit>(&*any))
-      res.push_back({done.message_id, done.seq, done.changed,
+      res.push_back({events::updated, done.message_id, done.seq, done.changed,
                      as_stored(shared_bytes{std::move(edit->message)}, done)});
     else if (auto* reply = std::get_if<command::quote_drop>(&*any))
-      res.push_back({done.message_id, done.seq, reply->version,
+      res.push_back({events::updated, done.message_id, done.seq, reply->version,
                      as_stored(shared_bytes{std::move(reply->message)}, done)});
     else if (const auto* gone = std::get_if<command::messages_delete>(&*any))
       add_deletions(*gone, done.changed, res);
+    else if (!is_command_channel(x.channel.id)) // No screen shows a command.
+      add_removal(*any, done, res);
   }
   return res;
 }
@@ -88,12 +101,10 @@ revision_pushes(const channel_news& from,
   std::vector<std::shared_ptr<push_content>> res;
   pushed_event* last = nullptr;
   for (const auto& x : changes) {
-    auto type = x.record.size() == 0 ? wire::update_events::deleted
-                                     : wire::update_events::updated;
-    if (last == nullptr || last->type != type
+    if (last == nullptr || last->type != x.type
         || last->json.size() >= revision_push_bytes_enough) {
       auto fresh = std::make_shared<credited_event>(
-        credited_event{{{}, std::string{type}, 0, {}, true}, from.credit});
+        credited_event{{{}, std::string{x.type}, 0, {}, true}, from.credit});
       last = &fresh->event;
       auto& push = *res.emplace_back(std::make_shared<push_content>());
       push.channel = from.channel;

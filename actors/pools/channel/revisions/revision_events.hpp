@@ -10,21 +10,26 @@
 #include <string_view>
 #include <vector>
 
-/// Turns applied edits and deletions into EVENTs for clients. Pure.
+/// Turns applied edits, and all ways in which messages end, into EVENTs for
+/// clients. Pure.
 namespace jindou::actors {
 
-/// One edit or deletion of a message.
+/// One edit, deletion or expiry of a message, or the end of all messages up to
+/// `seq`.
 struct revised_message {
+  /// The type of its EVENT, from `wire::update_events`.
+  std::string_view type;
+  /// It is 0 for all messages up to `seq`.
   message_id id = 0;
   message_seq seq = 0;
-  /// It is 0 for a deletion, and for a reply that has only lost a quote.
+  /// It is 0 for an end, and for a reply that has only lost a quote.
   std::uint32_t version = 0;
-  /// The edited message as an encoded `append_message`. It is empty for a
-  /// deletion.
+  /// The edited message as an encoded `append_message`. It is empty for an
+  /// end.
   shared_bytes record = {};
 };
 
-/// True if the entries of `x` are edits and deletions. The applier never mixes
+/// True if the entries of `x` edit or end messages. The applier never mixes
 /// them with other entries in one notification.
 bool revises_messages(const channel_news& x);
 

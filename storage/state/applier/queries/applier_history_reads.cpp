@@ -24,6 +24,8 @@ void applier_reads::read_history(const history_request_ptr& what) {
   if (*search && !cached_reads::has_missed())
     return self_->send(queries_.next_reader(), std::move(*search));
   auto* lifetimes = begin_step();
+  if (what->range.with_expired)
+    lifetimes = nullptr;
   auto rows = replicas_.read(
     owner, [&](replica_store& in) { return resolve(what, in, lifetimes); });
   if (lifetimes_.exhausted())

@@ -59,6 +59,8 @@ result<void> retention_rules::on(const command::messages_hide& x) {
   const auto stage = x.to == 0 ? message_stage::purge : message_stage::hiding;
   if (auto gone = drop_rows_of({state_, head_, **found, stage, 1, to}); !gone)
     return gone;
+  res_.chan_no = row.chan_no;
+  res_.seq = to;
   res_.changed = to - row.hidden_to;
   row.hidden_to = to;
   state_.channels().touch(**found);
@@ -115,8 +117,9 @@ result<void> retention_rules::on(const command::message_expire& x) {
                       x.seq, std::span(&x.client_msg_no, 1), x.message_id});
       !gone)
     return gone;
-  if (auto marked = marks_.expiry((*found)->row.key); !marked)
+  if (auto marked = marks_.extras((*found)->row.key); !marked)
     return marked;
+  res_.chan_no = x.chan_no;
   res_.changed = 1;
   // Duplicates and stream events of this message lie before this entry.
   request_trim(state_.mark(), head_.index - 1);
