@@ -334,7 +334,7 @@ void channel_state::begin_subscription(waiting_batch next) {
   else
     what.verdict
       = what.wanted ? lists.subscribe(what) : lists.unsubscribe(what);
-  if (what.kept && pace_)
+  if (what.wanted && what.verdict == errc::none && pace_)
     what.wait_ms = static_cast<std::uint32_t>(pace_->wait_ms_of(
       what.uid, pace_handler::pace_rules(*this), services_->steady_ms()));
   next.x->answer(errc::none);
