@@ -24,6 +24,7 @@ crowd           figures.sh       70,000 users log in to a cluster at once
 large-store     figures.sh       The same jobs with 5 and with 50 million messages
 abuse           abuse.sh         Latency of normal users beside one who uses all limits
 backup-cost     backup-cost.sh   The whole product with and without the backup log and an off-site copy
+beside          beside.sh        One and three nodes beside WuKongIM v3. Needs V3=PROGRAM or OLD=FOLDER
 calls           calls.sh         Each call and command, on a small store and on one that is 100 times as large
 cluster         cluster.sh       One node and three nodes. Argument: sizing or replace
 file-backups    file-backups.sh  A first and a second backup of small files

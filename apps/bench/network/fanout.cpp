@@ -1,6 +1,7 @@
 #include "apps/bench/network/fanout.hpp"
 
 #include "apps/bench/network/crowd.hpp"
+#include "apps/bench/network/random_payload.hpp"
 #include "apps/cli/words.hpp"
 #include "messages/system/numbers.hpp"
 
@@ -127,6 +128,7 @@ private:
     f.client_msg_no = number;
     f.channel_id = group_;
     f.channel_type = 2;
+    fill_randomly(payload_);
     f.payload = payload_;
     under_way_[last_] = {now_ns(), uids_.size()};
     sender_.send(f);

@@ -1,5 +1,6 @@
 #include "apps/bench/network/pair.hpp"
 
+#include "apps/bench/network/random_payload.hpp"
 #include "apps/cli/words.hpp"
 #include "messages/system/numbers.hpp"
 
@@ -83,6 +84,8 @@ void pair::append(std::int64_t intended_ns) {
   }
   auto index = next_index_++;
   write_index(index, number_.data() + number_.size() - index_digits);
+  if (!options_.json_payload)
+    fill_randomly(payload_);
   std::memcpy(payload_.data() + number_at_, number_.data(), number_.size());
   time_of(index) = intended_ns;
   wire::send_frame f;
