@@ -7,6 +7,11 @@ if(CMAKE_UNITY_BUILD)
   set(message_headers cmake/precompiled_messages.hpp)
 endif()
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  # CMake would also name the header itself, with an absolute path that ccache 4.7 hashes.
+  set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
+endif()
+
 # Precompiled headers, one set for each set of flags: the compiler refuses those
 # of others.
 function(jindou_precompile name)
@@ -15,8 +20,15 @@ function(jindou_precompile name)
   target_link_libraries(jindou_${name} PUBLIC jindou_flags CAF::core jindou_fmt ${SET_USES})
   target_include_directories(jindou_${name} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_compile_options(jindou_${name} PRIVATE ${SET_OPTIONS})
-  target_precompile_headers(jindou_${name} PRIVATE cmake/precompiled.hpp
-                                                   ${message_headers} ${SET_HEADERS})
+  set(headers cmake/precompiled.hpp ${message_headers} ${SET_HEADERS})
+  list(TRANSFORM headers REPLACE ".+" "<\\0>")
+  target_precompile_headers(jindou_${name} PRIVATE ${headers})
+  # A precompiled header holds absolute paths, so each checkout makes its own. ccache hashes the
+  # file `.sum` in its place, and all its inputs, which clang lists for each object.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    file(CONFIGURE OUTPUT CMakeFiles/jindou_${name}.dir/cmake_pch.hxx.pch.sum CONTENT "${name}\n")
+  endif()
+  set_property(TARGET jindou_${name} PROPERTY CXX_COMPILER_LAUNCHER ${jindou_launcher_without_cache})
 endfunction()
 
 function(jindou_reads_ahead target name)

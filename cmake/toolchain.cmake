@@ -60,14 +60,16 @@ set(launcher env)
 if(JINDOU_COMPILER_ALLOCATOR)
   list(APPEND launcher LD_PRELOAD=${JINDOU_COMPILER_ALLOCATOR} MALLOC_CONF=thp:always)
 endif()
+set(jindou_launcher_without_cache ${launcher})
 find_program(JINDOU_CCACHE ccache)
 if(JINDOU_CCACHE)
-  # Without a run of the preprocessor; the sloppiness is what precompiled headers
-  # need. These hold their paths, so checkouts must not share them.
-  list(APPEND launcher CCACHE_DEPEND=1
+  # Without a run of the preprocessor; the sloppiness is what precompiled headers need.
+  # All checkouts share the objects, so no source or definition may contain an absolute path.
+  list(APPEND launcher CCACHE_DEPEND=1 "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_PCH_EXTSUM=1
        CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
        ${JINDOU_CCACHE})
 endif()
+set(CMAKE_UNITY_BUILD_RELOCATABLE ON)
 set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
 # Stacks have names of functions either way; their lines cost compile time.
 set(CMAKE_CXX_FLAGS_RELEASE "-O2")
