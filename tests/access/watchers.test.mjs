@@ -11,7 +11,7 @@ import { NodeProcess } from '../e2e/support/node_process.mjs';
 import { say } from '../e2e/support/pushes.mjs';
 import { settle } from '../e2e/support/settle.mjs';
 import { guestOf, Viewer } from '../e2e/support/viewers.mjs';
-import { makeCalls } from './all_requests.mjs';
+import { makeCalls, reads } from './all_requests.mjs';
 import { allCalls, hiddenUserOptions } from './hidden_users.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-watchers-'));
@@ -108,6 +108,48 @@ test('a guest makes no call for its own data, and writes to no user', async (t) 
     ['/channel/get', '/features', '/route']);
   assert.deepEqual(await guest.api.ok('/channel/get', { channels: [named(host, 1)] }), { channels: [] });
   assert.equal((await guest.send(host, 1, { type: 1, content: 'hi' })).reasonCode, 11);
+});
+
+test('nobody writes to a guest', async (t) => {
+  const [guest, user] = await Promise.all([guestOf(live.channel_id), { sub: coach }].map((x) => Viewer.of(t, node, secret, x)));
+  for (const type of [1, 3, 10, 11])
+    assert.equal((await user.send(guest.uid, type, { type: 1, content: 'hi' })).reasonCode, 11, `type ${type}`);
+  const subscribers = [guest.uid];
+  for (const [path, body] of [['/message/send', { subscribers, header: { sync_once: 1 }, payload: { type: 99 } }],
+    ['/channel/subscriber_add', { ...closed, subscribers }], ['/channel', { ...closed, subscribers }],
+    ['/channel/observer_add', { ...closed, observers: subscribers }],
+    ['/tmpchannel/subscriber_set', { channel_id: 'some', uids: subscribers }]])
+    assert.match((await node.post(path, body)).body.msg, /a guest can only watch/, path);
+});
+
+test('the commands of a public channel reach only its members', async (t) => {
+  const viewers = await Promise.all(['acme:fay', member].map((sub) => Viewer.of(t, node, secret, { sub })));
+  await node.must('/channel/subscriber_add', { ...feed, subscribers: [member] });
+  for (const of of [live, feed]) {
+    const commands = { ...of, channel_id: `${of.channel_id}____cmd` };
+    assert.deepEqual([await viewers[0].watch(commands), await viewers[1].watch(commands)], [3, 1]);
+    await node.must('/message/send', { ...of, header: { sync_once: 1 }, payload: { type: 99, cmd: 'secret' } });
+  }
+  await settle(node, { timersOf: ['watching'] });
+  assert.deepEqual(viewers.map((x) => x.recvs.filter((y) => y.content.cmd === 'secret').length), [0, 2]);
+});
+
+test('a watcher gets no system line of the time before the group was public, and it gets no new one', async (t) => {
+  const of = named('acme:opened');
+  await node.must('/channel/set', { channel_id: of.channel_id, admins: [coach], members: [member], system_lines: 1 });
+  const [line] = await node.history(member, of.channel_id, 2);
+  const message_id = line.message_idstr;
+  await node.must('/message/pin', { ...of, message_id, login_uid: coach });
+  await node.must('/channel/set', { channel_id: of.channel_id, members: [member, 'acme:hidden-too'], public_read: 1 });
+  await node.must('/channel/subscriber_remove', { ...of, subscribers: ['acme:hidden-too'] });
+  assert.equal((await node.history(member, of.channel_id, 2)).length, 1);
+  chats.set(of, { of, message_id, message_seq: 1, streamId: message_id, key: 'none' });
+  const guest = await Viewer.of(t, node, secret, guestOf(of.channel_id));
+  const all = await makeCalls(guest.api, reads, [chats.get(of)], [host]);
+  assert.deepEqual(all.filter((x) => JSON.stringify(x.body).includes(line.payload)).map((x) => x.path), []);
+  for (const page of [await guest.api.ok('/channel/messagesync', { ...of, limit: 9 }),
+    await node.must('/channel/messagesync', { ...of, limit: 9, login_uid: 'acme:ann' })])
+    assert.deepEqual([page.messages, page.missing_seqs], [[], [1]]);
 });
 
 test('the uid and the claim of a guest need each other', async () => {

@@ -3,6 +3,27 @@ export const everywhere = [{
   // As entries of the list, many tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
   replace: [['newestFormat] = [15, 16];', 'newestFormat] = [16, 17];', 'tests/e2e/storage/golden_data.test.mjs']],
+}, {
+  reason: 'An open anonymous poll has no counts.',
+  replace: [['await readCommunity(node, tenant), expected)', 'await readCommunity(node, tenant), withoutOpenCounts(expected, tenant))',
+    'tests/e2e/storage/golden_data.test.mjs'],
+  ['{ readCommunity }', '{ readCommunity, withoutOpenCounts }', 'tests/e2e/storage/golden_data.test.mjs']],
+  copy: ['tests/e2e/support/golden_community.mjs'],
 }];
 
-export default [];
+export default [{
+  file: 'messages/polls.test.mjs',
+  test: 'names no voter of an anonymous poll, and forgets an erased one',
+  reason: 'An open anonymous poll has no counts.',
+  replace: [['.counts, [0, 0, 1]);', '.counts, []);'], ['.counts, [0, 0, 0]);', '.counts, []);']],
+}, {
+  file: 'messages/polls.test.mjs',
+  test: 'sends the totals of a crowd to its members and its watchers in one event',
+  reason: 'An open anonymous poll has no counts.',
+  replace: [['[[2, 1, 0], 3]', '[[], 3]']],
+}, {
+  file: 'messages/polls.test.mjs',
+  test: 'lets no edit change or make a poll, and checks the words of its options',
+  reason: 'The back end gets status 400 for an invalid poll.',
+  replace: [[`.replace('false', 'false,"anonymous":true')`, `.replace('"type":1', '"type":2')`]],
+}];

@@ -7,7 +7,7 @@ export interface NewPoll {
   readonly options: readonly string[];
   /** A user can choose several options. */
   readonly multiple?: boolean;
-  /** Nobody learns who has chosen what. */
+  /** Nobody learns who has chosen what. So the votes are hidden until the poll closes. */
   readonly anonymous?: boolean;
   /** In ms since 1970. */
   readonly closesAt?: number;
@@ -15,6 +15,7 @@ export interface NewPoll {
 
 export interface PollOption {
   readonly text: string;
+  /** Is 0 while the poll has `votesHidden`. */
   readonly votes: number;
   /** Is true if this user has chosen it. */
   readonly chosen: boolean;
@@ -24,6 +25,8 @@ export interface Poll extends Omit<NewPoll, 'options'> {
   readonly options: readonly PollOption[];
   readonly multiple: boolean;
   readonly anonymous: boolean;
+  /** Is true for an anonymous poll until the node has closed it. */
+  readonly votesHidden: boolean;
   readonly voters: number;
   readonly closed: boolean;
 }

@@ -89,6 +89,21 @@ class LiveNode extends FakeNode {
   }
 }
 
+it('looks behind the lines that a watcher does not get, and takes them for no gap', async (t) => {
+  const node = new LiveNode(t);
+  range(1, 250).forEach(() => node.store());
+  const whole = node.routes['/channel/messagesync'];
+  node.routes['/channel/messagesync'] = (x) => {
+    const { more, messages } = whole(x);
+    const isLine = (y) => y.message_seq > 1 && y.message_seq <= 250;
+    return { more, messages: messages.filter((y) => !isLine(y)), missing_seqs: messages.filter(isLine).map((y) => y.message_seq) };
+  };
+  const { shown } = await node.watch();
+  node.say(1);
+  await node.pass(100);
+  assert.deepEqual([shown(), node.traffic()], [[1, 251], []]);
+});
+
 it('shows the newest 100 messages with their names, and neither calls nor acknowledges', async (t) => {
   const node = new LiveNode(t);
   range(1, 40).forEach(() => node.store());

@@ -33,6 +33,16 @@ it('keeps the newest totals of a poll, and the own choice', () => {
   assert.deepEqual([8999, 9000].map((now) => state.reactions.polls.of(x, now).closed), [false, true]);
 });
 
+it('hides the votes of an anonymous poll until the node has closed it', () => {
+  const { state } = chatState(2);
+  const x = message(1, question({ anonymous: true, closes_at: 9 }));
+  const shown = () => state.reactions.polls.of(x, 9000);
+  applyTotals(state, { polls: [totals(1, [], { voters: 1, own: [1] })] });
+  assert.deepEqual([shown().votesHidden, shown().voters, shown().options[1]], [true, 1, { text: 'b', votes: 0, chosen: true }]);
+  applyTotals(state, { polls: [totals(2, [0, 1], { closed: 1 })] });
+  assert.deepEqual([shown().votesHidden, shown().options[1].votes], [false, 1]);
+});
+
 it('shows no poll that the node has not made one', () => {
   const { state } = chatState(2);
   const stored = state.read(row(1, question()));

@@ -14,7 +14,7 @@ POLL_KEYS = ("options", "multiple", "anonymous", "closes_at")
 @dataclass(frozen=True)
 class PollTotals:
     counts: list[int]
-    """The votes of each option."""
+    """The votes of each option. It is empty while an anonymous poll is open."""
     voters: int
     closed: bool
 
@@ -37,7 +37,7 @@ def checked_label(name: str, value: object) -> str:
 
 
 def checked_poll(fields: object) -> Json:
-    """The node would store an invalid poll as a plain text, and show no error."""
+    """With `node.v2-rules`, the node would store an invalid poll as a plain text."""
     if not isinstance(fields, Mapping):
         raise TypeError("poll must be a dict")
     if unknown := [x for x in fields if x not in POLL_KEYS]:

@@ -13,7 +13,7 @@ export interface NewPoll {
 }
 
 export interface PollTotals {
-  /** The votes of each option. */
+  /** The votes of each option. It is empty while an anonymous poll is open. */
   counts: number[];
   voters: number;
   closed: boolean;
@@ -41,7 +41,7 @@ export function checkedLabel(name: string, value: unknown): string {
   throw new TypeError(`${name} has more than ${labelLengthMax} characters`);
 }
 
-/** The node would store an invalid poll as a plain text, and show no error. */
+/** With `node.v2-rules`, the node would store an invalid poll as a plain text. */
 export function checkedPoll(value: unknown): Json {
   const fields = checkedObject('poll', value);
   checkKeys(fields, ['options', 'multiple', 'anonymous', 'closesAt']);

@@ -11,9 +11,13 @@ const options = [0, 1, 2];
 /** With the voters, the post gets more reactions than a node lists. */
 const fans = Array.from({ length: 999 }, (_, i) => `fan${i}`);
 
+const votesOf = (poll) => [...poll.votes].filter(([, chosen]) => chosen.length > 0).sort();
+const totalsOf = (poll) => ({ voters: votesOf(poll).length,
+  counts: options.map((x) => votesOf(poll).filter(([, chosen]) => chosen.includes(x)).length) });
+
 export class Polls {
   voters = [];
-  /** Each has id, multiple, anonymous, closed, and the map `votes` from a uid to its options. */
+  /** Each has id, multiple, anonymous, closed, and the map `votes` from a uid to its options. A closed one has its `result`. */
   polls = [];
   reactions = new Map(fans.map((uid, i) => [uid, emojis[i % 3]]));
   #count = 0;
@@ -62,6 +66,7 @@ export class Polls {
     const { body } = await this.driver.callAs(this.dice.pick(['', author]), '/poll/close', { ...group, message_id: poll.id });
     assert.equal(body.poll?.closed, 1, `the close of ${poll.id}`);
     poll.closed = true;
+    poll.result ??= totalsOf(poll);
   }
 
   async react(choices = ['', ...emojis]) {
@@ -95,12 +100,12 @@ export class Polls {
 
   async #comparePoll(poll, node) {
     const place = { ...group, message_id: poll.id };
-    const votes = [...poll.votes].filter(([, chosen]) => chosen.length > 0).sort();
+    const votes = votesOf(poll);
     const uid = this.dice.pick([author, ...this.voters.filter((x) => !poll.hiddenFrom?.includes(x))]);
     const { body } = await this.driver.callAs(uid, '/messages', { ...group, message_ids: [poll.id] }, node);
     const { counts, voters, closed, own } = body.messages[0].poll;
-    assert.deepEqual({ counts, voters, closed, own }, { voters: votes.length, closed: Number(poll.closed),
-      counts: options.map((x) => votes.filter(([, chosen]) => chosen.includes(x)).length), own: poll.votes.get(uid) ?? [],
+    assert.deepEqual({ counts, voters, closed, own }, { ...poll.result ?? totalsOf(poll), closed: Number(poll.closed),
+      ...poll.anonymous && !poll.closed && { counts: [] }, own: poll.votes.get(uid) ?? [],
     }, `the poll ${poll.id} on node ${node.id}`);
     const listed = (await this.driver.call('/poll/voters', place, node)).body;
     assert.deepEqual(listed.code ?? listed.voters.map((x) => [x.uid, x.options]), poll.anonymous ? 'not_allowed' : votes,

@@ -7,8 +7,9 @@ import { after, before, test } from 'node:test';
 
 import { Bucket } from '../support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
-import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../support/jwt.mjs';
+import { nowInSeconds, outcomeOf, secretFile, signJwt, tryLogin } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-account-'));
@@ -140,14 +141,20 @@ test('an erasure keeps a mute like a ban', async () => {
   assert.deepEqual(await uploads(), ['200', '200', '403 not_allowed', '200']);
 });
 
-test('a user revokes the JWT of the call and older ones, and nothing else', async () => {
+test('a user revokes the JWT of the call and older ones with their connections, and nothing else', async () => {
   const aged = (sub, age) => signJwt(secret, { sub, iat: nowInSeconds() - age });
   const tokens = [['una', aged('una', 30)], ['una', aged('una', 20)], ['una', aged('una', 10)], ['vic', aged('vic', 30)]];
   const logins = () => Promise.all(tokens.map(([uid, token]) =>
     new ClientApi(node, uid, { authorization: `Bearer ${token}` }).call('/features').then((x) => x.status)));
   const una = new ClientApi(node, 'una', { authorization: `Bearer ${tokens[1][1]}` });
   assert.equal((await una.call('/user/revoke_jwts', { uid: 'vic' })).status, 400);
+  await node.addUsers('una');
+  const devices = [await tryLogin(node, ...tokens[0]), await node.login('una'), await tryLogin(node, ...tokens[3])];
   await una.ok('/user/revoke_jwts');
+  await eventually(() => devices[0].closed, 'the end of the connection');
+  assert.equal(devices[0].disconnect, undefined);
+  await settle(node);
+  assert.deepEqual(devices.map((x) => x.closed), [true, false, false]);
   assert.deepEqual(await logins(), [401, 401, 200, 200]);
   assert.equal(await outcomeOf(node, ...tokens[1]), 2);
   await node.must('/user/revoke_jwts', { uid: 'vic' });

@@ -47,4 +47,15 @@ test('a coach asks the readers of a club, who vote on a phone', async (t) => {
   await optionsAre(phone, '<b>Monday</b>0 off', 'Friday1 chosen');
   await phone.shows('.poll-footer', 'beendet');
   await checkView(coach, 'poll-closed');
+
+  const club = { channel_id: 'club', channel_type: 2 };
+  const { data } = await shop.node.must('/message/send', { ...club, from_uid: 'coach',
+    payload: { type: 1, content: 'Happy?', poll: { options: ['Yes', 'No'], anonymous: true } } });
+  const first = ['<b>Monday</b>0 off', 'Friday1 chosen'];
+  await phone.page.locator('.poll-option', { hasText: 'Yes' }).tap();
+  await phone.shows('.poll:has-text("Ergebnis") .poll-footer', '1');
+  await optionsAre(phone, ...first, 'Yes chosen', 'No on');
+  await checkView(phone, 'poll-anonymous');
+  await shop.node.must('/poll/close', { ...club, message_id: data.message_idstr });
+  await optionsAre(phone, ...first, 'Yes1 chosen', 'No0 off');
 });

@@ -90,7 +90,7 @@ it('closes a poll at its time', async () => {
   assert.equal(resultsOf(poll).length, 1);
 });
 
-it('names no voter of an anonymous poll, and forgets an erased one', async (t) => {
+it('names no voter of an anonymous poll, shows no counts until it closes, and forgets an erased voter', async (t) => {
   await node.addUsers('vera');
   const vera = new ClientApi(node, 'vera');
   const of = await club('secret', { members: ['ann', 'vera'] });
@@ -98,9 +98,10 @@ it('names no voter of an anonymous poll, and forgets an erased one', async (t) =
   await settle(node);
   const device = await node.login('ann');
   t.after(() => device.close());
-  assert.deepEqual((await vera.ok('/poll/vote', { ...poll, options: [2] })).poll.own, [2]);
+  const hidden = { message_seq: 1, seq: 1, counts: [], voters: 1, closed: 0 };
+  assert.deepEqual((await vera.ok('/poll/vote', { ...poll, options: [2] })).poll, { ...hidden, own: [2] });
   const notice = await eventually(() => device.recvs.find((x) => x.text.includes('"polls"')), 'the notice');
-  assert.deepEqual(JSON.parse(notice.text).feed.polls[0].counts, [0, 0, 1]);
+  assert.deepEqual(JSON.parse(notice.text).feed.polls, [hidden]);
 
   const asVera = { ...poll, login_uid: 'vera' };
   for (const [path, more] of [['/poll/voters'], ['/poll/vote', { options: [0] }], ['/poll/vote', { options: [] }]])
@@ -109,20 +110,37 @@ it('names no voter of an anonymous poll, and forgets an erased one', async (t) =
   const seen = await Promise.all([['/messages', { message_seqs: [1] }], ['/channel/messagesync'], ['/reaction/sync']]
     .map(([path, more]) => node.must(path, { ...of, login_uid: 'vera', ...more })));
   await settle(node);
-  assert.doesNotMatch(JSON.stringify([seen, device.recvs.map((x) => x.text)]), /vera|own/);
+  assert.doesNotMatch(JSON.stringify([seen, device.recvs.map((x) => x.text)]), /vera|own|counts.?":\[\d/);
   assert.doesNotMatch(node.output, /poll\/vote.*vera|vera.*poll\/vote/);
   const text = await exportedText(node, 'vera');
   assert.deepEqual(text.split('\n').filter((x) => x.includes('poll')).map((x) => JSON.parse(x)),
     [{ type: 'poll_vote', ...of, message_seq: 1, uid: 'vera', choice: 0 }]);
 
   await node.erase('vera');
-  assert.deepEqual((await rowOf(ann, poll)).poll.counts, [0, 0, 0]);
+  assert.deepEqual((await node.must('/poll/close', poll)).poll.counts, [0, 0, 0]);
+});
+
+it('tells the back end why its poll is invalid, and leaves other payloads alone', async () => {
+  const of = await club('invalid');
+  const send = (payload, more) => node.post('/message/send', { ...of, from_uid: 'coach', payload, ...more });
+  for (const [response, cause] of [[await send(payloadOf({}, ['One'])), /poll.options must/],
+    [await send(payloadOf({ closes_at: Date.now() })), /poll.closes_at must/],
+    [await send(payloadOf(), { header: { no_persist: 1 } }), /no_persist/],
+    [await node.post('/message/sendbatch', { from_uid: 'coach', subscribers: ['ann'], payload: payloadOf({ secret: 1 }) }), /only have/]]) {
+    assert.equal(response.status, 400);
+    assert.match(response.body.msg, cause);
+  }
+  for (const payload of [{ type: 5000, poll: 7 }, { type: 1, content: 'poll', poll: null }, { type: 1, content: 'Hi', x: { poll: 7 } }])
+    assert.equal((await send(payload)).status, 200);
 });
 
 it('lets no edit change or make a poll, and checks the words of its options', async (t) => {
   const of = await club('rude');
-  const [poll, text, posing] = [await post(of, payloadOf(), 'ann'), await post(of, { type: 1, content: 'Hi' }, 'ann'),
-    await post(of, btoa(JSON.stringify(payloadOf({ anonymous: false })).replace('false', 'false,"anonymous":true')), 'ann')];
+  const device = await node.login('ann');
+  t.after(() => device.close());
+  const [poll, text] = [await post(of, payloadOf(), 'ann'), await post(of, { type: 1, content: 'Hi' }, 'ann')];
+  const { seq } = await device.send(JSON.stringify(payloadOf({ anonymous: 'yes' })), 'rude', 2);
+  const posing = { ...of, message_id: (await ben.ok('/messages', { ...of, message_seqs: [seq] })).messages[0].message_id };
   assert.equal(await ann.outcome('/message/update', editOf(poll, payloadOf({}, ['Yes', 'No']))), '422 message_not_updatable');
   assert.equal((await node.post('/message/update', editOf(poll, payloadOf()))).status, 422);
   await ann.ok('/message/update', editOf(text, payloadOf()));
@@ -132,15 +150,13 @@ it('lets no edit change or make a poll, and checks the words of its options', as
   }
   await ann.ok('/message/delete', { ...of, message_ids: [poll.message_id] });
   assert.equal(await ben.outcome('/poll/vote', { ...poll, options: [0] }), '404 message_not_found');
-  const device = await node.login('ann');
-  t.after(() => device.close());
   const send = async (options) => (await device.send(JSON.stringify(payloadOf({}, options)), 'rude', 2)).reason;
   assert.deepEqual([await send(['Fine', 'rotten']), await send(['Fine', 'Good'])], [11, 1]);
 });
 
 it('sends the totals of a crowd to its members and its watchers in one event', async (t) => {
   const of = await club('live', { public_read: 1, public_write: 1 });
-  const poll = await post(of, payloadOf({ anonymous: true }));
+  const poll = await post(of, payloadOf());
   const devices = [await node.login('coach'), await node.login('cem')];
   for (const x of devices) {
     t.after(() => x.close());

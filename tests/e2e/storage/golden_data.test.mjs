@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
-import { readCommunity } from '../support/golden_community.mjs';
+import { readCommunity, withoutOpenCounts } from '../support/golden_community.mjs';
 import { readDesk } from '../support/golden_desk.mjs';
 import { holdOptions, readHolds } from '../support/golden_holds.mjs';
 import { readInbox } from '../support/golden_inbox.mjs';
@@ -50,7 +50,7 @@ async function assertLaterData(node, format, name) {
   for (const [tenant, expected] of Object.entries(records?.[name] ?? {}))
     assert.deepEqual(await readRecord(node, tenant), expected);
   for (const [tenant, expected] of Object.entries(communities?.[name] ?? {}))
-    assert.deepEqual(await readCommunity(node, tenant), expected);
+    assert.deepEqual(await readCommunity(node, tenant), withoutOpenCounts(expected, tenant));
 }
 
 function describeSingleNode(format, name) {

@@ -148,3 +148,11 @@ async function readExports(node, tenant) {
 export async function readCommunity(node, tenant) {
   return { ...await readCommunityChats(node, tenant), exports: await readExports(node, tenant) };
 }
+
+/** Release 0.11.0 has recorded the counts of the open anonymous poll, which no reader gets any more. */
+export function withoutOpenCounts(recorded, tenant) {
+  const res = structuredClone(recorded);
+  const [, anonymous] = res[`${tenant}:news`];
+  anonymous.poll[0][0] = [];
+  return res;
+}

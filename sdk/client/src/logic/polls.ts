@@ -61,6 +61,7 @@ export class Polls {
         votes: row?.counts[i] ?? 0,
         chosen: !!row?.own?.includes(i),
       })),
+      votesHidden: !!poll.anonymous && !row?.closed,
       voters: row?.voters ?? 0,
       closed: !!row?.closed || now >= (poll.closesAt ?? Infinity),
     };

@@ -102,8 +102,9 @@ export class ChatLoader {
     await this.load(async () => {
       const { released } = state.sequencer;
       const rows = released === undefined ? screenRows : pageRowsMax;
-      const { messages, more } = await this.page(0, towardOlder, rows);
-      const [first, last] = [messages[0]?.seq ?? 0, lastOf(messages)?.seq ?? 0];
+      const { messages, more, missing } = await this.pageBefore(0, rows);
+      const first = messages[0]?.seq ?? 0;
+      const last = Math.max(lastOf(messages)?.seq ?? 0, ...missing);
       state.start(last);
       // A member misses no message, so the history fills the gap.
       if (state.isOnlyWatched) {
@@ -122,7 +123,7 @@ export class ChatLoader {
       // Scrolling asks for the same page many times.
       if (!window.hasOlder || before !== window.messages()[0]?.seq) return;
       const start = before === undefined ? window.end : before - 1;
-      const page = start > 0 ? await this.page(start, towardOlder, screenRows) : undefined;
+      const page = start > 0 ? await this.pageBefore(start, screenRows) : undefined;
       window.addOlder(page?.messages ?? [], !!page?.more && page.messages.length > 0);
       this.check();
       this.host.changed();
@@ -183,6 +184,15 @@ export class ChatLoader {
     // The feed of changes skips a message that the window already has in its new state.
     messages.forEach((x) => this.state.updateCopies(x));
     return { messages, more: page.more === 1, missing: page.missing_seqs ?? [] };
+  }
+
+  /** Skips the pages of a watcher that have only hidden lines. `missing` is that of the first. */
+  private async pageBefore(start: number, limit: number) {
+    const first = await this.page(start, towardOlder, limit);
+    let page = first;
+    while (page.more && page.messages.length === 0 && page.missing[0])
+      page = await this.page(page.missing[0] - 1, towardOlder, limit);
+    return { ...page, missing: first.missing };
   }
 
   /** Returns all messages that exist after `after`, up to the returned `through`. */

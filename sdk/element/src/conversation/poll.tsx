@@ -58,7 +58,7 @@ export function Poll({ message }: Props) {
   const taps = useRef(0);
   const poll = chat.poll(message);
   if (!poll) return null;
-  const { options, voters, multiple, anonymous, closed } = poll;
+  const { options, voters, multiple, anonymous, closed, votesHidden } = poll;
   const own = sent ?? options.flatMap((x, i) => (x.chosen ? i : []));
   const isOpen = !closed && message.state === 'sent' && may(chat, message.chat, 'react');
 
@@ -88,10 +88,15 @@ export function Poll({ message }: Props) {
             {own.includes(i) && <Icon name="check" />}
           </span>
           <bdi>{oneLine(text)}</bdi>
-          <b>{t.number(votes)}</b>
-          <span class="poll-bar" style={{ width: `${(100 * votes) / (voters || 1)}%` }} />
+          {!votesHidden && (
+            <>
+              <b>{t.number(votes)}</b>
+              <span class="poll-bar" style={{ width: `${(100 * votes) / (voters || 1)}%` }} />
+            </>
+          )}
         </button>
       ))}
+      {votesHidden && <p class="poll-terms">{t('pollHidden')}</p>}
       <PollFooter message={message} poll={poll} />
     </div>
   );

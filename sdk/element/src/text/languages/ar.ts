@@ -203,6 +203,7 @@ export default {
   pollNamed: 'الأسماء ظاهرة',
   pollEnd: 'موعد الانتهاء (اختياري)',
   pollEnds: 'ينتهي في {0}',
+  pollHidden: 'تظهر النتيجة عند انتهاء الاستطلاع.',
   pollClosed: 'انتهى الاستطلاع.',
   closePoll: 'إنهاء الاستطلاع',
   closePollQuestion: 'لن يتمكن أحد من التصويت بعد ذلك.',

@@ -190,6 +190,7 @@ export default {
   pollNamed: 'Namen sind sichtbar',
   pollEnd: 'Ende (optional)',
   pollEnds: 'Endet {0}',
+  pollHidden: 'Das Ergebnis erscheint am Ende der Umfrage.',
   pollClosed: 'Die Umfrage ist beendet.',
   closePoll: 'Umfrage beenden',
   closePollQuestion: 'Danach kann niemand mehr abstimmen.',

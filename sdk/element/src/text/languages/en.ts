@@ -212,6 +212,7 @@ export default {
   pollNamed: 'Names are visible',
   pollEnd: 'End (optional)',
   pollEnds: 'Ends {0}',
+  pollHidden: 'The result appears when the poll ends.',
   pollClosed: 'The poll has ended.',
   closePoll: 'End the poll',
   closePollQuestion: 'Nobody can vote after this.',

@@ -189,6 +189,7 @@ export default {
   pollNamed: 'Los nombres son visibles',
   pollEnd: 'Fin (opcional)',
   pollEnds: 'Termina: {0}',
+  pollHidden: 'El resultado aparece al terminar la encuesta.',
   pollClosed: 'La encuesta ha terminado.',
   closePoll: 'Terminar la encuesta',
   closePollQuestion: 'Después nadie podrá votar.',

@@ -190,6 +190,7 @@ export default {
   pollNamed: 'Les noms sont visibles',
   pollEnd: 'Fin (facultatif)',
   pollEnds: 'Se termine le {0}',
+  pollHidden: 'Le résultat apparaît à la fin du sondage.',
   pollClosed: 'Le sondage est terminé.',
   closePoll: 'Terminer le sondage',
   closePollQuestion: 'Personne ne pourra plus voter.',

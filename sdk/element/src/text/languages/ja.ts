@@ -184,6 +184,7 @@ export default {
   pollNamed: '名前が表示されます',
   pollEnd: '締め切り（任意）',
   pollEnds: '締め切り {0}',
+  pollHidden: '結果はアンケートの終了後に表示されます。',
   pollClosed: 'アンケートは終了しました。',
   closePoll: 'アンケートを終了',
   closePollQuestion: '終了すると誰も投票できなくなります。',

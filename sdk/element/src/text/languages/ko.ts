@@ -184,6 +184,7 @@ export default {
   pollNamed: '이름이 공개됩니다',
   pollEnd: '마감 (선택 사항)',
   pollEnds: '{0} 마감',
+  pollHidden: '결과는 투표가 끝나면 표시됩니다.',
   pollClosed: '투표가 종료되었습니다.',
   closePoll: '투표 종료',
   closePollQuestion: '종료하면 아무도 투표할 수 없습니다.',

@@ -187,6 +187,7 @@ export default {
   pollNamed: 'Os nomes ficam visíveis',
   pollEnd: 'Fim (opcional)',
   pollEnds: 'Termina em {0}',
+  pollHidden: 'O resultado aparece quando a enquete terminar.',
   pollClosed: 'A enquete foi encerrada.',
   closePoll: 'Encerrar a enquete',
   closePollQuestion: 'Depois disso, ninguém poderá votar.',

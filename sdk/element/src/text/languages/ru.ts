@@ -196,6 +196,7 @@ export default {
   pollNamed: 'Имена видны',
   pollEnd: 'Окончание (необязательно)',
   pollEnds: 'До {0}',
+  pollHidden: 'Результат появится после завершения опроса.',
   pollClosed: 'Опрос завершён.',
   closePoll: 'Завершить опрос',
   closePollQuestion: 'После этого никто не сможет голосовать.',

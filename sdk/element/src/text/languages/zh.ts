@@ -191,6 +191,7 @@ export default {
   pollNamed: '实名',
   pollEnd: '截止时间（可选）',
   pollEnds: '{0} 截止',
+  pollHidden: '投票结束后显示结果。',
   pollClosed: '投票已结束。',
   closePoll: '结束投票',
   closePollQuestion: '结束后将无法再投票。',

@@ -182,6 +182,7 @@ export default {
   pollNamed: '記名',
   pollEnd: '截止時間（選填）',
   pollEnds: '{0} 截止',
+  pollHidden: '投票結束後顯示結果。',
   pollClosed: '投票已結束。',
   closePoll: '結束投票',
   closePollQuestion: '結束後將無法再投票。',
