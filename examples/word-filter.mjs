@@ -30,13 +30,15 @@ const masked = patternOf(lines.filter((x) => !x.startsWith('!')));
 const forbidden = patternOf(
   lines.filter((x) => x.startsWith('!')).map((x) => x.slice(1)));
 
-/** Matches a JSON string, or a member whose value is a string. */
-const stringOrMember
-  = /("[^"\\]*(?:\\.[^"\\]*)*")(?:\s*:\s*("[^"\\]*(?:\\.[^"\\]*)*"))?/g;
+/** Matches a JSON string, the name of a member with its colon, or a bracket. */
+const token = /"[^"\\]*(?:\\.[^"\\]*)*"\s*:?|[[\]{}]/g;
+
+/** These members have a message's text and the options of a poll. */
+const textMembers = ['content', 'options'];
 
 /**
- * Applies `change` to each member "content", or to the whole payload if it is
- * not JSON. The rest stays as it is, because JSON.stringify rounds large ids.
+ * Applies `change` to the strings of `textMembers`, or to the whole payload if
+ * it is not JSON. The rest stays as it is, because JSON.stringify rounds ids.
  */
 function changeText(payload, change) {
   try {
@@ -44,12 +46,21 @@ function changeText(payload, change) {
   } catch {
     return change(payload);
   }
-  return payload.replace(stringOrMember, (whole, name, value) => {
-    if (!value || JSON.parse(name) !== 'content')
-      return whole;
-    const text = JSON.parse(value);
-    const changed = change(text);
-    return changed === text ? whole : `${name}:${JSON.stringify(changed)}`;
+  // For each open object or array, this has the name of the current member.
+  const names = [''];
+  return payload.replace(token, (x) => {
+    if (x === '{' || x === '[')
+      names.push(names.at(-1));
+    else if (x === '}' || x === ']')
+      names.pop();
+    else if (x.endsWith(':'))
+      names[names.length - 1] = JSON.parse(x.slice(0, -1));
+    else if (textMembers.includes(names.at(-1))) {
+      const text = JSON.parse(x);
+      const changed = change(text);
+      return changed === text ? x : JSON.stringify(changed);
+    }
+    return x;
   });
 }
 

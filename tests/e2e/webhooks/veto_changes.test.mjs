@@ -32,7 +32,10 @@ test('the example masks words and rejects messages', async (t) => {
   const node = await nodeFor(t, vetoAt(await startFilter(t, 'darn\r\n笨蛋\na.c\n\n!casino\n')));
   const [ann, ben] = [await logIn(t, node, 'ann'), await logIn(t, node, 'ben')];
   assert.equal((await ann.send('{"content":"darn Casino"}', 'ben')).reason, 200);
+  const poll = (option) => `{"type":1,"poll":{"options":["[a]: {",${JSON.stringify(option)}]},"url":"darn","content":"?"}`;
+  assert.equal((await ann.send(poll('the casino'), 'ben')).reason, 200);
   const cases = [
+    [poll('darn it'), poll('**** it')],
     ['{"id":9007199254740993,"url":"darn","content":"DARN \\u7b28\\u86cb!"}',
       '{"id":9007199254740993,"url":"darn","content":"**** **!"}'],
     ['{ "content" : "abc" }', '{ "content" : "abc" }'],
