@@ -9,6 +9,10 @@ namespace {
 
 constexpr std::int64_t backup_retry_s = 3'600;
 
+/// A disk that loses each backup gets the next one after this time, and then
+/// after twice as long, up to `backup_retry_s`.
+constexpr std::int64_t repeated_loss_pause_s = 60;
+
 /// A disk that causes a gap again and again must not cause a backup each time.
 constexpr std::int64_t extra_backup_pause_s = 600;
 
@@ -49,12 +53,11 @@ bool backup_plan::due(std::int64_t now) const {
   // clock was years ahead would prevent all later backups.
   return (times_.last_before(now) != times_.last_before(whole_)
           || whole_ > now + backup_clock_error_s_max)
-         && !is_recent(failed_, std::min(backup_retry_s, times_.interval_s),
-                       now);
+         && !is_recent(failed_, std::min(retry_s_, times_.interval_s), now);
 }
 
 bool backup_plan::allows_extra(std::int64_t now) const {
-  return !is_recent(failed_, backup_retry_s, now)
+  return !is_recent(failed_, retry_s_, now)
          && !is_recent(extra_, extra_backup_pause_s, now);
 }
 
@@ -66,18 +69,24 @@ void backup_plan::made(std::int64_t begun, std::string warning) {
 
 void backup_plan::failed(std::int64_t now, std::string why) {
   failed_ = now;
+  retry_s_ = backup_retry_s;
   fault_ = std::move(why);
 }
 
 void backup_plan::lost(std::int64_t begun, std::int64_t now, std::string why) {
-  if (is_newest(begun)) {
-    // A backup that is already due does not wait for the retry.
-    failed(due(now) ? failed_ : now, std::move(why));
-    whole_ = 0;
-    return;
-  }
   lost_ = now;
   loss_ = std::move(why);
+  if (!is_newest(begun))
+    return;
+  const auto is_repeated
+    = is_recent(std::exchange(newest_lost_, now), 2 * backup_retry_s, now);
+  // A backup that is already due does not wait either.
+  retry_s_ = is_repeated && !due(now)
+               ? std::clamp(2 * retry_s_, repeated_loss_pause_s, backup_retry_s)
+               : 0;
+  failed_ = now;
+  fault_ = loss_;
+  whole_ = 0;
 }
 
 std::string backup_plan::fault(std::int64_t now) const {

@@ -52,9 +52,10 @@ public:
 
   void failed(std::int64_t now, std::string why);
 
-  /// Records that the backup that started at `begun` is gone or corrupt. The
-  /// loss of the newest backup counts as a failure, so it is made again. Any
-  /// other loss is a problem for an hour.
+  /// Records that the backup that started at `begun` is gone or corrupt. That
+  /// is a problem for an hour. The newest backup is due again at once, because
+  /// the log and the off-site copy need it. Only a repeated loss causes a
+  /// pause.
   void lost(std::int64_t begun, std::int64_t now, std::string why);
 
   /// Returns a description of the current backup problem, or "" if there is
@@ -67,10 +68,13 @@ private:
   // The start time of the last good backup. If there is none, the time at which
   // this plan was created.
   std::int64_t good_;
+  // The last failure or loss of the newest backup, and the pause after it.
   std::int64_t failed_ = 0;
+  std::int64_t retry_s_ = 0;
+  std::int64_t newest_lost_ = 0;
   std::int64_t extra_ = 0;
   std::string fault_;
-  // The last loss of an older backup, and its time.
+  // The last loss of any backup, and its time.
   std::string loss_;
   std::int64_t lost_ = 0;
 };

@@ -132,9 +132,10 @@ describe('a node', { concurrency: true }, () => {
       ['good', 'corrupt', 'good']);
     assert.equal(rows[1].path, join(dir, day(3)));
     renameSync(dir, `${dir}.away`);
-    await metric(node, 'jindou_backup_age_seconds', (x) => x === -1);
-    await metric(node, 'jindou_backup_missing', (x) => x === 1);
     await eventually(() => /backup-gone/.test(node.output), 'the warning');
+    await eventually(async () => (await ask(node, 'backups list', 'look')).rows.map((x) => x.state).join() === 'good',
+      'the next backup', 60_000);
+    await metric(node, 'jindou_backup_missing', (x) => x === 1);
   });
 
   test('that began empty displaces no backup, a restored one does', async (t) => {

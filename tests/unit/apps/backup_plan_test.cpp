@@ -80,11 +80,30 @@ TEST_F(backup_plan_test, tries_again_an_hour_after_a_failure) {
   EXPECT_EQ(plan.fault(today + 31 * hour), "");
 }
 
-TEST_F(backup_plan_test, replaces_the_newest_backup_an_hour_after_its_loss) {
+TEST_F(backup_plan_test, replaces_a_lost_backup_at_once_and_still_reports_it) {
+  plan.failed(today + hour - 1, "full");
   plan.lost(today, today + hour, "gone");
-  EXPECT_FALSE(plan.due(today + 2 * hour - 1));
-  EXPECT_TRUE(plan.due(today + 2 * hour));
+  EXPECT_TRUE(plan.due(today + hour));
   EXPECT_EQ(plan.fault(today + 3 * hour), "gone");
+  plan.made(today + hour, "");
+  EXPECT_FALSE(plan.due(today + hour));
+  EXPECT_EQ(plan.fault(today + 2 * hour - 1), "gone");
+  EXPECT_EQ(plan.fault(today + 2 * hour), "");
+}
+
+TEST_F(backup_plan_test, waits_longer_while_a_disk_loses_each_backup) {
+  auto begun = today;
+  for (const auto pause : {0, 60, 120, 240, 480, 960, 1'920, 3'600, 3'600}) {
+    const auto now = begun + 10;
+    plan.lost(begun, now, "gone");
+    begun = now + pause;
+    EXPECT_TRUE(pause == 0 || !plan.due(begun - 1)) << pause;
+    EXPECT_TRUE(pause == 0 || !plan.allows_extra(begun - 1)) << pause;
+    EXPECT_TRUE(plan.due(begun)) << pause;
+    plan.made(begun, "");
+  }
+  plan.lost(begun, begun + 2 * hour, "gone");
+  EXPECT_TRUE(plan.due(begun + 2 * hour));
 }
 
 TEST_F(backup_plan_test, does_not_delay_a_due_backup_after_a_loss) {
