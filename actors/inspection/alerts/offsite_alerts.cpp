@@ -36,6 +36,14 @@ std::int64_t offsite_lag_s(const offsite_report& x, std::uint64_t now_ms) {
     now_ms);
 }
 
+std::string_view offsite_state(const offsite_report& x, bool has_log_failed,
+                               std::uint64_t now_ms) {
+  // A copy that works lags by at most 15 seconds.
+  constexpr std::int64_t lag_s_max = 30;
+  const auto follows = !has_log_failed && offsite_lag_s(x, now_ms) <= lag_s_max;
+  return x.state == "ok" && !follows ? "stalled" : x.state;
+}
+
 std::int64_t offsite_age_s(const offsite_report& x, std::uint64_t now_ms) {
   return x.oldest_ms == 0 ? -1 : offsite_seconds_since(x.oldest_ms, now_ms);
 }

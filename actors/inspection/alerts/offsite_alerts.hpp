@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 /// Units: `now_ms` is the time in ms since 1970.
@@ -13,6 +14,11 @@ namespace jindou::actors::inspection {
 /// Returns the age in seconds of the oldest message or file that the off-site
 /// copy may lack, or -1 without such a copy.
 std::int64_t offsite_lag_s(const offsite_report& x, std::uint64_t now_ms);
+
+/// Returns `x.state`, but "stalled" for "ok" if the copy does not follow the
+/// node. It gets its data from the local log, so it stops when that fails.
+std::string_view offsite_state(const offsite_report& x, bool has_log_failed,
+                               std::uint64_t now_ms);
 
 /// Returns the age in seconds of the oldest history, or -1 if none is known.
 std::int64_t offsite_age_s(const offsite_report& x, std::uint64_t now_ms);

@@ -12,7 +12,7 @@ namespace jindou::actors::inspection {
 /// The off-site copy of one node. Units: times are ms since 1970, or 0.
 struct offsite_report {
   /// "off", "waiting" for a local backup, "uploading" or "checking" a base,
-  /// "failed" or "ok".
+  /// "failed" or "ok". A `backup_report` can also have "stalled".
   std::string_view state = "off";
   /// When the node began to write the copy.
   std::uint64_t started_ms = 0;

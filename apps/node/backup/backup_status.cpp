@@ -52,9 +52,11 @@ actors::inspection::backup_report backup_status::describe() const {
   const auto written = log();
   res.log_until_ms = written.complete_until_ms;
   res.offsite = offsite();
-  res.offsite_note = offsite_note(res.offsite, machine_clock_ms());
-  add_backup_problem(res.problem, "",
-                     written.problem(std::chrono::steady_clock::now()));
+  const auto now_ms = machine_clock_ms();
+  const auto log_problem = written.problem(std::chrono::steady_clock::now());
+  res.offsite.state = offsite_state(res.offsite, !log_problem.empty(), now_ms);
+  res.offsite_note = offsite_note(res.offsite, now_ms);
+  add_backup_problem(res.problem, "", log_problem);
   add_backup_problem(res.problem, "off-site: ", res.offsite.problem);
   if (known.all)
     for (const auto& x : *known.all)

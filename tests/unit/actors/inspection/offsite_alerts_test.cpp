@@ -20,6 +20,20 @@ TEST(offsite_alerts_test, the_lag_counts_the_start_the_log_and_the_files) {
   EXPECT_EQ(offsite_lag_s(x, now), 5);
 }
 
+TEST(offsite_alerts_test, a_copy_that_stands_still_is_not_ok) {
+  constexpr std::uint64_t now = 2'000'000;
+  offsite_report x{.state = "ok", .started_ms = 1, .until_ms = now - 15'000};
+  EXPECT_EQ(offsite_state(x, false, now), "ok");
+  EXPECT_EQ(offsite_state(x, true, now), "stalled");
+  EXPECT_EQ(offsite_state(x, false, now + 16'000), "stalled");
+  x.files_waiting = 1;
+  x.files_since_ms = now - 31'000;
+  EXPECT_EQ(offsite_state(x, false, now), "stalled");
+  x.state = "failed";
+  EXPECT_EQ(offsite_state(x, true, now), "failed");
+  EXPECT_EQ(offsite_state({}, true, now), "off");
+}
+
 TEST(offsite_alerts_test, a_repair_raises_an_alert_for_an_hour) {
   constexpr std::uint64_t now = 9'000'000;
   offsite_report x{.is_failing = true, .damage = "gone", .damage_ms = now};
