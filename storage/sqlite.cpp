@@ -211,6 +211,13 @@ std::uint32_t connection::wal_pages() const {
   return inner_->wal_pages;
 }
 
+std::uint32_t connection::pages_written() const {
+  auto pages = 0;
+  auto unused = 0;
+  sqlite3_db_status(native(), SQLITE_DBSTATUS_CACHE_WRITE, &pages, &unused, 0);
+  return static_cast<std::uint32_t>(pages);
+}
+
 bool connection::in_transaction() const {
   return sqlite3_get_autocommit(inner_->db) == 0;
 }

@@ -112,6 +112,9 @@ public:
   /// Pages in the write-ahead log after the last commit.
   std::uint32_t wal_pages() const;
 
+  /// Counts the pages that this connection has written, modulo 2^32.
+  std::uint32_t pages_written() const;
+
   bool in_transaction() const;
 
   sqlite3* native() const;

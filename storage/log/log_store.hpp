@@ -119,6 +119,9 @@ public:
   /// flushes; dropped before the store closes.
   result<page_copy> copy_to(const std::string& path);
 
+  /// See `connection::pages_written`.
+  std::uint32_t pages_written() const;
+
   /// Returns the size of the pages that the store fills before its file grows,
   /// or 0 if it cannot be read. Call it between flushes.
   std::uint64_t free_page_bytes();

@@ -22,6 +22,10 @@ std::uint32_t log_store::wal_pages() const {
   return inner_->db.wal_pages();
 }
 
+std::uint32_t log_store::pages_written() const {
+  return inner_->db.pages_written();
+}
+
 std::uint64_t log_store::page_bytes() const {
   return inner_->db.page_bytes();
 }

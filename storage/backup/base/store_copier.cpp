@@ -1,13 +1,20 @@
 #include "storage/backup/base/store_copier.hpp"
 
+#include <climits>
+
+#include <algorithm>
 #include <utility>
 
 namespace jindou::storage {
 
 namespace {
 
-/// With `store_copier::interval`, this gives at most 128 MiB/s.
-constexpr std::uint64_t bytes_per_copy_step = 256 << 10;
+/// With `store_copier::interval`, this gives 128 MiB/s under a light load.
+constexpr std::uint64_t copy_step_bytes_min = 256 << 10;
+
+/// Each written page can enlarge the store. With this factor, a copy ends
+/// before the store has doubled.
+constexpr std::uint64_t copied_per_written_page = 2;
 
 } // namespace
 
@@ -16,6 +23,7 @@ bool store_copier::step(log_store& store, copy_queue& queue, time_point now) {
     order_ = queue.take();
     if (!order_)
       return false;
+    written_ = store.pages_written();
     if (auto begun = store.copy_to(order_->path))
       copy_.emplace(std::move(*begun));
     else
@@ -28,7 +36,10 @@ bool store_copier::step(log_store& store, copy_queue& queue, time_point now) {
   if (!copy_)
     return false;
   const auto page_bytes = store.page_bytes();
-  auto done = copy_->step(static_cast<int>(bytes_per_copy_step / page_bytes));
+  const auto before = std::exchange(written_, store.pages_written());
+  auto done = copy_->step(static_cast<int>(
+    std::clamp<std::uint64_t>(copied_per_written_page * (written_ - before),
+                              copy_step_bytes_min / page_bytes, INT_MAX)));
   if (!done || *done) {
     finish(done ? result<void>{} : done.error());
     return false;

@@ -9,7 +9,8 @@
 namespace jindou::storage {
 
 /// Copies the store for a backup in small steps, between the flushes of the log
-/// writer. So a flush can be late by one step, but not by a whole copy.
+/// writer. So a flush can be late by one step, but not by a whole copy. A step
+/// grows with the writes before it, so a copy ends under any load.
 class store_copier {
 public:
   using time_point = std::chrono::steady_clock::time_point;
@@ -35,6 +36,8 @@ private:
   copy_order_ptr order_;
   std::optional<page_copy> copy_;
   time_point next_step_{};
+  /// `log_store::pages_written` at the last step.
+  std::uint32_t written_ = 0;
 };
 
 } // namespace jindou::storage
