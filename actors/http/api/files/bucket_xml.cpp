@@ -1,5 +1,6 @@
 #include "actors/http/api/files/bucket_xml.hpp"
 
+#include "messages/basics/text_encoding.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
 
@@ -70,6 +71,11 @@ std::optional<listing_page> listing_in(std::string_view body) {
     if (const std::string value = root.child_value(element); !value.empty())
       res.next[parameter] = value;
   return res;
+}
+
+bool is_broken_xml(std::string_view body) {
+  return body.starts_with('<') && !lower_case(body).contains("<html")
+         && !pugi::xml_document{}.load_buffer(body.data(), body.size());
 }
 
 } // namespace jindou::actors::http

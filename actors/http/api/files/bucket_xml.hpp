@@ -45,4 +45,8 @@ struct listing_page {
 /// Returns nothing unless `body` is a whole listing of objects or of versions.
 std::optional<listing_page> listing_in(std::string_view body);
 
+/// True if `body` begins like XML, but has a syntax error or lacks its end. A
+/// web page does not count.
+bool is_broken_xml(std::string_view body);
+
 } // namespace jindou::actors::http

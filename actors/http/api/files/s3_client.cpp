@@ -218,10 +218,16 @@ s3_client::list_page(const std::string& prefix, query_values query,
     const auto whole_prefix = query["prefix"] = x.folder + prefix;
     if (!after.empty())
       query["start-after"] = x.folder + after;
-    const auto got = send(x.url, {"GET", "", {}, {}, query});
+    std::optional<listing_page> page;
+    // An address that has never given a listing can be the wrong one.
+    const auto is_whole = [&](std::string_view body) {
+      page = listing_in(body);
+      return page || !(bucket_ || is_broken_xml(body));
+    };
+    const auto got = send(x.url, {"GET", "", {}, {}, query}, {}, is_whole);
     if (query.contains("versions") && (got.status == 200 || got.status == 501))
       lacks_versions_ = got.status == 501;
-    if (auto page = got.status == 200 ? listing_in(got.body) : std::nullopt) {
+    if (page) {
       bucket_ = x;
       keep_below(whole_prefix, x.folder, *page);
       return *std::move(page);
@@ -283,7 +289,8 @@ s3_client::remove_versions(const std::string& prefix,
 
 /// It signs each attempt, because a signature expires.
 bucket_response s3_client::send(const std::string& url, bucket_request x,
-                                bucket_probe probe) {
+                                bucket_probe probe,
+                                const body_check& is_whole) {
   probe.method = x.method;
   x.life = own_request_life;
   if (!access_.session_token.empty())
@@ -295,6 +302,9 @@ bucket_response s3_client::send(const std::string& url, bucket_request x,
     probe.url = url_signer{signed_for, by_.now()}.sign(x);
     auto got = by_.send(probe);
     note(got);
+    if (got.status == 200 && is_whole && !is_whole(got.body))
+      got = {.body = "its listing is incomplete or not valid XML"};
+    was_transient_ = is_transient(got);
     if (may_learn && learn_region(got)) {
       may_learn = false;
       continue;
@@ -309,7 +319,6 @@ bucket_response s3_client::send(const std::string& url, bucket_request x,
 }
 
 void s3_client::note(const bucket_response& x) {
-  was_transient_ = is_transient(x);
   has_responded_ = has_responded_ || x.status != 0;
   const auto version = s3_header(x, "-version-id");
   names_versions_ = names_versions_ || (!version.empty() && version != "null");

@@ -95,8 +95,12 @@ public:
   std::string failure_of(const bucket_response& x) const;
 
 private:
+  /// Returns false for the body of a success that was damaged on its way.
+  using body_check = std::function<bool(std::string_view)>;
+
   bucket_response send(const std::string& url, bucket_request x,
-                       bucket_probe probe = {});
+                       bucket_probe probe = {},
+                       const body_check& is_whole = {});
   void note(const bucket_response& x);
   bool learn_region(const bucket_response& x);
   outcome<listing_page> list_page(const std::string& prefix, query_values query,

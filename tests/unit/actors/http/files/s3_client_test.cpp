@@ -171,6 +171,30 @@ TEST_F(s3_client_test, follows_the_pages_of_a_listing_to_their_end) {
     responding({{200, {}, page.body.substr(0, 70)}}).list("a/", add));
 }
 
+TEST_F(s3_client_test, repeats_a_listing_that_is_broken_xml) {
+  const auto page = objects("<Contents><Key>a/1</Key></Contents>");
+  std::size_t found = 0;
+  const auto add = [&found](const listed_object&) { ++found; };
+  for (std::size_t bytes = 1; bytes < page.body.size(); ++bytes) {
+    const bucket_response cut{200, {}, page.body.substr(0, bytes)};
+    EXPECT_TRUE(responding({cut, cut, cut, page}).list("a/", add)) << bytes;
+    EXPECT_EQ(found, bytes);
+  }
+  auto known = responding({page, {200}, {200, {}, "<html>"}, page});
+  EXPECT_TRUE(known.list("a/", add));
+  EXPECT_TRUE(known.list("a/", add));
+  EXPECT_EQ(pauses.size(), 2U);
+}
+
+TEST_F(s3_client_test, does_not_repeat_a_listing_at_a_wrong_address) {
+  for (const auto* body : {"", "OK", "<!DOCTYPE html><HTML><p>Welcome"}) {
+    const auto page = responding({{200, {}, body}}).list_some("a/", "", 1);
+    ASSERT_FALSE(page);
+    EXPECT_TRUE(page.error().contains("not the response of a bucket"));
+    EXPECT_TRUE(pauses.empty());
+  }
+}
+
 TEST_F(s3_client_test, deletes_the_versions_of_hidden_objects_before_markers) {
   const auto first = versions(
     entry("DeleteMarker", "a", "m1", true) + entry("Version", "a", "a2")
