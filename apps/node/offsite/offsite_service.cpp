@@ -272,9 +272,9 @@ actors::waiting<void> offsite_service::run_bases() {
     facts.file_folders = file_folders();
     facts.log_folder = local_history_of(of->history).folder;
     const auto settings = facts.settings = settings_name_;
-    facts.clock
-      = {parts_.clock->confirmed(),
-         context_.now() - begun_ >= storage::offsite::clock_probation};
+    facts.clock = {parts_.clock->confirmed(),
+                   context_.now() - begun_ >= storage::offsite::clock_probation,
+                   parts_.clock->steady_ms()};
     facts.restored = parts_.restored;
     auto job = [of, x = std::move(facts)](const std::stop_token&) {
       return of->keeper.run_round(x);

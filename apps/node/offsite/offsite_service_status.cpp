@@ -107,7 +107,8 @@ std::string offsite_service::pause_text() const {
   if (report_.oldest_ms != 0
       && report_.oldest_ms + storage::offsite::history_age_max_ms
            < machine_clock_ms()
-      && parts_.clock->confirmed() == 0)
+      && parts_.clock->confirmed() == 0
+      && parts_.clock->steady_ms() < storage::offsite::history_kept_ms)
     return "the node deletes nothing old, because " + parts_.clock->advice();
   return {};
 }

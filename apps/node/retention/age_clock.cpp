@@ -20,13 +20,20 @@ namespace {
 /// The file is rewritten when its time is off by an hour.
 constexpr std::int64_t time_file_interval_ms = 3'600'000;
 
-/// Shape: the time, a space, and 1 after a jump or else 0.
+/// Shape: the fields of `jump_guard::memory`, with spaces between them. Release
+///        0.11.0 has written only the first two.
 std::optional<jump_guard::memory> read_time_file(const std::string& path) {
   jump_guard::memory res;
-  if (std::ifstream in{path}; in >> res.time >> res.jumped && res.time > 0
-                              && std::cmp_less_equal(res.time, log_time_max))
-    return res;
-  return std::nullopt;
+  const auto is_time = [](std::int64_t x) {
+    return x > 0 && std::cmp_less_equal(x, log_time_max);
+  };
+  std::ifstream in{path};
+  if (!(in >> res.time >> res.jumped) || !is_time(res.time))
+    return std::nullopt;
+  in >> res.steady_ms >> res.wall;
+  return is_time(res.steady_ms) && is_time(res.wall)
+           ? res
+           : jump_guard::memory{res.time, res.jumped};
 }
 
 jump_guard guard_at(cluster::moment now,
@@ -102,6 +109,10 @@ std::uint64_t age_clock::confirmed() {
   return x.jumped ? 0 : static_cast<std::uint64_t>(x.time);
 }
 
+std::uint64_t age_clock::steady_ms() {
+  return cluster_status() ? 0 : static_cast<std::uint64_t>(check().steady_ms);
+}
+
 std::string age_clock::advice() {
   if (cluster_status())
     return "no majority of the members is running with clocks that agree. To "
@@ -126,13 +137,13 @@ void age_clock::keep_file() {
     kept_.reset();
   }
   const auto x = check();
-  // During a pause the file stays as it is, so that no write undoes a deletion.
   const auto is_current
     = kept_ && kept_->jumped == x.jumped
-      && (x.jumped || std::abs(x.time - kept_->time) < time_file_interval_ms);
+      && std::abs(x.wall - kept_->wall) < time_file_interval_ms;
   // After a failed write, the next call tries again.
   if (!is_current
-      && replace_file(path_, fmt::format("{} {:d}\n", x.time, x.jumped)))
+      && replace_file(path_, fmt::format("{} {:d} {} {}\n", x.time, x.jumped,
+                                         x.steady_ms, x.wall)))
     kept_ = x;
 }
 

@@ -45,6 +45,10 @@ public:
   /// may be wrong.
   std::uint64_t confirmed();
 
+  /// After a jump or a long stop of a single node, returns for how many ms the
+  /// node has run without another one. Otherwise it returns 0.
+  std::uint64_t steady_ms();
+
   /// Returns why `confirmed` is 0, and what the operator can do.
   std::string advice();
 

@@ -20,10 +20,14 @@ public:
   struct memory {
     std::int64_t time = 0;
     bool jumped = false;
+    /// After a jump, the time for which the node has run without another one.
+    std::int64_t steady_ms = 0;
+    std::int64_t wall = 0;
   };
 
   /// Trusts the clock, whatever it shows.
-  jump_guard(std::int64_t wall, std::int64_t steady) : base_(wall - steady) {
+  jump_guard(std::int64_t wall, std::int64_t steady)
+      : base_(wall - steady), wall_base_(base_), last_jump_(steady) {
     // nop
   }
 
@@ -32,6 +36,8 @@ public:
       : jump_guard(wall, steady) {
     if (wall - last.time > (last.jumped ? jump_ms_max : downtime_ms_max))
       base_ = last.time - steady;
+    if (wall - last.wall <= downtime_ms_max)
+      last_jump_ -= last.steady_ms;
   }
 
   /// Returns the last trusted time plus the time that has passed since. That is
@@ -40,12 +46,19 @@ public:
     const auto jumped = wall - steady - base_ > jump_ms_max;
     if (!jumped)
       base_ = wall - steady;
-    return {base_ + steady, jumped};
+    if (wall - steady - wall_base_ > jump_ms_max)
+      last_jump_ = steady;
+    wall_base_ = wall - steady;
+    return {base_ + steady, jumped, jumped ? steady - last_jump_ : 0, wall};
   }
 
 private:
   // The trusted time at the monotonic time 0.
   std::int64_t base_;
+  // The same for the wall clock, as of the last check.
+  std::int64_t wall_base_;
+  // The monotonic time of the last jump ahead.
+  std::int64_t last_jump_;
 };
 
 } // namespace jindou::app

@@ -84,6 +84,33 @@ TEST_F(age_clock_test, pauses_if_the_clock_has_jumped_during_a_stop) {
   EXPECT_EQ(ages->confirmed(), time);
 }
 
+TEST_F(age_clock_test, counts_how_long_it_has_run_since_a_long_stop) {
+  pass(20 * day);
+  EXPECT_EQ(ages->steady_ms(), 0U);
+  time += 30 * day;
+  restart();
+  EXPECT_EQ(ages->steady_ms(), 0U);
+  pass(3 * day);
+  time += 2 * day;
+  restart();
+  pass(4 * day);
+  EXPECT_EQ(ages->steady_ms(), 7 * day);
+  EXPECT_EQ(ages->confirmed(), 0U);
+}
+
+TEST_F(age_clock_test, counts_again_after_each_further_jump) {
+  pass(20 * day);
+  for (auto jumps = 0; jumps < 2; ++jumps) {
+    error += 11 * minute;
+    EXPECT_EQ(ages->steady_ms(), 0U);
+    pass(8 * day);
+    EXPECT_EQ(ages->steady_ms(), 8 * day);
+  }
+  error += 8 * day;
+  restart();
+  EXPECT_EQ(ages->steady_ms(), 0U);
+}
+
 TEST_F(age_clock_test, ignores_a_file_without_a_time) {
   for (const auto* text : {"", "x", "-9223372036854775807 1"}) {
     std::ofstream{folder / "trusted-time"} << text;

@@ -44,14 +44,15 @@ bool has_gone_on(const std::string& data_uuid,
 } // namespace
 
 std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
-                            const run_id& own) {
+                            const run_id& own, std::uint64_t age_ms) {
+  const auto limit_ms = x.steady_ms >= age_ms ? UINT64_MAX : x.confirmed_ms;
   if (x.is_past_probation)
-    return x.confirmed_ms;
+    return limit_ms;
   std::uint64_t stopped_ms = 0;
   for (const auto& y : all)
     if (y.run.data_uuid == own.data_uuid && y.run != own)
       stopped_ms = std::max(stopped_ms, y.written_ms);
-  return std::min(x.confirmed_ms, stopped_ms);
+  return std::min(limit_ms, stopped_ms);
 }
 
 std::set<run_id> known_runs(const object_list& all,

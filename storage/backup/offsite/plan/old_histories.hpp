@@ -25,11 +25,15 @@ struct clock_trust {
   std::uint64_t confirmed_ms = UINT64_MAX;
   /// True if the service has run for `clock_probation`.
   bool is_past_probation = true;
+  /// See `age_clock::steady_ms`. Each object from before a jump is at least so
+  /// old, and the clock shows the true age of each later one.
+  std::uint64_t steady_ms = 0;
 };
 
-/// Returns the time by which objects expire, or 0 if nothing may expire.
+/// Returns the time by which objects expire that must be `age_ms` old, or 0 if
+/// none may expire.
 std::uint64_t deletion_time(const clock_trust& x, const object_list& all,
-                            const run_id& own);
+                            const run_id& own, std::uint64_t age_ms);
 
 /// Returns `run`, and the runs that have no base or log outside of `own` and
 /// the histories that had ended when it began.

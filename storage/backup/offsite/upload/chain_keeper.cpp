@@ -228,14 +228,18 @@ bool chain_keeper::may_delete(const maintenance_facts& x) const {
 result<void> chain_keeper::delete_expired(const maintenance_facts& x) {
   if (!may_delete(x))
     return {};
-  const auto now
-    = std::min(archive_.now_ms(), deletion_time(x.clock, objects_, own_.run));
-  auto plan = expired_objects(objects_, spans_, *span_, now);
+  const auto time_for = [&](std::uint64_t age_ms) {
+    return std::min(archive_.now_ms(),
+                    deletion_time(x.clock, objects_, own_.run, age_ms));
+  };
+  auto plan
+    = expired_objects(objects_, spans_, *span_, time_for(history_kept_ms));
   std::erase_if(plan.others, [this](const stored_object* y) {
     const auto* piece = y->as<base_piece>();
     return upload_ && piece != nullptr && piece->base == upload_->id();
   });
   if (plan.is_empty() && x.files_waiting.empty()) {
+    const auto now = time_for(ancestor_silence_ms);
     auto earlier = replaced_ancestor(
       archive_, silent_ancestor(objects_, spans_, x.restored, now), *span_);
     if (!earlier)

@@ -65,6 +65,33 @@ TEST_F(old_histories_test, a_clock_that_jumps_ahead_deletes_nothing) {
   EXPECT_NE(spans()[0].bases_ms[0], first_ms);
 }
 
+TEST_F(old_histories_test, deletions_resume_a_week_after_a_long_stop) {
+  live(node, 8);
+  const auto stop_ms = site.now_ms;
+  const auto first_ms = spans()[0].bases_ms[0];
+  site.now_ms += 30 * day_ms;
+  node.clock = {.confirmed_ms = 0};
+  ASSERT_TRUE(node.start());
+  for (std::uint64_t day = 1; day <= 9; ++day) {
+    node.clock.steady_ms = day * day_ms;
+    live(node, 1);
+    EXPECT_EQ(spans()[0].bases_ms[0] == first_ms, day < 7) << day;
+  }
+  EXPECT_GT(spans()[0].bases_ms[0], stop_ms);
+}
+
+TEST_F(old_histories_test, a_jump_does_not_shorten_the_life_of_an_ancestor) {
+  fake_machine next{site, "bb"};
+  restore_to(next);
+  site.now_ms += 400 * day_ms;
+  next.clock = {.confirmed_ms = 0};
+  for (std::uint64_t day = 1; day <= 16; ++day) {
+    next.clock.steady_ms = day * day_ms;
+    live(next, 1);
+    EXPECT_EQ(has_first_store(), day < 16) << day;
+  }
+}
+
 TEST_F(old_histories_test, a_base_from_the_future_goes_in_the_stated_time) {
   for (const std::uint64_t days : {1U, 3U, 8U, 9U, 365U}) {
     site.objects.clear();
