@@ -109,7 +109,7 @@ struct node_parts {
   std::function<store_state()> store;
   std::function<backup_report()> backups;
   std::function<void(offsite_request)> ask_offsite;
-  std::shared_ptr<const admin_actions> actions;
+  std::shared_ptr<admin_actions> actions;
   std::function<search_status()> search = [] { return search_status{}; };
   std::function<std::vector<service_report>()> services
     = [] { return std::vector<service_report>{}; };

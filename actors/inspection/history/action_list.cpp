@@ -75,6 +75,16 @@ std::optional<listed_action> decode_action(std::string_view line) {
   return res;
 }
 
+/// A report is `ID` or `ID:FILING`.
+bool is_word_of_resolve(const std::string& word) {
+  const auto colon = word.find(':');
+  if (colon != std::string::npos)
+    return group_in_report_id(word.substr(0, colon))
+           && parse_number<std::uint32_t>(word.substr(colon + 1));
+  return report_actions_in(word) || group_in_report_id(word)
+         || word == "--only=open";
+}
+
 } // namespace
 
 std::vector<channel_key> named_in(const request& x) {
@@ -103,7 +113,7 @@ std::string without_moderator_note(std::string_view line) {
     const auto& word = (*words)[i];
     if (word == "--note") {
       ++i;
-    } else if (report_actions_in(word) || group_in_report_id(word)) {
+    } else if (is_word_of_resolve(word)) {
       // Other words can be the rest of a note that lacks its quotes.
       res.append(" ").append(word);
       ++kept;

@@ -139,15 +139,24 @@ waiting<table> run_resolve(shell_call& call) {
   if (call.of.receives_move())
     co_return ended(outcome::failed,
                     "this node only receives a move from WuKongIM v2");
+  const auto only = text_option(call.asked, "only");
+  if (!only.empty() && only != "open")
+    co_return ended(outcome::usage, "--only must be `open`");
   report_resolution wanted{{},
                            *actions,
                            text_option(call.asked, "note"),
                            call.asked.as == role::operate};
+  wanted.is_only_for_open = !only.empty();
   for (const auto& word : std::span{words}.subspan(1))
     add_resolved_id(wanted, word);
   const auto done
     = co_await resolve_reports(call, call.of.stats, std::move(wanted));
-  co_return done ? resolved_table(*done) : rejected_resolution(done.error());
+  if (!done)
+    co_return rejected_resolution(done.error());
+  if (const auto x = resolved_action(*done, call.asked.who);
+      x && call.of.actions)
+    call.of.actions->add(*x);
+  co_return resolved_table(*done);
 }
 
 waiting<table> run_dismiss(shell_call& call) {
@@ -186,8 +195,11 @@ void add_resolve_command(registry& to, const node_parts& of) {
   x.example = "resolve recall,ban 5f0c2a9e7b1d4c38a6e0f3b2d9c8a714";
   x.arguments_min = 2;
   x.arguments_max = 1 + resolved_ids_max;
-  x.options = {{"note", option::type::text, 0, report_note_bytes_max,
-                "A note that is stored with the reports"}};
+  x.options
+    = {{"note", option::type::text, 0, report_note_bytes_max,
+        "A note that is stored with the reports"},
+       {"only", option::type::text, 1, 8,
+        "`open`, to run no action for a report that is closed already"}};
   x.run = as_call(of, run_resolve);
   to.add(std::move(x));
 }

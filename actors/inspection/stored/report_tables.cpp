@@ -183,6 +183,23 @@ table report_table(const report& x, const file_address_fun& address_of,
   return res;
 }
 
+std::optional<admin_action>
+resolved_action(const std::vector<resolved_report>& all,
+                const std::string& who) {
+  std::map<channel_key, report_actions> targets;
+  for (const auto& x : all)
+    if (x.actions != 0 && !x.target.id.empty() && !x.is_target_erased)
+      targets[x.target] |= x.actions;
+  admin_action res{"shell-operates", who, "resolved:", "resolved"};
+  for (const auto& [target, actions] : targets) {
+    res.text.append(res.named.empty() ? " " : ", ")
+      .append(report_actions_text(actions) + " for "
+              + reported_channel_text(target));
+    res.named.push_back(target);
+  }
+  return targets.empty() ? std::nullopt : std::optional{std::move(res)};
+}
+
 table resolved_table(const std::vector<resolved_report>& all) {
   const auto purges = std::ranges::any_of(all, [](const auto& x) {
     return (x.actions & bit_of(report_action::purge)) != 0;
@@ -201,7 +218,7 @@ table resolved_table(const std::vector<resolved_report>& all) {
   res.facts = {{"already_closed", std::to_string(late), kind::number}};
   if (late != 0)
     res.notes.emplace_back("A report that was already closed keeps its earlier "
-                           "actions. See `report ID`.");
+                           "actions. Its row shows what has run now.");
   if (std::ranges::any_of(all, &resolved_report::has_more))
     res.notes.emplace_back("More messages are left. Run the command again for "
                            "the reports with `more`, which are not closed.");

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/basics/recording/admin_action.hpp"
 #include "actors/inspection/table.hpp"
 #include "actors/node_api/reports/report_queue.hpp"
 
@@ -34,6 +35,12 @@ table report_table(const report& x, const file_address_fun& address_of,
 /// Returns who has set the flag `ban` or `send_ban`: `moderator`, `other` for
 /// the back end or the operator, or "" if it is not set.
 std::string restricted_by(std::uint32_t flags, std::uint32_t flag);
+
+/// Returns the admin action that names the targets of a resolution, or nothing
+/// if no action has run. The command itself names only reports, which expire.
+std::optional<admin_action>
+resolved_action(const std::vector<resolved_report>& all,
+                const std::string& who);
 
 table resolved_table(const std::vector<resolved_report>& all);
 

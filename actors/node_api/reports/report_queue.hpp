@@ -64,6 +64,8 @@ struct report_resolution {
   /// By report id, the `newest_filing` of the evidence that the caller has
   /// read.
   std::map<std::string, std::uint32_t> read_filings = {};
+  /// If true, no action runs for a report that somebody has closed already.
+  bool is_only_for_open = false;
 };
 
 struct resolved_report {
@@ -78,6 +80,7 @@ struct resolved_report {
   bool has_more = false;
   /// True if an earlier call has closed the report.
   bool was_closed = false;
+  bool is_target_erased = false;
 };
 
 /// Runs the actions for each report, waits until they are visible on all nodes,

@@ -66,6 +66,7 @@ public:
         co_return done.error();
     }
     resolved_report res{x.id, chosen, x.target};
+    res.is_target_erased = x.is_target_erased;
     // This comes last, so that a muted or banned user adds no messages to it.
     if ((chosen & bit_of(purge)) != 0)
       if (auto done = co_await purge_target(x, res); !done)
@@ -189,7 +190,9 @@ resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
   std::vector<resolved_report> res;
   action_runner runner{call, *stats, !x.by_operator};
   for (const auto& one : *found) {
-    const report_actions chosen = x.actions & actions_that_fit(one);
+    const auto is_late = x.is_only_for_open && one.state != report_state::open;
+    const report_actions chosen
+      = is_late ? 0 : x.actions & actions_that_fit(one);
     auto done = co_await runner.run(one, chosen);
     if (!done)
       co_return done.error();

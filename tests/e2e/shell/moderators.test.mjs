@@ -231,7 +231,7 @@ test('the page says when nothing has changed, and lifts the ban of a group by it
   await page.check('[data-action=ban]');
   await page.click('[data-resolve]');
   await page.click('dialog [type=submit]');
-  await page.getByText('These actions were not possible: Ban').waitFor();
+  await page.getByText('These actions have not run: Ban').waitFor();
 });
 
 test('the page says when reports can be left after a dismissal', async (t) => {

@@ -107,7 +107,20 @@ test('a moderator has one page, reads evidence as text, and bans', async () => {
   assert.deepEqual([(await ask(node, 'user eve')).ban, (await ask(node, 'user max')).ban],
     ['yes', 'no']);
   assert.deepEqual((await node.history('ann', 'team', 2)).map((x) => x.from_uid), ['ann', 'max']);
-  assert.match(JSON.stringify(await ask(node, 'recent actions')), /Mia.*resolve recall,ban/);
+  const actions = JSON.stringify(await ask(node, 'recent actions'));
+  assert.match(actions, new RegExp(`Mia.*resolve recall,ban [^"]*${ids.insult}`));
+  assert.match(actions, /resolved: recall,ban for eve\/1/);
+
+  // A colleague decides while the dialog is open.
+  const late = await report('ann', { message_id: await say('max', { type: 1, content: 'hi' }) });
+  await page.click('[data-value=open]');
+  const max = page.locator('[data-target="1/max"]', { has: page.locator(`[data-report="${late}"]`) });
+  await max.locator('[data-action=ban]').check();
+  await max.locator('[data-resolve]').click();
+  await ask(node, `resolve dismiss ${late}`, 'moderate');
+  await page.click('dialog [type=submit]');
+  await page.getByText('These actions have not run: Ban').waitFor();
+  assert.equal((await ask(node, 'user max')).ban, 'no');
 });
 
 test('only the report has the note of the moderator, until its target is erased', async () => {

@@ -62,7 +62,8 @@ export const reports = {
     'Reports that were already closed: {0}. They keep their earlier actions.',
     '此前已被关闭的举报数：{0}。之前执行的操作仍然有效。',
   ],
-  skippedActions: ['These actions were not possible: {0}', '以下操作无法执行：{0}'],
+  actionsRun: ['These actions have run: {0}', '以下操作已执行：{0}'],
+  skippedActions: ['These actions have not run: {0}', '以下操作未执行：{0}'],
   newReport: ['New', '新举报'],
 
   reportedPicture: ['A picture in the evidence', '证据中的图片'],

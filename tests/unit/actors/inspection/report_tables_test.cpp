@@ -45,6 +45,23 @@ TEST(report_tables_test, marks_the_rows_of_a_later_filing) {
                                              "message,b,Eve,8,9"}));
 }
 
+TEST(report_tables_test, an_admin_action_names_only_who_was_affected) {
+  const auto user
+    = [](const char* uid) { return channel_key{channel_type::person, uid}; };
+  const auto ban = bit_of(report_action::ban);
+  std::vector<resolved_report> all{{"1", 0, user("max")},
+                                   {.id = "2",
+                                    .actions = ban,
+                                    .target = user("ida"),
+                                    .is_target_erased = true}};
+  EXPECT_FALSE(resolved_action(all, "Mia"));
+  all.push_back({"3", ban, user("eve")});
+  all.push_back({"4", bit_of(report_action::recall), user("eve")});
+  const auto res = resolved_action(all, "Mia").value_or(admin_action{});
+  EXPECT_EQ(res.text, "resolved: recall,ban for eve/1");
+  EXPECT_EQ(res.named, std::vector{user("eve")});
+}
+
 TEST(report_tables_test, parses_lists_of_actions) {
   EXPECT_EQ(report_actions_in("dismiss"), 0);
   EXPECT_EQ(report_actions_in("ban,recall"),

@@ -47,13 +47,13 @@ function announce({ rows, facts }: Table, actions: string[]) {
   const purged = rows.reduce((sum, x) => sum + numberIn(x.purged), 0);
   if (rows.some((x) => x.more === 'yes')) return toast('bad', t('moreToPurge', purged));
   const late = numberIn(facts.already_closed);
-  const skipped = actions
-    .filter((x) => !rows.some((row) => row.actions?.split(',').includes(x)))
-    .map((x) => translate(reportActions, x));
+  const hasRun = (x: string) => rows.some((row) => row.actions?.split(',').includes(x));
+  const line = (key: 'actionsRun' | 'skippedActions', some: string[]) =>
+    some.length > 0 ? [t(key, some.map((x) => translate(reportActions, x)).join(', '))] : [];
   const lines = [
     t(purged > 0 ? 'closedAndPurged' : 'reportsClosed', rows.length - late, purged),
-    ...(late > 0 ? [t('alreadyClosed', late)] : []),
-    ...(skipped.length > 0 ? [t('skippedActions', skipped.join(', '))] : []),
+    ...(late > 0 ? [t('alreadyClosed', late), ...line('actionsRun', actions.filter(hasRun))] : []),
+    ...line('skippedActions', actions.filter((x) => !hasRun(x))),
   ];
   toast(
     lines.length > 1 ? 'warn' : 'good',
@@ -61,7 +61,10 @@ function announce({ rows, facts }: Table, actions: string[]) {
   );
 }
 
-/** With `filing`, the node refuses to close a report that has newer evidence. */
+/**
+ * With `filing`, the node refuses to close a report that has newer evidence. A colleague can have
+ * closed a report since the page has shown it, and that decision stays.
+ */
 function resolution(rows: Row[], actions: string[]): Change {
   const danger = actions.length > 0;
   const ids = rows.map((x) => (x.filing ? `${x.id}:${x.filing}` : x.id)).join(' ');
@@ -70,7 +73,7 @@ function resolution(rows: Row[], actions: string[]): Change {
     effect: danger ? 'resolveEffect' : 'dismissEffect',
     danger,
     fields: [{ name: 'note', label: 'optionalNote', optional: true }],
-    line: ({ note }) => `resolve ${actions.join(',') || 'dismiss'} ${ids}${option('note', note)}`,
+    line: ({ note }) => `resolve ${actions.join(',') || 'dismiss'} ${ids} --only=open${option('note', note)}`,
     onDone: (table) => announce(table, actions),
   };
 }

@@ -30,6 +30,14 @@ TEST(action_list_test, keeps_a_command_through_many_http_requests) {
   EXPECT_EQ(x.all()[1].text.size(), action_list::text_bytes_max);
 }
 
+TEST(action_list_test, a_report_with_its_filing_was_not_listed) {
+  const auto id = std::string(32, 'a');
+  const auto line = "resolve ban " + id + ":2 --only=open";
+  EXPECT_EQ(without_moderator_note(line), line);
+  EXPECT_EQ(without_moderator_note(line + " --note is " + id + ":fraud"),
+            line + " (the rest is not logged)");
+}
+
 TEST(action_list_test, a_moderators_note_was_listed) {
   const auto plain = "resolve recall,ban " + std::string(32, 'a');
   EXPECT_EQ(without_moderator_note(plain), plain);
