@@ -24,6 +24,9 @@ export const shopOf = (uid) => /^([^:]+):/.exec(uid)?.[1];
 
 export const staffOf = (shop) => [...names.keys()].filter((x) => shop && shopOf(x) === shop);
 
+/** Two users can have several tickets, so a ticket is no one-to-one chat. */
+const groupOf = (listing, buyer) => `${listing.shop}:${listing.id}-${buyer}`;
+
 const isOf = (shop, group) => group.startsWith(`${shop}:`);
 
 /** The notes have the `extra` of their ticket, but are none. */
@@ -36,10 +39,17 @@ export class Desk {
     this.#chat = chat;
   }
 
-  /** Returns the group of a buyer's ticket. Two users can have several, so it is not one-to-one. */
+  /** Returns the group of a buyer's ticket, or nothing if the buyer has never asked or ordered. */
+  async find(listing, buyer) {
+    const group = groupOf(listing, buyer);
+    return ticketIn(await this.#chat.groups.get(group)) && group;
+  }
+
+  /** Makes a ticket, or gives a closed one back to the team. Returns its group. */
   async open(listing, buyer) {
-    const group = `${listing.shop}:${listing.id}-${buyer}`;
-    await this.#update(group, (old) => old ?? { listing: listing.id, buyer, closed: false });
+    const group = groupOf(listing, buyer);
+    await this.#update(group, (old) => !old ? { listing: listing.id, buyer, closed: false }
+      : old.closed && { ...old, closed: false, agent: undefined });
     return group;
   }
 
@@ -50,8 +60,6 @@ export class Desk {
     const payload = { type: orderType, content: `Order: ${listing.title}`, title: listing.title,
       price, buyer: names.get(buyer) };
     await this.#chat.send({ group, payload, idempotencyKey });
-    // A closed ticket alerts nobody, so it goes back to the team.
-    await this.#update(group, (old) => old?.closed && { ...old, closed: false, agent: undefined });
     return group;
   }
 
@@ -75,7 +83,7 @@ export class Desk {
 
   /** Handles a message of the webhook, which can come more than once. */
   async receive(message) {
-    // A view of a listing makes a ticket too, so only its first message puts it into a tab.
+    // A buyer can open a ticket and write nothing, so only its first message puts it into a tab.
     if (message.group && message.seq === 1)
       await this.change(shopOf(message.group), message.group, { asked: true });
     const choice = await this.#chat.choice(message);

@@ -25,8 +25,9 @@ async function setUp(t) {
   return { chat, desk: new Desk(chat), rightOf, badges, historyOf };
 }
 
-it('alerts the staff and then only the agent, and lets nobody write in a closed ticket', async (t) => {
+it('alerts the staff and then only the agent, and freezes a closed ticket until the buyer asks again', async (t) => {
   const { chat, desk, rightOf, badges } = await setUp(t);
+  assert.deepEqual([await desk.find(bike, 'alice'), await desk.find(bike, 'alice')], [undefined, undefined]);
   const group = await desk.open(bike, 'alice');
   const rights = () => Promise.all(['alice', 'wheels:sam', 'wheels:kim'].map((x) => rightOf(x, group)));
   await chat.send({ group, sender: 'alice', text: 'Is it available?' });
@@ -43,9 +44,12 @@ it('alerts the staff and then only the agent, and lets nobody write in a closed 
   await desk.assign('wheels', group, 'wheels:kim', 'wheels:sam');
   await desk.change('wheels', group, { closed: true });
   assert.equal(await desk.assign('wheels', group, 'wheels:sam', 'wheels:kim'), false);
-  await desk.open(bike, 'alice');
+  assert.equal(await desk.find(bike, 'alice'), group);
   assert.deepEqual([await rights(), await badges()], [['frozen', 'observer', 'frozen'], [0, 1]]);
   assert.equal(await rightOf('wheels:sam', notesGroup), 'allowed');
+
+  await desk.open(bike, 'alice');
+  assert.deepEqual([await rights(), await badges()], [['allowed', 'observer', 'observer'], [1, 1]]);
 });
 
 it('lets the first of two agents keep a ticket, and loses no other change', async (t) => {

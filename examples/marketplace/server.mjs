@@ -28,6 +28,8 @@ const notFound = [404, { error: 'not found' }];
 
 async function answerBuyer(route, query, uid) {
   const listing = offers().find(({ id }) => id === query.get('listing'));
+  if (listing && route === 'GET /api/chat')
+    return [200, { group: await desk.find(listing, uid) }];
   if (listing && route === 'POST /api/chat')
     return [200, { group: await desk.open(listing, uid) }];
   // With the key of the page, a second click orders nothing.

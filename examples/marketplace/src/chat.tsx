@@ -1,5 +1,5 @@
 // Everything that the marketplace needs for its chats.
-import type { HTMLAttributes, ReactElement } from 'react';
+import { type HTMLAttributes, type ReactElement, useSyncExternalStore } from 'react';
 
 import { type Person, user } from './api';
 
@@ -9,15 +9,27 @@ interface Message {
   readonly payload?: Readonly<Record<string, unknown>>;
 }
 
-export interface ChatId {
+interface ChatId {
   readonly id: string;
   readonly type: number;
 }
 
 /** The part of the element's client that this page uses. */
-export interface Client {
+interface Client {
   readonly subscribe: (listener: () => void) => () => void;
   summary(chat: ChatId): { readonly extra?: Readonly<Record<string, unknown>> };
+}
+
+export interface OpenTicket {
+  readonly chat: ChatId;
+  readonly client: Client;
+}
+
+const noChanges = () => (): void => undefined;
+
+/** Follows the fields that desk.mjs stores in the group. */
+export function useTicket(open?: OpenTicket): { agent?: string; closed?: boolean } | undefined {
+  return useSyncExternalStore(open?.client.subscribe ?? noChanges, () => open?.client.summary(open.chat).extra);
 }
 
 interface ElementProps extends HTMLAttributes<HTMLElement> {
@@ -25,6 +37,7 @@ interface ElementProps extends HTMLAttributes<HTMLElement> {
   'token-url': string;
   'group'?: string;
   'labels'?: string;
+  'without'?: string;
   'tabs'?: readonly { title: string; labels: readonly string[] }[];
   'findPeople'?: (text: string) => readonly Person[];
   'renderMessage'?: (message: Message) => Node | undefined;

@@ -1,24 +1,12 @@
 // The help desk of a shop: its tickets, in tabs by their labels.
-import { type ReactElement, useCallback, useState, useSyncExternalStore } from 'react';
+import { type ReactElement, useCallback, useState } from 'react';
 
 import { call, type Market, user } from './api';
-import { Chat, type ChatId, type Client } from './chat';
+import { Chat, type OpenTicket, useTicket } from './chat';
 
 const groupType = 2;
 const tabs = Object.entries({ Waiting: ['waiting'], Mine: ['open', `agent:${user}`], Closed: ['closed'], All: [] })
   .map(([title, labels]) => ({ title, labels }));
-
-interface OpenTicket {
-  readonly chat: ChatId;
-  readonly client: Client;
-}
-
-const noChanges = () => (): void => undefined;
-
-/** Follows the fields that desk.mjs stores in the group. */
-function useTicket(open?: OpenTicket): { agent?: string; closed?: boolean } | undefined {
-  return useSyncExternalStore(open?.client.subscribe ?? noChanges, () => open?.client.summary(open.chat).extra);
-}
 
 export function DeskPage({ market: { server, shop, listings, colleagues } }: { market: Market }): ReactElement {
   const [listing, setListing] = useState('');
@@ -54,7 +42,8 @@ export function DeskPage({ market: { server, shop, listings, colleagues } }: { m
         {action('reopen', 'Reopen', ticket?.closed === true)}
       </nav>
       {failure && <p role="alert">{failure.message}</p>}
-      <Chat server={server} tabs={tabs} labels={listing} findPeople={findPeople}
+      {/* A deleted ticket would still wait, but this agent would no longer see it. */}
+      <Chat server={server} tabs={tabs} labels={listing} without="delete-chat" findPeople={findPeople}
         onjindou-open={({ detail: { chat }, target }) =>
           setOpen(chat?.type === groupType ? { chat, client: target.chat } : undefined)} />
       <button className="leave" onClick={leave}>Leave the marketplace</button>

@@ -3,7 +3,7 @@ import { type ReactElement, StrictMode, useEffect, useState, useSyncExternalStor
 import { createRoot } from 'react-dom/client';
 
 import { call, type Listing, type Market, user } from './api';
-import { Chat } from './chat';
+import { Chat, type OpenTicket, useTicket } from './chat';
 import { DeskPage } from './desk';
 
 function ListingPage({ server, listing }: { server: string; listing: Listing }): ReactElement {
@@ -11,13 +11,17 @@ function ListingPage({ server, listing }: { server: string; listing: Listing }):
   const [failure, setFailure] = useState<Error>();
   const [key] = useState(() => crypto.getRandomValues(new Uint32Array(4)).join('_'));
   const [isOrdered, setOrdered] = useState(false);
-  const buy = (): void => {
+  const [open, setOpen] = useState<OpenTicket>();
+  const isClosed = useTicket(open)?.closed;
+  const post = async (name: 'chat' | 'order'): Promise<void> => {
     setFailure(undefined);
-    call('POST', 'order', { listing: listing.id, key }).then(() => setOrdered(true), setFailure);
+    setGroup((await call<{ group: string }>('POST', name, { listing: listing.id, key })).group);
   };
+  const ask = (): Promise<void> => post('chat').catch(setFailure);
+  const buy = (): Promise<void> => post('order').then(() => setOrdered(true), setFailure);
   useEffect(() => {
-    call<{ group: string }>('POST', 'chat', { listing: listing.id })
-      .then((x) => setGroup(x.group), setFailure);
+    call<{ group?: string }>('GET', 'chat', { listing: listing.id })
+      .then((x) => setGroup((known) => known ?? x.group), setFailure);
   }, [listing.id]);
   return (
     <div className="listing">
@@ -26,9 +30,11 @@ function ListingPage({ server, listing }: { server: string; listing: Listing }):
         <h2>{listing.title}</h2>
         <p>€{listing.price}, sold by {listing.shop}</p>
         <button disabled={isOrdered} onClick={buy}>{isOrdered ? 'Ordered' : 'Buy'}</button>
+        {(!group || isClosed) && <button onClick={ask}>{group ? 'Ask again' : 'Ask a question'}</button>}
         {failure && <p role="alert">{failure.message}</p>}
       </article>
-      {group && <Chat server={server} group={group} />}
+      {group && <Chat server={server} group={group}
+        onjindou-open={({ detail: { chat }, target }) => setOpen(chat && { chat, client: target.chat })} />}
     </div>
   );
 }

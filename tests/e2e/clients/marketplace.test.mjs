@@ -51,10 +51,12 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   const listing = alice.page.locator('.listing');
   const texts = () => listing.locator('.message .text').allTextContents();
 
+  await alice.click('Ask a question');
   await listing.locator('textarea').fill('Hello! Is the bike still available?');
   await listing.locator('.send').click();
   await tabOf(sam, 'Waiting Chats: 1, unread: 1').waitFor();
   await sam.openChat('City bike: Alice Liddell');
+  assert.equal(await sam.page.locator('jindou-chat').evaluate((x) => x.getAttribute('without') ?? x.without), 'delete-chat');
   await sam.click('Take over');
   await sam.page.locator('textarea:enabled').waitFor();
   await sam.say('Yes. You can pick it up on Saturday.');
@@ -79,7 +81,10 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   assert.equal(await sam.page.locator('.order').count(), 1);
 
   // The same two users have another chat about another listing.
-  await alice.page.getByRole('link', { name: 'Kick scooter' }).click();
+  await Promise.all([alice.page.waitForResponse(/api\/chat.*scooter/),
+    alice.page.getByRole('link', { name: 'Kick scooter' }).click()]);
+  assert.equal(await chat.groups.get('wheels:scooter-alice'), undefined);
+  await alice.click('Ask a question');
   await alice.shows('.listing .conversation h2', 'Kick scooter');
   assert.deepEqual([await texts(), await listing.locator('.order').count()], [[], 0]);
 
@@ -129,6 +134,9 @@ it('has a ticket for each listing, orders that no user can forge, offers and a h
   await offers('Reopen');
   await tabOf(kim, 'Closed').click();
   await lists('Kick scooter');
+  await alice.click('Ask again');
+  await listing.locator('textarea:enabled').waitFor();
+  await tabOf(kim, 'Waiting Chats: 1').waitFor();
 
   // Colleagues need no allow list.
   await tabOf(kim, 'All').click();
