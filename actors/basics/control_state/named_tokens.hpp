@@ -2,6 +2,7 @@
 
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/raft/cache_validity.hpp"
+#include "messages/users/manager_token_prefix.hpp"
 
 #include <map>
 #include <memory>
@@ -20,7 +21,7 @@ class named_tokens {
 public:
   /// Each token is stored under a key that consists of this prefix and the name
   /// of the token.
-  static constexpr std::string_view prefix = "manager token ";
+  static constexpr std::string_view prefix = manager_token_prefix;
 
   /// The name of the token from `http.manager-token-file`. That token is not
   /// stored through Raft and cannot be removed, so an operator always keeps

@@ -31,7 +31,7 @@ enum class erased : std::uint8_t {
 
 /// Says whether a command can take a right away, as a ban or a removal does.
 /// A restore to an earlier moment gives that right back, so it must list the
-/// command (`storage/backup/restore/later_changes.hpp`).
+/// command (`storage/backup/restore/revoked_rights.cpp`).
 enum class revokes : std::uint8_t { unstated, no, yes };
 
 /// One row of the table.
@@ -69,7 +69,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::message_expire, 1, notifies::revision, erased::never, revokes::no},
   {op::log_trim, 1, notifies::nobody, erased::never, revokes::no},
   {op::message_edit, 2, notifies::revision, erased::always, revokes::no},
-  {op::messages_delete, 2, notifies::revision, erased::always, revokes::yes},
+  {op::messages_delete, 2, notifies::revision, erased::always, revokes::no},
   {op::user_drop, 2, notifies::user, erased::always, revokes::no},
   {op::sender_drop, 2, notifies::nobody, erased::always, revokes::no},
   {op::control_drop, 2, notifies::nobody, erased::always, revokes::no},
@@ -77,7 +77,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::table_put, 3, notifies::nobody, erased::if_rejected, revokes::yes},
   {op::table_drop, 3, notifies::nobody, erased::always, revokes::yes},
   {op::allowed_drop, 3, notifies::channel, erased::always, revokes::no},
-  {op::profile_put, 3, notifies::nobody, erased::if_rejected, revokes::no},
+  {op::profile_put, 3, notifies::nobody, erased::if_rejected, revokes::yes},
   {op::group_create, 3, notifies::channel, erased::if_rejected, revokes::no},
   {op::group_add, 3, notifies::channel, erased::never, revokes::no},
   {op::group_remove, 3, notifies::channel, erased::never, revokes::yes},

@@ -1,11 +1,9 @@
 #include "storage/backup/restore/later_changes.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/log/commands/command_traits.hpp"
 
 #include <algorithm>
-#include <string_view>
 #include <utility>
 #include <variant>
 
@@ -16,17 +14,10 @@ namespace {
 /// Most entries are of other commands, and need not be decoded.
 bool may_be_later_change(const record::head& x) {
   using enum command::op;
-  constexpr std::array all{control_put,   group_erase,     channel_put,
-                           flag_put,      group_freeze,    channel_disband,
-                           group_disband, messages_delete, group_put};
+  const command::op code{x.op};
   return x.kind == record::kind::command
-         && std::ranges::find(all, command::op{x.op}) != all.end();
-}
-
-bool starts_erasure_of_user(const command::control_put& x) {
-  const std::string_view name = x.name;
-  return name.starts_with(running_erasure_prefix)
-         && name.substr(name.rfind('/')).starts_with("/uid");
+         && (command::traits_of(code).revokes == command::revokes::yes
+             || code == messages_delete || code == group_add);
 }
 
 } // namespace
@@ -37,55 +28,36 @@ void later_changes::add(byte_span rec, std::uint64_t time_ms) {
   const auto decoded = command::decode(rec);
   if (!decoded)
     return;
-  now_ms_ = time_ms;
-  const auto* whole = std::get_if<command::group_put>(&*decoded);
-  if (whole == nullptr)
-    return add_command(&*decoded);
-  for (const auto& step : command::steps_of(*whole))
-    add_command(&step);
+  if (const auto* x = std::get_if<command::messages_delete>(&*decoded))
+    deletions_ += x->messages.size();
+  for (const auto& x : right_changes_of(*decoded))
+    if (!is_step_of_erasure(x))
+      note(x, time_ms);
 }
 
-void later_changes::add_command(const command::any* x) {
-  using namespace command;
-  if (const auto* put = std::get_if<control_put>(x);
-      put != nullptr && starts_erasure_of_user(*put))
-    note(change_kind::user_erased, {channel_type::person, put->value}, true);
-  if (const auto* erase = std::get_if<group_erase>(x);
-      erase != nullptr && !is_command_channel(erase->channel.id))
-    note(change_kind::group_erased, erase->channel, true);
-  if (const auto* put = std::get_if<channel_put>(x);
-      put != nullptr && !put->only_if_missing)
-    note_flags(put->channel, UINT32_MAX, put->flags);
-  if (const auto* put = std::get_if<flag_put>(x))
-    note_flags(put->channel, put->flag, put->on ? put->flag : 0);
-  if (const auto* freeze = std::get_if<group_freeze>(x))
-    note(change_kind::frozen, freeze->channel, freeze->frozen);
-  if (const auto* disband = std::get_if<channel_disband>(x))
-    note(change_kind::disbanded, disband->channel, true);
-  if (const auto* disband = std::get_if<group_disband>(x))
-    note(change_kind::disbanded, disband->channel, true);
-  if (const auto* deletion = std::get_if<messages_delete>(x))
-    deletions_ += deletion->messages.size();
+bool later_changes::is_step_of_erasure(const right_change& x) const {
+  const auto is_erased = [this](std::string_view uid) {
+    return times_[std::to_underlying(change_kind::user_erased)].contains(
+      {{channel_type::person, std::string{uid}}, {}});
+  };
+  if (x.kind == change_kind::removed || x.kind == change_kind::disallowed)
+    return is_erased(x.detail);
+  if (x.subject.type != channel_type::person
+      || (x.kind != change_kind::purged && !is_routine(x.kind)))
+    return false;
+  const auto ends = split_channel_id(x.subject.id);
+  return ends ? is_erased(ends->first) || is_erased(ends->second)
+              : is_erased(x.subject.id);
 }
 
-void later_changes::note_flags(const channel_key& subject,
-                               std::uint32_t written, std::uint32_t raised) {
-  namespace bits = command::channel_flags;
-  for (const auto& [bit, kind] : {std::pair{bits::ban, change_kind::banned},
-                                  {bits::send_ban, change_kind::send_banned},
-                                  {bits::disband, change_kind::disbanded}})
-    if ((written & bit) != 0)
-      note(kind, subject, (raised & bit) != 0);
-}
-
-void later_changes::note(change_kind kind, const channel_key& subject,
-                         bool is_on) {
-  auto& all = times_[static_cast<std::size_t>(kind)];
-  if (!is_on)
-    all.erase(subject);
+void later_changes::note(const right_change& x, std::uint64_t time_ms) {
+  auto& all = times_[std::to_underlying(x.kind)];
+  const std::pair key{x.subject, x.detail};
+  if (!x.revokes)
+    all.erase(key);
   else if (all.size() < listed_per_kind_max)
-    all.try_emplace(subject, now_ms_);
-  else if (!all.contains(subject))
+    all.try_emplace(key, time_ms);
+  else if (!all.contains(key))
     ++unlisted_;
 }
 
@@ -93,8 +65,11 @@ std::vector<later_change> later_changes::listed() const {
   std::vector<later_change> res;
   for (std::size_t kind = 0; kind < change_kinds; ++kind)
     for (const auto& [key, time_ms] : times_[kind])
-      res.push_back({static_cast<change_kind>(kind), key, time_ms});
-  std::ranges::stable_sort(res, {}, &later_change::time_ms);
+      res.push_back(
+        {static_cast<change_kind>(kind), key.first, time_ms, key.second});
+  std::ranges::stable_sort(res, {}, [](const later_change& x) {
+    return std::pair{is_routine(x.kind), x.time_ms};
+  });
   return res;
 }
 

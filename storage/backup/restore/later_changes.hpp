@@ -3,25 +3,17 @@
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/log/commands/command.hpp"
+#include "storage/backup/restore/revoked_rights.hpp"
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <string>
+#include <utility>
 #include <vector>
 
 namespace jindou::storage::backup_log {
-
-enum class change_kind : std::uint8_t {
-  user_erased,
-  group_erased,
-  banned,
-  send_banned,
-  frozen,
-  disbanded,
-};
-
-constexpr std::size_t change_kinds = 6;
 
 struct later_change {
   change_kind kind = change_kind::user_erased;
@@ -29,12 +21,14 @@ struct later_change {
   channel_key subject;
   /// Units: ms since 1970.
   std::uint64_t time_ms = 0;
+  std::string detail = {};
 
   bool operator==(const later_change&) const = default;
 };
 
-/// Collects the erasures and bans that a restore undoes, because they follow
-/// its moment. It does not know whether the replicas have rejected one. Pure.
+/// Collects the erasures and the losses of rights that a restore undoes,
+/// because they follow its moment. It does not know whether the replicas have
+/// rejected one, or whether it has changed anything. Pure.
 class later_changes {
 public:
   /// Each kind has its own limit, so that a flood of one hides no other.
@@ -43,7 +37,8 @@ public:
   /// Takes a log record. A change that a later record lifts leaves the list.
   void add(byte_span rec, std::uint64_t time_ms);
 
-  /// Returns the changes in the order of their times.
+  /// Returns the changes in the order of their times, but the routine ones
+  /// last.
   std::vector<later_change> listed() const;
 
   /// The number of changes beyond the limit.
@@ -57,13 +52,14 @@ public:
   }
 
 private:
-  void note(change_kind kind, const channel_key& subject, bool is_on);
-  void add_command(const command::any* x);
-  void note_flags(const channel_key& subject, std::uint32_t written,
-                  std::uint32_t raised);
+  /// The line of an erasure stands for all its steps.
+  bool is_step_of_erasure(const right_change& x) const;
+  void note(const right_change& x, std::uint64_t time_ms);
 
-  std::array<std::map<channel_key, std::uint64_t>, change_kinds> times_;
-  std::uint64_t now_ms_ = 0;
+  /// For each kind, the times by subject and detail.
+  std::array<std::map<std::pair<channel_key, std::string>, std::uint64_t>,
+             change_kinds>
+    times_;
   std::uint64_t unlisted_ = 0;
   std::uint64_t deletions_ = 0;
 };

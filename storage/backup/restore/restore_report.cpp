@@ -6,21 +6,14 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <array>
 
 namespace jindou::storage {
 
 namespace {
 
 std::string undone_line(const backup_log::later_change& x) {
-  constexpr std::array<const char*, backup_log::change_kinds> words{
-    "erased", "erased", "banned", "muted", "froze", "disbanded"};
-  const auto subject = x.subject.type == channel_type::person
-                         ? "user "
-                         : fmt::format("channel {}/", unsigned{x.subject.type});
-  return fmt::format("  {}  {} {}{}\n", moment_text(x.time_ms / 1'000 * 1'000),
-                     words[static_cast<std::size_t>(x.kind)], subject,
-                     visible(x.subject.id));
+  return fmt::format("  {}  {}\n", moment_text(x.time_ms / 1'000 * 1'000),
+                     change_text(x.kind, x.subject, x.detail));
 }
 
 } // namespace
@@ -60,7 +53,7 @@ std::string undone_text(const chosen_moment& x,
   const auto end = moment_text(std::max(done.read_until_ms, x.until_ms));
   const auto all = done.later.listed();
   auto res = all.empty()
-               ? "the log has no later erasure or ban up to " + end + '\n'
+               ? "no later change has taken a right away up to " + end + '\n'
                : "these changes up to " + end
                    + " are undone. Repeat those that were intended:\n";
   for (const auto& one : all)
