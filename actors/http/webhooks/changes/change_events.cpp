@@ -63,7 +63,8 @@ change_event event_of_channel(const channel_event& x) {
     out.number("role", static_cast<unsigned>(head.role));
   return {head.event, head.time, out.end(),
           fmt::format("channel {}/{} ({})", visible(head.channel.id),
-                      unsigned{head.channel.type}, head.kind)};
+                      unsigned{head.channel.type}, head.kind),
+          head.channel};
 }
 
 waiting<result<change_event_page>> read_channel_events(node_call& call,
@@ -98,8 +99,11 @@ waiting<result<change_event_page>> read_report_events(node_call& call,
       co_return found.error();
     if (auto& stored = *found) {
       const auto shown = report_from(*std::move(stored), false);
-      res.events.push_back({x.position, shown.opened,
-                            http::report_entry_json(shown), "report " + x.id});
+      res.events.push_back({x.position,
+                            shown.opened,
+                            http::report_entry_json(shown),
+                            "report " + x.id,
+                            {0, x.id}});
     }
   }
   co_return res;
@@ -116,7 +120,7 @@ change_event event_of_poll(const keyed::poll_row& x) {
     .number("closed_at_ms", x.closed_at);
   add_notes_of(out, x.channel.type, x.channel.id);
   return {x.close_event, x.closed_at, out.end(),
-          fmt::format("poll {}", x.message_id)};
+          fmt::format("poll {}", x.message_id), x.channel};
 }
 
 waiting<result<change_event_page>> read_poll_events(node_call& call,
@@ -151,8 +155,8 @@ read_change_events(node_call call, hook which, change_range range) {
   // A message with version 0 has only lost a quote.
   for (const auto& x : page->changes)
     if (x.message.deleted == (which == hook::deleted) && x.message.version != 0)
-      res.events.push_back(
-        {x.change, x.message.updated, change_json(x), describe_change(x)});
+      res.events.push_back({x.change, x.message.updated, change_json(x),
+                            describe_change(x), x.channel});
   co_return res;
 }
 

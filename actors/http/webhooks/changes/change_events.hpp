@@ -19,6 +19,8 @@ struct change_event {
   std::string json;
   /// Names the event in the log.
   std::string description;
+  /// The events of one chat keep their order. A report is a chat of its own.
+  channel_key chat = {};
 };
 
 /// The members mean the same as in `revision_page`.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/webhooks/changes/change_events.hpp"
+#include "actors/http/webhooks/changes/change_lanes.hpp"
 #include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/log_positions.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
@@ -8,7 +9,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <vector>
 
 namespace jindou::actors::webhooks {
@@ -18,7 +18,8 @@ namespace jindou::actors::webhooks {
 /// reads them again for each attempt, so it never sends a replaced payload.
 ///
 /// A request that fails is halved until a single event fails. Later events of
-/// that Raft group then wait, and the other groups continue.
+/// that chat then wait, and the other chats continue. The saved position stays
+/// before that event, so the next leader sends all later ones again.
 class change_feed final : public feed {
 public:
   /// Shape: `reports_changes(which)` is true.
@@ -39,25 +40,10 @@ public:
   webhook_backlog backlog() const override;
 
 private:
-  /// The event that failed as the only event of a request.
-  struct failed_event {
-    change_number change = 0;
-    rejection state;
-  };
-
-  struct group_state {
-    /// The changes up to this number are reported. The saved position is less
-    /// exact, because it counts whole log entries.
-    change_number passed = 0;
-    std::int64_t next_read_ms = 0;
-    /// The wall-clock time of the oldest waiting event, or 0.
-    std::int64_t oldest_ms = 0;
-    std::optional<failed_event> blocked = {};
-  };
-
   /// The request that is in flight.
   struct attempt {
     group_id group = 0;
+    channel_key lane;
     std::size_t count = 0;
     /// The first event. The log names it if the request fails.
     change_event first = {};
@@ -68,11 +54,10 @@ private:
   };
 
   rejection::context context() const;
-  std::size_t request_size(const group_state& x) const;
-  bool is_due(group_id group, std::int64_t now_ms);
+  std::size_t request_size(const change_lanes::lane& x) const;
   void read(group_id group);
-  waiting<void> read_page(change_range range);
-  void on_page(group_id group, change_event_page page);
+  waiting<void> read_page(change_range range, channel_key lane);
+  void on_page(group_id group, channel_key lane, change_event_page page);
   void pass(const attempt& x);
   void on_response(const attempt& x, const response& answer);
   void block(const attempt& x, const response& answer);
@@ -80,7 +65,7 @@ private:
   const feed_services& services_;
   hook which_;
   log_positions positions_;
-  std::map<group_id, group_state> groups_;
+  std::map<group_id, change_lanes> groups_;
   retry_pace pace_;
   /// The number of requests that the back end has accepted.
   std::uint64_t accepted_ = 0;

@@ -13,6 +13,11 @@ protected:
     for (const auto& number : numbers)
       edit(store(group, "original"), number);
   }
+
+  /// All these chats are in one Raft group.
+  void edit_in(const std::string& chat, const std::string& number) {
+    edit(store(1, "original", {channel_type::group, chat}), number);
+  }
 };
 
 TEST_F(change_feed_test, reports_each_new_edit_once_in_its_latest_state) {
@@ -74,7 +79,7 @@ TEST_F(change_feed_test, reports_a_group_only_while_it_leads_it) {
   EXPECT_EQ(delivered(), (texts{"two", "one"}));
 }
 
-TEST_F(change_feed_test, a_rejected_event_holds_its_group_until_it_is_skipped) {
+TEST_F(change_feed_test, a_rejected_event_holds_its_chat_until_it_is_skipped) {
   start();
   store_edited(1, {"a", "b", "bad", "c"});
   pass(1'000);
@@ -87,6 +92,52 @@ TEST_F(change_feed_test, a_rejected_event_holds_its_group_until_it_is_skipped) {
   EXPECT_EQ(delivered(), (texts{"a", "b", "other", "c"}));
   EXPECT_EQ(count(counter::webhook_notify_dropped), 1U);
   EXPECT_EQ(tested->backlog().lag_ms, 0);
+}
+
+TEST_F(change_feed_test, a_rejected_event_holds_back_no_other_chat) {
+  start();
+  edit_in("held", "bad");
+  edit_in("free", "a");
+  edit_in("held", "later");
+  pass(5'000);
+  for (int i = 0; i < 150; ++i) // They fill more than one page.
+    remove({&store(1, "of the other hook")});
+  edit_in("held", "last");
+  edit_in("free", "b");
+  EXPECT_EQ(settle(), "postponed");
+  EXPECT_EQ(delivered(), (texts{"a", "b"}));
+  EXPECT_EQ(tested->backlog().lag_ms, 5'000);
+  status_of_bad = 200;
+  pass(70'000);
+  edit_in("held", "new");
+  EXPECT_EQ(settle(), "done");
+  EXPECT_EQ(delivered(), (texts{"a", "b", "bad", "later", "last", "new"}));
+  EXPECT_EQ(tested->backlog().lag_ms, 0);
+}
+
+TEST_F(change_feed_test, loses_no_event_of_a_held_chat_in_a_restart) {
+  start();
+  edit_in("held", "bad");
+  edit_in("free", "a");
+  pass(5'000);
+  status_of_bad = 200;
+  start();
+  pass(5'000);
+  EXPECT_EQ(delivered(), (texts{"a", "bad", "a"}));
+}
+
+TEST_F(change_feed_test, holds_few_chats_while_every_request_is_rejected) {
+  start();
+  status = 500;
+  for (int i = 0; i < 100; ++i)
+    edit_in(std::to_string(i), "x");
+  pass(200'000);
+  requests = 0;
+  pass(60'000);
+  EXPECT_LT(requests, 200U);
+  status = 200;
+  pass(70'000);
+  EXPECT_EQ(delivered().size(), 100U);
 }
 
 TEST_F(change_feed_test, skips_nothing_while_the_back_end_is_down) {
