@@ -96,6 +96,23 @@ test('reading the long list has used up no further calls', async () => {
   assert.equal(await extraCalls(), 0);
 });
 
+test('a page with channels names a group once while its user is removed and added', async () => {
+  await save('changing', { members: ['rita', 'omar'] });
+  await write('changing');
+  for (let round = 0; round < 40; round += 1) {
+    let isChanging = true;
+    const change = node.must(`/channel/subscriber_${round % 2 ? 'add' : 'remove'}`, { ...group('changing'), subscribers: ['omar'] })
+      .finally(() => { isChanging = false; });
+    const lookUp = async () => {
+      while (isChanging) {
+        const page = await node.must('/conversation/page', { uid: 'omar', channels: [group('changing')] });
+        assert.equal(page.conversations.length + page.removed.length, 1, JSON.stringify(page));
+      }
+    };
+    await Promise.all([change, lookUp(), lookUp()]);
+  }
+});
+
 test('a page with channels names a deleted chat once while a message brings it back', async () => {
   await save('returning', { members: ['rita', 'omar'] });
   await write('returning');

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/catch_up/changed_chats.hpp"
 #include "actors/http/api/catch_up/cursor_keys.hpp"
+#include "actors/http/api/catch_up/read_again.hpp"
 #include "actors/http/api/catch_up/rollback_check.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
@@ -281,16 +282,17 @@ waiting<result<std::string>> read_page(http_call& call, catch_up x,
   co_return catch_up_json(x.request.uid, rows->json, page, next, x.reset);
 }
 
-/// Adds the members `conversations`, `more` and `next` to `to`.
-waiting<result<void>> add_ranked_rows(http_call& call, const catch_up& x,
-                                      const ranked_chats& ranked,
-                                      json_object& to) {
+/// Adds the members `conversations`, `more` and `next` to `to`. Returns the
+/// chats of `ranked` that are still listed.
+waiting<result<std::vector<changed_chat>>>
+add_ranked_rows(http_call& call, const catch_up& x, const ranked_chats& ranked,
+                json_object& to) {
   const auto chosen = ranked.page();
   std::vector<conversation_view> views(chosen.size());
   std::ranges::transform(chosen, views.begin(), &ranked_chat::of);
   changed_chats chats{x.cursor, chosen.size(), {}};
   if (auto done = co_await add_changed(call, x, std::move(views), chats); !done)
-    co_return done;
+    co_return done.error();
   auto page = chats.take();
   const auto place = [&chosen](const changed_chat& one) {
     return std::ranges::find(chosen, one.of.channel,
@@ -307,7 +309,7 @@ waiting<result<void>> add_ranked_rows(http_call& call, const catch_up& x,
     to.text("next", place(page[rows->count - 1])->rank.text());
   else if (ranked.has_more())
     to.text("next", chosen.back().rank.text());
-  co_return result<void>{};
+  co_return page;
 }
 
 waiting<result<std::string>> read_ranked_page(http_call& call,
@@ -324,17 +326,6 @@ waiting<result<std::string>> read_ranked_page(http_call& call,
       co_return errc::unavailable;
     res.text("cursor", *text);
   }
-  // The removals come first. Otherwise a chat that a message brings back
-  // between the two reads would be in neither part, and no notice would follow.
-  if (by.channels && !by.after && by.filter == chat_filter::all
-      && by.rows.labels.empty()) {
-    const auto removed = co_await removed_chats(call, by);
-    if (!removed)
-      co_return removed.error();
-    add_removed(res, by.rows.uid, *removed);
-    for (const auto& gone : *removed)
-      by.channels->erase(gone.of.channel);
-  }
   const auto ranked = co_await rank_chats(call, by);
   if (!ranked)
     co_return ranked.error();
@@ -343,19 +334,34 @@ waiting<result<std::string>> read_ranked_page(http_call& call,
   co_return res.end();
 }
 
-/// Reads a page again if its user has lost a chat during the read. The page
-/// cannot just lack that row, because its cursor would pass the removal.
-template <class Read>
-json_response read_with_access(Read read) {
-  constexpr int attempts_max = 3;
-  auto page = co_await read();
-  for (int i = 1;
-       i < attempts_max && !page && page.error() == errc::not_subscribed; ++i)
-    page = co_await read();
-  if (!page)
-    co_return unavailable_for(
-      page.error() == errc::not_subscribed ? errc::busy : page.error());
-  co_return *std::move(page);
+/// Names each of `by.channels` as a row or as removed. The parts are read one
+/// after the other, so a chat that changes in between can be in neither.
+waiting<result<std::string>> look_up_chats(http_call& call,
+                                           chat_page_request by, bool is_last) {
+  auto removed = co_await removed_chats(call, by);
+  if (!removed)
+    co_return removed.error();
+  for (const auto& gone : *removed)
+    by.channels->erase(gone.of.channel);
+  const auto ranked = co_await rank_chats(call, by);
+  if (!ranked)
+    co_return ranked.error();
+  json_object res;
+  const catch_up x{by.rows};
+  const auto listed = co_await add_ranked_rows(call, x, *ranked, res);
+  if (!listed)
+    co_return listed.error();
+  for (const auto& one : *listed)
+    by.channels->erase(one.of.channel);
+  if (!ranked->has_more() && !by.channels->empty()) {
+    if (!is_last)
+      co_return errc::not_subscribed;
+    // The user may read these chats, but gets no conversation for them.
+    for (const auto& key : *by.channels)
+      removed->push_back({.of = {key}, .fate = chat_fate::left});
+  }
+  add_removed(res, by.rows.uid, *removed);
+  co_return res.end();
 }
 
 /// Returns why the request is rejected, if it is.
@@ -380,13 +386,15 @@ json_response answer_catch_up(http_call& call,
   if (auto why = objection_to_catch_up(request, given))
     co_return *std::move(why);
   const catch_up x{std::move(request)};
-  co_return co_await read_with_access(
-    [&] { return read_page(call, x, given); });
+  co_return co_await read_until_stable(
+    call, [&](bool) { return read_page(call, x, given); });
 }
 
 json_response answer_chat_page(http_call& call, chat_page_request request) {
-  co_return co_await read_with_access(
-    [&] { return read_ranked_page(call, request); });
+  co_return co_await read_until_stable(call, [&](bool is_last) {
+    return request.is_lookup() ? look_up_chats(call, request, is_last)
+                               : read_ranked_page(call, request);
+  });
 }
 
 } // namespace jindou::actors::http

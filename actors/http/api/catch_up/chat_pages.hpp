@@ -21,6 +21,12 @@ struct chat_page_request {
   /// If it has a value, the page has only chats of these channels.
   std::optional<std::set<channel_key>> channels = {};
   chat_filter filter = chat_filter::all;
+
+  /// True if the response names each of `channels`, as a row or as removed.
+  bool is_lookup() const {
+    return channels && !after && filter == chat_filter::all
+           && rows.labels.empty();
+  }
 };
 
 chat_page_request parse_chat_page(json_fields& x);
