@@ -1,6 +1,7 @@
 #include "actors/pools/channel/slow_mode.hpp"
 
 #include <algorithm>
+#include <limits>
 
 namespace jindou::actors {
 
@@ -14,6 +15,9 @@ slow_mode::verdict slow_mode::admit(const message& x, const rules& by,
       return {kind::retry};
     if (age_ms < by.pause_ms)
       return {kind::too_soon, by.pause_ms - age_ms};
+    if (const auto wait_ms = i->second.share.wait_ms(sender_share, now_ms);
+        by.has_cap && wait_ms != 0)
+      return {kind::over_cap, wait_ms};
   }
   if (by.has_cap)
     if (const auto wait_ms = cap_.wait_ms(public_cap, now_ms); wait_ms != 0)
@@ -23,18 +27,23 @@ slow_mode::verdict slow_mode::admit(const message& x, const rules& by,
 }
 
 void slow_mode::count(const message& x, const rules& by, std::int64_t now_ms) {
-  if (by.has_cap)
-    cap_.charge(public_cap, 1, now_ms);
   if (senders_.size() >= sweep_size_)
     forget_old(now_ms - std::max(by.pause_ms, retry_ms));
   last_ms_ = now_ms;
-  senders_[std::string{x.uid}] = {now_ms, x.digest};
+  auto& sender = senders_[std::string{x.uid}];
+  sender.at_ms = now_ms;
+  sender.digest = x.digest;
+  if (by.has_cap) {
+    cap_.charge(public_cap, 1, now_ms);
+    sender.share.charge(sender_share, 1, now_ms);
+  }
 }
 
 void slow_mode::take_back(const message& x) {
+  constexpr auto long_ago_ms = std::numeric_limits<std::int64_t>::min() / 2;
   if (const auto i = senders_.find(x.uid);
       i != senders_.end() && i->second.digest == x.digest)
-    senders_.erase(i);
+    i->second.at_ms = long_ago_ms;
 }
 
 std::int64_t slow_mode::wait_ms_of(std::string_view uid, const rules& by,

@@ -13,13 +13,17 @@
 namespace jindou::actors {
 
 /// Decides when the senders of one group may write: each once within the
-/// group's pause, and all together within the cap of a public group. It exists
-/// only in memory, so a restart or a race between two nodes can allow one more
-/// message. Pure.
+/// group's pause, and in a public group each within its share, and all together
+/// within the cap. It exists only in memory, so a restart or a race between two
+/// nodes can allow one more message. Pure.
 class slow_mode {
 public:
   /// The messages of all senders of a public group together.
   static constexpr rate public_cap{100, 200};
+
+  /// What one sender may take of that. It is no less than `moderation.on`
+  /// allows a user in all chats together.
+  static constexpr rate sender_share{10, 30};
 
   /// A retry is recognized for this long, or for the pause if that is longer.
   static constexpr std::int64_t retry_ms = 30'000;
@@ -54,7 +58,8 @@ public:
   /// Counts a message that another node has admitted.
   void count(const message& x, const rules& by, std::int64_t now_ms);
 
-  /// Ends the pause after a counted message that was not stored.
+  /// Ends the pause after a counted message that was not stored. The sender's
+  /// share stays used, as the cap does.
   void take_back(const message& x);
 
   /// Returns the rest of a sender's pause, or 0.
@@ -70,6 +75,7 @@ private:
   struct last_message {
     std::int64_t at_ms = 0;
     std::uint64_t digest = 0;
+    token_bucket share = {};
   };
 
   void forget_old(std::int64_t before_ms);

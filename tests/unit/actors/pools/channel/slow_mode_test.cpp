@@ -54,6 +54,19 @@ TEST_F(slow_mode_test, remembers_a_sender_among_many_others) {
   EXPECT_EQ(admit("ann", 2, 9'999), kind::too_soon);
 }
 
+TEST_F(slow_mode_test, lets_no_sender_use_up_the_cap) {
+  rules = {0, true};
+  auto flooded = 0;
+  for (auto ms = 0; ms < 10'000; ++ms) {
+    if (admit("mal", 1 + ms, ms) == kind::counted && ++flooded % 5 == 0)
+      mode.take_back({"mal", 1U + ms}); // It was a duplicate.
+    if (ms % 12 == 0) {
+      ASSERT_EQ(admit(std::to_string(ms), 1, ms), kind::counted) << ms;
+    }
+  }
+  EXPECT_NEAR(flooded, 30 + (10 * 10), 1);
+}
+
 TEST_F(slow_mode_test, caps_all_senders_of_all_nodes_together) {
   rules.has_cap = true;
   auto passed = 0;
