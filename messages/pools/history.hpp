@@ -34,8 +34,8 @@ struct history_range {
   message_seq spare_from = 0;
   /// If true, the page also has the tombstones of deleted messages.
   bool with_deleted = false;
-  /// If true, the response has `last_reaction`, `last_mention`, `observes` and
-  /// `has_replies`.
+  /// If true, the response has `last_reaction`, `last_mention`, `observes`,
+  /// `has_replies` and `may_hide_senders`.
   bool with_reaction_state = false;
   /// If true, it also has the expired messages that are not removed yet.
   bool with_expired = false;
@@ -87,6 +87,8 @@ struct history {
   message_seq last_own_seq() const {
     return own_kept_seq != 0 ? own_kept_seq : own_seq;
   }
+  /// While it is false, no sender is barred or silenced.
+  bool may_hide_senders = false;
 };
 
 } // namespace jindou

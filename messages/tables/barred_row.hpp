@@ -8,8 +8,8 @@
 
 namespace jindou::keyed {
 
-/// A user who may not watch a group, write to it as a watcher, or join it. The
-/// row has no effect while the user is a member or an observer.
+/// A user who may not watch a group, write to it as a watcher, join it or be
+/// added. The row has no effect while the user is a member or an observer.
 struct barred_row {
   channel_key channel;
   std::string uid;

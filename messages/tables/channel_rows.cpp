@@ -22,13 +22,19 @@ std::optional<channel_key> caching_channel(std::uint8_t id, byte_span columns) {
 
 std::optional<channel_key> channel_of_cached_rows(byte_span entry) {
   const auto head = record::peek(entry);
-  const command::op code{head.op};
+  using command::op;
+  const op code{head.op};
   if (head.kind != record::kind::command
-      || (code != command::op::table_put && code != command::op::table_drop))
+      || (code != op::table_put && code != op::table_drop && code != op::bar_put
+          && code != op::sanctions_keep))
     return std::nullopt;
   const auto decoded = command::decode(entry);
   if (!decoded)
     return std::nullopt;
+  if (const auto* bar = std::get_if<command::bar_put>(&*decoded))
+    return bar->channel;
+  if (const auto* keep = std::get_if<command::sanctions_keep>(&*decoded))
+    return keep->channel;
   if (const auto* put = std::get_if<command::table_put>(&*decoded))
     return caching_channel(put->table, put->row);
   const auto& drop = std::get<command::table_drop>(*decoded);

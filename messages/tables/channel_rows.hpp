@@ -39,8 +39,8 @@ struct channel_rows {
   std::vector<std::pair<table, row_values>> values;
 };
 
-/// If a log entry is a `table_put` or a `table_drop` for a table with
-/// `cached_by_channel`, returns the channel that owns the rows.
+/// If a log entry can change a table with `cached_by_channel`, returns the
+/// channel that owns the rows.
 std::optional<channel_key> channel_of_cached_rows(byte_span entry);
 
 } // namespace jindou::keyed

@@ -31,6 +31,7 @@
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/receipt_tables.hpp"
 #include "messages/tables/report_tables.hpp"
+#include "messages/tables/sanction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/tables/staff_row.hpp"
 #include "messages/tables/upload_row.hpp"
@@ -88,7 +89,9 @@ using feature_tables = table_list<
   change_author_row, back_end_extra_row, quote_row, stale_quotes_row,
   imported_reading_row, invite_row, join_request_row, own_move_row,
   slow_mode_row, poll_row, vote_row, poll_list_row, emoji_total_row,
-  emoji_rank_row, barred_row, watcher_chat_row>;
+  emoji_rank_row, barred_row, watcher_chat_row, back_end_bar_row,
+  back_end_silence_row, kept_bar_row, kept_exclusion_row, lifted_bans_row,
+  invite_bans_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

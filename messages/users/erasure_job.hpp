@@ -76,7 +76,7 @@ std::string erasure_key(std::string_view uid);
 struct erasure_exceptions {
   /// Open reports about the user keep their evidence until they are closed.
   bool keeps_reports = false;
-  /// The user's removals from groups stay under a hash.
+  /// The user's sanctions in groups stay. Only a silence keeps the uid.
   bool keeps_removals = false;
 };
 

@@ -3,6 +3,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/users/audience.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>
@@ -47,6 +48,18 @@ errc need_owner(const member_facts& x, group_rule rule) {
   if (auto e = need_administrator(x, rule); e != errc::none)
     return e;
   return x.role == member_role::owner ? errc::none : errc::not_allowed;
+}
+
+bool is_kept_out(const member_facts& x) {
+  constexpr auto entry = policy::occasion::own_entry;
+  return x.observer
+         || (x.barred && policy::prevents({policy::sanction::bar}, entry))
+         || (x.denied && policy::prevents({policy::sanction::silence}, entry));
+}
+
+errc may_undo(policy::imposed_sanction x) {
+  return prevents(x, policy::occasion::undo_by_administrator) ? errc::vetoed
+                                                              : errc::none;
 }
 
 /// The previous owner can retry a handover, although it has lost the role. In a
@@ -115,7 +128,24 @@ errc may_silence(const member_facts& by, const member_facts& target,
       || (target.role != member_role::owner && by.role == member_role::owner);
   if (!is_above)
     return errc::not_allowed;
-  return target.denied_by_back_end && !silenced ? errc::vetoed : errc::none;
+  return silenced
+           ? errc::none
+           : may_undo({policy::sanction::silence, target.denied_by_back_end});
+}
+
+errc may_bar(const command::bar_put& x, const member_facts& by,
+             const member_facts& target,
+             std::optional<policy::imposed_sanction> old) {
+  if (x.barred && (x.uid.empty() || !is_public_group(x.channel, by.flags)))
+    return errc::unsupported;
+  if (x.by.empty())
+    return errc::none;
+  if (!x.barred) {
+    const auto e = may_manage(by);
+    return e == errc::none && old ? may_undo(*old) : e;
+  }
+  const auto e = may_silence(by, target, true);
+  return e == errc::none && target.subscribed ? may_change_members(by) : e;
 }
 
 errc may_put_role(const command::role_put& x, const member_facts& by,
@@ -155,7 +185,7 @@ errc may_join(const member_facts& x) {
     return errc::not_subscribed;
   if (x.is_frozen())
     return errc::frozen;
-  return x.denied || x.observer || x.barred ? errc::denied : errc::none;
+  return is_kept_out(x) ? errc::denied : errc::none;
 }
 
 errc may_invite(std::string_view by, const member_facts& x) {
@@ -168,7 +198,7 @@ errc may_enter(const member_facts& x, bool is_barred) {
     return errc::not_found;
   if (x.subscribed)
     return errc::none;
-  if (is_barred || x.barred || x.denied || x.observer)
+  if (is_barred || is_kept_out(x))
     return errc::denied;
   if (x.is_frozen())
     return errc::frozen;

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "messages/basics/errc.hpp"
+#include "messages/log/commands/sanction_commands.hpp"
 #include "messages/log/commands/social_commands.hpp"
+#include "messages/policy/sanctions.hpp"
 #include "messages/tables/group_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 
@@ -25,7 +27,7 @@ struct member_facts {
   /// The user is on the deny list, which has `denied_count` entries.
   bool denied = false;
   std::uint64_t denied_count = 0;
-  /// No user can remove that entry. It is never true in a user group.
+  /// No user can remove that entry. Below level 11, it is false in user groups.
   bool denied_by_back_end = false;
   /// The channel is a group with its own id, which the back end can give roles
   /// and settings. It is false below feature level 6.
@@ -42,7 +44,7 @@ struct member_facts {
   bool allows_some = false;
   /// That of the `slow_mode_row`, or 0.
   std::uint32_t slow_seconds = 0;
-  /// The user is no member, and has a `barred_row`.
+  /// The user is no member, and has a bar.
   bool barred = false;
 
   /// False for a group with its own id until it gets a role or a setting.
@@ -112,6 +114,15 @@ errc may_back_end_manage(const member_facts& x);
 ///         of the back end.
 errc may_silence(const member_facts& by, const member_facts& target,
                  bool silenced);
+
+/// Checks a bar or its end. `old` is the bar that the user has.
+/// Errors: `unsupported` for a bar in a channel that is no public group. For a
+///         user, those of `may_silence`, for the bar of a member those of
+///         `may_change_members`, and `vetoed` if it would end a bar of the back
+///         end.
+errc may_bar(const command::bar_put& x, const member_facts& by,
+             const member_facts& target,
+             std::optional<policy::imposed_sanction> old);
 
 /// Checks a change of a role. `by` are the facts of the user who makes it.
 /// Errors: those of `command::role_put`, except for its limit.

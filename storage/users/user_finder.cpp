@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/erasure_job.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/users/removal_step.hpp"
 #include "storage/users/user_rows.hpp"
@@ -41,6 +42,7 @@ user_finder::user_finder(scanned_store& store, group_id group,
   std::erase_if(tables_left_, [](auto* x) { return is_found_by_key(*x); });
   for (const auto& uid : uids_) {
     by_json_.emplace(wire::json_string(uid), uid);
+    by_hash_.emplace(erasure_key(uid), uid);
     found_.try_emplace(uid);
     by_temp_id_.emplace(temp_channel_id({&uid, 1}), uid);
   }
@@ -259,6 +261,8 @@ void user_finder::note_row(const keyed::description& of,
       ++total_;
     }
   };
+  if (const auto i = by_hash_.find(kept_hash_in(of, row)); i != by_hash_.end())
+    note(i->second);
   for (std::size_t i = 0; i < row.size(); ++i) {
     const auto holds = of.columns()[i].holds;
     if (holds == content::channel_id) {

@@ -98,6 +98,8 @@ private:
   std::size_t total_max_;
   /// The uid for its JSON string.
   std::map<std::string, std::string, std::less<>> by_json_;
+  /// The uid for its `erasure_key`.
+  std::map<std::string, std::string, std::less<>> by_hash_;
   /// The uid for the id of each channel of commands to that user alone.
   std::multimap<std::string, std::string> by_temp_id_;
   std::vector<const keyed::description*> tables_left_;

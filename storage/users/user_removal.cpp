@@ -3,6 +3,7 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/policy/sanctions.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/state/rules/channel_status.hpp"
@@ -65,6 +66,31 @@ std::vector<command::any> leave_lists(const user_channel& in,
       && (row.flags & lost_conversations) == 0)
     res.emplace_back(command::channel_put{row.key, lost_conversations});
   return res;
+}
+
+template <class... Rows>
+bool is_table_of(const keyed::description& x) {
+  return ((x.id == Rows::declared.id) || ...);
+}
+
+bool outlasts_erasure(policy::sanction x, erasure_exceptions kept) {
+  using policy::occasion;
+  return policy::effect_on({x}, kept.keeps_removals
+                                  ? occasion::erasure
+                                  : occasion::erasure_without_bans)
+         == policy::sanction_effect::holds;
+}
+
+/// True if `sanctions_keep` must decide about the rows of a table.
+bool needs_keeping(const keyed::description& x, erasure_exceptions kept) {
+  using namespace keyed;
+  using policy::sanction;
+  if (is_table_of<barred_row, back_end_bar_row>(x))
+    return outlasts_erasure(sanction::bar, kept);
+  if (is_table_of<join_request_row>(x))
+    return outlasts_erasure(sanction::decline, kept);
+  return is_table_of<removed_member_row, membership_row, own_move_row>(x)
+         && outlasts_erasure(sanction::removal, kept);
 }
 
 } // namespace
@@ -162,6 +188,21 @@ void user_removal::drop_rows(removal_step& out) {
   stage_ = may_have_notes_ ? stage::notes : stage::finished;
 }
 
+/// The deny list keeps the uid of a silenced user, so the rows that describe
+/// that entry stay too.
+bool user_removal::is_removed(const keyed::description& from,
+                              const row_values& row) const {
+  using namespace keyed;
+  if (const auto hash = kept_hash_in(from, row);
+      !hash.empty() && !kept_.keeps_removals && hash == user_hash_)
+    return true;
+  if (is_table_of<silenced_member_row, silence_by_user_row,
+                  back_end_silence_row>(from)
+      && outlasts_erasure(policy::sanction::silence, kept_))
+    return false;
+  return names_user(from, row, scan_.uid());
+}
+
 /// The replicas decide what stays, because a report can be closed at any time.
 command::any user_removal::removal_of(const keyed::description& from,
                                       const row_values& row) const {
@@ -170,6 +211,10 @@ command::any user_removal::removal_of(const keyed::description& from,
           || from.id == keyed::report_copy_row::declared.id
           || from.id == keyed::kept_subject_row::declared.id))
     return command::report_erase{std::get<std::string>(row[0]), scan_.uid()};
+  if (scan_.level() >= eleventh_feature_level && needs_keeping(from, kept_))
+    if (auto group = keyed::channel_in(row, 1);
+        group.type == channel_type::group)
+      return command::sanctions_keep{std::move(group), scan_.uid(), started_};
   if (kept_.keeps_removals && from.id == keyed::removed_member_row::declared.id)
     return command::removal_keep{keyed::channel_in(row, 1), scan_.uid(),
                                  started_};
@@ -180,10 +225,15 @@ command::any user_removal::removal_of(const keyed::description& from,
 bool user_removal::drop_rows_of(const keyed::description& of,
                                 removal_step& out) {
   auto drop = [&](const row_values& row) {
-    if (!names_user(of, row, scan_.uid()))
+    if (!is_removed(of, row))
       return !is_full(out);
     ++out.rows;
-    // The actor of a group caches its observers.
+    // The actor of a group caches its deny list and its observers.
+    if (is_table_of<keyed::silenced_member_row>(of)) {
+      const auto group = keyed::channel_in(row, 1);
+      out.changes.push_back(
+        {group, {command::group_silence{group, {}, scan_.uid(), false}}});
+    }
     if (of.id == keyed::observer_row::declared.id) {
       const auto group = keyed::channel_in(row, 1);
       out.changes.push_back(

@@ -63,12 +63,14 @@ private:
   bool delete_messages(user_channel& in, removal_step& out);
   void leave_channel(const user_channel& in, removal_step& out) const;
   void drop_rows(removal_step& out);
+  bool is_removed(const keyed::description& from, const row_values& row) const;
   command::any removal_of(const keyed::description& from,
                           const row_values& row) const;
   bool drop_rows_of(const keyed::description& of, removal_step& out);
   void drop_notes(removal_step& out);
 
   user_scan scan_;
+  std::string user_hash_ = erasure_key(scan_.uid());
   bool first_round_;
   erasure_exceptions kept_;
   std::uint64_t started_ = 0;

@@ -36,6 +36,14 @@ bool names_user(const keyed::description& of, const row_values& row,
   return false;
 }
 
+std::string_view kept_hash_in(const keyed::description& of,
+                              const row_values& row) {
+  const auto has_hash = of.id == keyed::kept_removal_row::declared.id
+                        || of.id == keyed::kept_bar_row::declared.id
+                        || of.id == keyed::kept_exclusion_row::declared.id;
+  return has_hash ? std::get<std::string>(row[2]) : std::string_view{};
+}
+
 std::vector<const keyed::description*> tables_with_users() {
   std::vector res{&keyed::description_of<conversation_row>};
   for (const auto* x : keyed::all_feature_tables())

@@ -34,8 +34,12 @@ keyed::row_range exported_rows(const keyed::description& of,
 bool names_user(const keyed::description& of, const keyed::row_values& row,
                 std::string_view uid);
 
-/// Returns a range that has all such rows. It is the whole table, unless only
-/// the column `content::uid` can name a user.
+/// Returns the `erasure_key` in a row that an earlier erasure has kept, or "".
+std::string_view kept_hash_in(const keyed::description& of,
+                              const keyed::row_values& row);
+
+/// Returns a range that has all rows that name a user. It is the whole table,
+/// unless only the column `content::uid` can name a user.
 keyed::row_range rows_to_search(const keyed::description& of,
                                 std::string_view uid);
 

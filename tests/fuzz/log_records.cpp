@@ -85,6 +85,8 @@ std::vector<command::any> some_commands() {
                    {{{keyed::report_place::target, "u2"}}}},
     c::report_erase{"r1", "u2"},
     c::removal_keep{made, "u2", 9},
+    c::sanctions_keep{made, "u2", 9},
+    c::bar_put{made, "u1", "u11", true},
     c::report_close{"r1", 4, "note"},
     c::report_expire{"r1", UINT64_MAX},
     c::push_put{{"u1", "i1", push_provider::apns, "token"}},

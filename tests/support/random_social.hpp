@@ -57,6 +57,8 @@ inline command::any random_report_command(random_commands& from,
   case 6:
     return command::report_erase{id, uid};
   case 7:
+    if (id == "0")
+      return command::sanctions_keep{group, uid, UINT64_MAX};
     return command::removal_keep{group, uid, UINT64_MAX};
   default:
     return command::report_put{
@@ -110,7 +112,7 @@ inline command::any random_invite_command(random_commands& from,
                                           const std::string& uid) {
   const auto on = from.below(2) != 0;
   const std::string secret = on ? "asks" : "joins";
-  switch (from.below(6)) {
+  switch (from.below(7)) {
   case 0:
     return command::invite_drop{group, by, secret};
   case 1:
@@ -119,6 +121,8 @@ inline command::any random_invite_command(random_commands& from,
     return command::join_request_put{group, uid, "asks"};
   case 3:
     return command::join_request_end{group, by, uid, on};
+  case 4:
+    return command::bar_put{group, on ? by : "", uid, from.below(2) != 0};
   default:
     return command::invite_put{group, by, secret, {}, INT64_MAX, on};
   }

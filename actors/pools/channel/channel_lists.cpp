@@ -5,7 +5,9 @@
 #include "messages/log/commands/command.hpp"
 #include "messages/policy/policy.hpp"
 #include "messages/tables/barred_row.hpp"
+#include "messages/tables/sanction_tables.hpp"
 #include "messages/users/audience.hpp"
+#include "messages/users/erasure_job.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/update_events.hpp"
 
@@ -84,6 +86,10 @@ void channel_lists::assign_rows(const keyed::channel_rows& x) {
   for (auto& one : rows.all<keyed::barred_row>())
     barred_.push_back(std::move(one.uid));
   std::ranges::sort(barred_);
+  kept_bars_.clear();
+  for (auto& one : rows.all<keyed::kept_bar_row>())
+    kept_bars_.push_back(std::move(one.user_hash));
+  std::ranges::sort(kept_bars_);
   review_listeners();
 }
 
@@ -206,6 +212,11 @@ void channel_lists::note_record() {
 member_facts channel_lists::facts_of(std::string_view uid) const {
   const auto observer = std::ranges::binary_search(observers_, uid);
   const auto reads = readers_.contains(uid);
+  const auto has_bar = [this, uid] {
+    return std::ranges::binary_search(barred_, uid)
+           || (!kept_bars_.empty()
+               && std::ranges::binary_search(kept_bars_, erasure_key(uid)));
+  };
   return {.flags = flags_,
           .subscribed = !observer && reads,
           .denied = denied_.contains(uid),
@@ -215,7 +226,7 @@ member_facts channel_lists::facts_of(std::string_view uid) const {
           .allowed = allowed_.contains(uid),
           .allows_some = !allowed_.empty(),
           .slow_seconds = slow_seconds_,
-          .barred = !reads && std::ranges::binary_search(barred_, uid)};
+          .barred = !reads && has_bar()};
 }
 
 errc channel_lists::ask_as_listener(std::string_view uid) const {

@@ -156,6 +156,8 @@ private:
   std::vector<std::string> observers_;
   /// The uids of the `barred_row`s, sorted.
   std::vector<std::string> barred_;
+  /// The hashes of the `kept_bar_row`s, sorted.
+  std::vector<std::string> kept_bars_;
   /// The sessions that have subscribed to a data channel or a public group.
   /// Null until the first session subscribes.
   std::unique_ptr<listener_set> listeners_;

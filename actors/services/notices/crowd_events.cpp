@@ -1,5 +1,6 @@
 #include "actors/services/notices/crowd_events.hpp"
 
+#include "actors/node_api/groups/sanctions.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/history/message_search.hpp"
 #include "actors/node_api/history/totals.hpp"
@@ -89,12 +90,17 @@ waiting<errc> add_pinned_message(node_call& call, const pin_row& pin,
   const auto profiles = co_await read_profiles(call, std::move(sender));
   if (!profiles)
     co_return profiles.error();
+  std::vector<std::string> uid(1, std::string{x.body.from_uid});
+  const auto hidden = co_await read_prevented_users(
+    call, pin.channel, std::move(uid), policy::occasion::showing_profile);
+  if (!hidden)
+    co_return hidden.error();
   const auto is_system = x.body.from_uid == well_known::system_uid;
   wire::json_object res;
   res.text("message_id", std::to_string(x.body.message_id))
     .number("message_seq", x.seq)
     .text("from_uid", is_system ? std::string_view{} : x.body.from_uid)
-    .text("from_name", profiles->front().name)
+    .text("from_name", hidden->empty() ? profiles->front().name : "")
     .number("timestamp", x.time / 1'000)
     .number("version", x.version)
     .text("payload", wire::base64_encode(as_bytes(x.body.payload)));

@@ -18,7 +18,8 @@ struct chat_change {
     /// It concerns the senders of the messages that `raised` has passed.
     receipts,
     /// The channel (uid, person) stands for the profile of that user. With a
-    /// `uid`, that user has gained or lost the notes of the group.
+    /// `uid`, that user has gained or lost the notes of the group, or a request
+    /// to join it has ended.
     profile,
     members,
     reactions,

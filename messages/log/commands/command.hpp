@@ -21,6 +21,7 @@
 #include "messages/log/commands/report_commands.hpp"
 #include "messages/log/commands/retention_commands.hpp"
 #include "messages/log/commands/revision_commands.hpp"
+#include "messages/log/commands/sanction_commands.hpp"
 #include "messages/log/commands/social_commands.hpp"
 #include "messages/log/commands/upload_command.hpp"
 #include "messages/log/entries/record.hpp"
@@ -135,6 +136,8 @@ enum class op : std::uint8_t {
   join_request_end = 88,
   vote_put = 89,
   poll_close = 90,
+  bar_put = 91,
+  sanctions_keep = 92,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -320,7 +323,8 @@ struct any
         group_erase, group_erase_end, staff_put, alerts_put, members_assign,
         group_put, announcements_put, finality_put, flags_put, quote_put,
         quote_drop, import_extend, invite_put, invite_drop, invite_join,
-        join_request_put, join_request_end, vote_put, poll_close> {
+        join_request_put, join_request_end, vote_put, poll_close, bar_put,
+        sanctions_keep> {
   using variant::variant;
 
   any() = default;

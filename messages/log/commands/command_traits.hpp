@@ -143,6 +143,8 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::join_request_end, 10, notifies::channel, erased::never, revokes::no},
   {op::vote_put, 10, notifies::nobody, erased::if_rejected, revokes::no},
   {op::poll_close, 10, notifies::nobody, erased::never, revokes::no},
+  {op::bar_put, 11, notifies::nobody, erased::never, revokes::yes},
+  {op::sanctions_keep, 11, notifies::nobody, erased::always, revokes::no},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -191,6 +193,7 @@ constexpr auto essential_ops = std::to_array<op>({
   op::staff_put,
   op::role_put,
   op::group_silence,
+  op::bar_put,
   op::group_settings,
   op::group_rules_put,
   op::group_freeze,
@@ -226,6 +229,7 @@ constexpr auto essential_ops = std::to_array<op>({
   op::uses_recount,
   op::report_erase,
   op::removal_keep,
+  op::sanctions_keep,
   op::group_erase,
   op::group_erase_end,
 });

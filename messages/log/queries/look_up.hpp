@@ -12,6 +12,7 @@
 #include "messages/log/queries/fetch_invites.hpp"
 #include "messages/log/queries/fetch_labels.hpp"
 #include "messages/log/queries/fetch_listed_chats.hpp"
+#include "messages/log/queries/fetch_sanctions.hpp"
 #include "messages/log/queries/fetch_watcher_chats.hpp"
 #include "messages/log/queries/log_page.hpp"
 #include "messages/log/queries/presence_queries.hpp"
@@ -279,7 +280,7 @@ template <
   listed_in<fetch_channel, fetch_members, fetch_streams, fetch_stream_origins,
             fetch_stream_owner, fetch_id_spans, fetch_candidates, fetch_read_to,
             fetch_retention, fetch_member_facts, fetch_successors, fetch_group,
-            fetch_invites>
+            fetch_invites, fetch_sanctions>
     Query>
 data_owner owner_of(const Query& x) {
   return data_owner::channel(x.channel);
@@ -364,7 +365,7 @@ struct look_up {
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,
     fetch_thread, fetch_reply_receivers, fetch_reaction_news,
     fetch_listed_chats, fetch_group, fetch_invites, fetch_stale_quotes,
-    fetch_changed_totals, fetch_polls, fetch_watcher_chats>
+    fetch_changed_totals, fetch_polls, fetch_watcher_chats, fetch_sanctions>
     what;
 };
 

@@ -1,8 +1,6 @@
 #include "storage/state/reads/invite_reads.hpp"
 
-#include "messages/tables/command_tables.hpp"
-#include "messages/tables/evidence_tables.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "storage/state/reads/sanction_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 
 #include <utility>
@@ -13,23 +11,12 @@ namespace {
 
 using keyed::join_request_row;
 
-/// A maker who is only silenced, or whose group is frozen, keeps the links.
-result<bool> has_maker(state& in, const keyed::invite_row& x) {
-  if (x.maker.empty())
-    return true;
-  const auto maker = member_facts_of(in, x.channel, x.maker);
-  if (!maker)
-    return maker.error();
-  return maker->role != keyed::member_role::member
-         && maker->has(keyed::group_rule::admins_change_members);
-}
-
 result<void> add_links(state& in, const fetch_invites& what, invite_view& to) {
   auto all = in.rows().list(rows_with<keyed::invite_row>(what.channel));
   if (!all)
     return all.error();
   for (auto& x : *all) {
-    const auto works = x.expires_at > what.now ? has_maker(in, x) : false;
+    const auto works = is_live_link(in, x, what.now);
     if (!works)
       return works.error();
     if (*works)
@@ -38,7 +25,8 @@ result<void> add_links(state& in, const fetch_invites& what, invite_view& to) {
   return {};
 }
 
-/// A user whom somebody has added meanwhile waits no longer.
+/// A user whom somebody has added, barred or silenced meanwhile waits no
+/// longer.
 result<void> add_waiting_requests(state& in, const fetch_invites& what,
                                   invite_view& to) {
   const auto& group = what.channel;
@@ -57,50 +45,46 @@ result<void> add_waiting_requests(state& in, const fetch_invites& what,
       = in.rows().has<member_row>(chan_no, command::list::subscriber, x.uid);
     if (!is_member)
       return is_member.error();
-    if (!*is_member)
+    const auto sanctions = sanctions_among(in, group, {&x.uid, 1});
+    if (!sanctions)
+      return sanctions.error();
+    if (!*is_member && sanctions->empty())
       to.requests.push_back(std::move(x));
   }
   return {};
-}
-
-/// The memberships also show the removals that have left no row: those by a
-/// reset, from a group without roles, or beyond the limit of such rows.
-result<bool> was_removed(state& in, const channel_key& group,
-                         const std::string& uid) {
-  if (const auto named = has_removal(in, group, uid); !named || *named)
-    return named;
-  auto was_member = in.rows().has<keyed::membership_row>(group, uid);
-  if (!was_member || !*was_member)
-    return was_member;
-  const auto is_free = in.rows().has<keyed::own_move_row>(group, uid);
-  return is_free ? result<bool>{!*is_free} : is_free;
 }
 
 result<void> add_applicant(state& in, const fetch_invites& what,
                            invite_view& to) {
   if (to.facts.subscribed)
     return {};
-  const auto removed = was_removed(in, what.channel, what.uid);
+  const auto found = exclusion_of(in, what.channel, what.uid, what.now);
   auto asked = in.rows().find<join_request_row>(what.channel, what.uid);
-  if (!removed || !asked)
-    return removed ? asked.error() : removed.error();
-  to.is_barred = *removed;
-  if (auto& row = *asked; row && !row->has_expired(what.now)) {
-    to.is_barred = to.is_barred || row->declined;
-    if (!row->declined)
-      to.requests.push_back(*std::move(row));
-  }
+  if (!found || !asked)
+    return found ? asked.error() : found.error();
+  const auto& exclusion = *found;
+  to.is_barred = exclusion && prevents(*exclusion, policy::occasion::own_entry);
+  if (auto& row = *asked; row && !row->declined && !row->has_expired(what.now))
+    to.requests.push_back(*std::move(row));
   return {};
 }
 
 } // namespace
 
-result<bool> has_removal(state& in, const channel_key& group,
-                         const std::string& uid) {
-  auto res = in.rows().has<keyed::removed_member_row>(group, uid);
-  if (!res || *res || in.mark().feature_level < fifth_feature_level)
-    return res;
-  return in.rows().has<keyed::kept_removal_row>(group, erasure_key(uid));
+result<bool> is_live_link(state& in, const keyed::invite_row& x,
+                          std::uint64_t now) {
+  if (x.expires_at <= now)
+    return false;
+  const auto maker = member_facts_of(in, x.channel, x.maker);
+  if (!maker)
+    return maker.error();
+  if (in.mark().feature_level >= eleventh_feature_level
+      && (maker->is_disbanded()
+          || (maker->user_group && maker->member_count == 0)))
+    return false;
+  return x.maker.empty()
+         || (maker->role != keyed::member_role::member
+             && maker->has(keyed::group_rule::admins_change_members));
 }
 
 result<invite_view> view_of(const fetch_invites& what, state& of) {

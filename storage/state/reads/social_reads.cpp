@@ -1,13 +1,13 @@
 #include "storage/state/reads/social_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/barred_row.hpp"
 #include "messages/tables/group_labels_row.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/observer_row.hpp"
 #include "storage/state/reads/observer_reads.hpp"
+#include "storage/state/reads/sanction_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/reads/table_reads.hpp"
 #include "storage/state/rules/social/apply_group_erasure.hpp"
@@ -32,10 +32,10 @@ result<member_facts> with_group_facts(state& in, const channel_key& group,
     return marked.error();
   x.user_group = *marked;
   if (!x.subscribed && !x.observer && !uid.empty()) {
-    const auto barred = in.rows().has<keyed::barred_row>(group, uid);
-    if (!barred)
-      return barred.error();
-    x.barred = *barred;
+    const auto bar = bar_of(in, group, uid);
+    if (!bar)
+      return bar.error();
+    x.barred = bar->has_value();
   }
   if (is_command_channel(group.id)
       || in.mark().feature_level < sixth_feature_level)
@@ -50,12 +50,13 @@ result<member_facts> with_group_facts(state& in, const channel_key& group,
   if (!slow)
     return slow.error();
   x.slow_seconds = *slow;
-  if (x.user_group || !x.denied)
+  if (!x.denied)
     return x;
-  const auto by_user = in.rows().has<keyed::silence_by_user_row>(group, uid);
-  if (!by_user)
-    return by_user.error();
-  x.denied_by_back_end = !*by_user;
+  const auto by_back_end
+    = is_silenced_by_back_end(in, group, uid, x.user_group);
+  if (!by_back_end)
+    return by_back_end.error();
+  x.denied_by_back_end = *by_back_end;
   return x;
 }
 

@@ -8,6 +8,7 @@
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/reads/sanction_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/threads/thread_reads.hpp"
 
@@ -113,6 +114,10 @@ result<void> add_facts_of_row(state& of, const channel_row& in,
   if (!replies)
     return replies.error();
   to.so_far.has_replies = *replies;
+  const auto sanctions = has_sanctions(of, in);
+  if (!sanctions)
+    return sanctions.error();
+  to.so_far.may_hide_senders = *sanctions;
   return {};
 }
 

@@ -24,6 +24,7 @@
 #include "storage/state/rules/social/apply_notes.hpp"
 #include "storage/state/rules/social/apply_observers.hpp"
 #include "storage/state/rules/social/apply_reports.hpp"
+#include "storage/state/rules/social/apply_sanctions.hpp"
 #include "storage/state/rules/social/apply_social.hpp"
 #include "storage/state/rules/unread/apply_inbox_marks.hpp"
 #include "storage/state/rules/unread/apply_marks.hpp"
@@ -107,7 +108,8 @@ struct rule_list {
 using plain_rules
   = rule_list<retention_rules, revision_rules, mark_rules, reaction_rules,
               pin_rules, inbox_rules, report_rules, push_rules, reminder_rules,
-              file_rules, quote_rules, poll_rules, import_rules, table_rules>;
+              file_rules, quote_rules, poll_rules, import_rules, sanction_rules,
+              table_rules>;
 
 /// The rules that also change records and lists through `applying`.
 using list_rules
@@ -150,6 +152,9 @@ result<applied> applying::run(byte_span rec) {
     return finish(waits ? refuse(errc::group_erasing) : waits.error());
   notes_rules notes{state_, head_, res_, *this};
   if (auto ok = notes.prepare(*x); !ok || res_.error != errc::none)
+    return finish(ok);
+  if (auto ok = sanction_rules{state_, head_, res_}.prepare(*x);
+      !ok || res_.error != errc::none)
     return finish(ok);
   auto outcome = rule_dispatch::run(*this, *x);
   if (outcome)
@@ -224,6 +229,8 @@ result<void> apply_other(state& s, const record::head& head, byte_span rec) {
     if (head.group == 0 && before < fifth_feature_level
         && *level >= tenth_feature_level)
       put_control(s.rows(), bucket_deletion_name, "1");
+    if (auto done = begin_noted_leaves(s, head, before); !done)
+      return done;
     if (before < fourth_feature_level && *level >= fourth_feature_level)
       return pending_changes{s, head}.request_sweep();
     if (before == fifth_feature_level && *level > before)

@@ -2,6 +2,7 @@
 
 #include "storage/state/rules/change_marks.hpp"
 #include "storage/state/rules/history/apply_pins.hpp"
+#include "storage/state/rules/social/apply_sanctions.hpp"
 
 namespace jindou::storage {
 
@@ -13,7 +14,8 @@ result<void> note_status(state& in, raft::log_index index, const channel_row& x,
   // The flags of a user are not shown to the user's peers.
   if (x.key.type == channel_type::person) {
     change_marks{in, index}.bans(x.key);
-    return {};
+    return (before & ~x.flags & ban) != 0 ? note_lifted_ban(in, x.key.id)
+                                          : result<void>{};
   }
   if ((x.flags & disband) != 0)
     if (auto done = drop_pins(in, index, x.key); !done)

@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/group_tables.hpp"
+#include "messages/tables/sanction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/tables/staff_row.hpp"
 #include "messages/users/read_rule.hpp"
@@ -115,6 +116,8 @@ void pending_changes::named(const channel_key& in, command::list list,
     state_.rows().drop<keyed::silenced_member_row>(in, uid);
   if (state_.mark().feature_level >= sixth_feature_level)
     state_.rows().drop<keyed::silence_by_user_row>(in, uid);
+  if (state_.mark().feature_level >= eleventh_feature_level)
+    state_.rows().drop<keyed::back_end_silence_row>(in, uid);
 }
 
 /// A removed subscriber needs no row, because reads skip the conversation.

@@ -162,6 +162,8 @@ std::vector<golden> goldens() {
     {invite_join{g1, "u", "s"}, "010202006731010075010073"},
     {join_request_put{g1, "u", "s"}, "010202006731010075010073"},
     {join_request_end{g1, "u", "v", true}, "01020200673101007501007601"},
+    {bar_put{g1, "u", "v", true}, "01020200673101007501007601"},
+    {sanctions_keep{g1, "u", 3}, "0102020067310100750300000000000000"},
     {quote_put{g1, 1, 2, 3},
      "010202006731010000000000000002000000000000000300000000000000"},
     {quote_drop{g1, 1, 2, 3, 4, 5, {std::byte{7}}},
@@ -274,7 +276,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 90U);
+  EXPECT_EQ(command::op_count, 92U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

@@ -7,6 +7,7 @@
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/push_reads.hpp"
 #include "storage/state/reads/repair_reads.hpp"
+#include "storage/state/reads/sanction_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "tests/unit/storage/member_store.hpp"
@@ -208,7 +209,7 @@ private:
     if constexpr (listed_in<Query, fetch_channel, fetch_members, fetch_rows,
                             fetch_member_facts, fetch_settings, fetch_user,
                             fetch_successors, fetch_push_owner,
-                            fetch_old_push_rows, fetch_group>)
+                            fetch_old_push_rows, fetch_group, fetch_sanctions>)
       x.answer->answer(*storage::view_of(x, replica()));
     else
       ADD_FAILURE() << "the port does not know this query";

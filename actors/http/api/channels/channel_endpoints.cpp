@@ -3,6 +3,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/line_writes.hpp"
+#include "actors/http/api/social/skipped_users.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/social/unread_arrival.hpp"
 #include "actors/http/server/query.hpp"
@@ -17,18 +18,21 @@ namespace jindou::actors::http {
 namespace {
 
 /// Who is banned by the flags of the record is thrown out before the answer.
-waiting<result<void>> put_channel(http_call& call, channel_request x) {
+waiting<result<skipped_users>> put_channel(http_call& call, channel_request x) {
   if (x.order.channel.id.empty())
     co_return errc::invalid_argument; // as apply would, without an entry
   auto put = std::get<command::channel_put>(x.order.commands.front());
   if (call.options.config->node.v2_rules)
     x.omitted_bans = 0;
   auto order = keeping_omitted_bans(std::move(x));
+  auto skipped = co_await skip_barred(call, order.channel, order.commands);
+  if (!skipped)
+    co_return skipped;
   auto done = co_await carry_out_with_roles(call, std::move(order));
-  if (!done || put.channel.type != channel_type::person
-      || (put.flags & command::channel_flags::ban) == 0)
-    co_return done;
-  co_return co_await end_banned_sessions(call, put.channel.id);
+  if (done && put.channel.type == channel_type::person
+      && (put.flags & command::channel_flags::ban) != 0)
+    done = co_await end_banned_sessions(call, put.channel.id);
+  co_return done ? std::move(skipped) : as_error_of_addition(done.error());
 }
 
 /// For where v2 answers 200 of a channel that is not there.
@@ -39,17 +43,18 @@ waiting<result<void>> carry_out_if_found(http_call& call, channel_order order) {
   co_return done;
 }
 
-waiting<result<void, api_error>> add_subscribers(http_call& call,
-                                                 channel_order order) {
+waiting<result<skipped_users>> add_subscribers(http_call& call,
+                                               channel_order order) {
+  auto skipped = co_await skip_barred(call, order.channel, order.commands);
+  if (!skipped)
+    co_return skipped;
   result<void> done;
   if (const auto* x
       = std::get_if<command::members_assign>(&order.commands.back()))
     done = co_await open_unread(call, *x);
   if (done)
     done = co_await carry_out_with_roles(call, std::move(order));
-  if (!done)
-    co_return error_of(done.error(), call.options.node);
-  co_return result<void, api_error>{};
+  co_return done ? std::move(skipped) : as_error_of_addition(done.error());
 }
 
 auto read_subscriber_list(http_call& call, channel_key channel) {
@@ -94,15 +99,15 @@ constexpr user_field member_change_fields[]{
   {"channel_id"}, {"channel_type"}, {"subscribers", 500}};
 
 constexpr route channel_rows[]{
-  route::write("/channel", steps<parse_channel, put_channel, ok_json>),
+  route::write("/channel", steps<parse_channel, put_channel, addition_json>),
   route::write("/channel/info",
-               steps<parse_channel_flags, put_channel, ok_json>),
+               steps<parse_channel_flags, put_channel, addition_json>),
   route::write("/channel/delete",
                steps<parse_channel_delete, carry_out_if_found, ok_json>)
     .for_users(policy::action::disband, channel_fields)
     .with_user_handler(steps<parse_group_disband, disband_group>),
   route::write("/channel/subscriber_add",
-               steps<parse_subscriber_add, add_subscribers, ok_json>)
+               steps<parse_subscriber_add, add_subscribers, addition_json>)
     .for_users(policy::action::add_members, member_change_fields)
     .with_user_handler(steps<parse_group_add, add_to_group>),
   route::write("/channel/subscriber_remove",

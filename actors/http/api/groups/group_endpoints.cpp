@@ -4,8 +4,10 @@
 #include "actors/http/api/groups/group_writes.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/skipped_users.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/attention/due_alerts.hpp"
+#include "actors/node_api/groups/sanctions.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -62,8 +64,15 @@ public:
     const auto before = co_await read_for_request(call_, request_);
     if (!before)
       co_return failure(before.error());
-    const auto plan = plan_group(
-      request_, *before, call_.options.config->client_api.group_lines_on);
+    auto barred = co_await read_prevented_users(call_, request_.channel,
+                                                newcomers_in(request_, *before),
+                                                policy::occasion::addition);
+    if (!barred)
+      co_return failure(barred.error());
+    skipped_ = *std::move(barred);
+    const auto plan
+      = plan_group(without_users(request_, skipped_), *before,
+                   call_.options.config->client_api.group_lines_on);
     if (!plan)
       co_return counted(plan.error());
     if (plan->steps.empty())
@@ -122,12 +131,11 @@ private:
   outcome success(const group_state& x, bool is_atomic) const {
     if (request_.has_only_settings)
       return std::optional{http_answer{200, ok_json()}};
-    return std::optional{http_answer{
-      200, json_object{}
-             .number("changed", has_changed_ || has_stepped_ ? 1 : 0)
-             .number("atomic", is_atomic ? 1 : 0)
-             .json("group", json_of(x))
-             .end()}};
+    json_object res;
+    res.number("changed", has_changed_ || has_stepped_ ? 1 : 0)
+      .number("atomic", is_atomic ? 1 : 0)
+      .json("group", json_of(x));
+    return std::optional{http_answer{200, add_skipped(res, skipped_).end()}};
   }
 
   outcome conflict(const group_state& x) const {
@@ -158,6 +166,7 @@ private:
 
   http_call& call_;
   const group_request& request_;
+  skipped_users skipped_;
   bool has_changed_ = false;
   /// True if a round has written single steps.
   bool has_stepped_ = false;

@@ -337,6 +337,23 @@ std::vector<std::string> users_named_in(const group_request& x) {
                         x.observers.value_or(uid_set{}));
 }
 
+std::vector<std::string> newcomers_in(const group_request& x,
+                                      const group_state& before) {
+  const auto named = x.members ? uids_in_either(*x.members, users_named_in(x))
+                               : users_named_in(x);
+  return uids_without(uids_without(named, before.members), before.observers);
+}
+
+group_request without_users(group_request x,
+                            const std::vector<std::string>& uids) {
+  for (auto* list : {&x.members, &x.admins, &x.observers})
+    if (auto& one = *list)
+      one = uids_without(*one, uids);
+  if (x.owner && std::ranges::binary_search(uids, *x.owner))
+    x.owner.reset();
+  return x;
+}
+
 result<group_plan, api_error>
 plan_group(const group_request& x, const group_state& before, bool lines_on) {
   group_planner planner{x, before, lines_on};

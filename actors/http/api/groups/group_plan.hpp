@@ -40,6 +40,16 @@ struct group_plan {
 /// not replace the members.
 std::vector<std::string> users_named_in(const group_request& x);
 
+/// Returns the users whom the request would add to the members or observers.
+/// Shape: as for `plan_group`.
+std::vector<std::string> newcomers_in(const group_request& x,
+                                      const group_state& before);
+
+/// Returns the request without some users, which are sorted. If the wanted
+/// owner is among them, the owner stays as it is.
+group_request without_users(group_request x,
+                            const std::vector<std::string>& uids);
+
 /// `lines_on` is the option `client-api.group-lines-on`.
 /// Shape: `before` has all members, or else `x` has no `members`, and `before`
 ///        has the members among `users_named_in`.

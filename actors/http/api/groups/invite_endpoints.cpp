@@ -1,4 +1,5 @@
 #include "actors/http/api/files/logo_links.hpp"
+#include "actors/http/api/groups/invite_makers.hpp"
 #include "actors/http/api/groups/invite_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
@@ -57,6 +58,26 @@ waiting<result<std::string>> read_tenant_owner(http_call& call,
   co_return owner == roles->end() ? std::string{} : owner->uid;
 }
 
+/// The links that a ban has `ended` go first, because the replicas count them
+/// toward the limit.
+waiting<result<void>> store_invite(http_call& call, const invite_row& x,
+                                   const std::vector<invite_row>& ended) {
+  const auto lifted = co_await read_lifted_bans(call, x.maker);
+  if (!lifted)
+    co_return lifted.error();
+  std::vector<command::any> all;
+  all.reserve(ended.size() + 1);
+  for (const auto& one : ended)
+    all.emplace_back(keyed::drop_rows<invite_row>(x.channel, one.secret));
+  all.emplace_back(command::invite_put{x.channel, x.maker, x.secret, x.tenant,
+                                       x.expires_at, x.needs_approval});
+  if (*lifted != 0)
+    all.emplace_back(
+      keyed::put_row(keyed::invite_bans_row{x.channel, x.secret, *lifted}));
+  co_return first_error(
+    co_await call.propose(data_owner::channel(x.channel), all));
+}
+
 json_response add_invite(http_call& call, new_invite x) {
   const auto owner = co_await read_tenant_owner(call, x.channel);
   if (!owner)
@@ -70,17 +91,15 @@ json_response add_invite(http_call& call, new_invite x) {
     x.channel, random_hex(invite_row::secret_bytes / 2),      by,
     *tenant,   invite_time(call) + (x.lifetime_s * ms_per_s), x.needs_approval};
   fetch_invites query{x.channel, {}, invite_time(call)};
-  const auto old = co_await call.read(std::move(query));
+  auto old = co_await call.read(std::move(query));
   if (!old)
     co_return social_failure(call, old.error());
+  const auto ended = co_await take_banned_links(call, *old);
+  if (!ended)
+    co_return social_failure(call, ended.error());
   if (const auto* same = repeated_invite(*old, link))
     co_return invite_json(*same);
-  std::vector<command::any> one;
-  one.emplace_back(command::invite_put{x.channel, by, link.secret, link.tenant,
-                                       link.expires_at, link.needs_approval});
-  const auto done
-    = first_error(co_await call.propose(data_owner::channel(x.channel), one));
-  if (!done)
+  if (const auto done = co_await store_invite(call, link, *ended); !done)
     co_return inviter_failure(call, done.error(),
                               "a group has at most 20 links. Revoke one first");
   co_return invite_json(link);
@@ -98,6 +117,8 @@ json_response list_invites(http_call& call, channel_key group) {
   auto found = co_await call.read(std::move(query));
   if (!found)
     co_return social_failure(call, found.error());
+  if (const auto ended = co_await take_banned_links(call, *found); !ended)
+    co_return social_failure(call, ended.error());
   std::ranges::stable_sort(found->links, {}, &invite_row::expires_at);
   auto& requests = found->requests;
   const auto count = requests.size();
@@ -167,6 +188,9 @@ waiting<result<opened_invite>> open_invite(http_call& call,
   const auto* link = usable_invite(*call.options.config, *found, x);
   if (link == nullptr)
     co_return errc::not_found;
+  if (const auto ended = co_await is_ended_by_ban(call, *link);
+      !ended || *ended)
+    co_return ended ? errc::not_found : ended.error();
   if (may_enter(found->facts, found->is_barred) == errc::denied)
     co_return errc::denied;
   co_return opened_invite{*link, found->facts,

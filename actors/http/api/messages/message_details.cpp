@@ -7,6 +7,7 @@
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/http/api/threads/shown_presses.hpp"
 #include "actors/http/api/threads/shown_threads.hpp"
+#include "actors/node_api/groups/sanctions.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
 
 #include <algorithm>
@@ -35,10 +36,33 @@ waiting<result<void>> shorten_payloads(http_call& call,
   co_return result<void>{};
 }
 
+/// Marks the senders who are barred or silenced, and returns them. They could
+/// otherwise reach the group through a new name or picture.
+waiting<result<std::vector<std::string>>>
+mark_hidden_senders(http_call& call, const channel_key& group,
+                    std::span<const stored_message> messages,
+                    shown_streams& to) {
+  std::vector<std::string> senders;
+  for (const auto& x : messages)
+    if (x.body.from_uid != call.caller.user().uid)
+      senders.emplace_back(x.body.from_uid);
+  auto res = co_await read_prevented_users(call, group, std::move(senders),
+                                           policy::occasion::showing_profile);
+  for (const auto& x : messages)
+    if (res && std::ranges::binary_search(*res, x.body.from_uid))
+      add_shown_members(to, x.seq, R"({"from_hidden":1})");
+  co_return res;
+}
+
 /// A watcher cannot ask for roles, and a guest cannot ask for profiles either.
 waiting<result<void>> add_senders(http_call& call, const channel_key& group,
                                   std::span<const stored_message> messages,
-                                  shown_streams& to) {
+                                  bool may_hide, shown_streams& to) {
+  result<std::vector<std::string>> hidden = std::vector<std::string>{};
+  if (may_hide)
+    hidden = co_await mark_hidden_senders(call, group, messages, to);
+  if (!hidden || !call.is_public)
+    co_return hidden ? result<void>{} : hidden.error();
   std::vector<channel_key> senders;
   senders.reserve(messages.size());
   for (const auto& x : messages)
@@ -51,7 +75,9 @@ waiting<result<void>> add_senders(http_call& call, const channel_key& group,
     co_return roles.error();
   for (std::size_t i = 0; i < messages.size(); ++i) {
     json_object sender;
-    sender.text("from_name", (*profiles)[i].name);
+    const auto is_hidden
+      = std::ranges::binary_search(*hidden, messages[i].body.from_uid);
+    sender.text("from_name", is_hidden ? "" : (*profiles)[i].name);
     if (const auto x = std::ranges::find(*roles, messages[i].body.from_uid,
                                          &keyed::role_row::uid);
         x != roles->end())
@@ -99,8 +125,9 @@ prepare_messages(http_call& call, const channel_key& channel,
     done = co_await mark_quiet_presses(call, channel, messages, *members);
   if (done)
     done = co_await add_press_states(call, channel, messages, *members);
-  if (done && call.is_public)
-    done = co_await add_senders(call, channel, messages, *members);
+  if (done && call.caller.is_user())
+    done = co_await add_senders(call, channel, messages, wanted.hidden_senders,
+                                *members);
   if (done && long_bytes != 0)
     done = co_await shorten_payloads(call, messages, most, long_bytes);
   if (!done)

@@ -20,6 +20,7 @@ struct wanted_details {
   /// Each is false if the channel is known to have none, which saves a query.
   bool reactions = true;
   bool replies = true;
+  bool hidden_senders = true;
 };
 
 /// Reads the streams, reactions and threads of `messages`, as far as the caller

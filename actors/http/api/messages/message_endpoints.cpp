@@ -60,7 +60,8 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
   found->missing.insert(found->missing.end(), lines->begin(), lines->end());
   std::ranges::sort(found->missing);
   const wanted_details details{request.brief, request.snapshots,
-                               found->last_reaction != 0, found->has_replies};
+                               found->last_reaction != 0, found->has_replies,
+                               found->may_hide_senders};
   auto streams = co_await prepare_messages(call, request.channel,
                                            found->messages, details);
   if (!streams)

@@ -17,11 +17,6 @@ namespace {
 
 using keyed::barred_row;
 
-struct bar_request {
-  barred_row row;
-  bool barred = false;
-};
-
 channel_key parse_barring_group(json_fields& x) {
   auto res = read_channel(x);
   x.refuse_if(res.type != channel_type::group, "channel_type must be 2");
@@ -30,20 +25,29 @@ channel_key parse_barring_group(json_fields& x) {
   return res;
 }
 
-bar_request parse_bar(json_fields& x) {
-  bar_request res{{parse_barring_group(x), needed_name(x, "member_uid")}};
+command::bar_put parse_bar(json_fields& x) {
+  command::bar_put res{
+    parse_barring_group(x), {}, needed_name(x, "member_uid")};
   const auto barred = read_setting(x, "barred");
   x.refuse_if(!barred, "field barred is needed");
   res.barred = barred.value_or(false);
   return res;
 }
 
-/// The rules of a silence say whom a user may bar. A member must also be
-/// removed, which needs a further right.
+/// Before `upgrade finalize`, a bar has no author, and only this node checks.
+command::any command_for_bar(const http_call& call, const command::bar_put& x) {
+  if (call.is_upgraded())
+    return x;
+  if (x.barred)
+    return keyed::put_row(barred_row{x.channel, x.uid});
+  return keyed::drop_rows<barred_row>(x.channel, x.uid);
+}
+
+/// A member must also be removed, which needs a further right.
 waiting<result<void, api_error>> need_barrable(http_call& call,
-                                               const bar_request& x,
+                                               const command::bar_put& x,
                                                const member_facts& target) {
-  if (!is_public_group(x.row.channel, target.flags))
+  if (!is_public_group(x.channel, target.flags))
     co_return not_allowed("only a group with public_read can bar a user");
   if (call.caller.is_manager())
     co_return result<void, api_error>{};
@@ -55,9 +59,9 @@ waiting<result<void, api_error>> need_barrable(http_call& call,
   co_return result<void, api_error>{};
 }
 
-json_response remove_barred_member(http_call& call, const barred_row& x) {
+json_response remove_barred_member(http_call& call, const command::bar_put& x) {
   if (call.caller.is_user()) {
-    command::group_remove removal{x.channel, acting_user(call), {x.uid}};
+    command::group_remove removal{x.channel, x.by, {x.uid}};
     co_return co_await remove_from_group(call, std::move(removal));
   }
   channel_order order{x.channel, event_type::subscriber_remove, {}, {}};
@@ -69,40 +73,50 @@ json_response remove_barred_member(http_call& call, const barred_row& x) {
   co_return ok_json();
 }
 
-/// The row comes first, so that a removed member never watches.
-json_response put_bar(http_call& call, bar_request x) {
-  const auto& [group, uid] = x.row;
-  const auto owner = data_owner::channel(group);
+/// The bar comes first, so that a removed member never watches.
+json_response put_bar(http_call& call, command::bar_put x) {
+  x.by = acting_user(call);
+  const auto owner = data_owner::channel(x.channel);
   call.note_change(owner);
   if (!x.barred)
-    co_return co_await propose_change(call, owner,
-                                      keyed::drop_rows<barred_row>(group, uid));
-  const auto target = co_await read_member_facts(call, group, uid);
+    co_return co_await propose_change(call, owner, command_for_bar(call, x));
+  const auto target = co_await read_member_facts(call, x.channel, x.uid);
   if (!target)
     co_return social_failure(call, target.error());
   if (auto allowed = co_await need_barrable(call, x, *target); !allowed)
     co_return allowed.error();
-  const auto done = co_await propose_change(
-    call, owner, keyed::put_row(x.row), "a group can bar at most 1000 users");
-  if (!done || !target->subscribed)
+  const auto done
+    = co_await propose_change(call, owner, command_for_bar(call, x),
+                              "a group can bar at most 1000 users");
+  if (!done)
     co_return done;
-  co_return co_await remove_barred_member(call, x.row);
+  // Somebody can have added the user before the bar. Now nobody can.
+  const auto now = co_await read_member_facts(call, x.channel, x.uid);
+  if (!now)
+    co_return social_failure(call, now.error());
+  if (!now->subscribed)
+    co_return done;
+  co_return co_await remove_barred_member(call, x);
 }
 
 json_response list_bars(http_call& call, channel_key group) {
-  auto barred = co_await call.read(
-    keyed::query_rows(keyed::rows_with<barred_row>(group)));
-  if (!barred)
-    co_return social_failure(call, barred.error());
-  fetch_members query{
-    group, command::list::deny, {}, command::group_silence::silenced_max, {}};
-  const auto silenced = co_await call.read(std::move(query));
-  if (!silenced)
-    co_return social_failure(call, silenced.error());
+  fetch_sanctions query{std::move(group)};
+  const auto all = co_await call.read(std::move(query));
+  if (!all)
+    co_return social_failure(call, all.error());
+  const auto uids_with = [&all](policy::sanction kind, bool only_back_end) {
+    std::vector<std::string_view> res;
+    for (const auto& x : *all)
+      if (x.sanction.kind == kind && (x.sanction.by_back_end || !only_back_end))
+        res.push_back(x.uid);
+    return json_array(res, json_text);
+  };
+  using policy::sanction;
   co_return json_object{}
-    .array("barred", keyed::rows_as<barred_row>(*std::move(barred)),
-           [](const barred_row& x) { return json_text(x.uid); })
-    .json("silenced", uids_json(*silenced))
+    .json("barred", uids_with(sanction::bar, false))
+    .json("silenced", uids_with(sanction::silence, false))
+    .json("barred_by_back_end", uids_with(sanction::bar, true))
+    .json("silenced_by_back_end", uids_with(sanction::silence, true))
     .end();
 }
 

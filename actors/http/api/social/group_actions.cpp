@@ -2,6 +2,7 @@
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/social/line_writes.hpp"
+#include "actors/http/api/social/skipped_users.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/access/policy_reads.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
@@ -147,6 +148,11 @@ json_response put_role(http_call& call, command::role_put x) {
 
 json_response add_to_group(http_call& call, command::group_add x) {
   x.by = acting_user(call);
+  command::any addition = x;
+  const auto skipped = co_await skip_barred(call, x.channel, {&addition, 1});
+  if (!skipped)
+    co_return social_failure(call, skipped.error());
+  x = std::get<command::group_add>(std::move(addition));
   if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
     co_return allowed.error();
   if (auto ok = co_await admit_invitation(call, x.channel, x.uids); !ok)
@@ -154,8 +160,8 @@ json_response add_to_group(http_call& call, command::group_add x) {
   const auto done
     = co_await change_group(call, x.channel, event_type::subscriber_add, x);
   if (done)
-    co_return ok_json();
-  co_return social_failure(call, done.error(),
+    co_return addition_json(*skipped);
+  co_return social_failure(call, as_error_of_addition(done.error()),
                            full_group_text(call.access.facts.member));
 }
 

@@ -3,6 +3,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/line_writes.hpp"
+#include "actors/http/api/social/skipped_users.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/social/unread_arrival.hpp"
 #include "actors/node_api/groups/social_reads.hpp"
@@ -39,17 +40,22 @@ Command parse_observer_change(json_fields& x) {
 }
 
 json_response add_observers(http_call& call, command::observers_add x) {
-  if (const auto done = co_await open_unread(call, x); !done)
-    co_return social_failure(call, done.error());
   channel_order order{x.channel, event_type::subscriber_add, {}, {}};
   order.commands.emplace_back(
     command::channel_put{x.channel, command::channel_flags::exists, true});
   order.commands.emplace_back(std::move(x));
-  if (const auto done = co_await carry_out_with_lines(call, std::move(order));
-      !done)
-    co_return social_failure(call, done.error(),
+  const auto skipped
+    = co_await skip_barred(call, order.channel, order.commands);
+  if (!skipped)
+    co_return social_failure(call, skipped.error());
+  auto done = co_await open_unread(
+    call, std::get<command::observers_add>(order.commands.back()));
+  if (!done)
+    co_return social_failure(call, done.error());
+  if (done = co_await carry_out_with_lines(call, std::move(order)); !done)
+    co_return social_failure(call, as_error_of_addition(done.error()),
                              "a group has at most 500 observers");
-  co_return ok_json();
+  co_return addition_json(*skipped);
 }
 
 json_response remove_observers(http_call& call, command::observers_remove x) {

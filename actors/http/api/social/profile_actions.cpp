@@ -13,6 +13,7 @@
 #include "messages/tables/back_end_extra_row.hpp"
 #include "messages/tables/feature_rows.hpp"
 
+#include <span>
 #include <utility>
 
 // Changes profiles, and lists the members of a channel.
@@ -34,6 +35,19 @@ std::string member_json(const list_member& x, const profile_row& profile,
     .number("silenced", facts.denied ? 1 : 0)
     .number("joined_at_ms", x.since)
     .end();
+}
+
+/// `facts` are those of the members, and then those of the caller. An
+/// administrator must recognize a user to end the silence.
+void hide_silenced(const http_call& call, std::span<const member_facts> facts,
+                   std::span<profile_row> profiles) {
+  if (call.caller.is_manager() || may_manage(facts.back()) == errc::none
+      || !policy::prevents({policy::sanction::silence},
+                           policy::occasion::showing_profile))
+    return;
+  for (std::size_t i = 0; i < profiles.size(); ++i)
+    if (facts[i].denied && profiles[i].channel.id != call.caller.user().uid)
+      profiles[i] = {profiles[i].channel};
 }
 
 bool has_strict_profiles(const http_call& call) {
@@ -146,15 +160,16 @@ json_response list_members(http_call& call, members_request request) {
     users.push_back({channel_type::person, x.uid});
     queries.push_back({request.channel, x.uid, {}});
   }
-  queries.push_back({request.channel, {}, {}});
+  queries.push_back({request.channel, acting_user(call), {}});
   const auto facts = co_await call.read_each(std::move(queries));
   if (!facts)
     co_return social_failure(call, facts.error());
   if (hides_members(call, facts->back()))
     co_return R"({"members":[],"more":0,"hidden":1})";
-  const auto profiles = co_await read_profiles(call, std::move(users));
+  auto profiles = co_await read_profiles(call, std::move(users));
   if (!profiles)
     co_return social_failure(call, profiles.error());
+  hide_silenced(call, *facts, *profiles);
   const auto links = co_await read_logo_links(call, *profiles);
   if (!links)
     co_return social_failure(call, links.error());

@@ -27,6 +27,7 @@
 #include "storage/state/reads/report_reads.hpp"
 #include "storage/state/reads/retry_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/reads/sanction_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/rules/social/watcher_chats.hpp"

@@ -37,6 +37,10 @@ errc objection_to(const command::flags_put& x, const member_facts& by) {
   return x.by.empty() ? errc::none : may_manage(by);
 }
 
+bool marks_back_end_silences(const state& in, const member_facts& group) {
+  return group.user_group && in.mark().feature_level >= eleventh_feature_level;
+}
+
 } // namespace
 
 bool social_rules::has_group_controls() const {
@@ -120,9 +124,13 @@ result<void> social_rules::on(const command::group_silence& x) {
   if (e != errc::none)
     return refuse(e);
   // The back end makes the entry of an administrator its own.
-  if (x.by.empty() && x.silenced && target->denied && by->takes_roles
+  if (x.by.empty() && x.silenced && target->denied
+      && (by->takes_roles || marks_back_end_silences(state_, *by))
       && !target->denied_by_back_end) {
-    state_.rows().drop<keyed::silence_by_user_row>(x.channel, x.uid);
+    if (by->takes_roles)
+      state_.rows().drop<keyed::silence_by_user_row>(x.channel, x.uid);
+    else
+      state_.rows().put(keyed::back_end_silence_row{x.channel, x.uid});
     return marks_.members(x.channel);
   }
   if (target->denied == x.silenced)
@@ -149,6 +157,8 @@ result<void> social_rules::store_silence(const command::group_silence& x,
     pending_changes{state_, head_}.silenced(x.channel, x.uid);
   if (x.silenced && !x.by.empty() && !group.user_group)
     state_.rows().put(keyed::silence_by_user_row{x.channel, x.uid});
+  if (x.silenced && x.by.empty() && marks_back_end_silences(state_, group))
+    state_.rows().put(keyed::back_end_silence_row{x.channel, x.uid});
   if (done = marks_.members(x.channel); !done)
     return done;
   return add_event({.channel = x.channel,

@@ -34,6 +34,24 @@ errc objection_to_link(const invite_view& x, const std::string& uid,
   return may_enter(x.facts, x.is_barred);
 }
 
+/// A link can go in many ways, such as the erasure of its maker.
+result<void> drop_unused_ban_counts(state& in, const channel_key& group) {
+  using keyed::invite_bans_row;
+  if (in.mark().feature_level < eleventh_feature_level)
+    return {};
+  const auto all = in.rows().list(rows_with<invite_bans_row>(group));
+  if (!all)
+    return all.error();
+  for (const auto& x : *all) {
+    const auto is_used = in.rows().has<invite_row>(group, x.secret);
+    if (!is_used)
+      return is_used.error();
+    if (!*is_used)
+      in.rows().drop<invite_bans_row>(group, x.secret);
+  }
+  return {};
+}
+
 /// Deletes the expired requests. If the table is still full, the oldest
 /// declined one goes too.
 result<void> make_room_for_request(state& in, const channel_key& group,
@@ -57,17 +75,29 @@ result<void> make_room_for_request(state& in, const channel_key& group,
 
 // -- links --------------------------------------------------------------------
 
+result<void> drop_ended_links(state& in, const channel_key& group,
+                              std::uint64_t now) {
+  const auto all = in.rows().list(rows_with<invite_row>(group));
+  if (!all)
+    return all.error();
+  for (const auto& x : *all) {
+    const auto is_live = is_live_link(in, x, now);
+    if (!is_live)
+      return is_live.error();
+    if (!*is_live)
+      in.rows().drop<invite_row>(group, x.secret);
+  }
+  return {};
+}
+
 result<void> join_rules::on(const command::invite_put& x) {
   if (const auto e = objection_to_inviter(state_, x.channel, x.by);
       !e || *e != errc::none)
     return e ? refuse(*e) : e.error();
-  const auto live = view_of(fetch_invites{x.channel, {}, head_.time}, state_);
-  const auto all = state_.rows().list(rows_with<invite_row>(x.channel));
-  if (!live || !all)
-    return live ? all.error() : live.error();
-  for (const auto& old : *all)
-    if (std::ranges::count(live->links, old.secret, &invite_row::secret) == 0)
-      state_.rows().drop<invite_row>(x.channel, old.secret);
+  if (auto done = drop_ended_links(state_, x.channel, head_.time); !done)
+    return done;
+  if (auto done = drop_unused_ban_counts(state_, x.channel); !done)
+    return done;
   return table_rules{state_, head_, res_}.on(keyed::put_row(invite_row{
     x.channel, x.secret, x.by, x.tenant, x.expires_at, x.needs_approval}));
 }
@@ -87,8 +117,10 @@ result<void> join_rules::on(const command::invite_drop& x) {
   std::erase_if(*requests, [&x](const join_request_row& one) {
     return one.declined || one.secret != x.secret;
   });
-  for (const auto& one : *requests)
+  for (const auto& one : *requests) {
     rows.drop<join_request_row>(x.channel, one.uid);
+    marks_.observer(chat_change::kind::profile, x.channel, one.uid);
+  }
   return requests->empty() ? result<void>{} : notify_administrators(x.channel);
 }
 
@@ -145,6 +177,7 @@ result<void> join_rules::on(const command::join_request_end& x) {
   if (x.approved)
     return admit(x.channel, x.uid, x.by);
   state_.rows().put(join_request_row{x.channel, x.uid, {}, head_.time, true});
+  marks_.observer(chat_change::kind::profile, x.channel, x.uid);
   res_.changed = 1;
   return {};
 }

@@ -1,6 +1,8 @@
 #include "storage/state/rules/social/apply_joins.hpp"
 
-#include "storage/state/reads/invite_reads.hpp"
+#include "messages/tables/sanction_tables.hpp"
+#include "messages/users/erasure_job.hpp"
+#include "storage/state/reads/sanction_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
 
@@ -13,6 +15,8 @@ void note_move(state& in, const channel_key& group, const std::string& uid,
   if (in.mark().feature_level < tenth_feature_level)
     return;
   in.rows().drop<keyed::join_request_row>(group, uid);
+  if (is_own && in.mark().feature_level >= eleventh_feature_level)
+    in.rows().drop<keyed::kept_exclusion_row>(group, erasure_key(uid));
   if (is_own)
     in.rows().put(keyed::own_move_row{group, uid});
   else

@@ -44,4 +44,9 @@ private:
 void note_move(state& in, const channel_key& group, const std::string& uid,
                bool is_own);
 
+/// Deletes the links of a group that have ended, so that none works again.
+/// Shape: the Raft group has feature level 10.
+result<void> drop_ended_links(state& in, const channel_key& group,
+                              std::uint64_t now);
+
 } // namespace jindou::storage

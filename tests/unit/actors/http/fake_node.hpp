@@ -297,6 +297,10 @@ private:
     x.answer->answer(member_facts{});
   }
 
+  void on_fetch(fetch_sanctions& x) {
+    x.answer->answer(std::vector<sanctioned_user>{});
+  }
+
   void on_fetch(fetch_rows& x) {
     x.answer->answer(std::vector<keyed::row_values>{});
   }

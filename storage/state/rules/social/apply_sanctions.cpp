@@ -1,0 +1,193 @@
+#include "storage/state/rules/social/apply_sanctions.hpp"
+
+#include "messages/tables/feature_rows.hpp"
+#include "messages/users/erasure_job.hpp"
+#include "storage/state/reads/sanction_reads.hpp"
+#include "storage/state/reads/social_reads.hpp"
+#include "storage/state/reads/table_reads.hpp"
+#include "storage/state/rules/apply_tables.hpp"
+#include "storage/state/rules/social/apply_joins.hpp"
+#include "storage/state/rules/social/apply_notes.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+// -- before a command ---------------------------------------------------------
+
+result<void> sanction_rules::prepare(const command::any& x) {
+  const auto* group = group_changed_by(x);
+  if (group == nullptr || state_.mark().feature_level < eleventh_feature_level)
+    return {};
+  if (const auto adds = adds_barred_user(*group, x); !adds || *adds)
+    return adds ? refuse(errc::version_conflict) : adds.error();
+  return drop_ended_links(state_, *group, head_.time);
+}
+
+result<bool> sanction_rules::adds_barred_user(const channel_key& group,
+                                              const command::any& x) {
+  const auto* put = std::get_if<command::group_put>(&x);
+  const auto steps
+    = put != nullptr ? command::steps_of(*put) : std::vector<command::any>{};
+  const auto is_skipped = [](const sanctioned_user& one) {
+    return policy::prevents(one.sanction, policy::occasion::addition);
+  };
+  for (const auto& one : put != nullptr ? std::span{steps} : std::span{&x, 1}) {
+    const auto uids = command::users_added_by(one);
+    if (uids.empty())
+      continue;
+    const auto found = sanctions_among(state_, group, uids);
+    if (!found)
+      return found.error();
+    if (std::ranges::any_of(*found, is_skipped))
+      return true;
+  }
+  return false;
+}
+
+// -- bars ---------------------------------------------------------------------
+
+result<void> sanction_rules::on(const command::bar_put& x) {
+  const auto by = member_facts_of(state_, x.channel, x.by);
+  const auto target = member_facts_of(state_, x.channel, x.uid);
+  if (!by || !target)
+    return by ? target.error() : by.error();
+  const auto found = bar_of(state_, x.channel, x.uid);
+  if (!found)
+    return found.error();
+  const auto& old = *found;
+  if (const auto e = may_bar(x, *by, *target, old);
+      e != errc::none || (!x.barred && !old))
+    return refuse(e);
+  auto& rows = state_.rows();
+  if (!x.barred) {
+    rows.drop<keyed::barred_row>(x.channel, x.uid);
+    rows.drop<keyed::back_end_bar_row>(x.channel, x.uid);
+  } else {
+    if (auto done = table_rules{state_, head_, res_}.on(
+          keyed::put_row(keyed::barred_row{x.channel, x.uid}));
+        !done || res_.error != errc::none)
+      return done;
+    if (x.by.empty() || (old && old->by_back_end))
+      rows.put(keyed::back_end_bar_row{x.channel, x.uid});
+  }
+  rows.drop<keyed::kept_bar_row>(x.channel, erasure_key(x.uid));
+  res_.changed = 1;
+  return {};
+}
+
+// -- erasures -----------------------------------------------------------------
+
+/// A repeat finds none of the deleted rows, and so leaves the kept ones alone.
+result<void> sanction_rules::on(const command::sanctions_keep& x) {
+  auto done = keep_bar(x);
+  if (done = done ? keep_exclusion(x) : done; !done)
+    return done;
+  auto& rows = state_.rows();
+  rows.drop<keyed::barred_row>(x.channel, x.uid);
+  rows.drop<keyed::back_end_bar_row>(x.channel, x.uid);
+  rows.drop<keyed::removed_member_row>(x.channel, x.uid);
+  rows.drop<keyed::membership_row>(x.channel, x.uid);
+  rows.drop<keyed::own_move_row>(x.channel, x.uid);
+  rows.drop<keyed::join_request_row>(x.channel, x.uid);
+  res_.changed = 1;
+  return {};
+}
+
+result<void> sanction_rules::keep_bar(const command::sanctions_keep& x) {
+  const auto found = bar_of(state_, x.channel, x.uid);
+  if (!found)
+    return found.error();
+  const auto& bar = *found;
+  return bar ? put_kept(keyed::kept_bar_row{x.channel, erasure_key(x.uid),
+                                            head_.time, bar->by_back_end})
+             : result<void>{};
+}
+
+result<bool>
+sanction_rules::was_member_at_erasure(const command::sanctions_keep& x) {
+  const auto facts = member_facts_of(state_, x.channel, x.uid);
+  const auto all
+    = state_.rows().list(rows_with<keyed::membership_row>(x.channel, x.uid));
+  if (!facts || !all)
+    return facts ? all.error() : facts.error();
+  return facts->subscribed || facts->observer
+         || (!all->empty() && all->back().left_at_ms >= x.before);
+}
+
+result<void> sanction_rules::keep_exclusion(const command::sanctions_keep& x) {
+  using keyed::kept_exclusion_row;
+  auto& rows = state_.rows();
+  const auto hash = erasure_key(x.uid);
+  const auto was_member = was_member_at_erasure(x);
+  if (!was_member)
+    return was_member.error();
+  if (*was_member) { // An addition has ended what an earlier erasure has kept.
+    rows.drop<keyed::kept_removal_row>(x.channel, hash);
+    rows.drop<kept_exclusion_row>(x.channel, hash);
+    return {};
+  }
+  const auto named = rows.has<keyed::removed_member_row>(x.channel, x.uid);
+  const auto unnamed = has_unnamed_removal(state_, x.channel, x.uid);
+  if (!named || !unnamed)
+    return named ? unnamed.error() : named.error();
+  // The erasure succeeds even if the group has too many of these rows.
+  command::applied kept;
+  if (*named)
+    if (auto done = table_rules{state_, head_, kept}.on(
+          keyed::put_row(keyed::kept_removal_row{x.channel, hash}));
+        !done || kept.error == errc::none)
+      return done;
+  if (*named || *unnamed)
+    return put_kept(kept_exclusion_row{x.channel, hash, head_.time});
+  const auto asked = rows.find<keyed::join_request_row>(x.channel, x.uid);
+  if (!asked)
+    return asked.error();
+  const auto& request = *asked;
+  return request && request->declined && !request->has_expired(head_.time)
+           ? put_kept(kept_exclusion_row{x.channel, hash, request->time, true})
+           : result<void>{};
+}
+
+template <class Row>
+result<void> sanction_rules::put_kept(const Row& x) {
+  auto all = state_.rows().list(rows_with<Row>(x.channel));
+  if (!all)
+    return all.error();
+  std::erase_if(*all,
+                [&x](const Row& one) { return one.user_hash == x.user_hash; });
+  if (all->size() >= Row::declared.rows_per_owner_max)
+    state_.rows().drop<Row>(
+      x.channel, std::ranges::min_element(*all, {}, &Row::time)->user_hash);
+  state_.rows().put(x);
+  return {};
+}
+
+// -- outside the commands -----------------------------------------------------
+
+result<void> begin_noted_leaves(state& in, const record::head& head,
+                                feature_level before) {
+  if (before < fourth_feature_level || before >= eleventh_feature_level
+      || in.mark().feature_level < eleventh_feature_level)
+    return {};
+  const auto any = in.rows().has<keyed::membership_row>();
+  if (!any)
+    return any.error();
+  if (*any)
+    put_control(in.rows(), noted_leaves_name, std::to_string(head.time));
+  return {};
+}
+
+result<void> note_lifted_ban(state& in, const std::string& uid) {
+  using keyed::lifted_bans_row;
+  if (in.mark().feature_level < eleventh_feature_level)
+    return {};
+  const auto old = in.rows().find<lifted_bans_row>(uid);
+  if (!old)
+    return old.error();
+  in.rows().put(
+    lifted_bans_row{uid, old->value_or(lifted_bans_row{}).count + 1});
+  return {};
+}
+
+} // namespace jindou::storage
