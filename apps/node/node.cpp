@@ -5,7 +5,9 @@
 #include "apps/node/monitoring/erasure_monitoring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/restore/comparison_service.hpp"
 #include "apps/node/restore/empty_start.hpp"
+#include "apps/node/restore/older_store.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/omission_check.hpp"
 #include "apps/node/start/secret_file.hpp"
@@ -43,6 +45,8 @@ node::impl::build(const std::function<void()>& before_serving) {
     return start_error{1, ok.error().text};
   if (auto ok = open_store(); !ok)
     return ok;
+  add_backup_comparison(*services_, *watch_, *stats_,
+                        {config_, backup_status_});
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_status_);
   add_file_alerts(*watch_, file_status_);
   monitor_erasures(*watch_, *stats_, *replicas_);
@@ -129,6 +133,8 @@ void node::impl::look_at_resources() {
 }
 
 result<void, start_error> node::impl::open_store() {
+  if (auto ok = check_store_age(*config_, config_file_); !ok)
+    return ok;
   const auto may_begin = check_empty_start(config_, config_file_);
   if (!may_begin)
     return may_begin.error();

@@ -16,6 +16,7 @@
 #include "apps/node/offsite/offsite_commands.hpp"
 #include "apps/node/replicas/hang_detector.hpp"
 #include "apps/node/restore/check_backup.hpp"
+#include "apps/node/restore/keep_store.hpp"
 #include "apps/node/restore/list_backups.hpp"
 #include "apps/node/restore/restore_from.hpp"
 #include "apps/node/signal_watch.hpp"
@@ -155,7 +156,10 @@ int restore_unless_rejected(const configs::options& chosen) {
   auto why = restore_rejection(chosen);
   if (why.empty())
     why = rejection_of_root(chosen.node.data_dir);
-  return why.empty() ? restore_from(chosen) : reject(why);
+  if (!why.empty())
+    return reject(why);
+  return chosen.maintenance.keep_store ? keep_store(chosen)
+                                       : restore_from(chosen);
 }
 
 /// Runs the maintenance command that the options select, such as a backup or an
@@ -164,7 +168,7 @@ int restore_unless_rejected(const configs::options& chosen) {
 std::optional<int> maintain(const configs::options& chosen) {
   if (!chosen.maintenance.backup_to.empty())
     return backup_to(chosen);
-  if (!chosen.maintenance.restore_from.empty())
+  if (!chosen.maintenance.restore_from.empty() || chosen.maintenance.keep_store)
     return restore_unless_rejected(chosen);
   if (!chosen.maintenance.make_backup_key.empty())
     return offsite::make_backup_key(chosen);

@@ -34,6 +34,7 @@ struct maintenance_options {
   bool shrink = false;
   bool check_files = false;
   bool check_bucket = false;
+  bool keep_store = false;
   std::string make_backup_key;
   std::string remove_history;
   std::string restore_files;

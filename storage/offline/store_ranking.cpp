@@ -9,11 +9,19 @@
 
 namespace jindou::storage {
 
+std::uint64_t store_extent::entries() const {
+  std::uint64_t res = 0;
+  for (const auto& end : ends)
+    res += end.index;
+  return res;
+}
+
 store_extent extent_of(const start_report& x) {
   store_extent res{.node = x.node_id,
                    .cluster_id = x.cluster_id,
                    .cluster_origin = x.members ? x.members->origin : "",
-                   .corrupt_messages = x.damaged.size()};
+                   .corrupt_messages = x.damaged.size(),
+                   .data_uuid = x.data_uuid};
   for (const auto& one : x.replicas) {
     res.ends.resize(std::max<std::size_t>(res.ends.size(), one.row.group + 1));
     res.incomplete += one.incomplete() ? 1U : 0U;

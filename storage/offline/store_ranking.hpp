@@ -33,6 +33,10 @@ struct store_extent {
   /// The numbers of Raft groups whose replica is incomplete, or corrupt.
   std::size_t incomplete = 0, corrupt = 0;
   std::size_t corrupt_messages = 0;
+  std::string data_uuid = {};
+
+  /// Returns the sum of the last log indexes.
+  std::uint64_t entries() const;
 
   bool complete() const {
     return incomplete == 0 && corrupt == 0;

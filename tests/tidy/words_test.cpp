@@ -147,6 +147,8 @@ const std::vector<exception> exceptions{
    "a signal must end a start or a stop that hangs"},
   {"apps/node/restore/empty_start.cpp", "std::thread",
    "the look at the backups begins before the store, and so before services"},
+  {"apps/node/restore/older_store.cpp", "std::thread",
+   "a source that hangs must not stop a start, which has no services yet"},
   {"apps/node/commands/check_and_export.cpp", "std::thread",
    "an offline command has no actors, and checks pages beside the messages"},
   {"apps/node/commands/check_files.cpp", "std::thread",

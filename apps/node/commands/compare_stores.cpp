@@ -1,9 +1,11 @@
 #include "apps/node/commands/compare_stores.hpp"
 
+#include "apps/node/commands/command_output.hpp"
+#include "apps/node/restore/source_survey.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/basics/visible_text.hpp"
-#include "storage/offline/store_ranking.hpp"
+#include "storage/backup/restore/held_store.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -34,16 +36,34 @@ std::string describe_extent(const storage::store_extent& x,
       += fmt::format(", corrupt in {} of {} groups", x.corrupt, x.ends.size());
   if (x.corrupt_messages > 0)
     res += fmt::format(", {} corrupt messages", x.corrupt_messages);
-  std::uint64_t entries = 0;
-  for (const auto& end : x.ends)
-    entries += end.index;
-  return res + fmt::format(", has {} log entries, lacks {}", entries, lacking);
+  return res
+         + fmt::format(", has {} log entries, lacks {}", x.entries(), lacking);
+}
+
+/// Names the best of the store `dir` and the sources. Returns the exit code.
+int name_best(const std::string& dir, const storage::store_extent& x,
+              const source_survey& found) {
+  const auto newest
+    = storage::newest_data(storage::held_data_of(dir, x), found.sources);
+  if (newest)
+    say("{}\n", newest->text());
+  const auto is_source = newest && newest->is_restorable
+                         && newest->why != storage::history_lead::rival;
+  if (!is_source && !x.complete())
+    return fail_comparison("no store is complete. " + dir
+                             + " has the most data. Add other members and "
+                               "older backups to the comparison",
+                           configs::exit_damaged);
+  say("best: {}\n", visible(is_source ? newest->address : dir));
+  return report_failures(found) ? configs::exit_damaged : configs::exit_ok;
 }
 
 } // namespace
 
 int compare_stores(const configs::options& chosen) {
   const auto& dirs = chosen.maintenance.compare_stores;
+  // The stores come last, because their nodes may run.
+  const auto sources = survey_sources(chosen);
   std::vector<storage::store_extent> all;
   for (const auto& dir : dirs) {
     auto found = storage::read_extent(dir);
@@ -62,13 +82,7 @@ int compare_stores(const configs::options& chosen) {
                       + describe_extent(all[i], entries_lacking(all[i], all)))
                 .c_str());
   const auto best = best_store(all);
-  if (!all[best].complete())
-    return fail_comparison("no store is complete. " + dirs[best]
-                             + " has the most data. Add other members and "
-                               "older backups to the comparison",
-                           configs::exit_damaged);
-  std::printf("best: %s\n", visible(dirs[best]).c_str());
-  return configs::exit_ok;
+  return name_best(dirs[best], all[best], sources);
 }
 
 } // namespace jindou::app

@@ -31,6 +31,11 @@ backup_catalog::open(const configs::options& chosen,
   res.report_damage();
   if (!all)
     return restore_fault(all.error());
+  auto remains = res.source_->remains();
+  if (!remains)
+    return restore_fault(remains.error());
+  res.address_ = source_address(chosen, address);
+  res.remains_ = *std::move(remains);
   return res;
 }
 
@@ -77,6 +82,11 @@ storage::restore_source restore_source_of(const storage::fetched_history& x,
 
 start_error restore_fault(const storage::error& x) {
   return {store_fault("", x).code, visible(words_of(x))};
+}
+
+int complain_of_restore(const storage::error& x) {
+  const auto why = restore_fault(x);
+  return complain(why.text, why.code);
 }
 
 } // namespace jindou::app

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apps/node/restore/source_survey.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "configs/src/options.hpp"
 #include "storage/backup/restore/restore.hpp"
@@ -8,6 +9,7 @@
 #include <cstddef>
 #include <memory>
 #include <string>
+#include <vector>
 
 /// What `--restore-from`, `--list-backups` and `--check-backup` share.
 namespace jindou::app {
@@ -21,6 +23,11 @@ public:
 
   const storage::span_choice& spans() const {
     return spans_;
+  }
+
+  /// Describes this source for `newest_data`.
+  storage::source_content content() const {
+    return {{}, address_, spans_.all(), remains_};
   }
 
   /// Prints why no moment was chosen, and which ones exist. Returns the exit
@@ -42,6 +49,8 @@ private:
 
   std::unique_ptr<storage::backup_source> source_;
   storage::span_choice spans_;
+  std::string address_;
+  std::vector<storage::restorable_span> remains_;
   std::size_t reported_ = 0;
 };
 
@@ -53,5 +62,8 @@ storage::restore_source restore_source_of(const storage::fetched_history& x,
 
 /// Returns the exit code and the words for an error of a source or a restore.
 start_error restore_fault(const storage::error& x);
+
+/// Prints those words, and returns the exit code.
+int complain_of_restore(const storage::error& x);
 
 } // namespace jindou::app

@@ -37,10 +37,8 @@ public:
         "the temporary folder " + dir_
         + " lacks space, because the check leaves storage.free-bytes-min "
           "free. Name a folder on another disk in the variable TMPDIR");
-    if (!done && done.error().what != storage::fault::corrupt) {
-      const auto why = restore_fault(done.error());
-      return complain(why.text, why.code);
-    }
+    if (!done && done.error().what != storage::fault::corrupt)
+      return complain_of_restore(done.error());
     if (!done)
       note_damage(done.error().context);
     return is_damaged_ ? configs::exit_damaged : configs::exit_ok;
@@ -60,6 +58,11 @@ private:
     if (moment.lacks_changes() && done->replayed
         && chosen_.maintenance.history.empty())
       note_damage("a gap follows this moment, and no later backup exists");
+    if (const auto newest = storage::newest_data(
+          storage::held_data_of(moment.span), {catalog.content()});
+        newest && !newest->is_restorable && chosen_.maintenance.history.empty()
+        && !chosen_.maintenance.restore_until_ms)
+      note_damage(newest->text());
     const auto& files = done->files;
     if (files.corrupt != 0 && expects_files_)
       note_damage(std::to_string(files.corrupt) + " files have no sound copy");

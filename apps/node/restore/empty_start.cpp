@@ -1,6 +1,7 @@
 #include "apps/node/restore/empty_start.hpp"
 
 #include "apps/node/offsite/offsite_options.hpp"
+#include "apps/node/restore/source_survey.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
@@ -109,19 +110,35 @@ bool await_listing(const char* option, const std::stop_token& stop,
   }
 }
 
+/// `is_offsite` says which source has objected. The other one can be newer.
 std::string advice_for_empty_store(const option_values& x, bool is_offsite,
                                    const std::string& config_file,
-                                   bool has_store) {
+                                   const std::string& own,
+                                   const std::stop_token& stop) {
+  source_survey found;
+  for (auto& one :
+       configured_source::all_of(x, [&stop] { return stop.stop_requested(); }))
+    found.add(one.read(true));
+  for (auto& source : found.sources)
+    std::erase_if(source.spans,
+                  [&own](const auto& span) { return span.data_uuid == own; });
   const auto* option = is_offsite ? "backup.url" : "backup.dir";
+  auto address = is_offsite ? x.backup.url : x.backup.dir;
+  std::string details;
+  if (const auto newest = storage::newest_data(std::nullopt, found.sources)) {
+    address = newest->address;
+    details = ". " + newest->text();
+  }
+  for (const auto& text : found.failures)
+    details += ". The node " + text;
+  const auto has_store = !own.empty() || peer::configured_ids(x).size() > 1;
   return fmt::format(
-    "the store is empty, but {0} has the backups of another store. To restore "
-    "them, {1}run this with the node's user and options: jindou-node "
-    "{2}--restore-from {3}. To begin without that data, set {0} to another "
-    "folder",
-    option,
+    "the store is empty, but {0} has the backups of another store{1}. To "
+    "restore, {2}run this with the node's user and options: {3}. To begin "
+    "without that data, set {0} to another folder",
+    option, details,
     has_store ? "move " + x.node.data_dir + "/store.db* away, and " : "",
-    config_file.empty() ? "" : "--config-file=" + config_file + ' ',
-    is_offsite ? x.backup.url : x.backup.dir);
+    advised_command(config_file, "--restore-from " + address));
 }
 
 /// Returns the advice, or "" if no backup has another store.
@@ -129,16 +146,13 @@ std::string objection_to_empty_store(const option_values& x,
                                      const std::string& own,
                                      const std::string& config_file,
                                      const std::stop_token& stop) {
-  // The local backups come first, because they can have a few more seconds.
   const auto is_local = await_listing(
     "backup.dir", stop, [&] { return has_foreign_backups(x, own); });
   const auto in_copy = [&] { return has_foreign_copy(x, own, stop); };
   if (!is_local
       && (x.backup.url.empty() || !await_listing("backup.url", stop, in_copy)))
     return {};
-  return visible(
-    advice_for_empty_store(x, !is_local, config_file,
-                           !own.empty() || peer::configured_ids(x).size() > 1));
+  return visible(advice_for_empty_store(x, !is_local, config_file, own, stop));
 }
 
 /// Looks at the backups beside the running member.

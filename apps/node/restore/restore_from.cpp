@@ -2,10 +2,10 @@
 
 #include "apps/node/commands/command_output.hpp"
 #include "apps/node/restore/backup_catalog.hpp"
+#include "apps/node/restore/identity_change.hpp"
+#include "messages/basics/visible_text.hpp"
 #include "messages/files/file_status.hpp"
-#include "messages/peers/peer_address.hpp"
-#include "storage/backup/log/history_note.hpp"
-#include "storage/backup/restore/descent.hpp"
+#include "storage/backup/restore/held_store.hpp"
 #include "storage/backup/restore/local_source.hpp"
 #include "storage/backup/restore/restore_report.hpp"
 
@@ -13,22 +13,15 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <chrono>
 #include <cstdio>
 #include <filesystem>
 #include <optional>
-#include <thread>
 #include <unistd.h>
 #include <utility>
 
 namespace jindou::app {
 
 namespace {
-
-int complain_of_restore(const storage::error& x) {
-  const auto why = restore_fault(x);
-  return complain(why.text, why.code);
-}
 
 /// Returns the files that a restore must bring back. The restore itself reports
 /// a backup whose manifest cannot be read.
@@ -40,17 +33,18 @@ storage::listed_files files_to_restore(const configs::options& chosen,
   return manifest->files;
 }
 
-/// Returns nothing if the node can keep these files, or else the exit code.
-std::optional<int> reject_files(const configs::options& chosen,
-                                const std::string& backup_dir) {
+/// Returns nothing if the node can keep these files.
+std::optional<start_error> objection_to_files(const configs::options& chosen,
+                                              const std::string& backup_dir) {
   const auto count = files_to_restore(chosen, backup_dir).count;
   if (count == 0 || file_store_of(chosen.files) == file_store::disk)
     return std::nullopt;
-  return complain("the backup has " + std::to_string(count)
-                    + " files, but this node does not keep files on its disk. "
-                      "Set files.dir and no files.bucket-url, or add "
-                      "--without-files",
-                  configs::exit_config);
+  return start_error{
+    configs::exit_config,
+    "the backup has " + std::to_string(count)
+      + " files, but this node does not keep files on its disk. "
+        "Set files.dir and no files.bucket-url, or add "
+        "--without-files"};
 }
 
 storage::files_target files_target_of(const configs::options& chosen) {
@@ -150,6 +144,19 @@ void keep_configuration(const std::string& from, const std::string& data_dir) {
         to);
 }
 
+/// Returns the exit code. Only the newest moment promises the newest data.
+int report_passed_over(const std::optional<storage::newest_history>& x,
+                       bool has_unread_source) {
+  if (x)
+    return complain("the store is restored, but " + x->text(),
+                    configs::exit_damaged);
+  if (has_unread_source)
+    return complain("the store is restored, but a source that the restore "
+                    "could not read can have newer data",
+                    configs::exit_damaged);
+  return configs::exit_ok;
+}
+
 class restore_command {
 public:
   restore_command(const configs::options& chosen, storage::store_restore job)
@@ -160,8 +167,17 @@ public:
   /// These two return the exit code.
   int from_one_backup() {
     const auto& dir = chosen_.maintenance.restore_from;
-    const auto done = run({dir}, storage::descent_of_backup(dir));
-    return done ? report_files(dir, *done) : complain_of_restore(done.error());
+    const auto extent = storage::read_extent(dir);
+    if (!extent) // The restore says best what is wrong with the backup.
+      return finish_one_backup(run({dir}, {}));
+    const auto own = storage::held_data_of(dir, *extent);
+    const auto done = run({dir}, storage::descent_after(own, found_.sources));
+    if (const auto newest = storage::newest_data(own, found_.sources);
+        done && newest && chosen_.maintenance.alone)
+      complain("this backup is not the newest data, because " + newest->text()
+               + newest->advice());
+    report_failures(found_);
+    return finish_one_backup(done);
   }
 
   int from_moment() {
@@ -169,31 +185,58 @@ public:
       = backup_catalog::open(chosen_, chosen_.maintenance.restore_from);
     if (!catalog)
       return complain(catalog.error().text, catalog.error().code);
+    found_.sources.insert(found_.sources.begin(), catalog->content());
     const auto wanted = wanted_moment_of(chosen_);
     const auto moment = catalog->spans().choose(wanted);
     if (!moment)
       return catalog->reject(moment.error());
-    const auto found = catalog->fetch(*moment, job_, progress("reading"));
-    line_.end();
-    if (!found)
-      return complain_of_restore(found.error());
-    if (const auto code = reject_files(chosen_, found->base_dir))
-      return *code;
-    const auto done
-      = run(restore_source_of(*found, *moment, chosen_),
-            storage::descent_after(moment->span, catalog->spans().all()));
-    if (!done)
-      return complain_of_restore(done.error());
-    say("{}{}{}", storage::reached_text(*moment, *done),
-        storage::shortfall_text(*moment, wanted),
-        done->replayed ? storage::undone_text(*moment, *done->replayed) : "");
-    if (!found->configuration_dir.empty())
-      keep_configuration(found->configuration_dir, chosen_.node.data_dir);
-    const auto code = report_files(found->base_dir, *done);
-    return std::max(code, report_losses(*moment, catalog->report_damage()));
+    const auto is_named = wanted.until_ms || !wanted.history.empty();
+    const auto has_unread_source = report_failures(found_) && !is_named;
+    const auto newest
+      = is_named ? std::nullopt
+                 : storage::newest_data(storage::held_data_of(moment->span),
+                                        found_.sources);
+    if (newest && newest->is_restorable && !newest->option.empty())
+      return complain("this source lacks data, because " + newest->text()
+                      + newest->advice()
+                      + ". To give up that data, add --history "
+                      + visible(moment->span.history));
+    const auto code = restore(*catalog, *moment);
+    if (!code)
+      return complain(code.error().text, code.error().code);
+    return std::max(*code, report_passed_over(newest, has_unread_source));
   }
 
 private:
+  int finish_one_backup(const storage::result<storage::restored_store>& done) {
+    return done ? report_files(chosen_.maintenance.restore_from, *done)
+                : complain_of_restore(done.error());
+  }
+
+  /// Returns the exit code of a restore that has made a store.
+  result<int, start_error> restore(backup_catalog& catalog,
+                                   const storage::chosen_moment& moment) {
+    const auto found = catalog.fetch(moment, job_, progress("reading"));
+    line_.end();
+    if (!found)
+      return restore_fault(found.error());
+    if (auto why = objection_to_files(chosen_, found->base_dir))
+      return *std::move(why);
+    const auto done
+      = run(restore_source_of(*found, moment, chosen_),
+            storage::descent_after(storage::held_data_of(moment.span),
+                                   found_.sources));
+    if (!done)
+      return restore_fault(done.error());
+    say("{}{}{}", storage::reached_text(moment, *done),
+        storage::shortfall_text(moment, wanted_moment_of(chosen_)),
+        done->replayed ? storage::undone_text(moment, *done->replayed) : "");
+    if (!found->configuration_dir.empty())
+      keep_configuration(found->configuration_dir, chosen_.node.data_dir);
+    const auto code = report_files(found->base_dir, *done);
+    return std::max(code, report_losses(moment, catalog.report_damage()));
+  }
+
   storage::progress_fun progress(const char* what) {
     return [this, what](std::uint64_t done, std::uint64_t total) {
       line_.show(what, done, total);
@@ -204,29 +247,12 @@ private:
   storage::result<storage::restored_store>
   run(const storage::restore_source& from,
       storage::backup_log::history_descent descent) {
-    using namespace std::chrono_literals;
-    storage::restore_target to{
-      chosen_.node.id, chosen_.cluster.id, peer::configured_ids(chosen_),
-      chosen_.maintenance.alone, chosen_.maintenance.accept_incomplete};
-    // A JWT has whole seconds. So the restore revokes all of the current
-    // second, and ends after it. Tokens from after the restore then work at
-    // once.
-    const auto now = std::chrono::system_clock::now().time_since_epoch();
-    const auto next_second = std::chrono::floor<std::chrono::seconds>(now) + 1s;
-    const auto end = std::chrono::steady_clock::now() + (next_second - now);
-    to.revokes_before_s = next_second.count();
-    auto res = job_.run(from, to, files_, progress("copying"));
+    const identity_change change{chosen_};
+    auto res = job_.run(from, change.target(), files_, progress("copying"));
     line_.end();
     if (!res)
       return res;
-    const storage::backup_log::restore_note note{
-      std::move(descent),
-      static_cast<std::uint64_t>(now / std::chrono::milliseconds{1})};
-    if (const auto saved = note.write(chosen_.node.data_dir, res->data_uuid);
-        !saved)
-      complain(restore_fault(saved.error()).text
-               + ". A later restore will ask for the history");
-    std::this_thread::sleep_until(end);
+    change.finish(res->data_uuid, std::move(descent));
     say("restored {} bytes into {} as {}\n", res->bytes, chosen_.node.data_dir,
         res->data_uuid);
     return res;
@@ -244,6 +270,9 @@ private:
   const configs::options& chosen_;
   storage::files_target files_;
   storage::store_restore job_;
+  /// The other sources that the options name.
+  source_survey found_
+    = survey_sources(chosen_, chosen_.maintenance.restore_from);
   progress_line line_;
 };
 
@@ -255,8 +284,8 @@ int restore_from(const configs::options& chosen) {
   const auto& asked = chosen.maintenance;
   const auto is_plain = storage::is_one_backup(asked.restore_from)
                         && !asked.restore_until_ms && asked.history.empty();
-  if (const auto code = reject_files(chosen, asked.restore_from))
-    return *code;
+  if (const auto why = objection_to_files(chosen, asked.restore_from))
+    return complain(why->text, why->code);
   auto job = storage::store_restore::begin(chosen.node.data_dir);
   if (!job)
     return complain_of_restore(job.error());

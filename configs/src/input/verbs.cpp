@@ -32,6 +32,7 @@ constexpr verb_row<bool> verbs_without_value[]{
   {"shrink", &maintenance_options::shrink},
   {"check-bucket", &maintenance_options::check_bucket},
   {"check-files", &maintenance_options::check_files},
+  {"keep-store", &maintenance_options::keep_store},
   {"without-files", &maintenance_options::without_files, false},
   {"alone", &maintenance_options::alone, false},
   {"accept-incomplete", &maintenance_options::accept_incomplete, false}};
@@ -86,8 +87,8 @@ std::vector<std::string> verbs_of(const maintenance_options& x) {
 }
 
 std::string misfit_of_verbs(const maintenance_options& x) {
-  if (x.alone && x.restore_from.empty())
-    return "--alone requires --restore-from";
+  if (x.alone && x.restore_from.empty() && !x.keep_store)
+    return "--alone requires --restore-from or --keep-store";
   if (x.accept_incomplete && !x.alone)
     return "--accept-incomplete requires --alone";
   if (const auto flag = flag_of_restore(x);

@@ -102,8 +102,10 @@ commands (each one exits instead of running a node):
                        the result, and remove it. The node may run.
   --without-files      With --restore-from or --check-backup: do not restore
                        the files.
-  --alone              With --restore-from: restore the backup of a cluster
-                       member as a single node.
+  --keep-store         Keep the store in node.data-dir although its backups
+                       have newer data. This has the effects of a restore.
+  --alone              With --restore-from or --keep-store: turn the data of a
+                       cluster member into that of a single node.
   --accept-incomplete  With --alone: restore the backup although its member had
                        not yet received all data of the cluster.
   --make-backup-key FILE
@@ -116,7 +118,8 @@ commands (each one exits instead of running a node):
                        not change, and the node may run.
   --compare-stores DIR...
                        Compare data directories or backups of cluster members,
-                       and name the best one for a recovery.
+                       and name the best one for a recovery. That can also be
+                       backup.dir or backup.url.
   --check-store DIR    Check a data directory or a backup for corruption, and
                        list what is corrupt.
   --export DIR         Print the messages of a data directory or a backup, one
@@ -146,13 +149,14 @@ exit codes:
   2      The arguments are wrong.
   65     --backup-to made a backup that may be corrupt or incomplete,
          --restore-from or --restore-files did not restore all files,
-         --restore-from stopped at a gap or could not read all of SOURCE,
+         --restore-from stopped at a gap, passed over a newer history or could
+         not read all backups,
          --check-store, --check-backup, --list-backups or --export found
          corruption, --check-files found a missing or damaged file, or
-         --compare-stores found no complete store.
+         --compare-stores found no complete store or could not read a source.
   74     The disk failed, or the store or a backup is corrupt.
-  78     The configuration is wrong, or the bootstrap node of a cluster has
-         lost its data.
+  78     The configuration is wrong, the store is older than its backups, or
+         the bootstrap node of a cluster has lost its data.
   128+n  Signal n arrived during the start, or a second signal interrupted the
          shutdown.
 

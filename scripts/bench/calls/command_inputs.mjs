@@ -100,6 +100,7 @@ const ofBackup = async (x) => [await backup(x)];
 export const offlineInputs = {
   ...Object.fromEntries(['--check-config', '--dump-config', '--manual', '--help', '--version'].map((id) => [id, () => []])),
   ...untimed('needs a bucket, and does not read the store', '--check-bucket', '--remove-history'),
+  ...untimed('changes the identity of the store, and reads no more of it than a start', '--keep-store'),
   '--from-wk-yaml': (x) => {
     const path = x.newPath();
     writeFileSync(path, 'mode: release\n');

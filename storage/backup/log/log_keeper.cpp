@@ -3,6 +3,7 @@
 #include "messages/log/commands/command.hpp"
 #include "storage/backup/base/file_folder.hpp"
 #include "storage/backup/log/entry_order.hpp"
+#include "storage/backup/log/history_tip.hpp"
 #include "storage/log.hpp"
 
 #include <algorithm>
@@ -158,6 +159,7 @@ result<void> log_keeper::resume(std::uint64_t now_ms) {
   if (!found->has_stopped())
     unsaved_since_ms_
       = found->last_ms() - std::min(found->last_ms(), unsaved_file_age_ms_max);
+  written_.insert(*id);
   writer_.emplace(*std::move(found));
   // With the time of the last batch, the entries that follow can keep theirs.
   return writer_->next_segment(std::min(now_ms, writer_->last_ms()));
@@ -181,6 +183,7 @@ result<void> log_keeper::begin_history(const group_indexes& last,
   if (auto done = parts_.note.write(begun->folder().id()); !done)
     return done;
   is_starting_ = false;
+  written_.insert(begun->folder().id());
   writer_.emplace(*std::move(begun));
   return {};
 }
@@ -194,10 +197,22 @@ history_descent log_keeper::descent_at(const group_indexes& last) const {
     const auto all = x.segments();
     if (all.empty())
       continue;
-    if (const auto size = size_of_file(x.segment_path(all.back())))
+    // An earlier end keeps the new history from superseding that one.
+    if (is_ahead_of_store(x))
+      res.add_earlier(x.id(), {});
+    else if (const auto size = size_of_file(x.segment_path(all.back())))
       res.add_earlier(x.id(), {all.back(), *size});
   }
   return res;
+}
+
+/// True if the store has written entries into `x` that it has lost since. The
+/// node starts on such a store only if it could not read `backup.dir`.
+bool log_keeper::is_ahead_of_store(const history_folder& x) const {
+  const auto tip
+    = written_.contains(x.id()) ? std::nullopt : read_history_tip(x);
+  return tip && tip->header.data_uuid == parts_.data_uuid
+         && tip->position > position_of(parts_.started_with);
 }
 
 /// Returns the tally of the history with what `asked` says of the member.

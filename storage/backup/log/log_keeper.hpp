@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -77,6 +78,7 @@ private:
   result<void> resume(std::uint64_t now_ms);
   result<void> begin_history(const group_indexes& last, const request& asked);
   history_descent descent_at(const group_indexes& last) const;
+  bool is_ahead_of_store(const history_folder& x) const;
   history_tally next_tally(const request& asked);
   result<void> mark_segment(const request& asked);
   result<void> end_at_gap(const char* why, const request& asked);
@@ -92,6 +94,8 @@ private:
   group_indexes digested_;
   std::uint64_t digested_ms_ = 0;
   std::optional<std::uint64_t> unsaved_since_ms_;
+  /// The histories that this process has written.
+  std::set<std::string> written_;
 };
 
 } // namespace jindou::storage::backup_log

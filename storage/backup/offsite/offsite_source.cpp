@@ -221,6 +221,8 @@ public:
       return listed.error();
     objects_ = *std::move(listed);
     spans_ = spans_in(objects_);
+    facts_.forget_all_but(objects_);
+    from_.damage.clear();
     from_.data_uuids.clear();
     for (const auto& x : objects_)
       if (from_.data_uuids.empty()
@@ -228,7 +230,7 @@ public:
         from_.data_uuids.push_back(x.run.data_uuid);
     result<void> done;
     auto res = restorable_spans(spans_, [&](auto& x, auto& to) {
-      const auto read = done ? read_span_facts(from_.objects, x, to) : done;
+      const auto read = done ? facts_.add(from_.objects, x, to) : done;
       if (!read && is_loss(read.error()))
         from_.damage.push_back(text_of(read.error()));
       else
@@ -237,6 +239,10 @@ public:
     if (!done)
       return done.error();
     return res;
+  }
+
+  result<std::vector<restorable_span>> remains() override {
+    return facts_.remains(from_.objects, objects_, spans_);
   }
 
   result<fetched_history> fetch(const restorable_span& wanted,
@@ -311,6 +317,7 @@ private:
   source_archives from_;
   object_list objects_;
   std::vector<offsite_span> spans_;
+  facts_reader facts_;
 };
 
 } // namespace

@@ -69,6 +69,17 @@ public:
 
   virtual result<std::vector<restorable_span>> spans() = 0;
 
+  /// Like `spans`, but it may read only the end of each history, and so miss a
+  /// gap before it. A start cannot wait for more.
+  virtual result<std::vector<restorable_span>> ends() {
+    return spans();
+  }
+
+  /// Returns the histories that have a log, but no complete base. No restore
+  /// can read them. Their `bases_ms` has a time from their log. Call it after
+  /// one of the two functions above.
+  virtual result<std::vector<restorable_span>> remains() = 0;
+
   /// Provides the newest base of `span` that is not after `until_ms`, and its
   /// log. The restore lists the erasures in the log after that time, so the log
   /// should reach the end of the span. It may fill the empty folder `work_dir`,

@@ -8,10 +8,6 @@ namespace jindou::storage {
 
 namespace {
 
-bool share_cluster(const restorable_span& x, const restorable_span& y) {
-  return x.cluster() != 0 && x.cluster() == y.cluster();
-}
-
 /// Returns whether `y` is still as it was when `x` began, or nothing if `x`
 /// does not know `y`.
 std::optional<bool> has_ended_before(const restorable_span& y,
@@ -37,6 +33,10 @@ bool continues_store(const restorable_span& x, const restorable_span& y) {
 }
 
 } // namespace
+
+bool share_cluster(const restorable_span& x, const restorable_span& y) {
+  return x.cluster() != 0 && x.cluster() == y.cluster();
+}
 
 bool supersedes(const restorable_span& x, const restorable_span& y) {
   if (!x.id.empty() && x.id == y.id) {

@@ -7,6 +7,9 @@
 /// Orders spans by their descent and their log, and not by a clock. Pure.
 namespace jindou::storage {
 
+/// True if members of one cluster have written both.
+bool share_cluster(const restorable_span& x, const restorable_span& y);
+
 /// True if the service has gone on in `x`, and `y` has ended.
 bool supersedes(const restorable_span& x, const restorable_span& y);
 

@@ -101,13 +101,6 @@ bool is_one_backup(const std::string& path) {
          || path_is_there(copy_store_path(path));
 }
 
-backup_log::history_descent descent_of_backup(const std::string& dir) {
-  const auto x = read_local_base(dir);
-  if (!x)
-    return {};
-  return {.predecessor = x->manifest.log.history, .ancestors = {x->data_uuid}};
-}
-
 local_source::local_source(std::string path) : path_(std::move(path)) {
   // nop
 }

@@ -14,9 +14,6 @@ namespace jindou::storage {
 /// True if `path` is the folder of one backup, also of an incomplete one.
 bool is_one_backup(const std::string& path);
 
-/// Returns the descent of a store that is restored from only this backup.
-backup_log::history_descent descent_of_backup(const std::string& dir);
-
 /// The scheduled backups in a `backup.dir` with their log, without the suspect
 /// ones. For the folder of one backup, only that backup with the log beside it.
 ///
@@ -42,6 +39,8 @@ public:
   result<std::vector<base>> find_bases();
 
   result<std::vector<restorable_span>> spans() override;
+  result<std::vector<restorable_span>> ends() override;
+  result<std::vector<restorable_span>> remains() override;
 
   result<fetched_history> fetch(const restorable_span& span,
                                 std::uint64_t until_ms,

@@ -286,6 +286,12 @@ result<restored_store> store_restore::run(const restore_source& from,
   return std::move(steps.res);
 }
 
+result<std::string> restore_in_place(const std::string& data_dir,
+                                     const restore_target& to) {
+  const auto folder = data_folder::open(data_dir);
+  return folder ? adopt(folder->store_path(), to) : folder.error();
+}
+
 result<restored_store> restore(const std::string& backup_dir,
                                const std::string& data_dir,
                                const progress_fun& progress,

@@ -77,6 +77,12 @@ private:
   std::string dir_;
 };
 
+/// Gives the store of a stopped node the new identity of a restored one, and
+/// returns its UUID.
+/// Errors: `fault::locked`, `membership`, and those of a start.
+result<std::string> restore_in_place(const std::string& data_dir,
+                                     const restore_target& to);
+
 /// Restores one backup without its log. See `store_restore`.
 result<restored_store> restore(const std::string& backup_dir,
                                const std::string& data_dir,

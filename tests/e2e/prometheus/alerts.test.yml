@@ -155,6 +155,22 @@ tests:
             exp_annotations:
               summary: "n1: the command after a backup has failed"
 
+  - name: a second node writes the backups
+    interval: 15s
+    input_series:
+      - series: jindou_backup_conflict{instance="n1"}
+        values: 0x4 1x15
+    alert_rule_test:
+      - alertname: JindouBackupConflict
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: JindouBackupConflict
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the backups have a history that the node lacks"
+
   - name: the off-site copy loses an object, and its repair fails
     interval: 15s
     input_series:

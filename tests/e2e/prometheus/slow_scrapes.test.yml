@@ -42,6 +42,8 @@ tests:
         values: 1x20
       - series: jindou_backup_command_failed{instance="n1"}
         values: 1x20
+      - series: jindou_backup_conflict{instance="n1"}
+        values: 1x20
       - series: jindou_offsite_failing{instance="n1"}
         values: 1x20
       - series: jindou_offsite_damaged{instance="n1"}
@@ -136,6 +138,7 @@ tests:
           - {labels: '{alertname="JindouJwtKeysDiffer"}', value: 1}
           - {labels: '{alertname="JindouBackupMissing"}', value: 1}
           - {labels: '{alertname="JindouBackupCommandFailed"}', value: 1}
+          - {labels: '{alertname="JindouBackupConflict"}', value: 1}
           - {labels: '{alertname="JindouOffsiteFailing"}', value: 1}
           - {labels: '{alertname="JindouOffsiteDamaged"}', value: 1}
           - {labels: '{alertname="JindouOffsiteBehind"}', value: 1}

@@ -9,6 +9,10 @@ export const purposes = {
     '保存两次备份之间的日志和新文件',
   ],
   backups: ['Makes, checks and removes backups', '创建、校验和删除备份'],
+  'backup-comparison': [
+    'Looks for data in the backups that the node lacks',
+    '在备份中查找本节点缺少的数据',
+  ],
   retention: ['Removes old and deleted messages', '清理旧消息和已删除的消息'],
   'message-repair': ['Fetches corrupt messages from other members', '从其他成员获取已损坏的消息'],
   webhooks: ['Sends webhooks, and loads the system accounts', '发送 Webhook 并加载系统账号'],
