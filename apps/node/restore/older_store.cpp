@@ -31,8 +31,11 @@ source_survey survey_before_start(const option_values& x) {
   for (auto& one :
        configured_source::all_of(x, [end] { return clock::now() >= end; })) {
     auto option = one.option();
-    std::packaged_task<outcome()> read{
-      [source = std::move(one)]() mutable { return source.read(true); }};
+    std::packaged_task<outcome()> read{[source = std::move(one)]() mutable {
+      // Its connection must close first, because the process can end right
+      // after.
+      return configured_source{std::move(source)}.read(true);
+    }};
     reads.emplace_back(std::move(option), read.get_future());
     std::thread{std::move(read)}.detach();
   }
