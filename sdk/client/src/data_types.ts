@@ -178,6 +178,8 @@ export interface ChatMessage {
   readonly edited: boolean;
   /** The time of the last edit, in milliseconds since 1970. */
   readonly editedAt?: number;
+  /** When the message disappears, in milliseconds since 1970. */
+  readonly expiresAt?: number;
   readonly recalled: boolean;
   /** Counts the edits and the recall. */
   readonly version: number;

@@ -1194,6 +1194,7 @@ export interface components {
                 readonly from_msg_event_seq: number;
             };
             readonly expire: number;
+            readonly expires_at_ms?: number;
             readonly from_name?: string;
             readonly from_role?: number;
             readonly from_uid: string;

@@ -137,6 +137,22 @@ it('takes edits, recalls, pins and settings from the events alone', async (t) =>
   assert.deepEqual([chat.rights(spin).send, chat.rights(spin).react, node.traffic()], ['read_only', 'allowed', []]);
 });
 
+it('takes purges, expiries and lost quotes from the events alone', async (t) => {
+  const node = new LiveNode(t);
+  const { chat, shown } = await node.watch();
+  const reply = (more) => base64(JSON.stringify({ type: 1, content: 'So?', reply: { message_seq: 1, ...more } }));
+  node.say(4);
+  node.say(1, { payload: reply({ payload: { type: 1, content: 'text 1' } }) });
+  node.state({ pin_version: 1, pinned_seqs: [2, 3, 4] });
+  node.event('messages_hidden', { message_seq: '2' });
+  node.event('message_expired', { message_seq: '4' });
+  node.event('message_updated', { message_seq: '5', version: '0', payload: reply({ is_deleted: 1 }) });
+  await node.pass();
+  const { reply: quote, edited } = chat.message(spin, 5);
+  assert.deepEqual([shown(), chat.pins(spin).map((x) => x.message.seq), quote.text, edited, node.traffic()],
+    [[3, 5], [3], '', false, []]);
+});
+
 it('takes the totals of 20,000 votes and reactions from the events alone', async (t) => {
   const node = new LiveNode(t);
   const { chat } = await node.watch();

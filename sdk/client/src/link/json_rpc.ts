@@ -23,6 +23,7 @@ interface Fields {
   messageSeq: number;
   clientMsgNo?: string;
   timestamp: number;
+  expiresAtMs?: number;
   channelId: string;
   channelType: number;
   fromUid: string;
@@ -95,6 +96,7 @@ const envelopeOf = (x: Fields): Envelope => ({
   from: x.fromUid,
   ...senderOf(x.fromName, x.fromRole),
   time: x.timestamp * 1000,
+  ...(x.expiresAtMs && { expiresAt: x.expiresAtMs }),
   setting: Object.entries(settingBits).reduce(
     (bits, [name, bit]) => (x.setting?.[name] ? bits | bit : bits),
     0,

@@ -3,6 +3,7 @@ import { badgeOf } from './attention.js';
 import { type ChatObserver, type ConversationRow, groupFactsOf } from './chat_inputs.js';
 import { groupType, personType } from './ids.js';
 import { ChatMarks, type Progress } from './inbox_marks.js';
+import { Lifetimes } from './lifetimes.js';
 import { OwnMarks, Receipts } from './marks.js';
 import { Mentions } from './mentions.js';
 import {
@@ -41,6 +42,7 @@ export class ChatState {
   readonly inbox = new ChatMarks();
   readonly pins = new Pins();
   readonly replies = new Replies((seq) => this.loaded(seq));
+  readonly lifetimes = new Lifetimes((seq) => !!this.loaded(seq));
   settings: Settings = { mute: false, pinned: false, draft: '' };
   labels: readonly string[] = [];
   /** Is true if the user only observes the group. */
@@ -127,6 +129,7 @@ export class ChatState {
   convert(row: MessageRow, inOrder = true): ChatMessage {
     const message = messageOfRow(this.chat, row, this.observer.uid());
     this.replies.report(row, message, inOrder);
+    this.lifetimes.update(message);
     if (row.payload_size !== undefined) return { ...message, shortened: true };
     return isCard(message, this.observer.features()) ? { ...message, edited: false } : message;
   }
@@ -248,7 +251,7 @@ export class ChatState {
 
   /** Takes a message for the parts that keep a copy of it outside the window. */
   updateCopies(message: ChatMessage): void {
-    for (const part of [this.preview, this.pins, this.singles]) part.update(message);
+    [this.preview, this.pins, this.singles, this.lifetimes].forEach((x) => x.update(message));
   }
 
   applyEvent(type: string, event: Payload): void {

@@ -1,10 +1,9 @@
 // Takes the events of a crowd. They carry their data, so that thousands of pages need not call.
 import type { Verdict } from '../rights_types.js';
-import type { Payload, Profile } from '../types.js';
+import type { Profile } from '../types.js';
 import type { Access } from './access.js';
 import type { ChatState } from './chat_state.js';
-import { type MessageRow, recalled } from './messages.js';
-import { contentOf, fromBase64 } from './payloads.js';
+import type { MessageRow } from './messages.js';
 
 type Flag =
   | 'public_read'
@@ -83,20 +82,4 @@ export function takePins(state: ChatState, x: GroupState, now: number): void {
   });
   pins.replace(x.pin_version, all, (seq) => state.find(seq));
   pins.stale ||= all.length < x.pinned_seqs.length;
-}
-
-/** Takes `message_updated` or `message_deleted`. Returns false if the message must be read. */
-export function takeChange(state: ChatState, isRecall: boolean, event: Payload): boolean {
-  const seq = Number(event.message_seq);
-  const known = state.find(seq) ?? state.pins.find(seq);
-  const version = Number(event.version);
-  if (!known || known.recalled) return true;
-  if (isRecall) {
-    state.revise(recalled(known));
-  } else if (version > known.version) {
-    if (typeof event.payload !== 'string') return false;
-    const bare = { ...recalled(known), recalled: false, mentionsMe: known.mentionsMe };
-    state.revise({ ...bare, ...contentOf(fromBase64(event.payload)), version, edited: true });
-  }
-  return true;
 }

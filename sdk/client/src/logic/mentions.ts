@@ -28,6 +28,10 @@ export class Mentions {
     this.keep(mentionsMe ? [...others, { id, seq, from }] : others);
   }
 
+  drop(seq: number): void {
+    this.all = this.all.filter((x) => x.seq !== seq);
+  }
+
   forget(): void {
     this.all = [];
   }

@@ -38,6 +38,7 @@ export interface Envelope extends Judged, Sender {
   noPersist?: boolean;
   keepsUnread?: boolean;
   quiet?: boolean;
+  expiresAt?: number;
 }
 
 export function messageOf(envelope: Envelope, bytes: Uint8Array, uid: string): ChatMessage {
@@ -88,6 +89,7 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
       syncOnce: row.header?.sync_once === 1,
       ...(row.header?.keep_unread === 1 && { keepsUnread: true }),
       ...(row.quiet === 1 && { quiet: true }),
+      ...(row.expires_at_ms && { expiresAt: row.expires_at_ms }),
       ...(row.press_state && {
         pressState: row.press_state as PressState,
         pressLate: row.press_verdict === 'late',
@@ -124,6 +126,7 @@ export const recalled = (message: ChatMessage): ChatMessage => ({
   file: undefined,
   choice: undefined,
   pressState: undefined,
+  ...(message.expiresAt && { expiresAt: undefined }),
 });
 
 /**

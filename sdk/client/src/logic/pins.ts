@@ -41,6 +41,10 @@ export class Pins {
     return this.all.filter(({ message }) => message.seq > hiddenTo && !message.recalled);
   }
 
+  drop(seq: number): void {
+    this.all = this.all.filter((x) => x.message.seq !== seq);
+  }
+
   forget(): void {
     this.all = [];
     this.version = 0;

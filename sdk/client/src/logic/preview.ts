@@ -39,6 +39,11 @@ export class Preview {
     return [this.newest, this.fallback].find((x) => x?.seq === seq);
   }
 
+  drop(seq: number): void {
+    if (this.fallback?.seq === seq) this.fallback = undefined;
+    if (this.newest?.seq === seq) this.newest = this.fallback;
+  }
+
   dropThrough(seq: number): void {
     if (this.newest && this.newest.seq <= seq) this.newest = undefined;
     if (this.fallback && this.fallback.seq <= seq) this.fallback = undefined;

@@ -92,6 +92,9 @@ export function restoreChat(state: ChatState, saved: SavedChat): void {
       saved.replies ?? saved.messages.map((x) => [x.seq, { stale: true }]),
     );
   }
-  for (const x of [saved.last ?? [], saved.messages ?? []].flat()) streams.complete(x);
+  for (const x of [saved.last ?? [], saved.fallback ?? [], saved.messages ?? []].flat()) {
+    streams.complete(x);
+    state.lifetimes.update(x);
+  }
   streams.interrupt();
 }

@@ -47,6 +47,15 @@ export class Sequencer {
     this.held.clear();
   }
 
+  /** Returns a message that waits. */
+  find(seq: number): ChatMessage | undefined {
+    return this.held.get(seq);
+  }
+
+  drop(seq: number): void {
+    this.held.delete(seq);
+  }
+
   /** Notes that a message with this number exists. */
   expect(seq: number): void {
     this.newest = Math.max(this.newest, seq);

@@ -62,6 +62,10 @@ export class SingleMessages {
       this.known.set(message.seq, later(this.find(message.seq), message));
   }
 
+  drop(seq: number): void {
+    if (this.known.has(seq)) this.known.set(seq, null);
+  }
+
   dropThrough(seq: number): void {
     for (const x of [...this.known.keys()].filter((y) => y <= seq)) this.known.delete(x);
   }

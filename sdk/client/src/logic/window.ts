@@ -47,9 +47,17 @@ export class MessageWindow {
     this.end = Math.max(this.end, seq);
   }
 
-  /** Takes another copy of a message, if the window has that message. */
+  drop(seq: number): void {
+    this.bySeq.delete(seq);
+  }
+
+  /**
+   * Takes another copy of a message, if the window has that message. A device that is offline lets
+   * a message expire although it was recalled, so a tombstone also fills a gap.
+   */
   update(message: ChatMessage): void {
-    if (this.bySeq.has(message.seq)) this.add([message]);
+    if (this.bySeq.has(message.seq) || (message.recalled && this.covers(message.seq)))
+      this.add([message]);
   }
 
   find(seq: number): ChatMessage | undefined {
@@ -69,6 +77,11 @@ export class MessageWindow {
     if (!quoted) return message;
     const { seq, from, recalled } = quoted;
     return { ...message, reply: { seq, from, text: quoteTextOf(quoted), recalled } };
+  }
+
+  private covers(seq: number): boolean {
+    const isAfterStart = !this.hasOlder || [...this.bySeq.keys()].some((x) => x < seq);
+    return this.loaded && isAfterStart && seq <= this.end;
   }
 
   private add(messages: readonly ChatMessage[]): void {

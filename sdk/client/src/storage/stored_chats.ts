@@ -57,6 +57,7 @@ export class StoredChats {
     for (const x of saved.chats) {
       if (persistence.generations.accepts(x)) restoreChat(list.of(x.chat).state, x);
       else directory.forget(x.chat);
+      list.of(x.chat).expire();
       // Notes that the user has deleted are not in the copy.
       const { notes } = list.of(x.chat).state.links;
       if (notes) list.notes.link(x.chat.id, notes);

@@ -218,7 +218,9 @@ export class ChatList {
     if (loader.state.samples.splice(0).length > 0) loader.state.undoneAt = Date.now();
     loader.state.unlist();
     this.drafted.delete(chatKey(chat));
-    if (why !== 'deleted') {
+    if (why === 'deleted') {
+      loader.readTombstones();
+    } else {
       loader.stop();
       delete this.notes.find(links.ticket)?.links.notes;
       const { state } = this.put(afterLeaving(loader.state));

@@ -1,6 +1,7 @@
 import { ChatError, type ClientApi, isFinal } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import type { ChatState } from '../logic/chat_state.js';
+import { dropExpired } from '../logic/endings.js';
 import { named } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
 import { differs, hasButtons, messageOfRow, recalled } from '../logic/messages.js';
@@ -11,6 +12,10 @@ import { type Host, Job } from './job.js';
 
 export const pageRowsMax = 100;
 const screenRows = 30;
+
+/** A timer stands still while the device sleeps, so a long wait is checked in parts. */
+const expiryWaitMaxMs = 60_000;
+
 export const towardOlder = 0;
 export const towardNewer = 1;
 
@@ -26,6 +31,8 @@ export class ChatLoader {
   private readonly repairing: Job;
   private readonly reopening: Job;
   private readonly fetching: Job;
+  private readonly rereading: Job;
+  private expiryTimer?: ReturnType<typeof setTimeout>;
 
   constructor(
     readonly state: ChatState,
@@ -36,6 +43,11 @@ export class ChatLoader {
     this.repairing = new Job(host, 100, () => this.inOrder(() => this.repair()));
     this.reopening = new Job(host, 100, () => this.reopen());
     this.fetching = new Job(host, 100, () => this.inOrder(() => this.fetchSingles()));
+    this.rereading = new Job(host, 100, async () => {
+      await this.readNewest().catch((error: unknown) => {
+        if (!isFinal(error)) throw error;
+      });
+    });
     this.feedback = new FeedbackLoader(state, api, host, {
       inOrder: (x) => this.inOrder(x),
       reread: (seqs) => this.reread({ message_seqs: seqs }),
@@ -53,6 +65,27 @@ export class ChatLoader {
     this.feedback.check();
     if (this.state.mustReopen) this.reopening.request();
     if (this.state.singles.due) this.fetching.request();
+    this.awaitExpiry();
+  }
+
+  /** Removes the messages whose time has come. It needs no connection. */
+  expire(): void {
+    const ended = this.state.lifetimes.take(this.api.nodeTime());
+    this.awaitExpiry();
+    if (ended.length === 0) return;
+    const drop = () => {
+      ended.forEach((x) => dropExpired(this.state, x));
+      this.check();
+      this.host.changed();
+    };
+    drop();
+    // A page that is under way can bring them back.
+    void this.inOrder(drop);
+  }
+
+  /** The list leaves out a chat whose messages are all recalled, but its history shows them. */
+  readTombstones(): void {
+    if (this.state.window.loaded) this.rereading.request();
   }
 
   stop(): void {
@@ -60,6 +93,8 @@ export class ChatLoader {
     this.feedback.stop();
     this.reopening.stop();
     this.fetching.stop();
+    this.rereading.stop();
+    clearTimeout(this.expiryTimer);
   }
 
   /** Returns a message, null if the user cannot read it, or undefined while it loads. */
@@ -156,6 +191,16 @@ export class ChatLoader {
     const result = this.queue.then(work);
     this.queue = result.catch(() => undefined);
     return result;
+  }
+
+  private awaitExpiry(): void {
+    const waitMs = this.state.lifetimes.next - this.api.nodeTime();
+    clearTimeout(this.expiryTimer);
+    if (waitMs < Infinity && !this.fetching.isStopped)
+      this.expiryTimer = setTimeout(
+        () => this.expire(),
+        Math.max(0, Math.min(waitMs, expiryWaitMaxMs)),
+      );
   }
 
   /** Pushed messages wait during `work`, so that they follow its page without a gap. */

@@ -1,5 +1,6 @@
 import type { Watching } from '../link/link.js';
-import { type GroupState, takeChange, takePins } from '../logic/group_state.js';
+import { changeEvents, takeChange } from '../logic/endings.js';
+import { type GroupState, takePins } from '../logic/group_state.js';
 import { chatOf, groupType, type Named } from '../logic/ids.js';
 import type { Notice } from '../logic/notices.js';
 import { takeTotals } from '../logic/reaction_notices.js';
@@ -99,7 +100,7 @@ export class Crowds {
     if (type === 'messages_skipped') watch?.read();
     else if (type === 'watch_ended') watch?.end();
     else if (type === 'group_state') this.onState(chat, event as unknown as GroupState, watch);
-    else if (/^message_(upd|del)/.test(type) && this.has(chat)) this.onChange(chat, type, event);
+    else if (changeEvents.includes(type) && this.has(chat)) this.onChange(chat, type, event);
     return true;
   }
 
@@ -152,7 +153,7 @@ export class Crowds {
 
   private onChange(chat: ChatId, type: string, event: Payload): void {
     this.inOrder(chat, (loader) => {
-      if (!takeChange(loader.state, type === 'message_deleted', event))
+      if (!takeChange(loader.state, type, event))
         void loader.refresh({ seq: Number(event.message_seq) });
     });
   }
