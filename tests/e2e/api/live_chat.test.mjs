@@ -28,7 +28,7 @@ before(async () => {
   writeFileSync(join(folder, 'words.txt'), 'scam\n');
   node = await NodeProcess.start(clientApiOn, option, ...back.options, '--cluster.groups=2', '--moderation.on=true',
     `--moderation.words-file=${folder}/words.txt`, `--webhook.veto-addr=${veto.url}`, '--webhook.veto-timeout=4s',
-    '--client-api.calls-per-second=0', '--rates.user-per-second=0', '--rates.ip-per-second=0');
+    '--client-api.calls-per-second=0', '--rates.user-per-second=0', '--rates.ip-per-second=0', '--retention.interval=200ms');
   cleanUps.unshift(() => node.discard());
 });
 
@@ -177,6 +177,40 @@ describe('a live chat', { concurrency: true }, () => {
     await troll.hears('Back');
     assert.deepEqual(troll.texts(group), ['Silenced', 'Back']);
     assert.deepEqual(await node.must('/conversation/sync', { uid: 'troll', msg_count: 9 }), []);
+  });
+
+  test('tells members and watchers of an expiry and of a purge', async (t) => {
+    const [group, coach] = await liveChat(t, 'brief');
+    const [viewer, rude] = await watching(group, guest(t, group), user(t, 'brief-rude'));
+    // The node removes no message that a webhook has not reported.
+    back.answer = ({ text }) => text.includes('"brief"') ? 400 : 200;
+    await coach.say(group, 'Stays');
+    const { messageId } = await rude.say(group, 'Insult', { expire: 1 });
+    const { expiresAtMs, timestamp } = await viewer.hears('Insult');
+    assert.equal(Math.floor(expiresAtMs / 1000), timestamp + 1);
+    await eventually(async () => (await viewer.api.ok('/channel/messagesync', group)).messages.length === 1, 'the expiry');
+    await coach.api.ok('/report/create', { ...group, message_id: messageId, reason: 'harassment' });
+    back.answer = () => 200;
+    for (const x of [viewer, coach])
+      assert.deepEqual(await x.gets('message_expired'), { ...group, message_id: messageId, message_seq: '2' });
+
+    await rude.say(group, 'Later', { expire: 3_600 });
+    const rows = (await viewer.api.ok('/channel/messagesync', group)).messages;
+    assert.deepEqual(rows.map((x) => x.expires_at_ms), [undefined, (await viewer.hears('Later')).expiresAtMs]);
+    await node.must('/channel/purge', group);
+    for (const x of [viewer, coach])
+      assert.deepEqual(await x.gets('messages_hidden'), { ...group, message_seq: '3' });
+  });
+
+  test('purges a watcher in all live chats', async (t) => {
+    const [[first, coach], [second]] = [await liveChat(t, 'spam-1'), await liveChat(t, 'spam-2')];
+    const [viewer] = await watching(second, guest(t, second));
+    const spammer = await user(t, 'spammer');
+    const [reported, other] = [await spammer.say(first, 'Buy'), await spammer.say(second, 'Buy')];
+    const { report_id } = await coach.api.ok('/report/create', { ...first, message_id: reported.messageId, reason: 'spam' });
+    await node.must('/report/resolve', { report_ids: [report_id], actions: ['purge'] });
+    assert.equal((await viewer.gets('message_deleted')).message_id, other.messageId);
+    assert.match(await exportedText(node, 'spammer'), /"watcher_chat"/);
   });
 
   test('ends the watching with its flag', async (t) => {

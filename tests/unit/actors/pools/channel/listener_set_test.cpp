@@ -29,12 +29,22 @@ protected:
     aut.gather(x);
   }
 
+  /// Ends the watching of a session with the event "end".
+  std::size_t end(connection_id id) {
+    auto last = std::make_shared<push_content>();
+    last->event
+      = std::make_shared<pushed_event>(pushed_event{"end", {}, 0, {}});
+    return aut
+      .remove_users([id](auto x) { return x == std::to_string(id); }, last)
+      .size();
+  }
+
   /// Takes a round, and notes who gets which of its pushes.
   void take_round(id_lists& to) {
     for (const auto& part : aut.take_round(0))
       for (const auto& x : *part.watchers)
         for (std::size_t i = 0; i < part.contents.size(); ++i)
-          if (x.from <= part.first + i && part.first + i < x.until)
+          if (x.gets(*part.contents[i], part.first + i))
             to[x.to->id()].push_back(part.contents[i]->event->id);
   }
 
@@ -93,6 +103,27 @@ TEST_F(listener_set_test, gives_each_the_pushes_of_its_time_once_and_in_order) {
   while (aut.due_ms())
     take_round(got);
   EXPECT_EQ(got, wanted);
+}
+
+TEST_F(listener_set_test, sends_the_end_of_watching_last_and_to_nobody_else) {
+  members.add(std::vector<std::string>{"4"});
+  for (connection_id id = 1; id <= 5; ++id)
+    watch(id);
+  gather("a");
+  EXPECT_EQ(end(1), 1U);
+  gather("b");
+  for (const connection_id id : {2, 4, 5})
+    end(id);
+  watch(5);
+  gather("c");
+  id_lists got;
+  take_round(got);
+  EXPECT_EQ(got, (id_lists{{1, {"a", "end"}},
+                           {2, {"a", "b", "end"}},
+                           {3, {"a", "b", "c"}},
+                           {4, {"end"}},
+                           {5, {"a", "b", "c"}}}));
+  EXPECT_EQ(aut.parts().at(0)->size(), 2U);
 }
 
 TEST_F(listener_set_test, keeps_no_session_that_has_unsubscribed) {

@@ -95,6 +95,20 @@ TEST_F(round_writer_test, encodes_once_for_all_slices) {
   EXPECT_EQ(blocks[1].events, 1U);
 }
 
+TEST_F(round_writer_test, shares_no_block_with_the_end_of_a_watching) {
+  auto& barred = watch("barred");
+  barred.until = 2;
+  barred.is_ended = true;
+  watch("viewer");
+  add_message("a");
+  add_event("watch_ended");
+  std::const_pointer_cast<push_content>(round.contents[1])->ends_watching
+    = true;
+  write();
+  EXPECT_EQ(got(1), (texts{"a", "watch_ended"}));
+  EXPECT_EQ(got(2), texts{"a"});
+}
+
 TEST_F(round_writer_test, gives_each_watcher_only_what_it_may_get) {
   round.first = 10;
   watch("sender");
