@@ -51,19 +51,9 @@ std::string reason_in(const json& body, long status) {
 
 } // namespace
 
-api_client::api_client(const api_access& to, std::chrono::seconds patience,
-                       report& log)
-    : url_(to.url),
-      patience_(patience),
-      log_(log),
-      headers_(curl_slist_append(nullptr, "Content-Type: application/json"),
-               curl_slist_free_all),
-      curl_(curl_easy_init(), curl_easy_cleanup) {
-  curl_slist_append(headers_.get(), "Expect:");
-  if (!to.token.empty())
-    curl_slist_append(headers_.get(), ("token: " + to.token).c_str());
-  auto* x = curl_.get();
-  curl_easy_setopt(x, CURLOPT_HTTPHEADER, headers_.get());
+curl_handle new_curl_handle() {
+  curl_handle res{curl_easy_init(), curl_easy_cleanup};
+  auto* x = res.get();
   curl_easy_setopt(x, CURLOPT_PROTOCOLS_STR, "http,https");
   // A node that only receives a move accepts writes only from this agent.
   curl_easy_setopt(x, CURLOPT_USERAGENT, "jindou-move");
@@ -73,12 +63,28 @@ api_client::api_client(const api_access& to, std::chrono::seconds patience,
   curl_easy_setopt(x, CURLOPT_PATH_AS_IS, 1L);
   curl_easy_setopt(x, CURLOPT_NOSIGNAL, 1L);
   curl_easy_setopt(x, CURLOPT_CONNECTTIMEOUT, 10L);
-  curl_easy_setopt(x, CURLOPT_TIMEOUT, 300L);
-  curl_easy_setopt(x, CURLOPT_WRITEFUNCTION, take_bytes);
   // libcurl ignores this variable, and knows only Debian's CA bundle.
   // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread calls setenv
   if (const auto* trusted = std::getenv("SSL_CERT_FILE"))
     curl_easy_setopt(x, CURLOPT_CAINFO, trusted);
+  return res;
+}
+
+api_client::api_client(const api_access& to, std::chrono::seconds patience,
+                       report& log)
+    : url_(to.url),
+      patience_(patience),
+      log_(log),
+      headers_(curl_slist_append(nullptr, "Content-Type: application/json"),
+               curl_slist_free_all),
+      curl_(new_curl_handle()) {
+  curl_slist_append(headers_.get(), "Expect:");
+  if (!to.token.empty())
+    curl_slist_append(headers_.get(), ("token: " + to.token).c_str());
+  auto* x = curl_.get();
+  curl_easy_setopt(x, CURLOPT_HTTPHEADER, headers_.get());
+  curl_easy_setopt(x, CURLOPT_TIMEOUT, 300L);
+  curl_easy_setopt(x, CURLOPT_WRITEFUNCTION, take_bytes);
 }
 
 answer api_client::get(const std::string& path, const std::string& node) {

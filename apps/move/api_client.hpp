@@ -29,6 +29,11 @@ struct api_access {
   std::string token;
 };
 
+using curl_handle = std::unique_ptr<void, void (*)(void*)>;
+
+/// Returns a handle of libcurl with the settings that all requests share.
+curl_handle new_curl_handle();
+
 /// A blocking HTTP client that reuses its connections. Every request of an
 /// import is safe to retry, so the client retries for up to `patience` while
 /// the server is unreachable or busy. It stops the run when that time is over,
@@ -61,7 +66,7 @@ private:
   std::chrono::seconds patience_;
   report& log_;
   std::unique_ptr<curl_slist, void (*)(curl_slist*)> headers_;
-  std::unique_ptr<void, void (*)(void*)> curl_;
+  curl_handle curl_;
 };
 
 /// Returns `x` if it is an array or null (Go writes an empty list as null).

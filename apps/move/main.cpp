@@ -15,8 +15,8 @@ namespace {
 using namespace jindou;
 
 constexpr const char* about
-  = "Copies the data of a running WuKongIM v2.2, or a file of history in\n"
-    "Stream's import format, into a running jindou.\n"
+  = "Copies the data of a running WuKongIM v2.2, or a file of history from\n"
+    "Stream, into a running jindou.\n"
     "You can interrupt and repeat it until clients start to use jindou.";
 
 constexpr const char* examples
@@ -80,9 +80,10 @@ void add_options(CLI::App& app, moving::move_options& x) {
   add_flags(app, x);
   app.option_defaults()->always_capture_default();
   app.add_option("--work-dir", x.work_dir,
-                 "Folder for skipped items and for the state of v2, which "
-                 "includes tokens. Use the same folder in all runs, so that a "
-                 "run reads only what has changed");
+                 "Folder for skipped items, for the state of v2, which "
+                 "includes tokens, and for the record of a file's import. Use "
+                 "the same folder in all runs, so that a "
+                 "run knows what has changed");
   app.add_option("--connections", x.connections, "Number of parallel requests")
     ->check(CLI::Range(1, 64));
   app
@@ -99,18 +100,28 @@ void add_options(CLI::App& app, moving::move_options& x) {
 }
 
 void add_file_options(CLI::App& app, moving::move_options& x) {
-  auto* file = app.add_option("--from-file", x.from_file,
-                              "File of history in Stream's import format, as "
-                              "JSON Lines or one JSON array");
+  auto* file = app.add_option(
+    "--from-file", x.from_file,
+    "Stream's export of channels, or a file in its import format");
   file->check(CLI::ExistingFile);
-  for (const auto* of_v2 : {"--from", "--from-token-file", "--from-node",
-                            "--final", "--skip-unstorable", "--any-version",
-                            "--messages-only", "--work-dir", "--recents"})
+  for (const auto* of_v2 :
+       {"--from", "--from-token-file", "--from-node", "--final",
+        "--skip-unstorable", "--any-version", "--messages-only", "--recents"})
     file->excludes(of_v2);
   app
     .add_flag("--check", x.only_checks,
               "Only check the file, and show what an import would keep. It "
               "needs no --to")
+    ->needs(file);
+  app
+    .add_option("--file-hosts", x.file_hosts,
+                "Hosts from which files are copied, besides those of Stream, "
+                "such as files.example.com,*.example.org:8443")
+    ->needs(file);
+  app
+    .add_option("--file-networks", x.file_networks,
+                "Private addresses that these hosts may have, such as "
+                "10.0.0.0/8")
     ->needs(file);
   app.final_callback([&x] {
     if (x.from.url.empty() && x.from_file.empty())

@@ -17,6 +17,8 @@ struct move_options {
   api_access to;
   std::string from_file;
   bool only_checks = false;
+  std::string file_hosts;
+  std::string file_networks;
   std::map<std::uint64_t, std::string> from_nodes;
   std::string work_dir = "jindou-move-files";
   bool skip_unstorable = false;

@@ -1,8 +1,10 @@
 #include "apps/move/file/file_import.hpp"
 
 #include "apps/exit_code.hpp"
-#include "apps/move/file/history_writer.hpp"
-#include "apps/move/file/node_progress.hpp"
+#include "apps/move/file/merge/chat_writer.hpp"
+#include "apps/move/file/merge/message_writer.hpp"
+#include "apps/move/file/merge/reader_writer.hpp"
+#include "apps/move/file/merge/user_writer.hpp"
 #include "apps/move/file/stream_format.hpp"
 
 #include <nlohmann/json.hpp>
@@ -10,49 +12,12 @@
 
 #include <chrono>
 #include <cstdio>
-#include <deque>
 #include <filesystem>
 #include <fstream>
-#include <future>
 
 namespace jindou::moving {
 
 namespace {
-
-/// Sends requests on `--connections` threads. The first error stops the run.
-class node_sink final : public request_sink {
-public:
-  node_sink(const move_options& options, report& log) : log_(log) {
-    while (clients_.size() < options.connections)
-      clients_.emplace_back(options.to,
-                            std::chrono::seconds{options.patience_s}, log);
-  }
-
-  void send(std::vector<node_request> all) override {
-    if (all.empty() || log_.stopped())
-      return;
-    if (running_.size() == clients_.size())
-      running_.pop_front();
-    auto& client = clients_[sent_++ % clients_.size()];
-    running_.push_back(
-      std::async(std::launch::async, [this, &client, job = std::move(all)] {
-        for (const auto& x : job)
-          if (const auto done = client.post_text(x.path, x.body); !done)
-            log_.stop(exit_code::failed, done.error().text);
-      }));
-  }
-
-  void wait() override {
-    running_.clear();
-  }
-
-private:
-  report& log_;
-  std::deque<api_client> clients_;
-  /// The destructor of each waits for its requests.
-  std::deque<std::future<void>> running_;
-  std::size_t sent_ = 0;
-};
 
 /// Prints a line at the end of each step, and every two seconds before it.
 progress_fun progress_printer(const report& log) {
@@ -70,16 +35,15 @@ progress_fun progress_printer(const report& log) {
   };
 }
 
-void stage_file(const std::string& path, const history_writing& to,
-                report& log) {
+void stage_file(const std::string& path, const import_run& to) {
   std::ifstream file{path, std::ios::binary};
   std::error_code unknown_size;
   const auto size = std::filesystem::file_size(path, unknown_size);
   if (!file)
-    return log.stop(exit_code::usage, "cannot open " + path);
+    return to.log.stop(exit_code::usage, "cannot open " + path);
   auto is_empty = true;
   const auto is_complete
-    = read_items(file, to.tally, [&](const json& item, item_place at) {
+    = read_items(file, to.tally, [&](const json& item, const item_place& at) {
         is_empty = false;
         stage_item(item, at, to.stage, to.tally, to.now);
         if (!unknown_size)
@@ -96,49 +60,92 @@ void stage_file(const std::string& path, const history_writing& to,
 
 void stop_after_error_of(const item_stage& stage, report& log) {
   if (const auto& e = stage.first_error())
-    log.stop(exit_code::failed,
-             "cannot use a temporary file, which needs about twice the size of "
-             "the input. TMPDIR chooses its folder: "
-               + e->context);
+    log.stop(
+      exit_code::failed,
+      "cannot use a temporary file, which needs up to three times the size of "
+      "the input. TMPDIR chooses its folder: "
+        + e->context);
+}
+
+/// A record fits only the store that it was written for. A restore changes the
+/// epoch, because the store can then lack what the record has.
+void open_record(import_run& run, import_record& record,
+                 const std::filesystem::path& folder) {
+  const auto state = run.node.ask("/import/state", json::object());
+  run.epoch = text_in(state, "content_epoch");
+  if (run.epoch.empty())
+    return run.log.stop(exit_code::failed,
+                        "the node is older than jindou-move. Upgrade it first");
+  record.open(
+    folder
+    / fmt::format("import-{:016x}.record",
+                  fact_key({text_in(state, "cluster_id"), run.epoch})));
+  run.ledger.flush();
+  run.files.read_limits();
+}
+
+/// The members come before the messages. So a removed member reads nothing new,
+/// and each member sees the history, also with `since-join`.
+void write_history(import_run& run, std::vector<chat_plan>& chats) {
+  write_users(run);
+  write_chats(run, chats);
+  write_messages(run, chats);
+  write_readers(run, chats);
+  finish_chats(run, chats);
+}
+
+void print_result(const import_run& run) {
+  if (run.log.stopped())
+    std::fputs(run.log.text().c_str(), stderr);
+  else
+    std::fputs(
+      (run.tally.table() + run.log.lines_text(report::whole)
+       + (run.node.is_real() ? ""
+                             : "The file is valid. Nothing was written.\n"))
+        .c_str(),
+      stdout);
 }
 
 } // namespace
 
 int import_file(const move_options& options) {
+  auto sources = file_sources::parse(options.file_hosts, options.file_networks);
+  if (!sources) {
+    std::fputs((sources.error() + '\n').c_str(), stderr);
+    return exit_code::usage;
+  }
   report log;
   import_tally tally;
   item_stage stage;
-  request_sink discard;
-  node_sink node{options, log};
+  import_record record;
+  import_ledger ledger{record, tally, log};
+  node_link node{options, ledger, log};
+  file_copier files{*std::move(sources), node, ledger, tally, log};
   const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const history_writing to{
-    stage, options.only_checks ? discard : node, tally, progress_printer(log),
+  import_run run{
+    stage,
+    tally,
+    log,
+    record,
+    ledger,
+    node,
+    files,
+    progress_printer(log),
     static_cast<std::uint64_t>(now / std::chrono::milliseconds{1})};
-  stage_file(options.from_file, to, log);
+  stage_file(options.from_file, run);
   auto chats = plan_chats(stage, tally);
   stop_after_error_of(stage, log);
-  if (!options.only_checks && !tally.has_bad_items()) {
-    api_client client{options.to, std::chrono::seconds{options.patience_s},
-                      log};
-    read_node_progress(client, log, stage, chats, tally);
-  }
   if (!log.stopped() && tally.has_bad_items()) {
     std::fputs((tally.bad_items_text() + "Nothing was written.\n").c_str(),
                stderr);
     return exit_code::failed;
   }
+  if (node.is_real())
+    open_record(run, record, options.work_dir);
   if (!log.stopped())
-    write_history(to, chats);
+    write_history(run, chats);
   stop_after_error_of(stage, log);
-  if (log.stopped())
-    std::fputs(log.text().c_str(), stderr);
-  else
-    std::fputs(
-      (tally.table() + log.lines_text()
-       + (options.only_checks ? "The file is valid. Nothing was written.\n"
-                              : ""))
-        .c_str(),
-      stdout);
+  print_result(run);
   return log.exit_code();
 }
 

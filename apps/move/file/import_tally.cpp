@@ -49,9 +49,8 @@ void import_tally::reject(std::uint64_t line, std::string_view why) {
     first_bad_items_.erase(std::prev(first_bad_items_.end()));
 }
 
-std::uint64_t import_tally::kept(std::string_view what) const {
-  const auto i = kept_.find(what);
-  return i == kept_.end() ? 0 : i->second;
+void import_tally::pass_over(std::string_view what) {
+  add_to_row(passed_over_, what, 1);
 }
 
 std::string import_tally::bad_items_text() const {
@@ -65,7 +64,10 @@ std::string import_tally::bad_items_text() const {
 }
 
 std::string import_tally::table() const {
-  return tally_section("Kept", kept_) + tally_section("Left out", left_out_);
+  auto res = tally_section("Kept", kept_);
+  if (!passed_over_.empty())
+    res += tally_section("As in the last run, and not read back", passed_over_);
+  return res + tally_section("Left out", left_out_);
 }
 
 } // namespace jindou::moving

@@ -15,9 +15,9 @@ class import_tally {
 public:
   void keep(std::string_view what, std::uint64_t count = 1);
   void leave_out(std::string_view what, std::uint64_t count = 1);
+  /// Counts what an earlier run has written, and this one has not read back.
+  void pass_over(std::string_view what);
   void reject(std::uint64_t line, std::string_view why);
-
-  std::uint64_t kept(std::string_view what) const;
 
   bool has_bad_items() const {
     return bad_items_ != 0;
@@ -33,6 +33,7 @@ private:
 
   counts kept_;
   counts left_out_;
+  counts passed_over_;
   std::multimap<std::uint64_t, std::string> first_bad_items_;
   std::uint64_t bad_items_ = 0;
 };

@@ -1,6 +1,7 @@
 #include "apps/move/file/item_fields.hpp"
 
 #include "messages/limits.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/system/time.hpp"
 
 #include <nlohmann/json.hpp>
@@ -37,7 +38,7 @@ const json& item_fields::take(const char* name) {
 
 void item_fields::reject_if(bool wrong, std::string_view why) {
   if (wrong && good_)
-    tally_.reject(line_, why);
+    tally_.reject(at_.line, at_.label + std::string{why});
   good_ = good_ && !wrong;
 }
 
@@ -130,12 +131,39 @@ bool item_fields::flag(const char* name) {
   return x == "1";
 }
 
+std::string item_fields::rest_of_time(const char* name) const {
+  const auto given = text_in(object_, name);
+  const auto dot = given.find('.');
+  auto digits = dot == std::string::npos ? "" : given.substr(dot + 1);
+  digits.resize(
+    std::min(digits.find_first_not_of("0123456789"), digits.size()));
+  digits.resize(9, '0');
+  return digits.substr(3);
+}
+
+std::uint64_t item_fields::count(const char* name) {
+  read_.emplace_back(name);
+  return parse_number<std::uint64_t>(text_in(object_, name)).value_or(0);
+}
+
+bool item_fields::has(const char* name) const {
+  return !field(object_, name).is_null();
+}
+
+item_fields item_fields::object(const char* name) {
+  static const auto none = json::object();
+  const auto& res = take(name);
+  if (!res.is_object() && !res.is_null())
+    reject_field(name, "must be an object");
+  return {res.is_object() ? res : none, name, at_, tally_};
+}
+
 std::vector<item_fields> item_fields::objects(const char* name,
                                               std::string_view kind) {
   std::vector<item_fields> res;
   for (const auto& x : array(name)) {
     if (x.is_object())
-      res.emplace_back(x, kind, line_, tally_);
+      res.emplace_back(x, kind, at_, tally_);
     else
       reject_field(name, "must contain objects");
   }

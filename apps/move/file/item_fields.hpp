@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/move/file/import_tally.hpp"
+#include "apps/move/file/item_place.hpp"
 #include "apps/move/json_values.hpp"
 
 #include <cstdint>
@@ -18,9 +19,9 @@ public:
   static constexpr auto latest_stored_ms = std::uint64_t{UINT32_MAX} * 1'000;
 
   /// `kind` names the object in errors and in the table, such as "message".
-  item_fields(const json& object, std::string_view kind, std::uint64_t line,
+  item_fields(const json& object, std::string_view kind, const item_place& at,
               import_tally& tally)
-      : object_(object), kind_(kind), line_(line), tally_(tally) {
+      : object_(object), kind_(kind), at_(at), tally_(tally) {
     // nop
   }
 
@@ -38,7 +39,19 @@ public:
   /// Units: ms since 1970, or 0 if it is absent.
   std::uint64_t time(const char* name, std::uint64_t latest = latest_stored_ms);
 
+  /// Returns the digits of a time after its milliseconds, which sort as text.
+  std::string rest_of_time(const char* name) const;
+
   bool flag(const char* name);
+
+  /// Returns 0 for anything but a whole number.
+  std::uint64_t count(const char* name);
+
+  /// True if the item has the field, also with an empty value.
+  bool has(const char* name) const;
+
+  /// Reads an object, which is empty if it is absent.
+  item_fields object(const char* name);
 
   /// The objects of an array.
   std::vector<item_fields> objects(const char* name, std::string_view kind);
@@ -52,10 +65,6 @@ public:
     return good_;
   }
 
-  std::uint64_t line() const {
-    return line_;
-  }
-
 private:
   const json& take(const char* name);
   std::string_view text_value(const json& x, const char* name);
@@ -65,7 +74,7 @@ private:
 
   const json& object_;
   std::string_view kind_;
-  std::uint64_t line_;
+  const item_place& at_;
   import_tally& tally_;
   std::vector<std::string_view> read_;
   bool good_ = true;

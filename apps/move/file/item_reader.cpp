@@ -1,9 +1,13 @@
 #include "apps/move/file/item_reader.hpp"
 
+#include "apps/move/file/item_fields.hpp"
+#include "apps/move/file/other_formats.hpp"
+#include "apps/move/file/stream_export.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <nlohmann/json.hpp>
+#include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
 #include <istream>
@@ -67,27 +71,57 @@ private:
   std::string name_;
 };
 
+/// The next value of the file. If it is too long or not valid, `value` has its
+/// beginning.
+struct scanned_value {
+  json value;
+  std::size_t bytes = 0;
+  std::string_view fault = {};
+  bool is_whole = true;
+};
+
+scanned_value scan_value(std::string_view text) {
+  item_builder item;
+  const auto read = wire::read_json(text, item);
+  scanned_value res{std::move(item.root), read.at};
+  res.is_whole = read.is == wire::json_extent::verdict::good;
+  if (!res.is_whole)
+    res.fault = read.at + 8 >= item_bytes_max
+                  ? "the item has more than 256 KiB. Each message must be an "
+                    "item of its own"
+                  : "the item is not valid JSON";
+  else if (!wire::is_valid_utf8(text.substr(0, read.at)))
+    res.fault = "the item is not UTF-8. Save the file as UTF-8";
+  return res;
+}
+
 class item_scanner {
 public:
-  item_scanner(std::istream& file, import_tally& faults)
-      : file_(file), faults_(faults) {
+  item_scanner(std::istream& file, import_tally& faults,
+               const item_visitor& visit)
+      : file_(file), faults_(faults), visit_(visit) {
     // nop
   }
 
-  void run(const std::function<void(const json&, item_place)>& visit) {
+  void run() {
     const auto start = rest().substr(0, 2);
     if (start == "\xff\xfe" || start == "\xfe\xff")
       return reject("the file is UTF-16. Save it as UTF-8");
     if (start == "\x1f\x8b" || start == "PK")
       return reject("the file is compressed. Unpack it first");
-    skip_space();
-    in_array_ = take("[");
+    if (skip_space() && !rest().starts_with('{') && !rest().starts_with('['))
+      return reject(other_format_text("text that does not begin as JSON"));
     while (skip_space()) {
-      if (in_array_ && take("]"))
+      if (!in_array_ && take("[")) {
+        in_array_ = true;
+        taken_line_ = at_.line;
+      } else if (in_array_ && take("]")) {
         in_array_ = false;
-      else if (!take(",") && !read_item(visit))
+      } else if (!take(",") && !read_object()) {
         return;
+      }
     }
+    at_.label.clear();
     if (file_.bad())
       reject("the file cannot be read");
     else if (in_array_)
@@ -100,7 +134,7 @@ public:
 
 private:
   void reject(std::string_view why) {
-    faults_.reject(at_.line, why);
+    faults_.reject(at_.line, at_.label + std::string{why});
     is_complete_ = false;
   }
 
@@ -141,27 +175,97 @@ private:
     return false;
   }
 
-  /// Returns false if the start of the next item is unknown.
-  bool read_item(const std::function<void(const json&, item_place)>& visit) {
-    const auto text = rest();
-    item_builder item;
-    const auto read = wire::read_json(text, item);
-    if (read.is != wire::json_extent::verdict::good)
-      return skip_bad_line(read.at + 8 >= item_bytes_max);
-    if (!wire::is_valid_utf8(text.substr(0, read.at)))
-      reject("the item is not UTF-8. Save the file as UTF-8");
-    else if (!item.root.is_object())
-      reject("an item must be a JSON object");
-    else
-      visit(item.root, at_);
-    skip(read.at);
+  /// A line alone does not name an item that shares it with another one.
+  void name_item(const json& x) {
+    ++items_;
+    at_.label.clear();
+    if (std::exchange(taken_line_, at_.line) != at_.line)
+      return;
+    const auto id = text_in(x, "id") + text_in(field(x, "data"), "id")
+                    + text_in(field(x, "item"), "id");
+    at_.label = id.empty()
+                  ? fmt::format("item {}: ", items_)
+                  : fmt::format("item {} (id {}): ", items_, in_quotes(id));
+  }
+
+  /// Returns false if the start of the next object is unknown.
+  bool read_object() {
+    const auto x = scan_value(rest());
+    if (const auto other = items_ == 0 ? other_format_of(x.value) : "";
+        !other.empty()) {
+      reject(other_format_text(other));
+      return false;
+    }
+    if (is_exported_channel(x.value))
+      return read_exported_channel(x.value);
+    name_item(x.value);
+    if (!x.is_whole)
+      return skip_bad_line(x.fault);
+    if (is_item(x))
+      visit_(x.value, at_);
+    skip(x.bytes);
     return true;
   }
 
-  bool skip_bad_line(bool is_too_long) {
-    reject(is_too_long ? "the item has more than 256 KiB. Each message must be "
-                         "an item of its own"
-                       : "the item is not valid JSON");
+  bool is_item(const scanned_value& x) {
+    if (!x.fault.empty() || !x.value.is_object())
+      reject(x.fault.empty() ? "an item must be a JSON object" : x.fault);
+    return x.fault.empty() && x.value.is_object();
+  }
+
+  bool read_exported_channel(const json& beginning) {
+    at_.is_exported = true;
+    const auto visit = [this](const json& item) { visit_(item, at_); };
+    exported_channel channel{beginning, faults_, visit};
+    auto own_place = at_;
+    take("{");
+    while (skip_space() && !rest().starts_with('}'))
+      if (!take(",") && !read_exported_field(channel))
+        return false;
+    if (!take("}")) {
+      at_.label.clear();
+      reject("the file ends before the } of its channel");
+      return false;
+    }
+    own_place.label = "channel " + in_quotes(channel.id()) + ": ";
+    visit_(channel.own_item(), own_place);
+    at_.is_exported = false;
+    return true;
+  }
+
+  bool read_exported_field(exported_channel& to) {
+    const auto name = scan_value(rest());
+    skip(name.bytes);
+    skip_space();
+    if (!name.value.is_string() || !take(":")) {
+      at_.label.clear();
+      reject("the channel is not valid JSON");
+      return false;
+    }
+    const auto& text = name.value.get_ref<const std::string&>();
+    skip_space();
+    if (!take("["))
+      return read_exported_part(to, text);
+    to.begin_list(text);
+    while (skip_space() && !take("]"))
+      if (!take(",") && !read_exported_part(to, text))
+        return false;
+    return true;
+  }
+
+  bool read_exported_part(exported_channel& to, const std::string& name) {
+    auto x = scan_value(rest());
+    name_item(x.value);
+    if (!x.fault.empty())
+      reject(x.fault);
+    else if (!to.add(name, std::move(x.value)))
+      reject(name + " must contain objects");
+    skip(x.bytes);
+    return x.is_whole;
+  }
+
+  bool skip_bad_line(std::string_view why) {
+    reject(why);
     for (const auto line = at_.line;
          !in_array_ && at_.line == line && !rest().empty();)
       skip(std::min(rest().find('\n'), rest().size() - 1) + 1);
@@ -172,9 +276,13 @@ private:
 
   std::istream& file_;
   import_tally& faults_;
+  const item_visitor& visit_;
   std::string buffer_;
   std::size_t used_ = 0;
   item_place at_;
+  std::uint64_t items_ = 0;
+  /// The last line in which an item or an array has begun.
+  std::uint64_t taken_line_ = 0;
   bool in_array_ = false;
   bool is_complete_ = true;
 };
@@ -182,9 +290,9 @@ private:
 } // namespace
 
 bool read_items(std::istream& file, import_tally& faults,
-                const std::function<void(const json&, item_place)>& visit) {
-  item_scanner scanner{file, faults};
-  scanner.run(visit);
+                const item_visitor& visit) {
+  item_scanner scanner{file, faults, visit};
+  scanner.run();
   return scanner.is_complete();
 }
 

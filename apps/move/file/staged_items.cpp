@@ -20,6 +20,12 @@ bool item_stage::has_mark(std::string_view key, stage_mark what) const {
          && (i->second & static_cast<std::uint8_t>(what)) != 0;
 }
 
+std::uint64_t item_stage::count(std::string_view prefix) {
+  std::uint64_t res = 0;
+  each(prefix, [&res](auto, auto) { ++res; });
+  return res;
+}
+
 std::string stage_key(stage_kind kind,
                       std::initializer_list<std::string_view> parts) {
   std::string res(1, static_cast<char>(kind));

@@ -4,10 +4,10 @@
 #include "messages/files/payload_keys.hpp"
 #include "messages/reactions/emoji.hpp"
 #include "messages/tables/reaction_tables.hpp"
+#include "messages/tables/social_tables.hpp"
 #include "messages/wire/json_text.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <utility>
 
 namespace jindou::moving {
@@ -18,7 +18,9 @@ namespace {
 constexpr std::pair<std::string_view, std::string_view> reaction_names[]{
   {"like", "👍"}, {"love", "❤️"},   {"haha", "😂"},     {"wow", "😮"},
   {"sad", "😢"},  {"angry", "😠"}, {"fire", "🔥"},     {"heart", "❤️"},
-  {"+1", "👍"},   {"-1", "👎"},    {"thumbsup", "👍"}, {"thumbsdown", "👎"}};
+  {"+1", "👍"},   {"-1", "👎"},    {"thumbsup", "👍"}, {"thumbsdown", "👎"},
+  {"clap", "👏"}, {"tada", "🎉"},  {"joy", "😂"},      {"pray", "🙏"},
+  {"eyes", "👀"}, {"smile", "😄"}};
 
 /// The first of these fields that has an address is that of the attachment.
 constexpr const char* address_fields[]{
@@ -31,17 +33,45 @@ std::string_view address_of_attachment(item_fields& x) {
   return {};
 }
 
-/// Every client shows a text, but only the files of the node as files. So the
-/// text gets the address too.
-void append_address(std::string& text, std::string_view address) {
-  std::string link;
+/// A preview of a page has pictures too, and a GIF of Giphy is only a link.
+bool is_upload(item_fields& x) {
+  const auto type = x.text("type");
+  return type != "giphy" && type != "imgur" && !x.has("og_scrape_url")
+         && (x.has("asset_url") || !x.has("title_link"));
+}
+
+staged_upload read_upload(item_fields& x, std::string_view address,
+                          std::string row) {
+  auto name = x.text("fallback");
+  if (const auto title = x.text("title"); !title.empty())
+    name = title;
+  // The copy has its own type and size.
+  x.text("mime_type");
+  x.count("file_size");
+  return {std::string{address}, std::string{name}, std::move(row),
+          x.count("original_width"), x.count("original_height")};
+}
+
+} // namespace
+
+std::string without_spaces(std::string_view address) {
+  std::string res;
   for (const auto c : address)
-    link += c == ' ' ? std::string{"%20"} : std::string(1, c);
+    res += c == ' ' ? std::string{"%20"} : std::string(1, c);
+  return res;
+}
+
+void append_address(std::string& text, std::string_view address) {
+  const auto link = without_spaces(address);
   if (text.find(link) == std::string::npos)
     text.append(text.empty() ? "" : "\n").append(link);
 }
 
-} // namespace
+bool is_ending_address(std::string_view address) {
+  const auto query
+    = address.substr(std::min(address.find('?'), address.size()));
+  return query.contains("Expires=") || query.contains("Policy=");
+}
 
 std::string_view first_characters(std::string_view text, std::size_t most) {
   std::size_t bytes = 0;
@@ -50,35 +80,43 @@ std::string_view first_characters(std::string_view text, std::size_t most) {
   return text.substr(0, bytes);
 }
 
-void read_content(item_fields& x, const std::vector<std::string>& mentioned,
-                  staged_message& to, import_tally& tally) {
+std::string_view fitted_name(std::string_view name) {
+  constexpr auto most = keyed::profile_row::name_bytes_max;
+  return name.size() <= most ? name : first_characters(name, most / 4);
+}
+
+std::vector<staged_upload> read_content(item_fields& x, staged_message& to,
+                                        import_tally& tally) {
   to.text = x.text("text");
-  std::vector<std::string> attachments;
+  std::vector<staged_upload> res;
+  std::string rows;
   for (auto& one : x.objects("attachments", "attachment")) {
     const auto address = address_of_attachment(one);
     if (address.empty()) {
       tally.leave_out("attachments without an address");
       continue;
     }
-    append_address(to.text, address);
-    wire::json_object row;
-    row.text("type", one.text("type")).text("url", address);
+    wire::json_object fields;
+    fields.text("type", one.text("type")).text("url", address);
     if (const auto title = one.text("title"); !title.empty())
-      row.text("title", title);
-    attachments.push_back(row.end());
+      fields.text("title", title);
+    auto row = fields.end();
+    rows += row;
+    if (is_upload(one) && !to.is_line) {
+      res.push_back(read_upload(one, address, std::move(row)));
+    } else {
+      append_address(to.text, address);
+      to.links.push_back(std::move(row));
+    }
     one.count_unread_fields();
   }
-  wire::json_object more;
-  if (!mentioned.empty())
-    more.json(
-      "mention",
-      wire::json_object{}.array("uids", mentioned, wire::json_string).end());
-  if (!attachments.empty())
-    more.array("attachments", attachments, std::identity{});
-  to.more = more.end();
-  to.attachments = attachments.size();
-  x.reject_if(!managed_key_list_of(to.text + to.more),
-              "a message can name at most 100 files of jindou");
+  for (const auto& uid : to.mentioned)
+    rows += uid + ' ';
+  // A copy adds a key, and so can the quote of a reply.
+  constexpr std::size_t keys_max = 90;
+  x.reject_if(file_keys_in(to.text + rows, keys_max + 1).size() > keys_max,
+              "a message can name at most 90 files of jindou");
+  return res;
 }
 
 std::string read_reaction_emoji(item_fields& x) {
@@ -89,8 +127,9 @@ std::string read_reaction_emoji(item_fields& x) {
   const auto emoji = known != std::end(reaction_names) ? known->second : type;
   auto res = stored_emoji(std::string{is_one_emoji(code) ? code : emoji});
   x.reject_if(
-    res.size() > keyed::reaction_row::emoji_bytes_max || has_controls(res),
-    "reaction.type must have at most 32 bytes, and no control character");
+    res.empty() || res.size() > keyed::reaction_row::emoji_bytes_max
+      || has_controls(res),
+    "reaction.type must have 1 to 32 bytes, and no control character");
   return res;
 }
 

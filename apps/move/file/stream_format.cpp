@@ -2,6 +2,7 @@
 
 #include "apps/move/file/stream_content.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/hash.hpp"
 #include "messages/basics/notes_id.hpp"
 
 #include <nlohmann/json.hpp>
@@ -12,10 +13,6 @@
 namespace jindou::moving {
 
 namespace {
-
-/// The limits of a profile.
-constexpr std::size_t profile_name_bytes_max = 256;
-constexpr std::size_t profile_logo_bytes_max = 1'024;
 
 bool is_one_of(std::string_view x,
                std::initializer_list<std::string_view> all) {
@@ -30,7 +27,7 @@ std::string source_of(std::string_view type, std::string_view id,
 
 class item_stager {
 public:
-  item_stager(item_fields& x, item_place at, item_stage& stage,
+  item_stager(item_fields& x, const item_place& at, item_stage& stage,
               import_tally& tally, std::uint64_t now)
       : x_(x), at_(at), stage_(stage), tally_(tally), now_(now) {
     // nop
@@ -44,12 +41,12 @@ public:
         fmt::format(
           "the user {} could never log in: {}. Replace the id in all items",
           in_quotes(res.id), uid_rule_text));
-    const auto is_deleted = x_.time("deleted_at") != 0;
+    res.is_deleted = x_.time("deleted_at") != 0;
     const auto is_deactivated = x_.time("deactivated_at") != 0;
-    res.is_banned = x_.flag("banned") || is_deleted || is_deactivated;
-    if (!is_deleted)
+    res.is_banned = x_.flag("banned") || res.is_deleted || is_deactivated;
+    if (!res.is_deleted)
       read_profile(res);
-    res.blocked = named_users("blocked_user_ids");
+    read_privacy(res);
     if (!is_one_of(x_.id("role"), {"", "user"}))
       tally_.leave_out("roles of users outside a channel");
     add_once(stage_key(stage_kind::user, {res.id}), packed(res), "user",
@@ -59,7 +56,8 @@ public:
   void channel() {
     staged_channel res{
       {}, at_.line, std::string{x_.id("id")}, named_users("member_ids")};
-    res.source = source_of(x_.needed_id("type"), res.id, res.members);
+    res.type = x_.needed_id("type");
+    res.source = source_of(res.type, res.id, res.members);
     x_.reject_if(res.id.empty() == res.members.empty(),
                  "a channel needs either id or member_ids");
     x_.reject_if(
@@ -71,10 +69,17 @@ public:
     read_profile(res);
     res.banned = named_users("banned_users");
     res.truncated_at = x_.time("truncated_at");
-    if (x_.time("deleted_at") != 0)
-      res.truncated_at = staged_message::no_time;
+    res.is_deleted = x_.time("deleted_at") != 0;
     res.is_frozen = x_.flag("frozen");
-    res.is_closed = x_.flag("disabled");
+    res.is_closed = x_.flag("disabled") || res.is_deleted;
+    // Every user reads a livestream, unless it belongs to a team.
+    const auto has_team = !x_.id("team").empty();
+    res.is_public = res.type == "livestream" && !has_team && !res.is_closed;
+    if (has_team)
+      tally_.leave_out("teams of channels, which only their members can read");
+    res.has_banned = x_.has("banned_users");
+    res.has_member_count = x_.has("member_count");
+    res.member_count = x_.count("member_count");
     add_once(stage_key(stage_kind::channel, {res.source}), packed(res),
              "channel", res.id);
   }
@@ -95,9 +100,15 @@ public:
     res.is_banned = x_.flag("banned");
     res.read_at = x_.time("last_read");
     res.cleared_at = x_.time("hide_messages_before");
+    res.is_muted = x_.flag("notifications_muted");
+    // A hidden chat returns with its next message, as an archived one does
+    // here.
+    const auto is_hidden = x_.flag("hide_channel");
+    res.is_archived = x_.time("archived_at") != 0 || is_hidden;
     // The users who name a channel are its members in any case.
-    if (is_only_invited() && listed.empty())
-      return tally_.leave_out("members who have not accepted their invitation");
+    res.is_only_invited = is_only_invited() && listed.empty();
+    if (res.is_only_invited)
+      tally_.leave_out("members who have not accepted their invitation");
     add_once(stage_key(stage_kind::member, {source, res.uid}), packed(res),
              "member", res.uid);
   }
@@ -109,22 +120,19 @@ public:
     const auto time = x_.time("created_at");
     res.time = time == 0 ? staged_message::no_time : time;
     read_state(res);
-    read_content(x_, named_users("mentioned_users_ids"), res, tally_);
-    if (!res.id.empty())
+    res.mentioned = named_users("mentioned_users_ids");
+    res.reaction_count = x_.count("reaction_count");
+    auto uploads = read_content(x_, res, tally_);
+    if (res.id.empty())
+      res.id = id_from_content(source, res);
+    else
       declare(mark_key(res.id), "message", res.id);
     const auto is_restricted = !x_.ids("restricted_visibility").empty();
     if (x_.flag("shadowed") || is_restricted)
       return tally_.leave_out("messages that only some members may see");
-    const auto place = sortable(at_.offset);
-    // Of messages with the same time, a reply must follow its parent.
-    stage_.add(
-      stage_key(stage_kind::message, {source, sortable(res.time),
-                                      res.parent.empty() ? "0" : "1", place}),
-      packed(res));
-    if (res.pinned_at != 0)
-      stage_.add(
-        stage_key(stage_kind::pin, {source, sortable(res.pinned_at), place}),
-        packed(staged_note{at_.offset}));
+    if (res.is_deleted)
+      uploads.clear();
+    add_message(source, std::move(res), std::move(uploads));
   }
 
   void reaction() {
@@ -138,6 +146,56 @@ public:
   }
 
 private:
+  void add_message(const std::string& source, staged_message x,
+                   std::vector<staged_upload> uploads) {
+    const auto place = sortable(at_.offset);
+    // Of messages with the same time, a reply must follow its parent.
+    const auto key
+      = stage_key(stage_kind::message,
+                  {source, sortable(x.time), x_.rest_of_time("created_at"),
+                   x.parent.empty() ? "0" : "1", place});
+    if (!uploads.empty())
+      x.upload = std::move(uploads.front());
+    while (++x.parts < uploads.size()) {
+      staged_message part{id_of_part(x.id, x.parts), x.offset, x.uid, x.time};
+      part.upload = std::move(uploads[x.parts]);
+      stage_.add(key + sortable(x.parts), packed(part));
+    }
+    --x.parts;
+    stage_.add(key, packed(x));
+    if (x.pinned_at != 0)
+      stage_.add(
+        stage_key(stage_kind::pin, {source, sortable(x.pinned_at), place}),
+        packed(staged_note{at_.offset}));
+  }
+
+  /// A later file can have other messages before this one, so its place in the
+  /// file is no id.
+  std::string id_from_content(const std::string& source,
+                              const staged_message& x) {
+    for (auto hash = hash64{}.add(
+           source + packed(staged_message{{}, 0, x.uid, x.time, x.text}));
+         ; hash.add("again"))
+      if (auto res = '\1' + std::to_string(hash.value());
+          stage_.mark(mark_key(res), stage_mark::exists))
+        return res;
+  }
+
+  void read_privacy(staged_user& to) {
+    to.has_blocked = x_.has("blocked_user_ids");
+    to.blocked = at_.is_exported ? x_.ids("blocked_user_ids")
+                                 : named_users("blocked_user_ids");
+    to.has_invisible = x_.has("invisible");
+    to.is_invisible = x_.flag("invisible");
+    auto settings = x_.object("privacy_settings");
+    auto receipts = settings.object("read_receipts");
+    to.has_read_marks = receipts.has("enabled");
+    to.hides_read_marks = to.has_read_marks && !receipts.flag("enabled");
+    settings.count_unread_fields();
+    for (const auto& channel : x_.ids("channel_mutes"))
+      stage_.add(stage_key(stage_kind::mute, {to.id, channel}), "1");
+  }
+
   /// Stream's schema and its manual spell the two times differently.
   bool is_only_invited() {
     const auto accepted_at
@@ -149,16 +207,10 @@ private:
 
   void read_profile(auto& to) {
     const auto name = x_.text("name");
-    to.name = name.size() <= profile_name_bytes_max
-                ? name
-                : first_characters(name, profile_name_bytes_max / 4);
+    to.name = fitted_name(name);
     if (to.name != name)
       tally_.leave_out("ends of names above 256 bytes");
-    if (const auto logo = x_.address("image");
-        logo.size() <= profile_logo_bytes_max)
-      to.logo = logo;
-    else
-      tally_.leave_out("addresses of pictures above 1024 bytes");
+    to.logo = x_.address("image");
   }
 
   /// A message here has one parent, so a thread comes before a quote.
@@ -167,6 +219,7 @@ private:
     x_.reject_if(
       !is_one_of(type, {"", "regular", "reply", "system", "deleted"}),
       "message.type must be regular, reply, system or deleted");
+    to.is_line = type == "system";
     to.deleted_at = x_.time("deleted_at");
     to.is_deleted = type == "deleted" || to.deleted_at != 0;
     to.parent = named_message(x_.id("parent_id"));
@@ -200,10 +253,10 @@ private:
     if (stage_.has_mark(key, stage_mark::exists)
         || !stage_.mark(key, stage_mark::is_named))
       return;
-    stage_.add(
-      stage_key(stage_kind::need, {sortable(at_.offset)}) + key,
-      packed(staged_note{at_.line, fmt::format("the file has no {} {}", kind,
-                                               in_quotes(name))}));
+    stage_.add(stage_key(stage_kind::need, {sortable(at_.offset)}) + key,
+               packed(staged_note{
+                 at_.line, fmt::format("{}the file has no {} {}", at_.label,
+                                       kind, in_quotes(name))}));
   }
 
   std::string named_user(std::string_view id) {
@@ -219,8 +272,9 @@ private:
     return res;
   }
 
+  /// An export can begin in the middle of a thread.
   std::string named_message(std::string_view id) {
-    if (!id.empty())
+    if (!id.empty() && !at_.is_exported)
       need(mark_key(id), "message", id);
     return std::string{id};
   }
@@ -254,7 +308,7 @@ private:
   }
 
   item_fields& x_;
-  item_place at_;
+  const item_place& at_;
   item_stage& stage_;
   import_tally& tally_;
   std::uint64_t now_;
@@ -270,15 +324,21 @@ constexpr std::pair<std::string_view, void (item_stager::*)()> item_types[]{
 
 } // namespace
 
-void stage_item(const json& item, item_place at, item_stage& stage,
+void stage_item(const json& item, const item_place& at, item_stage& stage,
                 import_tally& tally, std::uint64_t now) {
   const auto type = text_in(item, "type");
   // The earlier version of the format has `item`.
   const auto& body = field(item, item.contains("data") ? "data" : "item");
   if (!body.is_object())
     return tally.reject(
-      at.line, R"(an item must have the form {"type": "...", "data": {...}}. )"
-               "An export of Stream has another form, so convert it first");
+      at.line,
+      at.label
+        + R"(an item must have the form {"type": "...", "data": {...}})");
+  // An export repeats a user wherever it names one.
+  if (at.is_exported && type == "user"
+      && stage.has_mark(stage_key(stage_kind::user, {text_in(body, "id")}),
+                        stage_mark::exists))
+    return;
   if (is_one_of(type, {"device", "future_channel_ban"}))
     return tally.leave_out("items of the type " + type);
   const auto* known = std::ranges::find(item_types, type,
@@ -286,9 +346,9 @@ void stage_item(const json& item, item_place at, item_stage& stage,
   if (known == std::end(item_types))
     return tally.reject(
       at.line,
-      "the type " + in_quotes(type)
+      at.label + "the type " + in_quotes(type)
         + " is not user, channel, member, message, reaction or device");
-  item_fields fields{body, type, at.line, tally};
+  item_fields fields{body, type, at, tally};
   (item_stager{fields, at, stage, tally, now}.*known->second)();
   fields.count_unread_fields();
 }

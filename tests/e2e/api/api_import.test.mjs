@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
 import { Api, group, moved, movedId, plain } from '../support/api.mjs';
-import { NodeProcess } from '../support/node_process.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { chatOptions, quoting, text } from '../support/raw_chat.mjs';
 import { onDisk } from '../support/store_file.mjs';
+import { exported } from '../support/verbs.mjs';
 
 let node, api;
 
@@ -123,6 +124,19 @@ test('what would be lost is rejected, and nothing is written', async () => {
       await api.refuses(why, '/import/conversations', { conversations: [{ uid: 'ann', ...group('strict'), ...x }] });
   });
   assert.equal(await bring(one({ text: '', extra: {}, other: null, count: 0 })), 2);
+});
+
+test('the lines of --export are imported, also with an edited message', async () => {
+  await bring({ ...group('exported'), messages: [row(1, { header: { red_dot: 1 } }), row(2)] });
+  await api.ok('/message/update', { ...group('exported'), message_id: String(movedId(2)), expected_version: '0',
+    expected_content_epoch: '0', request_id: 'r', payload: text('edited') });
+  const lines = await eventually(async () => {
+    const { all } = await exported(node.dataFolder, '--channel=2/exported');
+    return all[1]?.version && all;
+  }, 'the edit in the export');
+  assert.equal(await bring({ ...group('again'), messages: lines }), 2);
+  assert.deepEqual((await node.history('ann', 'again', 2)).map((x) => [x.header.red_dot, JSON.parse(plain(x.payload)).content]),
+    [[1, 'old 1'], [0, 'edited']]);
 });
 
 test('the data of WuKongIM v2 is stored as it is, and stays unread', async () => {

@@ -1,14 +1,14 @@
 // Tests `jindou-move --from-file` with a real node. JINDOU_SEED chooses the random history.
 // Part of `make test`.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 
-import { group, plain } from '../support/api.mjs';
-import { RandomHistory, startImport, writeItems } from '../support/history_file.mjs';
+import { group } from '../support/api.mjs';
+import { at, channel, importItems, item, linesOf, member, message, payloadOf, RandomHistory, reaction, startImport, user, writeItems }
+  from '../support/history_file.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 import { chatOptions } from '../support/raw_chat.mjs';
 import { chooseSeed } from '../support/seed.mjs';
@@ -23,26 +23,11 @@ before(async () => {
 
 after(() => node.discard());
 
-const item = (type) => (fields) => ({ type, data: fields });
-const at = (minute) => `2024-03-01T10:${String(minute).padStart(2, '0')}:00Z`;
-const user = (id, more) => item('user')({ id, ...more });
-const channel = (id, more) => item('channel')({ id, type: 'team', created_by: 'ann', ...more });
-const member = (channel_id, user_id, more) => item('member')({ channel_id, channel_type: 'team', user_id, ...more });
-const message = (channel_id, id, minute, more) => item('message')(
-  { id, channel_id, channel_type: 'team', user: 'ann', text: `text of ${id}`, created_at: at(minute), ...more });
-const reaction = (message_id, user_id, type, minute) => item('reaction')({ message_id, user_id, type, created_at: at(minute) });
-const linesOf = (items) => items.map((x) => JSON.stringify(x)).join('\n');
-const payloadOf = (x) => JSON.parse(plain(x.payload));
 const unreadOf = async (uid) => Object.fromEntries((await node.must('/conversation/sync', { uid, msg_count: 1 }))
   .map((x) => [x.channel_id, x.unread]));
 
 /** Imports a text or items, or only checks them if `to` is null. */
-async function run(end, content, to = node) {
-  writeFileSync(path, Array.isArray(content) ? linesOf(content) : content);
-  const result = await startImport(to, path).ended;
-  assert.equal(result.end, end, result.output);
-  return result.output;
-}
+const run = (end, content, to = node) => importItems(to, path, end, content);
 
 const pair = { channel_id: undefined, channel_member_ids: ['cem', 'ben'] };
 const club = [
@@ -107,21 +92,6 @@ test('an accepted invitation and a pin that has not expired are not lost', async
   assert.match(output, /Left out\n +1 {2}expiry times of pins\n +1 {2}members who have not accepted.*\n +1 {2}pins that have expired/);
 });
 
-test('a repeat undoes nothing that happened in a chat, and stops before a chat with other messages', async () => {
-  const items = (id) => [user('ann'), user('ben'), channel(id), member(id, 'ben'), message(id, 'm', 1), reaction('m', 'ben', 'like', 2)];
-  const send = (id) => node.must('/message/send', { ...group(id), payload: 'aGk=' });
-  await run(0, items('used'));
-  await node.must('/channel/subscriber_remove', { ...group('used'), subscribers: ['ben'] });
-  await run(0, items('used'));
-  await send('used');
-  assert.match(await run(0, items('used')), /note: users have written to used/);
-  assert.deepEqual((await node.must('/channel/describe', group('used'))).members, []);
-  await node.must('/channel/set', group('taken'));
-  await send('taken');
-  assert.match(await run(1, [...items('taken'), channel('other')]), /line 3: the chat "taken" has other messages/);
-  assert.equal((await node.must('/channel/describe', group('other'))).exists, 0);
-});
-
 test('each bad item is named with its line, and nothing is written', async () => {
   const good = [user('ann'), channel('never'), message('never', 'm', 1)];
   const wrong = [
@@ -154,9 +124,20 @@ test('the usual forms of a file give the same result, and a broken one names its
     assert.equal(await table(content), expected);
   for (const [content, why] of [[array.slice(0, -2), /ends before the \]/], [lines.slice(0, -2), RegExp(`line ${club.length}: .*not valid JSON`)],
     ['[\n\n{"type": "user",\n"item": {}}]', /line 3: user.id is missing/], ['\n', /no items/], [gzipSync(lines), /compressed/],
-    [JSON.stringify({ channel: { id: 'club' }, messages: [] }), /An export of Stream/],
+    [JSON.stringify([...club, message('club', 'late', 9, { user: null })]), RegExp(`line 1: item ${club.length + 1} \\(id "late"\\): message.user`)],
     [Buffer.from(`\ufeff${lines}`, 'utf16le'), /UTF-16/], [Buffer.from(linesOf([user('Jürgen')]), 'latin1'), /line 1: .*not UTF-8/]])
     assert.match(await run(1, content, null), why);
+});
+
+test('another format gets one line with its name', async () => {
+  const many = (x) => Array.from({ length: 5_000 }, (_, id) => ({ id, text: 'x'.repeat(60), ...x }));
+  for (const [name, content] of [['Slack', many({ type: 'message', ts: '1.2' })],
+    ['Telegram', { name: 'Club', type: 'private_group', id: 1, messages: many() }],
+    ['Discord', { guild: {}, channel: { id: '1' }, messages: many() }],
+    ['Mattermost', linesOf([{ type: 'version', version: 1 }, ...many({ type: 'post' })])],
+    ['version 2', linesOf(many({ cid: 'team:club' }))], ['JSON', 'id,text\n1,Hello\n2,Bye\n']])
+    assert.match(await run(1, typeof content === 'string' ? content : JSON.stringify(content), null),
+      RegExp(`^fault: line 1: .*${name}.*#other-formats\nNothing was written`, 'm'));
 });
 
 test('a random history is complete after a kill and a repeat', async (t) => {

@@ -1,12 +1,25 @@
 // Makes files of history in Stream's import format, for `jindou-move --from-file`.
+import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createWriteStream } from 'node:fs';
+import { createWriteStream, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 
+import { plain } from './api.mjs';
 import { binFolder } from './node_process.mjs';
+
+export const item = (type) => (fields) => ({ type, data: fields });
+export const at = (minute) => `2024-03-01T10:${String(minute).padStart(2, '0')}:00Z`;
+export const user = (id, more) => item('user')({ id, ...more });
+export const channel = (id, more) => item('channel')({ id, type: 'team', created_by: 'ann', ...more });
+export const member = (channel_id, user_id, more) => item('member')({ channel_id, channel_type: 'team', user_id, ...more });
+export const message = (channel_id, id, minute, more) => item('message')(
+  { id, channel_id, channel_type: 'team', user: 'ann', text: `text of ${id}`, created_at: at(minute), ...more });
+export const reaction = (message_id, user_id, type, minute) => item('reaction')({ message_id, user_id, type, created_at: at(minute) });
+export const linesOf = (items) => items.map((x) => JSON.stringify(x)).join('\n');
+export const payloadOf = (x) => JSON.parse(plain(x.payload));
 
 const words = 'the match on Sunday starts at eight so bring 水 and boots 😀 "please"'.split(' ');
 
@@ -97,10 +110,19 @@ export async function writeItems(path, items) {
 
 /** Starts the import of a file. `ended` resolves to its exit code or signal, and its output. */
 export function startImport(node, path, ...more) {
-  const to = node ? ['--to', node.http, '--to-token-file', join(node.dataFolder, 'manager.token')] : ['--check'];
+  const folder = more.includes('--work-dir') || !node ? [] : ['--work-dir', join(node.dataFolder, 'import')];
+  const to = node ? ['--to', node.http, '--to-token-file', join(node.dataFolder, 'manager.token'), ...folder] : ['--check'];
   const child = spawn(join(binFolder, 'jindou-move'), ['--from-file', path, ...to, ...more], { timeout: 900_000 });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (x) => { output += x; });
   return { child, ended: once(child, 'close').then(([code, signal]) => ({ end: signal ?? code, output })) };
+}
+
+/** Imports a text or items, or only checks them if `node` is null. Returns the output of a run with the exit code `end`. */
+export async function importItems(node, path, end, content, ...more) {
+  writeFileSync(path, Array.isArray(content) ? linesOf(content) : content);
+  const result = await startImport(node, path, ...more).ended;
+  assert.equal(result.end, end, result.output);
+  return result.output;
 }

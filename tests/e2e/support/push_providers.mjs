@@ -138,7 +138,7 @@ function readFcm({ bytes }) {
   return { title, body, tag, data, badge: apns.payload.aps.badge, json };
 }
 
-function makeTls(folder) {
+export function makeTls(folder) {
   execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes',
     '-subj', '/CN=push', '-addext', 'subjectAltName=IP:127.0.0.1,DNS:localhost', '-keyout', 'tls.key',
     '-out', 'tls.pem'], { cwd: folder, stdio: 'ignore' });
