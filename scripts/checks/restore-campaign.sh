@@ -7,7 +7,8 @@
 #        upgrade  the same, beginning with the previous release
 #        cluster  a cluster of the previous release, one of whose members writes to SeaweedFS.
 #                 It needs `weed` in PATH.
-#        faults   a node and a cluster with empty starts, wrong clocks, absent members, and lost and damaged objects
+#        faults   a node and a cluster with empty starts, old disk images, a spare machine, wrong clocks,
+#                 absent members, a lost majority, and lost and damaged objects
 #        ROUNDS=3                  how often each of these faults happens
 #        STEPS=600 MOMENTS=25      the changes and the restores of each run
 #        OLD=directory             use these programs of a release instead of its package

@@ -103,6 +103,15 @@ const cases = {
       (x) => !before.includes(x) && existsSync(join(folder, x, 'backup.txt'))), 'a new backup');
   },
 
+  async 'backup-comparison'(t, fail) {
+    const folder = mkdtempSync(join(tmpdir(), 'jindou-backups-'));
+    const node = await startNode(t, `--backup.dir=${folder}`, '--backup.free-bytes-min=0');
+    t.after(() => rmSync(folder, { recursive: true }));
+    fail(node);
+    await node.says(/\[service-failed\]/);
+    assert.equal(await node.metric('jindou_backup_conflict'), 0);
+  },
+
   async offsite(t, fail) {
     const bucket = await BackupBucket.start(t);
     const node = planNode(t, bucket.options);

@@ -120,18 +120,22 @@ test('makes a backup at once after a restore, and keeps the earlier history', as
 test('a copy of the store deletes nothing that it shares with the original', async (t) => {
   const files = mkdtempSync(join(tmpdir(), 'jindou-log-files-'));
   const node = await start(t, clientApiOn, `--files.dir=${files}`, '--backup.keep=1');
-  await node.stop();
   const copy = new NodeProcess([...node.options, '--backup.interval=1s']);
   t.after(async () => {
     await copy.discard();
     rmSync(files, { recursive: true });
   });
-  cpSync(node.dataFolder, copy.dataFolder, { recursive: true });
   const [own] = basesIn(node.dir);
-  await node.run();
+  // A copy that is older than the backups would not start.
+  await node.freeze();
+  try {
+    cpSync(node.dataFolder, copy.dataFolder, { recursive: true });
+    await copy.run();
+  } finally {
+    node.child.kill('SIGCONT');
+  }
   await say(node, 'original');
   await logged(node, 'original');
-  await copy.run();
   const deletion = async (x) => (await ask(x, 'files', 'look')).deletion;
   assert.deepEqual([await deletion(node), await deletion(copy)], ['on', 'paused_after_restore']);
   await copy.says(/\[backup-dir-shared\]/);

@@ -13,7 +13,7 @@ import { Cluster } from '../support/cluster.mjs';
 import { send, upload } from '../support/file_nodes.mjs';
 import { momentNow } from '../support/modelled_chats.mjs';
 import { eventually } from '../support/node_process.mjs';
-import { clockOf, planNode, post, restoredNode, startTeam, textsOf } from '../support/offsite_nodes.mjs';
+import { clockOf, planNode, post, restoredNode, runDuringOutage, startTeam, textsOf } from '../support/offsite_nodes.mjs';
 import { ask } from '../support/shell.mjs';
 import { exported, say, verb } from '../support/verbs.mjs';
 
@@ -112,7 +112,9 @@ describe('histories', { concurrency: 2 }, () => {
     assert.ok(third.report.includes(`in history ${readFileSync(join(second.dataFolder, 'backup-history'), 'utf8').slice(0, 16)}`));
     assert.equal(readFileSync(join(third.dataFolder, 'files', key), 'utf8'), 'an old picture');
 
-    await node.run();
+    await assert.rejects(node.run());
+    assert.match(node.output, /older than its backups, because backup\.url .* gone on after a restore/);
+    await runDuringOutage(node, bucket);
     await post(node, 'the first node goes on');
     await safeOffsite(node);
     const unsure = await verb(`--node.data-dir=${folderFor(t)}`, ...bucket.accessOptions, '--restore-from', bucket.url);

@@ -10,7 +10,7 @@ import { BackupBucket, backupKey, safeOffsite } from '../support/backup_bucket.m
 import { keyId, secret } from '../support/bucket.mjs';
 import { send, upload } from '../support/file_nodes.mjs';
 import { eventually } from '../support/node_process.mjs';
-import { alertsOf, clockOf, planNode, post, problem, restoredNode, startTeam, statusOf, textsOf } from '../support/offsite_nodes.mjs';
+import { alertsOf, clockOf, planNode, post, problem, restoredNode, runDuringOutage, startTeam, statusOf, textsOf } from '../support/offsite_nodes.mjs';
 import { erased, verb } from '../support/verbs.mjs';
 
 /** @param {import('node:test').TestContext} t */
@@ -123,20 +123,22 @@ describe('the off-site copy', { concurrency: 4 }, () => {
     const copy = planNode(t, bucket.options);
     cpSync(node.dataFolder, copy.dataFolder, { recursive: true });
     cpSync(node.backupDir, copy.backupDir, { recursive: true });
-    await copy.run();
+    await runDuringOutage(copy, bucket);
     for (const x of [rehearsal, copy]) {
       await post(x, 'a test');
       await safeOffsite(x);
     }
     await problem(copy, /deletes nothing/);
     assert.deepEqual(bucket.requests.slice(asked).filter((x) => before.has(x.key) && x.method !== 'GET'), []);
-    await node.run();
+    await runDuringOutage(node, bucket);
     await post(node, 'real');
     await post(copy, 'another test');
     await Promise.all([safeOffsite(node), safeOffsite(copy)]);
     await node.stop();
     await node.run();
     await problem(node, /another node/);
+    await eventually(async () => /JindouBackupConflict.*backup\.url.*another node/.test(await alertsOf(node)), 'the alert');
+    assert.equal(await node.metric('jindou_backup_conflict'), 1);
     const guess = await verb(`--node.data-dir=${planNode(t, []).dataFolder}`, ...bucket.options, '--restore-from', bucket.url);
     assert.match(guess.err, /--history/);
   });

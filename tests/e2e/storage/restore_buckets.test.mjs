@@ -13,7 +13,7 @@ import { clientApiOn } from '../support/client_api.mjs';
 import { send, stores, upload } from '../support/file_nodes.mjs';
 import { momentNow } from '../support/modelled_chats.mjs';
 import { binFolder, eventually } from '../support/node_process.mjs';
-import { planNode, post, restoredNode, startTeam, textsOf } from '../support/offsite_nodes.mjs';
+import { planNode, post, restoredNode, runDuringOutage, startTeam, textsOf } from '../support/offsite_nodes.mjs';
 import { verb } from '../support/verbs.mjs';
 
 /** @param {import('node:test').TestContext} t */
@@ -35,7 +35,7 @@ test('a restore does not take the history of a copy for that of a service that g
   await post(copy, 'of the copy');
   await safeOffsite(copy);
   await copy.stop();
-  await node.run();
+  await runDuringOutage(node, bucket);
   await node.addUsers('cat');
   await safeOffsite(node);
   await node.stop();

@@ -1,17 +1,17 @@
 // Gives a node and a cluster one fault after the other, with a bucket that fails one request in ten. After each, it checks
-// one rule: whatever a node has called safe for ten minutes, the recommended restore brings back.
+// one rule: whatever a node has called safe for ten minutes, the recommended restore brings back, or it does not exit with 0.
 // `make restore-campaign` runs it for longer, with these variables:
 //   JINDOU_RESTORE_ROUNDS  how often each fault happens. Without it, the run has only the short list of faults.
 //   JINDOU_RESTORE_FAULTS  the names of the faults to run instead, in their order and with commas between them
 import assert from 'node:assert/strict';
-import { readdirSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
 import { Dice } from '../../cluster/rig.mjs';
 import { basesIn } from '../support/backup_log.mjs';
 import { membersAt } from '../support/cluster.mjs';
-import { GuardedService, hasRestored, restoreAsAdvised } from '../support/guarded_service.mjs';
+import { command, GuardedService, hasRestored, restoreAsAdvised } from '../support/guarded_service.mjs';
 import { eventually } from '../support/node_process.mjs';
 import { chooseSeed } from '../support/seed.mjs';
 
@@ -55,6 +55,28 @@ async function restoreAsPrinted(node, ...flags) {
   const got = await restoreAsAdvised(node, [...printed[1].split(' '), ...flags]);
   assert.ok(hasRestored(got), got.text);
   return got.text;
+}
+
+/** Starts the single node, which must refuse to serve, and follows its advice. */
+async function recoverAsPrinted(s, safe) {
+  await assert.rejects(s.entry.run(), /node ended at start/, 'the node serves without the newest data');
+  const report = await restoreAsPrinted(s.entry);
+  await s.run();
+  await s.adoptRestored(safe, report);
+  await s.change();
+}
+
+/** Makes changes, and returns the last state that is called safe when the off-site copy has them all. */
+async function changeSafely(s) {
+  await s.change();
+  await s.awaitSafety(s.running(s.uploaders));
+  return s.calledSafe();
+}
+
+/** Gives the members a new cluster name, as "Recover from a lost majority" does. No link can be cut afterwards. */
+function renameCluster(s) {
+  for (const x of s.nodes)
+    Object.assign(x, { clusterId: `${x.clusterId}-2`, members: membersAt(s.cluster.addresses) });
 }
 
 /** Waits until `node` tries to upload an object whose name matches `pattern`. */
@@ -124,11 +146,7 @@ const faults = {
     const newest = newestBackup(node, s.now());
     loseBackups(node);
     await s.change();
-    // The node can notice the loss of an older backup first, but only that of the newest starts the hour below.
     await eventually(() => node.output.slice(before).includes(`${newest} is gone`), 'the notice of the loss');
-    await check({ healthy: s.uploaders.filter((x) => x !== node) });
-    // A disk that has lost a backup gets the next one after an hour.
-    s.pass(hour);
     await check();
   },
 
@@ -208,12 +226,60 @@ const faults = {
     await loseStore(node);
     if (s.dice.chance(0.7))
       loseBackups(node);
-    await assert.rejects(node.run(), /node ended at start/, 'the empty node serves');
-    const report = await restoreAsPrinted(node);
-    await s.run();
-    await s.adoptRestored(safe, report);
-    await s.change();
+    await recoverAsPrinted(s, safe);
     await check();
+  },
+
+  /** An older image of the data disk is put back. It can include the local backups. */
+  async oldDiskImage(s, check) {
+    const node = s.entry;
+    await node.stop();
+    const disks = s.dice.chance(0.5) ? [node.dataFolder] : [node.dataFolder, node.backupDir];
+    for (const x of disks)
+      cpSync(x, `${x}.image`, { recursive: true });
+    await s.run();
+    const safe = await changeSafely(s);
+    await node.kill();
+    for (const x of disks) {
+      rmSync(x, { recursive: true });
+      renameSync(`${x}.image`, x);
+    }
+    node.machine.forgetWrites();
+    await recoverAsPrinted(s, safe);
+    await check();
+  },
+
+  /** The service runs on a spare machine, and returns to the first one. That still has its local backups, or all. */
+  async spareMachine(s, check) {
+    const node = s.entry;
+    const safeAtFirst = await s.calledSafe();
+    await s.change();
+    await node.kill();
+    const swapBack = s.swapDisks();
+    await recoverAsPrinted(s, safeAtFirst);
+    const safe = await changeSafely(s);
+    await node.kill();
+    swapBack();
+    if (s.dice.chance(0.5))
+      await loseStore(node);
+    await recoverAsPrinted(s, safe);
+    await check();
+  },
+
+  /** After a restore, the newest history has only one base. It loses an object of that base. */
+  async lostObjectOfNewestHistory(s, check) {
+    const safeAtFirst = await s.calledSafe();
+    const earlier = new Set(s.objects.keys());
+    await loseStore(s.entry);
+    await recoverAsPrinted(s, safeAtFirst);
+    const safe = await changeSafely(s);
+    const [history] = readFileSync(join(s.entry.dataFolder, 'backup-history'), 'utf8').split(' ');
+    const lost = s.dice.pick([...s.objects.keys()].filter((x) => !earlier.has(x) && /-piece-|-base-/.test(x)));
+    const got = await s.rehearse(new Map([...s.objects].filter(([name]) => name !== lost)), safe);
+    assert.ok(got.state >= safe || (got.code !== 0 && got.text.includes(history)),
+      `without ${lost}, the restore has state ${got.state} instead of ${safe}, with code ${got.code}:\n${got.text}`);
+    s.objects.delete(lost);
+    await check({ isHarmed: true });
   },
 
   cutOffMember(s, check) {
@@ -223,7 +289,32 @@ const faults = {
 
   stoppedMember: (s, check) => beAbsent(s, check, (node) => node[s.dice.pick(['stop', 'kill'])](), () => {}),
 
-  /** All machines start empty. It follows "Recover from a lost majority". No link can be cut afterwards. */
+  /** The first member is down while the others go on, and then they lose their disks. It follows the manual. */
+  async lostMajority(s, check) {
+    const [survivor, ...lost] = s.nodes;
+    await survivor.stop();
+    const safe = await changeSafely(s);
+    await Promise.all(lost.map(loseStore));
+    loseBackups(s.uploaders.at(-1));
+    await survivor.run();
+    const rescue = join(survivor.backupDir, 'rescue');
+    const saved = await command(survivor, ['--backup-to', rescue, `--monitor.addr=${survivor.monitor}`]);
+    assert.equal(saved.code, 65, saved.text);
+    const compared = await command(survivor, ['--compare-stores', rescue]);
+    const best = /^best: (.+)$/m.exec(compared.text);
+    assert.ok(best, compared.text);
+    await loseStore(survivor);
+    renameCluster(s);
+    const got = await restoreAsAdvised(survivor, ['--restore-from', best[1], '--alone']);
+    assert.ok(hasRestored(got), got.text);
+    rmSync(rescue, { recursive: true });
+    await s.run();
+    await s.adoptRestored(safe, compared.text + got.text);
+    await s.change();
+    await check();
+  },
+
+  /** All machines start empty. It follows "Recover from a lost majority". */
   async emptyCluster(s, check) {
     const [first] = s.nodes;
     const safe = await s.calledSafe();
@@ -233,8 +324,7 @@ const faults = {
     await Promise.all(s.nodes.map((x) => x.run()));
     await first.says(/\[bootstrap-withheld\].*\n/);
     await Promise.all(s.nodes.map(loseStore));
-    for (const x of s.nodes)
-      Object.assign(x, { clusterId: `${x.clusterId}-2`, members: membersAt(s.cluster.addresses) });
+    renameCluster(s);
     const report = await restoreAsPrinted(first, '--alone');
     await s.run();
     await s.adoptRestored(safe, report);
@@ -247,9 +337,10 @@ const anywhere = ['lostObject', 'emptiedBucket', 'damagedObject', 'lostLocalBack
   'wrongClock', 'wrongClockAndOutage'];
 const setups = {
   'a single node': { size: 1, short: ['lostObject', 'damagedObject', 'wrongClock', 'emptyStart'],
-    all: [...anywhere, 'rejectedFiles', 'startWithWrongClock', 'longStop', 'emptyStart'], last: [] },
+    all: [...anywhere, 'rejectedFiles', 'startWithWrongClock', 'longStop', 'emptyStart', 'oldDiskImage', 'spareMachine',
+      'lostObjectOfNewestHistory'], last: [] },
   'a cluster': { size: 3, short: ['cutOffMember', 'stoppedMember'],
-    all: [...anywhere, 'cutOffMember', 'stoppedMember'], last: ['emptyCluster'] },
+    all: [...anywhere, 'cutOffMember', 'stoppedMember'], last: ['lostMajority', 'emptyCluster'] },
 };
 
 function namesOf({ short, all, last }, dice) {

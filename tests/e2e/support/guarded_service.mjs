@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -27,7 +27,7 @@ const pause = (ms) => new Promise((done) => { setTimeout(done, ms); });
 const patiently = (probe, what) => eventually(async () => await probe() || pause(500), what, workMs);
 
 /** Runs a command with the options and the clock of `node`. */
-const command = (node, args) => within(new Promise((done) => {
+export const command = (node, args) => within(new Promise((done) => {
   const options = node.more ? [...node.clusterOptions(), ...node.more] : node.options;
   execFile(node.program, [`--node.data-dir=${node.dataFolder}`, ...options, ...args], { env: { ...process.env, ...node.env } },
     (e, out, err) => done({ code: e ? e.code : 0, text: out + err }));
@@ -36,6 +36,9 @@ const command = (node, args) => within(new Promise((done) => {
 /** Restores as an operator does, who adds only what a rejection recommends. */
 export async function restoreAsAdvised(node, args) {
   const got = await command(node, args);
+  const source = /use --restore-from (\S+?)\.?\s/.exec(got.text)?.[1];
+  if (got.code === 1 && source)
+    return command(node, args.with(args.indexOf('--restore-from') + 1, source));
   const advice = /--history [0-9a-f]{16}\S*/.exec(got.text)?.[0].replace(/\.$/, '');
   return got.code === 1 && advice ? command(node, [...args, ...advice.split(' ')]) : got;
 }
@@ -180,6 +183,24 @@ export class GuardedService {
     const compared = (chats) => chats[id].map((x) => ({ ...x, file: needed.has(x.id) && x.file }));
     const found = compared(await readChats(node, [id]));
     return this.states.findLastIndex((x) => isDeepStrictEqual(compared(x.chats), found));
+  }
+
+  /** Gives the single node the disks of another machine. The result gives it the earlier ones back. */
+  swapDisks() {
+    const { dataFolder, backupDir, machine } = this.entry;
+    const disks = [dataFolder, backupDir];
+    for (const x of disks) {
+      renameSync(x, `${x}.away`);
+      mkdirSync(x);
+    }
+    machine.forgetWrites();
+    return () => {
+      for (const x of disks) {
+        rmSync(x, { recursive: true });
+        renameSync(`${x}.away`, x);
+      }
+      machine.forgetWrites();
+    };
   }
 
   /** Restores `objects` on an empty machine. The result has the index of its state, or -1. */

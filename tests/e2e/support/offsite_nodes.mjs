@@ -50,6 +50,18 @@ export async function restoredNode(t, options, ...flags) {
   return Object.assign(node, { report: got.out + got.err });
 }
 
+/**
+ * Starts a node while it cannot compare its store with the bucket.
+ * @param {NodeProcess} node
+ * @param {import('./backup_bucket.mjs').BackupBucket} bucket
+ */
+export async function runDuringOutage(node, bucket) {
+  bucket.outage = 'error';
+  await node.run();
+  await node.says(/\[backups-not-compared\].*backup\.url/);
+  bucket.outage = undefined;
+}
+
 /** @param {NodeProcess} node */
 export const statusOf = async (node) => (await ask(node, 'backups', 'look')).rows[0];
 

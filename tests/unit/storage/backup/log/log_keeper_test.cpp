@@ -211,6 +211,17 @@ TEST_F(log_keeper_test, never_appends_to_the_history_of_another_store) {
   }
 }
 
+TEST_F(log_keeper_test, does_not_supersede_entries_that_the_store_has_lost) {
+  const auto longer = history();
+  commit(0, 1'100);
+  write(2'000);
+  --stored[0];
+  start();
+  write(3'000);
+  const std::vector<earlier_history> expected{{longer.id(), {}}};
+  EXPECT_EQ(keeper->history()->segment().descent.earlier, expected);
+}
+
 TEST_F(log_keeper_test, counts_the_messages_in_a_short_and_in_a_long_log) {
   add_row(command::append_message{});
   add_row(command::user_put{"ann", {}});

@@ -92,6 +92,36 @@ TEST_F(old_histories_test, a_jump_does_not_shorten_the_life_of_an_ancestor) {
   }
 }
 
+TEST_F(old_histories_test, shows_a_history_that_lacks_a_part_of_its_base) {
+  fake_machine next{site, "bb"};
+  next.descent = descent_after(spans()[0], spans());
+  begin(next);
+  const auto source = site.source();
+  const auto whole = source->spans()->back();
+  EXPECT_TRUE(source->remains()->empty());
+  for (const auto* kind : {"-piece-", "-base-"}) {
+    const auto all = site.objects;
+    std::erase_if(site.objects, [kind](const auto& x) {
+      return x.first.contains("/bb/") && x.first.contains(kind);
+    });
+    EXPECT_EQ(source->spans()->size(), 1U);
+    const auto found = *source->remains();
+    ASSERT_EQ(found.size(), 1U);
+    EXPECT_EQ(found[0].id, whole.id);
+    EXPECT_EQ(found[0].end, whole.end);
+    EXPECT_EQ(found[0].descent, next.descent);
+    site.objects = all;
+  }
+}
+
+TEST_F(old_histories_test, downloads_the_end_of_an_idle_history_only_once) {
+  const auto source = site.source();
+  ASSERT_TRUE(source->ends());
+  const auto before = site.requests;
+  ASSERT_TRUE(source->ends());
+  EXPECT_EQ(site.requests, before + 1);
+}
+
 TEST_F(old_histories_test, a_base_from_the_future_goes_in_the_stated_time) {
   for (const std::uint64_t days : {1U, 3U, 8U, 9U, 365U}) {
     site.objects.clear();

@@ -70,6 +70,23 @@ TEST_F(local_source_test, takes_the_newest_base_before_the_moment) {
   EXPECT_TRUE(source.damage().empty());
 }
 
+TEST_F(local_source_test, reads_the_same_end_quickly_and_without_a_base) {
+  spans();
+  const auto expect_end = [this](const std::vector<restorable_span>& found) {
+    ASSERT_EQ(found.size(), 1U);
+    EXPECT_EQ(found[0].id, all[0].id);
+    EXPECT_EQ(found[0].end, all[0].end);
+    EXPECT_EQ(found[0].end_ms, all[0].end_ms);
+    EXPECT_EQ(found[0].position, all[0].position);
+  };
+  expect_end(*source.ends());
+  EXPECT_TRUE(source.remains()->empty());
+  for (const auto& x : bases)
+    std::filesystem::remove_all(x);
+  EXPECT_TRUE(source.ends()->empty());
+  expect_end(*source.remains());
+}
+
 TEST_F(local_source_test, avoids_suspect_unfinished_and_manual_backups) {
   std::filesystem::rename(bases[1], bases[1] + ".doubtful");
   std::filesystem::copy(bases[2], node.backups / "monday");
