@@ -45,8 +45,6 @@ node::impl::build(const std::function<void()>& before_serving) {
     return start_error{1, ok.error().text};
   if (auto ok = open_store(); !ok)
     return ok;
-  add_backup_comparison(*services_, *watch_, *stats_,
-                        {config_, backup_status_});
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_status_);
   add_file_alerts(*watch_, file_status_);
   monitor_erasures(*watch_, *stats_, *replicas_);
@@ -164,6 +162,8 @@ result<void, start_error> node::impl::open_store() {
       return actors::inspection::figures_of(*host->snapshot());
     });
   add_hang_alerts(*watch_, *replicas_);
+  add_backup_comparison(*services_, *watch_, *stats_,
+                        {config_, backup_status_});
   watch_->add_rules([this] { return certificates_.alerts(); });
   watch_->add_rules([of = replicas_->shared_health()] {
     return actors::inspection::waiting_reports(of->open_reports,
