@@ -7,7 +7,6 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/restore/comparison_service.hpp"
 #include "apps/node/restore/empty_start.hpp"
-#include "apps/node/restore/older_store.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/omission_check.hpp"
 #include "apps/node/start/secret_file.hpp"
@@ -131,8 +130,6 @@ void node::impl::look_at_resources() {
 }
 
 result<void, start_error> node::impl::open_store() {
-  if (auto ok = check_store_age(*config_, config_file_); !ok)
-    return ok;
   const auto may_begin = check_empty_start(config_, config_file_);
   if (!may_begin)
     return may_begin.error();
@@ -162,8 +159,7 @@ result<void, start_error> node::impl::open_store() {
       return actors::inspection::figures_of(*host->snapshot());
     });
   add_hang_alerts(*watch_, *replicas_);
-  add_backup_comparison(*services_, *watch_, *stats_,
-                        {config_, backup_status_});
+  watch_backups(*services_, *watch_, *stats_, {config_, backup_status_});
   watch_->add_rules([this] { return certificates_.alerts(); });
   watch_->add_rules([of = replicas_->shared_health()] {
     return actors::inspection::waiting_reports(of->open_reports,

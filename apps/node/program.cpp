@@ -18,6 +18,7 @@
 #include "apps/node/restore/check_backup.hpp"
 #include "apps/node/restore/keep_store.hpp"
 #include "apps/node/restore/list_backups.hpp"
+#include "apps/node/restore/older_store.hpp"
 #include "apps/node/restore/restore_from.hpp"
 #include "apps/node/signal_watch.hpp"
 #include "apps/node/start/service_notice.hpp"
@@ -257,6 +258,8 @@ private:
   result<void, start_error> start(const std::function<void()>& before_serving) {
     if (auto good = check_before_start(chosen_); !good)
       return start_error{configs::exit_config, good.error().text};
+    if (auto good = check_store_age(chosen_, chosen_.config_file); !good)
+      return good;
     auto started = node::start(chosen_, before_serving);
     if (!started)
       return started.error();

@@ -121,9 +121,8 @@ private:
 
 } // namespace
 
-void add_backup_comparison(actors::service_host& to,
-                           actors::inspection::watch& alerts, metrics& stats,
-                           comparison_parts parts) {
+void watch_backups(actors::service_host& to, actors::inspection::watch& alerts,
+                   metrics& stats, comparison_parts parts) {
   namespace inspection = actors::inspection;
   const auto conflict
     = std::make_shared<backup_conflict>(std::make_shared<const std::string>());

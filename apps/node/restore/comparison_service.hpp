@@ -17,8 +17,7 @@ struct comparison_parts {
 
 /// Adds the service `backup-comparison`, with its alert and its gauge. It finds
 /// what a start could not read, and a second node that began later.
-void add_backup_comparison(actors::service_host& to,
-                           actors::inspection::watch& alerts, metrics& stats,
-                           comparison_parts parts);
+void watch_backups(actors::service_host& to, actors::inspection::watch& alerts,
+                   metrics& stats, comparison_parts parts);
 
 } // namespace jindou::app
