@@ -5,6 +5,7 @@ import { it } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { becomes, chatNode, Line, numbered, sign } from '../support/adapter.mjs';
+import { messagesOf } from '../support/fresh_load.mjs';
 import { jindou, online } from '../support/js_client.mjs';
 import { chooseSeed } from '../support/seed.mjs';
 import { settleChats } from '../support/settle_chats.mjs';
@@ -137,8 +138,6 @@ function compareRows(chat, fresh) {
   assert.deepEqual(rows(chat), rows(fresh));
 }
 
-const messagesOf = (chat, id) => chat.timeline(id).messages.map((x) => [x.seq, x.text, x.recalled]).slice(-20);
-
 async function compare(office) {
   const { t, node, desk, phone, open } = office;
   office.reconnect();
@@ -153,7 +152,7 @@ async function compare(office) {
   compareRows(phone, fresh);
   assert.deepEqual(numbersOf(desk), numbersOf(fresh));
   if (isOpen)
-    assert.deepEqual(messagesOf(desk, open), messagesOf(fresh, open));
+    assert.deepEqual(messagesOf(desk, open).slice(-20), messagesOf(fresh, open).slice(-20));
 
   const { counts } = await node.must('/conversation/counts', { uid: 'ann', sets, alerting: 1 });
   const totals = await Promise.all(sets.map((labels) => jindou.fetchUnread(node.url, () => sign('ann'), { labels })));

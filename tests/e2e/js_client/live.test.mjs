@@ -51,6 +51,22 @@ it('shows a watcher and a guest each message once when their node is killed', as
   assert.deepEqual([ann.profile('ben').name, guest.profile('ben').name], ['BEN', 'BEN']);
 });
 
+it('lets no watcher mention everybody on a node without moderation', async (t) => {
+  const node = await chatNode();
+  t.after(() => node.discard());
+  await node.must('/channel/set', { channel_id: 'spin', admins: ['coach'], public_read: 1, public_write: 1 });
+  const [ann, coach] = await Promise.all(['ann', 'coach'].map((uid) => online(t, node.url, uid)));
+  await Promise.all([ann, coach].map(watching));
+  const toAll = { mention: { all: true } };
+  ann.send(spin, 'Everybody', toAll);
+  ann.send(spin, 'Nobody');
+  const stateOf = (text) => ann.timeline(spin).messages.find((x) => x.text === text)?.state;
+  await becomes(() => ['Everybody', 'Nobody'].map(stateOf), ['failed', 'sent']);
+  await assert.rejects(ann.edit(ann.timeline(spin).messages[0], 'Everybody', toAll), { status: 403 });
+  coach.send(spin, 'Welcome', toAll);
+  await becomes(() => textsOf(coach.heard), ['Nobody', 'Welcome']);
+});
+
 it('makes no call for what others do, as a guest and as a member of a large group', async (t) => {
   const node = await chatNode();
   t.after(() => node.discard());

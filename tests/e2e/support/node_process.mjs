@@ -245,8 +245,8 @@ export class NodeProcess {
   }
 
   /** Erases a user, and waits until no read shows the data. The call itself waits only 3 s. */
-  async erase(uid) {
-    assert.ok([200, 202].includes((await this.post('/user/erase', { uid })).status));
+  async erase(uid, more = {}) {
+    assert.ok([200, 202].includes((await this.post('/user/erase', { uid, ...more })).status));
     await eventually(async () => (await this.must('/user/erase_status', { uid })).state !== 'hiding',
       `the erasure of ${uid}`);
   }

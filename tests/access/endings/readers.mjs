@@ -1,0 +1,143 @@
+// Compares what each reader gets with the model, and each open page with a fresh load.
+import assert from 'node:assert/strict';
+
+import { messagesOf, untilShown } from '../../e2e/support/fresh_load.mjs';
+import { start } from '../../e2e/support/js_client.mjs';
+import { makeCalls, reads } from '../all_requests.mjs';
+
+/**
+ * @typedef {import('./world.mjs').World} World
+ * @typedef {import('@jindou/client').Chat} Chat
+ */
+
+const nothing = { messages: [], pins: [] };
+
+/** Keeps what the model knows. It does not predict tombstones and system lines. */
+const modelled = ({ messages, pins }) => ({ pins, messages: messages.filter((x) => !x.recalled && !x.isLine)
+  .map(({ seq, from, text, reactions, poll }) => ({ seq, from, text, reactions, poll })) });
+
+/** A live page watches the group. Any other page opens it while the user is a member. */
+export class Page {
+  /**
+   * @param {World} world
+   * @param {string} uid
+   */
+  constructor(world, uid, { isLive, isFresh = false }) {
+    Object.assign(this, { world, uid, isLive, isFresh });
+    this.load();
+  }
+
+  load() {
+    const { world, uid, isLive, isFresh } = this;
+    this.client?.close();
+    /** @type {Chat} */
+    this.client = start(world.t, world.node.url, uid, { token: () => world.token(uid), watchOnly: isLive,
+      socketUrl: isFresh ? `ws://${world.node.ws}` : world.line.socketUrl });
+    this.watch = isLive ? this.client.watchGroup(world.chat) : undefined;
+    // A page asks for what it shows after each change.
+    this.client.subscribe(() => this.view());
+  }
+
+  get standing() { return this.world.model.of(this.uid); }
+
+  get isAllowed() { return this.world.model.mayRead(this.uid) && (this.isLive || this.standing.member); }
+
+  view() {
+    const { client, world: { chat } } = this;
+    const pins = client.timeline(chat).loaded ? client.pins(chat).map((x) => x.message.seq).reverse() : [];
+    return { messages: messagesOf(client, chat), pins };
+  }
+
+  /** Does what the user does when the chat is back. It repairs nothing that the page has missed. */
+  async enter() {
+    const { client, watch, world: { chat } } = this;
+    if (client.status !== 'online' && !this.isFresh)
+      client.reconnect();
+    await untilShown([client], () => assert.equal(client.status, 'online'));
+    if (!this.isAllowed)
+      return;
+    await untilShown([client], () => {
+      if (watch?.view().state === 'ended')
+        watch.resume();
+      assert.equal(watch?.view().state ?? 'watching', 'watching');
+    });
+    if (!watch && !client.timeline(chat).loaded)
+      await client.open(chat);
+    while (client.timeline(chat).hasOlder)
+      await client.loadOlder(chat);
+  }
+
+  checkModel() {
+    const { client, standing, world: { chat, model } } = this;
+    const view = this.view();
+    assert.deepEqual(modelled(view), this.isAllowed ? model.view(standing.deletedTo) : nothing);
+    if (standing.member)
+      return;
+    assert.deepEqual(view.messages.filter((x) => x.isLine), [], 'the lines of a watcher');
+    assert.equal(client.chats().filter((x) => x.chat.id === chat.id).length, 0, 'the list of chats');
+  }
+
+  /** Only a fresh load has the own votes of other devices, and the names of today. */
+  checkOwnData() {
+    const { client, uid, world: { chat, model } } = this;
+    for (const x of client.timeline(chat).messages) {
+      const vote = model.messages.find((y) => y.seq === x.seq)?.poll?.votes.get(uid);
+      assert.equal(client.poll(x)?.options.findIndex((y) => y.chosen) ?? -1, vote ?? -1, `the own vote in ${x.seq}`);
+      if (model.of(x.from).barred || model.of(x.from).silenced)
+        assert.ok(!x.senderName, `the name of the sender of ${x.seq}`);
+    }
+  }
+
+  async compare() {
+    const { client, world, uid, isLive } = this;
+    if (this.standing.banned) {
+      await untilShown([client], () => assert.notEqual(client.status, 'online'));
+      return assert.equal(await world.connect(uid), undefined);
+    }
+    await this.enter();
+    await untilShown([client], () => this.checkModel());
+    const fresh = new Page(world, uid, { isLive, isFresh: true });
+    await fresh.enter();
+    await untilShown([client, fresh.client], () => {
+      fresh.checkModel();
+      fresh.checkOwnData();
+      assert.notEqual(fresh.watch?.view().state, 'starting');
+      assert.deepEqual({ open: this.view() }, { open: fresh.view() });
+    });
+    await fresh.client.close();
+  }
+}
+
+/** @param {World} world */
+async function checkBackEnd({ node, of, model }) {
+  const as = { ...of, login_uid: '____system' };
+  const { messages } = await node.must('/channel/messagesync', { ...as, limit: 100 });
+  const { pins } = await node.must('/message/pins', as);
+  const shown = messages.map(({ message_seq: seq, from_uid: from, payload, reactions = [], poll, stream_data }) => {
+    const { type, action, content } = JSON.parse(atob(payload));
+    return { seq, from, text: stream_data ? atob(stream_data) : content, isLine: type === 1100 && action !== 'status',
+      reactions: Object.fromEntries([...Map.groupBy(reactions, (x) => x.emoji)].map(([x, all]) => [x, all.length])),
+      poll: poll && { voters: poll.voters, closed: poll.closed === 1, counts: [0, 1].map((i) => poll.counts[i] ?? 0) } };
+  });
+  assert.deepEqual(modelled({ messages: shown, pins: pins.map((x) => x.message.message_seq).reverse() }), model.view());
+}
+
+/** @param {World} world */
+export async function checkReaders(world) {
+  const named = (who) => (cause) => { throw new Error(`${who}: ${cause.message}`, { cause }); };
+  await checkBackEnd(world).catch(named('the back end'));
+  await Promise.all(world.pages.map((x) => x.compare().catch(named(`the page of ${x.uid}`))));
+  assert.deepEqual(world.eavesdroppers.flatMap((x) => x.recvs), [], 'the frames of the stranger');
+}
+
+/** Makes every call that reads, as those who may not read the group. @param {World} world */
+export async function checkStrangers(world) {
+  const { of, model, people, admin, stranger, guest } = world;
+  const { id = '1', seq = 1 } = model.messages.at(-1) ?? {};
+  const apis = [...people, stranger].filter((x) => !model.mayRead(x)).map((x) => world.as(x));
+  for (const api of [...apis, world.as(guest, world.token(guest, { guest_of: ['another'] }))]) {
+    const all = await makeCalls(api, reads, [{ of, message_id: id, message_seq: seq, key: 'none' }], [admin]);
+    // The payloads of this test begin with {"type".
+    assert.deepEqual(all.filter((x) => JSON.stringify(x.body).includes('"eyJ0eXBl')).map((x) => x.path), [], api.uid);
+  }
+}
