@@ -1,5 +1,5 @@
 import math
-from collections.abc import AsyncIterator, Iterable, Mapping
+from collections.abc import AsyncIterator, Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -19,6 +19,9 @@ STAFF_MAX = 500
 
 # The node can need many seconds for more members than these.
 QUICK_MEMBERS_MAX = 1000
+
+# Inside `Groups`, the name `list` is a method.
+type Uids = list[str]
 
 
 @dataclass(frozen=True)
@@ -68,17 +71,19 @@ def _version_in(value: object) -> int | None:
     return None if value is None else int(count_or(0, "expected_version", value))
 
 
-async def _write_group(call: Call, body: Json) -> bool:
+async def _write_group(call: Call, body: Json) -> Uids:
+    """Returns the users whom the node has skipped."""
     span = math.inf if len(body.get("members", [])) > QUICK_MEMBERS_MAX else None
     try:
         # A failed read needs no wait for a late write, and its retry has the same result.
-        if (await call.read("/channel/set", {**body, "dry_run": 1}))["changed"]:
-            await call.request("repeatable", "/channel/set", body, span)
+        response = await call.read("/channel/set", {**body, "dry_run": 1})
+        if response["changed"]:
+            response = await call.request("repeatable", "/channel/set", body, span)
     except JindouError as error:
         if error.code != "invalid_list":
             raise
         raise ValueError(str(error)) from None
-    return call.has_written
+    return list(response.get("skipped_uids", []))
 
 
 async def _read_group(call: Call, channel: Json) -> Json:
@@ -108,6 +113,7 @@ class Groups[M: Mode](Subject[M]):
         expected_version: int | None = None, final_messages: bool | None = None,
         readers_react: bool | None = None, public_read: bool | None = None,
         public_write: bool | None = None, slow_seconds: int | None = None,
+        on_skipped: Callable[[Uids], object] | None = None,
     ) -> bool:
         """Creates or changes a group in one step, and returns True if it has written anything.
 
@@ -135,7 +141,12 @@ class Groups[M: Mode](Subject[M]):
 
         If the group differs and its `version` is not `expected_version`, the call fails with the
         code "version_conflict".
+
+        It adds no barred user. If it has skipped some, it calls `on_skipped` with their uids. That
+        is a plain function, also for the asynchronous client.
         """
+        if on_skipped is not None and not callable(on_skipped):
+            raise TypeError("on_skipped must be a function")
         members, admins, observers, labels, notes = read_once(
             members=members, admins=admins, observers=observers, labels=labels, notes=notes)
         channel = group_channel(group)
@@ -158,7 +169,10 @@ class Groups[M: Mode](Subject[M]):
             "slow_seconds": optional_seconds("slow_seconds", slow_seconds),
             "expected_version": _version_in(expected_version)}
         async with Call(self._nodes) as call:
-            return await _write_group(call, {x: y for x, y in fields.items() if y is not None})
+            skipped = await _write_group(call, {x: y for x, y in fields.items() if y is not None})
+        if skipped and on_skipped:
+            on_skipped(skipped)
+        return call.has_written
 
     @method
     async def get(self, group: str) -> Group | None:
@@ -185,13 +199,16 @@ class Groups[M: Mode](Subject[M]):
         return list_ids(self._nodes, "/channel/list", "channel_ids", prefix)
 
     @method
-    async def add(self, group: str, members: Iterable[str], *, unread: bool | None = None) -> None:
-        """With `unread`, each user who becomes a member gets the chat unread, with one push."""
+    async def add(self, group: str, members: Iterable[str], *, unread: bool | None = None) -> Uids:
+        """Returns the users whom it has skipped, because they are barred.
+
+        With `unread`, each user who becomes a member gets the chat unread, with one push.
+        """
         channel, uids = group_channel(group), uids_in("members", members)
         is_unread = optional_flag("unread", unread) == 1
         check_can_log_in(uids)
         async with Call(self._nodes) as call:
-            await change_members(call, "add", channel, uids, is_unread)
+            return await change_members(call, "add", channel, uids, is_unread)
 
     @method
     async def remove(self, group: str, members: Iterable[str]) -> None:
@@ -210,7 +227,7 @@ class Groups[M: Mode](Subject[M]):
 
     @method
     async def bar(self, group: str, uid: str) -> None:
-        """The user cannot watch or join the public group. A member is removed."""
+        """The user cannot watch or join the public group, nor be added. A member is removed."""
         await self._restrict("/channel/bar", group, uid, barred=1)
 
     @method

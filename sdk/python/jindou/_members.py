@@ -10,9 +10,13 @@ UNREAD_BATCH_SIZE = 500
 
 
 async def change_members(call: Call, verb: str, channel: Json, uids: list[str],
-                         unread: bool = False) -> None:
+                         unread: bool = False) -> list[str]:
+    """Returns the users whom the node has skipped."""
     fields = {**channel, "unread": 1} if unread else channel
     size = UNREAD_BATCH_SIZE if unread else BATCH_SIZE
+    skipped: list[str] = []
     for at in range(0, len(uids), size):
-        await call.write(f"/channel/subscriber_{verb}",
-                         {**fields, "subscribers": uids[at:at + size]})
+        response = await call.write(f"/channel/subscriber_{verb}",
+                                    {**fields, "subscribers": uids[at:at + size]})
+        skipped += response.get("skipped_uids", [])
+    return skipped

@@ -5,7 +5,7 @@ import { type Channel, groupChannel } from './channels.js';
 import type { Json } from './encoding.js';
 import { hasCode } from './errors.js';
 import { listIds } from './listing.js';
-import { changeMembers } from './members.js';
+import { changeMembers, type Skipped } from './members.js';
 import { type Profile, profileFieldsOf, profileKeys, profileOf, readProfile } from './profiles.js';
 import type { Call, Nodes } from './transport.js';
 import type { ErasureState } from './users.js';
@@ -63,6 +63,8 @@ export interface GroupOptions extends Partial<Profile>, AddOptions {
   systemLines?: boolean;
   /** If the group has another `version` and differs, the call fails with `version_conflict`. */
   expectedVersion?: number;
+  /** `set` adds no barred user. If it has skipped some, it calls this with their uids. */
+  onSkipped?: (uids: string[]) => unknown;
 }
 
 export interface Group extends Profile {
@@ -152,8 +154,10 @@ function requestOf(id: string, options: GroupOptions) {
   const channel = groupChannel(id);
   if (id.endsWith('____cmd')) throw new TypeError('this is not the id of a user or a group');
   const listKeys = ['members', 'admins', 'observers', 'labels', 'notes'] as const;
-  const otherKeys = ['owner', 'expectedVersion', 'slowSeconds', ...Object.keys(flagNames)];
-  checkKeys(options, [...profileKeys, ...listKeys, ...otherKeys]);
+  const otherKeys = ['owner', 'expectedVersion', 'slowSeconds', 'onSkipped'];
+  checkKeys(options, [...profileKeys, ...listKeys, ...otherKeys, ...Object.keys(flagNames)]);
+  if (typeof (options.onSkipped ?? Boolean) !== 'function')
+    throw new TypeError('onSkipped must be a function');
   const lists = readOnce(options, [...listKeys]);
   const { owner } = options;
   const users = {
@@ -210,16 +214,19 @@ export class Groups {
     const path = '/channel/set';
     const body = requestOf(id, options);
     const spanMs = (body.members?.length ?? 0) > quickMembersMax ? Infinity : undefined;
-    try {
-      return await this.#nodes.run(async (call) => {
-        // A failed read needs no wait for a late write, and its retry has the same result.
-        const { changed } = await call.read<Json>(path, { ...body, dry_run: 1 });
-        if (changed) await call.request('repeatable', path, body, spanMs);
-        return call.hasWritten;
-      });
-    } catch (error) {
+    const write = async (call: Call) => {
+      // A failed read needs no wait for a late write, and its retry has the same result.
+      const plan = await call.read<Skipped & { changed: number }>(path, { ...body, dry_run: 1 });
+      const done = plan.changed
+        ? await call.request<Skipped>('repeatable', path, body, spanMs)
+        : plan;
+      return { hasWritten: call.hasWritten, skipped: done.skipped_uids };
+    };
+    const { hasWritten, skipped } = await this.#nodes.run(write).catch((error: unknown) => {
       throw hasCode(error, 'invalid_list') ? new TypeError(error.message) : error;
-    }
+    });
+    if (skipped) await options.onSkipped?.(skipped);
+    return hasWritten;
   }
 
   /** Returns nothing if the group does not exist. */
@@ -260,12 +267,13 @@ export class Groups {
     return listIds(this.#nodes, '/channel/list', 'channel_ids', prefix);
   }
 
-  async add(id: string, members: Iterable<string>, options: AddOptions = {}): Promise<void> {
+  /** Returns the users whom it has skipped, because they are barred. */
+  async add(id: string, members: Iterable<string>, options: AddOptions = {}): Promise<string[]> {
     checkKeys(options, ['unread']);
     const unread = optionalFlag('unread', options.unread) === 1;
     const [channel, uids] = [groupChannel(id), uidsIn('members', members)];
     uids.forEach(checkCanLogIn);
-    await this.#nodes.run((call) => changeMembers(call, 'add', channel, uids, unread));
+    return this.#nodes.run((call) => changeMembers(call, 'add', channel, uids, unread));
   }
 
   async remove(id: string, members: Iterable<string>): Promise<void> {
@@ -282,7 +290,7 @@ export class Groups {
     return this.#restrict('/channel/silence', id, uid, { silenced: 0 });
   }
 
-  /** The user cannot watch or join the public group. A member is removed. */
+  /** The user cannot watch or join the public group, nor be added. A member is removed. */
   bar(id: string, uid: string): Promise<void> {
     return this.#restrict('/channel/bar', id, uid, { barred: 1 });
   }

@@ -63,6 +63,15 @@ class PythonOnly(unittest.TestCase):
         group = chat.groups.get("iterators")
         self.assertEqual([group.admins, group.notes], [["c", "d"], []])
 
+    def test_set_names_the_barred_users_also_if_it_writes_nothing(self):
+        chat.groups.set("barring", public_read=True)
+        chat.groups.bar("barring", "mal")
+        skipped = []
+        for writes in (True, False):
+            self.assertIs(writes, chat.groups.set(
+                "barring", members=["ann", "mal"], on_skipped=skipped.append))
+        self.assertEqual(skipped, [["mal"], ["mal"]])
+
     def test_a_body_does_not_wait_for_the_acknowledgement_of_its_head(self):
         def sockets():
             return {x for x in gc.get_objects() if type(x) is socket.socket and x.fileno() >= 0}

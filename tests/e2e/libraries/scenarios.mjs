@@ -189,6 +189,7 @@ export const scenarios = {
     const client = await login(ann);
     await chat.groups.bar(group, ann);
     assert.equal(await says(client, group), reason.denied);
+    assert.deepEqual(await chat.groups.add(group, [ann, named('ben')]), [ann]);
     await chat.groups.unbar(group, ann);
     assert.equal(await says(client, group), reason.ok);
   },
