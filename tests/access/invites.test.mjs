@@ -70,6 +70,54 @@ test('a link shows a preview and adds a user, who then gets messages', async () 
     assert.deepEqual(await outcomesOf(as('acme:ann'), wrong), both('404 invite_not_found'));
 });
 
+test('a ban ends the links of its user for good, but a member can still open one', async () => {
+  await node.addUsers('boss');
+  const club = await clubOf('banned', { admins: ['boss'] });
+  const make = async () => (await as('boss').ok('/channel/invite_add', club)).token;
+  let token = await make();
+  for (let round = 0; round < 2; ++round) {
+    assert.equal((await as('ben').ok('/invite/preview', { token })).state, 'invited');
+    for (const ban of [1, 0]) {
+      await node.must('/channel/info', { channel_id: 'boss', channel_type: 1, ban });
+      assert.deepEqual(await outcomesOf(as('ben'), token), both('404 invite_not_found'));
+      assert.deepEqual((await node.must('/channel/invites', club)).invites, []);
+    }
+    assert.equal((await as('ann').ok('/invite/preview', { token })).state, 'member');
+    token = await make();
+  }
+});
+
+test('no addition lets a barred user in, and no new name reaches the group', async () => {
+  const club = await clubOf('barring', { members: ['ann', 'ben', 'eve'], public_read: 1 });
+  for (const uid of ['ben', 'eve']) {
+    await node.must('/message/send', { ...club, from_uid: uid, payload: btoa('{"type":1,"content":"Hi"}') });
+    await node.must('/channel/profile', { channel_id: uid, channel_type: 1, name: 'Abuse' });
+  }
+  await node.must('/channel/bar', { ...club, member_uid: 'eve', barred: 1 });
+  await node.must('/channel/silence', { ...club, member_uid: 'ben', silenced: 1 });
+  const subscribers = ['eve', 'cem'];
+  for (const response of [
+    await node.must('/channel/set', { ...club, members: ['ann', 'ben', 'eve'], admins: ['coach', 'eve'], owner: 'eve' }),
+    await node.must('/channel/set', { ...club, observers: ['eve'] }),
+    await node.must('/channel/observer_add', { ...club, observers: ['eve'] }),
+    await as('coach').ok('/channel/subscriber_add', { ...club, subscribers }),
+    await node.must('/channel/subscriber_add', { ...club, subscribers, unread: 1 }),
+    await node.must('/channel', { ...club, subscribers })])
+    assert.deepEqual(response.skipped_uids, ['eve']);
+  assert.equal(await as('coach').outcome('/channel/bar', { ...club, member_uid: 'eve', barred: 0 }), '403 not_allowed');
+  assert.deepEqual(await as('coach').ok('/channel/bars', club),
+    { barred: ['eve'], silenced: ['ben'], barred_by_back_end: ['eve'], silenced_by_back_end: ['ben'] });
+
+  const { messages } = await as('ann').ok('/channel/messagesync', { ...club, limit: 9 });
+  assert.deepEqual(messages.map((x) => [x.from_uid, x.from_name, x.from_hidden]), [['ben', '', 1], ['eve', '', 1]]);
+  const namesFor = async (uid) => (await as(uid).ok('/channel/members', club)).members.map((x) => x.name || x.uid);
+  assert.deepEqual(await namesFor('ann'), ['ann', 'ben', 'cem', 'coach']);
+  assert.deepEqual(await namesFor('coach'), ['ann', 'Abuse', 'cem', 'coach']);
+  await node.must('/channel/settings', { ...club, public_read: 0 });
+  const [row] = (await as('ann').ok('/conversation/sync', { msg_count: 1 })).filter((x) => x.channel_id === 'barring');
+  assert.equal(row.recents[0].from_hidden, 1);
+});
+
 test('a link never crosses tenants', async () => {
   const fields = { members: [], admins: ['acme:coach', 'coach'] };
   const [club, plain, foreign] = await Promise.all(['acme:club', 'plain', 'acme2:club'].map((x) => clubOf(x, fields, tenants)));

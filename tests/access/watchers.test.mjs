@@ -166,7 +166,8 @@ test('only the back end opens a group, and only a higher role bars a user', asyn
   assert.equal(await as(coach).outcome('/channel/settings', { ...closed, public_read: 1 }), '400 invalid_request');
   for (const rejected of [bar(member, 'acme:x'), bar(coach, coach), bar(coach, member), bar(coach, 'acme:x', closed)])
     assert.equal(await rejected, '403 not_allowed');
-  assert.deepEqual(await node.must('/channel/bars', readable), { barred: [], silenced: [] });
+  assert.deepEqual(await node.must('/channel/bars', readable),
+    { barred: [], silenced: [], barred_by_back_end: [], silenced_by_back_end: [] });
 
   await node.must('/channel/settings', { ...readable, admins_change_members: 1, open: 0 });
   assert.equal(await bar(coach, member), '200');

@@ -104,6 +104,8 @@ waiting<errc> add_pinned_message(node_call& call, const pin_row& pin,
     .number("timestamp", x.time / 1'000)
     .number("version", x.version)
     .text("payload", wire::base64_encode(as_bytes(x.body.payload)));
+  if (!hidden->empty())
+    res.number("from_hidden", 1);
   const auto e = co_await add_pinned_totals(call, pin, res);
   to.json("pinned", res.end());
   co_return e;

@@ -165,7 +165,8 @@ describe('a live chat', { concurrency: true }, () => {
 
     await coach.api.ok('/channel/bar', { ...target, barred: 1 });
     assert.deepEqual(await troll.gets('watch_ended'), { ...group, reason: 4 });
-    assert.deepEqual(await coach.api.ok('/channel/bars', group), { barred: ['troll'], silenced: ['troll'] });
+    assert.deepEqual(await coach.api.ok('/channel/bars', group),
+      { barred: ['troll'], silenced: ['troll'], barred_by_back_end: [], silenced_by_back_end: [] });
     await coach.api.ok('/channel/silence', { ...target, silenced: 0 });
     assert.deepEqual([await troll.watch(group), (await troll.say(group, 'Boo')).reasonCode], [4, 4]);
     await coach.say(group, 'Barred');

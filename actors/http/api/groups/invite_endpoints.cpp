@@ -186,11 +186,15 @@ waiting<result<opened_invite>> open_invite(http_call& call,
   if (!found)
     co_return found.error();
   const auto* link = usable_invite(*call.options.config, *found, x);
-  if (link == nullptr)
+  const auto ended = link == nullptr ? result<bool>{true}
+                                     : co_await is_ended_by_ban(call, *link);
+  if (!ended)
+    co_return ended.error();
+  // A member can open the old link again, such as from an e-mail.
+  if (*ended && found->facts.subscribed)
+    co_return opened_invite{{x.token.group, {}}, found->facts};
+  if (link == nullptr || *ended)
     co_return errc::not_found;
-  if (const auto ended = co_await is_ended_by_ban(call, *link);
-      !ended || *ended)
-    co_return ended ? errc::not_found : ended.error();
   if (may_enter(found->facts, found->is_barred) == errc::denied)
     co_return errc::denied;
   co_return opened_invite{*link, found->facts,
