@@ -297,8 +297,11 @@ export class Client extends PollClient implements Chat {
     return group;
   }
 
-  addMembers(group: ChatId, uids: readonly string[]): Promise<void> {
-    return this.changeMembers('/channel/subscriber_add', group, { subscribers: uids });
+  async addMembers(group: ChatId, uids: readonly string[]): Promise<readonly string[]> {
+    const body = { ...named(group), subscribers: uids };
+    const response = await this.session.api.call('/channel/subscriber_add', body);
+    this.session.directory.membersChanged(group);
+    return response.skipped_uids ?? [];
   }
 
   removeMembers(group: ChatId, uids: readonly string[]): Promise<void> {

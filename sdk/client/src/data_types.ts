@@ -130,6 +130,8 @@ export interface ChatMessage {
   readonly from: string;
   /** In a public or very large group, the name that came with the message. `profile` has it too. */
   readonly senderName?: string;
+  /** The sender was barred or silenced when it was loaded. See `profile`. */
+  readonly senderHidden?: true;
   /** In a public group, the role that the sender had, unless that was `member`. */
   readonly senderRole?: Role;
   readonly mine: boolean;

@@ -127,7 +127,7 @@ export class Getters extends ModerationClient {
   profile(uid: string, via?: ChatId): Profile {
     // In a one-to-one chat only a message counts, and `marked` notes those.
     if (via && via.type !== personType) this.session.directory.met(uid, via);
-    return this.session.directory.carried(uid) ?? this.session.directory.profile(person(uid));
+    return this.session.directory.user(uid, via);
   }
 
   isProfileLoading(chat: ChatId): boolean {

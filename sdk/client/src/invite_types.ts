@@ -28,6 +28,13 @@ export interface InviteState {
   readonly state: 'invited' | 'requested' | 'member';
 }
 
+/** A request to join that has ended without an approval. */
+export interface RequestEnd {
+  readonly chat: ChatId;
+  readonly token: string;
+  readonly cause: 'declined' | 'link_ended';
+}
+
 export interface InvitePreview
   extends InviteState, Pick<Profile, 'name' | 'logo' | 'logoUrl' | 'memberCount'> {
   readonly needsApproval: boolean;
@@ -43,6 +50,6 @@ export interface Invitations {
   answerRequest(group: ChatId, uid: string, approved: boolean): Promise<void>;
   /** Fails with `invite_not_found` if the link has ended, and with `barred` for a removed user. */
   previewInvite(token: string): Promise<InvitePreview>;
-  /** Joins the group, or asks to join it. */
+  /** Joins the group, or asks to join it. The event `requestEnded` can follow. */
   acceptInvite(token: string): Promise<InviteState>;
 }

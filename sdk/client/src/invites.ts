@@ -56,9 +56,10 @@ export class InviteClient implements Invitations {
 
   async previewInvite(token: string): Promise<InvitePreview> {
     const row = await this.session.api.call('/invite/preview', { token });
+    const entry = { chat: chatOf(row), state: row.state };
+    this.session.requests.note(token, entry);
     return {
-      chat: chatOf(row),
-      state: row.state,
+      ...entry,
       name: row.name.trim(),
       logo: row.logo,
       logoUrl: logoUrlIn(row),
@@ -68,9 +69,10 @@ export class InviteClient implements Invitations {
   }
 
   async acceptInvite(token: string): Promise<InviteState> {
-    const { api, directory, list } = this.session;
+    const { api, directory, list, requests } = this.session;
     const row = await api.call('/invite/join', { token });
     const chat = chatOf(row);
+    requests.note(token, { chat, state: row.state });
     if (row.state === 'member') {
       directory.membersChanged(chat);
       list.request(chat);

@@ -1196,6 +1196,7 @@ export interface components {
             readonly expire: number;
             readonly expires_at_ms?: number;
             readonly from_name?: string;
+            readonly from_hidden?: number;
             readonly from_role?: number;
             readonly from_uid: string;
             readonly header: components["schemas"]["Header"];
@@ -1275,6 +1276,10 @@ export interface components {
             readonly reaction_counts: readonly components["schemas"]["ReactionCount"][];
             readonly reaction_seq: number;
             readonly reaction_total: number;
+        };
+        readonly Addition: {
+            readonly status: number;
+            readonly skipped_uids?: readonly string[];
         };
         readonly Status: {
             readonly status: number;
@@ -2023,7 +2028,7 @@ export interface operations {
                     readonly [name: string]: unknown;
                 };
                 content: {
-                    readonly "application/json": components["schemas"]["Status"];
+                    readonly "application/json": components["schemas"]["Addition"];
                 };
             };
             readonly 503: components["responses"]["ClientError"];

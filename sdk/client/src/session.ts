@@ -23,6 +23,7 @@ import { Crowds } from './sync/crowds.js';
 import { Directory, type ProfileRow } from './sync/directory.js';
 import { Files } from './sync/files.js';
 import { type Host, Job } from './sync/job.js';
+import { JoinRequests } from './sync/join_requests.js';
 import { MarkReporter } from './sync/mark_reporter.js';
 import { Watcher } from './sync/watcher.js';
 import type { ChatId, ChatMessage, Options, Payload, Presence, Status } from './types.js';
@@ -47,6 +48,7 @@ export class Session implements Host {
   readonly watching: Link['watching'];
   readonly cache = new GetterCache();
   readonly crowds: Crowds = new Crowds(this);
+  readonly requests: JoinRequests = new JoinRequests(this);
   readonly slowMode = new SlowMode((chat) => this.directory.pauseMs(chat));
   /** The keys of the groups for which `leave` runs. A notice can overtake its response. */
   readonly leaving = new Set<string>();
@@ -235,6 +237,7 @@ export class Session implements Host {
     this.files.loggedIn();
     this.watcher.repeat();
     this.crowds.loggedIn();
+    this.requests.check();
   }
 
   private onRemoved(chat: ChatId, left: boolean, observer: boolean): void {

@@ -21,6 +21,7 @@ import type {
   Timeline,
   Watch,
 } from './data_types.js';
+import type { RequestEnd } from './invite_types.js';
 import type { FileBytes, FileGetters, FileOptions, UploadOptions } from './file_types.js';
 import type { ChatLists, PinnedMessages } from './inbox_types.js';
 import type { Moderation } from './moderation_types.js';
@@ -60,6 +61,8 @@ export interface Events {
    * `message` event follows for those messages, so play a sound. A muted chat causes no event.
    */
   assigned: ChatId;
+  /** It covers the requests that `acceptInvite` or `previewInvite` of this client has returned. */
+  requestEnded: RequestEnd;
   status: Status;
   /**
    * `logout` was called, also in another tab. It waits for each promise that a listener passes to
@@ -113,7 +116,10 @@ export interface Chat
   timeline(chat: ChatId): Timeline;
   /** Is undefined while it loads, and null if it does not exist or the user may not read it. */
   message(chat: ChatId, seq: number): ChatMessage | null | undefined;
-  /** A closed service needs a common chat as `via`, except for a loaded sender or member. */
+  /**
+   * A closed service needs a common chat as `via`, except for a loaded sender or member. A user who
+   * is barred or silenced in that chat has no name or picture there.
+   */
   profile(uid: string, via?: ChatId): Profile;
   /** Is true until the first profile of a chat has arrived. Its summary has no name before that. */
   isProfileLoading(chat: ChatId): boolean;
@@ -199,7 +205,8 @@ export interface Chat
   deleteChat(chat: ChatId): Promise<void>;
   /** Until a call has succeeded, another one with the same arguments means the same group. */
   createGroup(name: string, uids: readonly string[]): Promise<ChatId>;
-  addMembers(group: ChatId, uids: readonly string[]): Promise<void>;
+  /** Returns those of `uids` whom the node has skipped, because they are barred. */
+  addMembers(group: ChatId, uids: readonly string[]): Promise<readonly string[]>;
   removeMembers(group: ChatId, uids: readonly string[]): Promise<void>;
   changeRole(group: ChatId, uid: string, role: Role): Promise<void>;
   /** With `forbidAdding`, no other user can add this one again. See `blockGroup`. */

@@ -29,14 +29,14 @@ test('an administrator makes a link, approves a request and revokes the link', a
   const coach = await tabOf('coach', 'group="club"');
   await coach.click('Details');
   await coach.click('Invitation links');
-  await coach.page.getByRole('switch', { name: 'Admins approve who joins' }).click();
-  await coach.click('New link');
+  await coach.click('New link with approval');
   const field = coach.page.getByLabel('With approval, valid until');
   const link = new URL(await field.inputValue());
 
   const ann = await tabOf('ann');
   await ann.page.evaluate((x) => { location.hash = x; }, link.hash);
   await ann.shows('dialog h3', 'Chess <b>club</b>');
+  assert.equal(new URL(ann.page.url()).hash, '');
   await fitsPhone(ann);
   await ann.click('Ask to join');
   await ann.shows('dialog .hint', 'You have asked to join.');
@@ -47,9 +47,31 @@ test('an administrator makes a link, approves a request and revokes the link', a
   await ann.lacks('dialog');
   await ann.shows('[part=title]', 'Chess <b>club</b>');
 
+  const oldToken = link.hash.split('=')[1];
+  const cat = await tabOf('cat', `invite="${oldToken}"`);
+  await cat.click('Ask to join');
+  await coach.shows('.requests-bar', 'Requests to join: 1');
+  await coach.page.getByRole('button', { name: /^Decline/ }).click();
+  await cat.shows('.toast', 'was declined');
+  await cat.lacks('dialog');
+
+  // The link ends while the page of this user is closed.
+  const ben = await tabOf('ben');
+  const follow = (tab) => tab.page.evaluate((x) => { location.hash = x; }, link.hash);
+  await follow(ben);
+  await ben.click('Ask to join');
+  await ben.shows('dialog .hint', 'You have asked to join.');
+  const page = ben.page.url();
+  await ben.page.goto('about:blank');
+  await coach.shows('dialog .member', 'ben');
   await coach.click('Revoke the link');
-  await field.waitFor({ state: 'detached' });
-  const ben = await tabOf('ben', `invite="${link.hash.split('=')[1]}"`);
+  await coach.shows('dialog', 'The requests that wait because of it are deleted.');
+  await coach.click('Revoke the link');
+  await coach.shows('dialog', 'New link');
+  await coach.lacks('.requests-bar');
+  await ben.page.goto(page);
+  await ben.shows('.toast', 'is no longer valid');
+  await follow(ben);
   await ben.shows('dialog .problem', 'This link is no longer valid.');
 
   const { token } = await node.must('/channel/invite_add', { channel_id: 'club', channel_type: 2 });

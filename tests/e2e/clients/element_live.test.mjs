@@ -86,7 +86,7 @@ test('a guest watches the example, and the coach deals with a rude viewer', asyn
   assert.deepEqual((await bars()).barred, ['ben']);
   await choose(coach, 'Boo', 'Let Ben Wu write again');
   await coach.shows('.toast', 'This user can write again.');
-  assert.deepEqual(await bars(), { barred: [], silenced: [] });
+  assert.deepEqual(Object.values(await bars()).flat(), []);
   await coach.act('Boo', 'Recall');
   await coach.click('Recall', 'dialog');
   await guest.lacks('.message', 'Boo');

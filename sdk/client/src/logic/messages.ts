@@ -17,7 +17,7 @@ export type MessageRow = Partial<FullRow> &
 
 export type Judged = Pick<ChatMessage, 'pressState' | 'pressLate' | 'pressOtherText'>;
 
-type Sender = Pick<ChatMessage, 'senderName' | 'senderRole'>;
+type Sender = Pick<ChatMessage, 'senderName' | 'senderRole' | 'senderHidden'>;
 
 /** In a crowd, the name and the role travel with the message. */
 export const senderOf = (name?: string, role?: number): Sender => ({
@@ -83,6 +83,7 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
       clientMsgNo: row.client_msg_no ?? '',
       from: row.from_uid,
       ...senderOf(row.from_name, row.from_role),
+      ...(row.from_hidden === 1 && { senderHidden: true }),
       time: row.timestamp * 1000,
       setting: row.setting ?? 0,
       redDot: row.header?.red_dot === 1,

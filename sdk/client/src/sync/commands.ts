@@ -8,11 +8,13 @@ import { typingMs } from '../logic/typing.js';
 import type { StorageHost } from '../storage/storage_host.js';
 import type { ChatMessage } from '../types.js';
 import type { Crowds } from './crowds.js';
+import type { JoinRequests } from './join_requests.js';
 import type { Watcher } from './watcher.js';
 
 interface CommandHost extends StorageHost {
   readonly watcher: Watcher;
   readonly crowds: Crowds;
+  readonly requests: JoinRequests;
 }
 
 /** Most notices are only hints, and the row of their chat says what has changed. */
@@ -29,6 +31,7 @@ function takeNotice(host: CommandHost, { name, chat, param, feed }: Notice): voi
     if (chat.type === groupType && host.list.labels.inUse) host.list.request(chat);
     host.directory.profileChanged(chat);
     host.watcher.onChatChanged(chat);
+    host.requests.check(chat);
   } else if (state?.listed && name === 'syncReceipts') {
     host.touch(state.chat, () => state.receipts.raise(param.receipts as ReceiptRow[]));
   } else if (state?.listed && name === 'syncMessageReaction') {

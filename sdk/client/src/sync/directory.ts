@@ -3,6 +3,7 @@ import type { CallResponse } from '../calls.js';
 import { type Access, accessOf, noAccess, roles, unknownAccess } from '../logic/access.js';
 import { CarriedNames } from '../logic/carried_names.js';
 import { accessAfter, type GroupState, profileAfter } from '../logic/group_state.js';
+import { HiddenSenders } from '../logic/hidden_senders.js';
 import { chatKey, chatOf, groupType, named, person, personType } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
 import { LogoLinks } from '../logic/logo_links.js';
@@ -83,6 +84,7 @@ export class Directory {
   private readonly groups = new Map<string, { chat: ChatId; members: readonly Member[] }>();
   private readonly logos = new LogoLinks();
   private readonly names = new CarriedNames();
+  private readonly hidden = new HiddenSenders();
   private readonly meetings = new Meetings();
   private readonly wantedProfiles = new Map<string, ChatId>();
   /** The chats whose profile was asked for the first time, and has not arrived. */
@@ -135,6 +137,12 @@ export class Directory {
     return this.profiles.has(chatKey(person(uid))) ? undefined : this.names.of(uid);
   }
 
+  /** Returns what a chat shows of a user. */
+  user(uid: string, via?: ChatId): Profile {
+    if (via && uid !== this.api.uid && this.hidden.has(via, uid)) return unnamed(person(uid));
+    return this.carried(uid) ?? this.profile(person(uid));
+  }
+
   /** The pause that slow mode demands of this user. */
   pauseMs(chat: ChatId): number {
     const { profile, access } = this.profiles.get(chatKey(chat)) ?? {};
@@ -174,6 +182,7 @@ export class Directory {
 
   /** Notes that a user has written in a chat, or is a member. That can reveal the profile. */
   met(uid: string, chat: ChatId, message?: ChatMessage): void {
+    if (message) this.hidden.noteMessage(message);
     const name = message?.senderName?.trim();
     if (uid !== this.api.uid && (name || this.observer.isOnlyWatched(chat))) {
       const make = () => ({ ...unnamed(person(uid)), name: name || uid });
@@ -242,8 +251,9 @@ export class Directory {
   /** The conversation sync does not name the user, nor the users who only share a group. */
   loggedIn(isListed: (chat: ChatId) => boolean): void {
     this.outdateRights();
-    for (const { chat } of this.profiles.values()) {
-      if (!isListed(chat)) this.profileChanged(chat);
+    for (const { chat, access } of this.profiles.values()) {
+      // Only a notice announces a request to join.
+      if (!isListed(chat) || access?.rights.addMembers === 'allowed') this.profileChanged(chat);
     }
     this.job.request();
   }
@@ -308,9 +318,10 @@ export class Directory {
       chatKey(group),
       reuse(this.groups.get(chatKey(group)), { chat: group, members }),
     );
-    for (const { uid, name, logo, logoUrl } of members) {
+    members.forEach((x) => this.hidden.noteMember(group, x));
+    for (const { uid, name, logo, logoUrl, silenced } of members) {
       const known = this.profiles.get(chatKey(person(uid)))?.profile;
-      if (known && (known.name !== name || known.logo !== logo))
+      if (known && !silenced && (known.name !== name || known.logo !== logo))
         this.remember(person(uid), { ...known, name, logo, logoUrl });
       this.met(uid, group);
     }

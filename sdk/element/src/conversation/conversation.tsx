@@ -1,6 +1,7 @@
 import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
+import { RequestsBar } from '../dialogs/invites';
 import { type Route, useSession } from '../frame/session';
 import { ChatMenu } from '../list/chat_menu';
 import { LiveAvatar } from '../parts/avatar';
@@ -192,6 +193,7 @@ export function Conversation({ id }: { id: ChatId }) {
         <Boundary of={summary}>
           <PinBar id={id} />
         </Boundary>
+        <RequestsBar summary={summary} />
         <UndoneNotice id={id} />
         <VoiceOutput />
         <Timeline

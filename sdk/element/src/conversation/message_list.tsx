@@ -104,10 +104,10 @@ export function MessageList({ id, messages, place, unreadSeq, thread, ...props }
           replyCount={presses?.counts.get(x.key) ?? x.replyCount}
           day={dayOf(x.time)}
           t={t}
-          name={nameOf(session, x.from)}
+          name={nameOf(session, x.from, id)}
           role={x.from && has('admin-badges') ? chat.roleOf(id, x.from) : 'member'}
-          logo={chat.profile(x.from).logo}
-          logoUrl={chat.profile(x.from).logoUrl}
+          logo={chat.profile(x.from, id).logo}
+          logoUrl={chat.profile(x.from, id).logoUrl}
           first={
             !continues(chat, before, x) ||
             !!pressOf(before) ||

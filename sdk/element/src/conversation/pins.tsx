@@ -54,7 +54,9 @@ function PinList({ id }: { id: ChatId }) {
           <li key={x.seq}>
             <button type="button" class="pin" onClick={() => show(x)}>
               <span class="line">
-                {!x.blocked && <bdi class="name">{nameOf(session, authorOf(session, x))}</bdi>}
+                {!x.blocked && (
+                  <bdi class="name">{nameOf(session, authorOf(session, x), x.chat)}</bdi>
+                )}
                 <time>{shortTimeText(t, x.time, chat.nodeTime())}</time>
               </span>
               <bdi class="preview">{previewLine(session, x)}</bdi>

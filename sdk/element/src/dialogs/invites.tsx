@@ -1,25 +1,33 @@
 // Invitation links: the dialog of an administrator, and that of a user who has a link.
-import type { Chat, ChatId, GroupInvites, Invite, InvitePreview } from '@jindou/client';
+import type {
+  Chat,
+  ChatId,
+  ChatSummary,
+  GroupInvites,
+  Invite,
+  InvitePreview,
+} from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { may } from '../conversation/rights';
+import { tokenIn, withoutToken } from '../frame/invite_address';
 import { useSession } from '../frame/session';
 import { Avatar } from '../parts/avatar';
 import { Dialog, useFailure } from '../parts/dialog';
 import { Icon, IconButton } from '../parts/icon';
 import { Identity } from '../parts/person_row';
-import { Switch } from '../parts/switch';
 import { useChanges } from '../store';
 import { explained } from '../text/failures';
 import { handleOf, shownName } from '../text/names';
 import { oneLine } from '../text/plain';
 import { membersText } from '../text/previews';
 import { dateText } from '../text/times';
+import { saveRequest, useOwnRequests } from './own_requests';
 
 function LinkRow({ invite, onRevoke }: { invite: Invite; onRevoke: () => void }) {
   const { t, inviteLink } = useSession();
   const [copied, setCopied] = useState(false);
-  const link = inviteLink.replace('{token}', invite.token);
+  const link = inviteLink().replace('{token}', invite.token);
   // A page without HTTPS has no clipboard. The user then copies from the field.
   const clipboard = navigator.clipboard as Clipboard | undefined;
   const copy = () => void clipboard?.writeText(link).then(() => setCopied(true), Boolean);
@@ -39,9 +47,9 @@ function LinkRow({ invite, onRevoke }: { invite: Invite; onRevoke: () => void })
 
 function InvitesDialog({ id }: { id: ChatId }) {
   const session = useSession();
-  const { chat, t, inviteLink } = session;
+  const { chat, t, dialog, confirm } = session;
+  const inviteLink = session.inviteLink();
   const [all, setAll] = useState<GroupInvites>();
-  const [needsApproval, setNeedsApproval] = useState(false);
   const { problem, run } = useFailure();
   const change = (action?: Promise<unknown>) =>
     run(Promise.resolve(action).then(async () => setAll(await chat.loadInvites(id))));
@@ -50,6 +58,13 @@ function InvitesDialog({ id }: { id: ChatId }) {
   useEffect(() => change(), [joinRequests]);
   const answer = (uid: string, approved: boolean) => () =>
     change(explained(chat.answerRequest(id, uid, approved), { limit_reached: 'groupFull' }));
+  function revoke({ token, needsApproval }: Invite) {
+    if (!needsApproval || !all?.requests.length) return change(chat.revokeInvite(id, token));
+    confirm(t('revokeLink'), t('revokeQuestion'), async () => {
+      await chat.revokeInvite(id, token);
+      dialog.set(() => <InvitesDialog id={id} />);
+    });
+  }
   return (
     <Dialog title={t('invites')} kind="invites">
       <ul class="people">
@@ -76,26 +91,22 @@ function InvitesDialog({ id }: { id: ChatId }) {
       {inviteLink && (
         <ul>
           {all?.invites.map((x) => (
-            <LinkRow
-              key={x.token}
-              invite={x}
-              onRevoke={() => change(chat.revokeInvite(id, x.token))}
-            />
+            <LinkRow key={x.token} invite={x} onRevoke={() => revoke(x)} />
           ))}
         </ul>
       )}
       {inviteLink && chat.features().invites && (
-        <>
-          <Switch on={needsApproval} onChange={setNeedsApproval}>
-            {t('needsApproval')}
-          </Switch>
-          <button
-            type="button"
-            class="button primary"
-            onClick={() => change(chat.invite(id, { needsApproval }))}>
+        <div class="new-links">
+          <button type="button" class="button primary" onClick={() => change(chat.invite(id))}>
             {t('newLink')}
           </button>
-        </>
+          <button
+            type="button"
+            class="button"
+            onClick={() => change(chat.invite(id, { needsApproval: true }))}>
+            {t('needsApproval')}
+          </button>
+        </div>
       )}
       {problem}
     </Dialog>
@@ -106,7 +117,7 @@ function InvitesDialog({ id }: { id: ChatId }) {
 export function InvitesItem({ id }: { id: ChatId }) {
   const { chat, t, has, dialog, inviteLink } = useSession();
   const waiting = chat.summary(id).joinRequests;
-  const isUseful = waiting ?? (inviteLink && chat.features().invites);
+  const isUseful = waiting ?? (inviteLink() && chat.features().invites);
   if (!isUseful || !has('invites') || !may(chat, id, 'addMembers')) return null;
   return (
     <button class="item accent" onClick={() => dialog.set(() => <InvitesDialog id={id} />)}>
@@ -115,6 +126,20 @@ export function InvitesItem({ id }: { id: ChatId }) {
     </button>
   );
 }
+
+/** Returns the number of requests that wait for this user's answer. */
+export function useWaitingRequests({ chat: id, joinRequests = 0 }: ChatSummary): number {
+  const { chat, has } = useSession();
+  return joinRequests && has('invites') && may(chat, id, 'addMembers') ? joinRequests : 0;
+}
+
+/** The row below the title of a group. */
+export const RequestsBar = ({ summary }: { summary: ChatSummary }) =>
+  useWaitingRequests(summary) ? (
+    <div class="requests-bar">
+      <InvitesItem id={summary.chat} />
+    </div>
+  ) : null;
 
 const inviteFailures = {
   invite_not_found: 'linkEnded',
@@ -128,6 +153,8 @@ function InvitedDialog({ token }: { token: string }) {
   const { problem, run } = useFailure();
   const [own] = useState(() => dialog.value);
   function show(x: InvitePreview) {
+    const name = x.state === 'requested' ? oneLine(x.name) || t('group') : undefined;
+    saveRequest(chat.uid, token, name);
     if (dialog.value !== own) return;
     if (x.state !== 'member') return setGroup(x);
     dialog.set(undefined);
@@ -142,6 +169,14 @@ function InvitedDialog({ token }: { token: string }) {
     () => run(explained(chat.previewInvite(token), inviteFailures).then(show)),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Each token has its own dialog. An approval lists the group.
     [hasAppeared],
+  );
+  // The toast says why, and would be behind this dialog.
+  useEffect(
+    () =>
+      chat.on('requestEnded', (x) => {
+        if (x.token === token && dialog.value === own) dialog.set(undefined);
+      }),
+    [chat, dialog, own, token],
   );
   async function accept() {
     const result = await explained(chat.acceptInvite(token), inviteFailures);
@@ -169,7 +204,7 @@ function InvitedDialog({ token }: { token: string }) {
   );
 }
 
-const tokenInAddress = () => /^#jindou-invite=([\w-]+)/.exec(location.hash)?.[1] ?? '';
+const tokenInAddress = () => tokenIn(location.hash);
 
 /** A pop-up that opens again must not repeat the dialog. */
 const shownTokens = new WeakMap<Chat, string>();
@@ -188,6 +223,13 @@ export function useInvitation() {
   useEffect(() => {
     if (!isOnline || shownTokens.get(chat) === token) return;
     shownTokens.set(chat, token);
-    if (token) dialog.set(() => <InvitedDialog token={token} />);
+    if (!token) return;
+    if (token === tokenInAddress()) {
+      const { pathname, search, hash } = location;
+      history.replaceState(history.state, '', pathname + search + withoutToken(hash));
+      setInAddress('');
+    }
+    dialog.set(() => <InvitedDialog token={token} />);
   }, [chat, dialog, isOnline, token]);
+  useOwnRequests(isOnline && has('invites'));
 }

@@ -8,7 +8,7 @@ import { rowsOf } from '../parts/boundary';
 import { Dialog } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { Identity } from '../parts/person_row';
-import { explained } from '../text/failures';
+import { Explained, explained } from '../text/failures';
 import { dotted, handleOf, shownName } from '../text/names';
 import { distinct, type Person } from '../text/people';
 import { isolated, oneLine } from '../text/plain';
@@ -139,7 +139,10 @@ export function AddMembers({ id }: { id: ChatId }) {
 
   async function submit() {
     const chosen = await uids();
-    return chosen ? explained(chat.addMembers(id, chosen), addingFailures) : false;
+    if (!chosen) return false;
+    const skipped = await explained(chat.addMembers(id, chosen), addingFailures);
+    if (skipped.length > 0) throw new Explained('barredSkipped');
+    return true;
   }
 
   return (

@@ -144,7 +144,7 @@ export interface Attributes {
   tabs: string | readonly Tab[];
   /** The token of an invitation link. The element shows its group, and lets the user join. */
   invite: string;
-  /** The address of new links, with `{token}` in it. By default, they lead to this page. */
+  /** The address of new links, with `{token}` in it. A page with a query must set it. */
   inviteLink: string;
   theme: 'light' | 'dark' | '';
   /** The service worker for Web Push. */

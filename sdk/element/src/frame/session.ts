@@ -45,8 +45,8 @@ export interface Settings extends Omit<Hooks, 'chatTitle' | 'chatFilter' | 'mess
   labels: readonly string[];
   /** The token of the link that the user has followed, or ''. */
   invite: string;
-  /** The address of new links, with `{token}` in it, or '' if no page takes them. */
-  inviteLink: string;
+  /** Returns the address of new links, with `{token}` in it, or '' if it is unknown. */
+  inviteLink: () => string;
   /** Each has the `labels` too, and limits only the list. */
   tabs: readonly Required<Tab>[];
   /** Is true if the host page filters the chats. It may need their profiles for that. */

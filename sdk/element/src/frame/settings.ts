@@ -11,6 +11,7 @@ import { onlyObserves } from '../conversation/source';
 import type { Translate } from '../text/language';
 import { oneLine } from '../text/plain';
 import type { Attributes, Feature, Hooks } from './host';
+import { inviteLinkOf } from './invite_address';
 import { wordsIn } from './mistakes';
 import type { Session, State } from './session';
 import { tabsOf } from './tabs';
@@ -46,13 +47,6 @@ export function labelMistake(labels: readonly string[]): string | undefined {
   }
 }
 
-/** The query of a page can have its secrets. A page of the node is no place to send others to. */
-function inviteLinkOf({ inviteLink, connector }: InviteChoices): string {
-  if (inviteLink.includes('{token}')) return inviteLink;
-  if (!inviteLink && connector) return '';
-  return `${inviteLink || location.origin + location.pathname}#jindou-invite={token}`;
-}
-
 /** A function of the host page that throws gets the default, and `print` names it. */
 export function trimming(host: Choices, state: State, t: Translate, print: (x: string) => void) {
   const { chat, foundNames } = state;
@@ -73,7 +67,8 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
     labels,
     live: host.live,
     invite: host.invite.trim(),
-    inviteLink: inviteLinkOf(host),
+    // A page of the node is no place to send others to.
+    inviteLink: () => inviteLinkOf(host.inviteLink, host.connector ? undefined : location),
     tabs: tabsOf(host.tabs, labels).tabs,
     hasOwnTitles: !!host.chatTitle,
     hasOwnFilter: !!host.chatFilter,

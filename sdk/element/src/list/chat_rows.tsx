@@ -3,6 +3,7 @@ import { type ChatId, chatKey, type ChatSummary } from '@jindou/client';
 import { writingBarrier } from '../conversation/rights';
 import { onlyObserves, ownUnread } from '../conversation/source';
 import { LineWords } from '../conversation/system_line';
+import { useWaitingRequests } from '../dialogs/invites';
 import { Badge, MentionBadge } from '../frame/launcher';
 import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
@@ -43,7 +44,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
     );
   // Two badges leave too little room for both a name and the text.
   const hasName = summary.chat.type !== 1 && !(summary.notes?.unread && ownUnread(summary));
-  const sender = last.mine ? t('you') : hasName && nameOf(session, last.from);
+  const sender = last.mine ? t('you') : hasName && nameOf(session, last.from, last.chat);
   return (
     <span class="preview">
       {last.state === 'failed' ? (
@@ -68,6 +69,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
   const name = titleOf(summary);
   const { chat: id, notes, mentions, mute, observer, pinned, time } = summary;
   const unread = ownUnread(summary);
+  const requests = useWaitingRequests(summary);
   const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
   return (
     <button
@@ -105,6 +107,16 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
             aria-label={t('unreadNotes', notes.unread)}>
             <Icon name="note" />
             {t.number(notes.unread)}
+          </span>
+        )}
+        {requests > 0 && (
+          <span
+            class="badge of-requests"
+            part="badge"
+            role="img"
+            aria-label={t('joinRequests', requests)}>
+            <Icon name="link" />
+            {t.number(requests)}
           </span>
         )}
         <Badge count={unread} quiet={mute} t={t} />

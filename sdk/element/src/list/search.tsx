@@ -60,7 +60,9 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
       <span class="preview">
         {!blocked && (
           <>
-            <bdi class="from">{message.mine ? t('you') : nameOf(session, message.from)}</bdi>
+            <bdi class="from">
+              {message.mine ? t('you') : nameOf(session, message.from, message.chat)}
+            </bdi>
             {t('colon')}
           </>
         )}

@@ -41,7 +41,7 @@ function Announcer({ messages }: { messages: readonly ChatMessage[] }) {
     <p class="unseen" aria-live="polite">
       {x && (
         <span key={seq}>
-          {`${nameOf(session, authorOf(session, x))}: ${previewOf(session.t, x)}`}
+          {`${nameOf(session, authorOf(session, x), x.chat)}: ${previewOf(session.t, x)}`}
         </span>
       )}
     </p>

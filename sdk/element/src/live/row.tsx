@@ -69,7 +69,7 @@ function Row({ message: x, place, isChosen, isPinned, tabStop, onTarget }: Props
     renderMessage,
     x.blocked ? undefined : x,
   );
-  const name = x.blocked ? t('blockedUser') : nameOf(session, x.from);
+  const name = x.blocked ? t('blockedUser') : nameOf(session, x.from, x.chat);
   const role = x.from ? (x.senderRole ?? chat.roleOf(x.chat, x.from)) : undefined;
   const hasPoll = !custom?.box && !x.blocked && !!x.payload?.poll;
   // The options of a viewer's poll would push all other messages out of sight.
@@ -122,7 +122,7 @@ function Row({ message: x, place, isChosen, isPinned, tabStop, onTarget }: Props
 export function LiveRow(props: Props) {
   const { chat } = useSession();
   const { message: x, isChosen, isPinned, tabStop } = props;
-  const { name } = chat.profile(x.from);
+  const { name } = chat.profile(x.from, x.chat);
   const [role, reactions] = [chat.roleOf(x.chat, x.from), chat.reactions(x)];
   return useMemo(
     () => <Row {...props} />,

@@ -35,6 +35,6 @@ export function quoteOf(naming: Naming, reply: ChatMessage): ShownQuote {
     seq,
     text: previewLine(naming, real),
     ...(real.file?.picture && !real.blocked && { picture: real }),
-    author: hasAuthor ? { uid, name: nameOf(naming, uid) } : undefined,
+    author: hasAuthor ? { uid, name: nameOf(naming, uid, reply.chat) } : undefined,
   };
 }
