@@ -61,6 +61,10 @@ wire::json_object body_about(const channel_key& x) {
   return res;
 }
 
+wire::json_object chat_plan::body() const {
+  return body_about(target);
+}
+
 channel_key chat_plan::named_by(std::string_view uid) const {
   return is_group() ? target
                     : channel_key{target.type, peer_channel_id(target, uid)};

@@ -39,9 +39,8 @@ struct chat_plan {
   /// Returns the chat as one of its users names it.
   channel_key named_by(std::string_view uid) const;
 
-  wire::json_object body() const {
-    return body_about(target);
-  }
+  /// Begins the body of a request about the chat.
+  wire::json_object body() const;
 };
 
 /// Returns the chats by the time of their last message, because the node lists

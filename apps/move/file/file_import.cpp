@@ -99,7 +99,7 @@ void print_result(const import_run& run) {
     std::fputs(run.log.text().c_str(), stderr);
   else
     std::fputs(
-      (run.tally.table() + run.log.lines_text(report::whole)
+      (run.tally.table() + run.log.lines_text()
        + (run.node.is_real() ? ""
                              : "The file is valid. Nothing was written.\n"))
         .c_str(),

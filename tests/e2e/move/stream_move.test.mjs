@@ -119,7 +119,7 @@ test('without a record, an import changes nothing that exists, and says so', asy
   await run(0, [...users('ann', 'gus'), ...chat('same', 'old', 'ann'), ...chat('smaller', 'old', 'ann', 'gus')]);
   const output = await run(0, [user('ann'), user('gus', { name: 'New', banned: true }), ...chat('same', 'new', 'ann', 'gus'),
     ...chat('smaller', 'new', 'ann'), message('same', 'a', 2), message('smaller', 'b', 2)], '--work-dir', join(node.dataFolder, 'other'));
-  assert.match(output, /already has the chat same, and --work-dir has no record[^]*leaves out the chat smaller: it has members/);
+  assert.match(output, /leaves out the chat smaller: it has members[^]*already has the chat same, and --work-dir has no record/);
   const { name, members: all } = await describe('same');
   assert.deepEqual([name, all, await textsOf('same'), await textsOf('smaller')], ['old', ['ann'], ['old', 'text of a'], ['old']]);
   assert.deepEqual([(await profileOf('gus')).name, (await stateOf(person('gus'))).ban], ['GUS', undefined]);

@@ -75,8 +75,7 @@ bool admit_chat(import_run& run, chat_plan& x, const listed_members& wanted,
     return false;
   const auto owner = owner_of_chat(x);
   if (const auto why = objection_to_chat(run, x, wanted, found); !why.empty()) {
-    run.log.note_about("this run leaves out {}: " + std::string{why},
-                       owner.name);
+    run.log.note("this run leaves out " + owner.name + ": " + std::string{why});
     run.tally.leave_out("chats that a note names");
     run.tally.leave_out("messages of chats that a note names", x.messages);
     return false;
@@ -161,9 +160,8 @@ void write_some_chats(import_run& run, std::span<chat_plan> all) {
     profiles.push_back({owner, x.target, found[i].profile,
                         name_of_group(run, x, wanted), x.channel.logo});
     if (x.channel.is_public && x.may_change)
-      run.log.note_about("every user can read and write {}, because it is a "
-                         "livestream without a team",
-                         owner.name);
+      run.log.note("every user can read and write " + owner.name
+                   + ", because it is a livestream without a team");
   }
   run.node.wait();
   write_profiles(run, profiles);
