@@ -53,7 +53,10 @@ function announce({ rows, facts }: Table, actions: string[]) {
   const lines = [
     t(purged > 0 ? 'closedAndPurged' : 'reportsClosed', rows.length - late, purged),
     ...(late > 0 ? [t('alreadyClosed', late), ...line('actionsRun', actions.filter(hasRun))] : []),
-    ...line('skippedActions', actions.filter((x) => !hasRun(x))),
+    ...line(
+      'skippedActions',
+      actions.filter((x) => !hasRun(x)),
+    ),
   ];
   toast(
     lines.length > 1 ? 'warn' : 'good',
@@ -73,7 +76,8 @@ function resolution(rows: Row[], actions: string[]): Change {
     effect: danger ? 'resolveEffect' : 'dismissEffect',
     danger,
     fields: [{ name: 'note', label: 'optionalNote', optional: true }],
-    line: ({ note }) => `resolve ${actions.join(',') || 'dismiss'} ${ids} --only=open${option('note', note)}`,
+    line: ({ note }) =>
+      `resolve ${actions.join(',') || 'dismiss'} ${ids} --only=open${option('note', note)}`,
     onDone: (table) => announce(table, actions),
   };
 }
