@@ -93,6 +93,13 @@ function(jindou_test_support name folder)
   jindou_reads_ahead(jindou_test_${name} product_headers)
 endfunction()
 
+# The only object that knows the folders of this checkout.
+add_library(jindou_test_paths STATIC EXCLUDE_FROM_ALL tests/support/paths.cpp)
+target_link_libraries(jindou_test_paths PRIVATE jindou_flags)
+target_include_directories(jindou_test_paths PUBLIC "${PROJECT_SOURCE_DIR}")
+target_compile_definitions(jindou_test_paths PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+                                                     JINDOU_BUILD_DIR="${CMAKE_BINARY_DIR}")
+
 # Puts the sources of each folder into units of `size` files. The optimised
 # simulations need this, because they repeat names.
 function(jindou_test_batches size)
@@ -133,11 +140,8 @@ function(jindou_test name folder)
   jindou_sources_of(tests/${folder})
   add_executable(test_${name} ${sources})
   target_link_libraries(test_${name} PRIVATE jindou_flags ${TEST_MAY_USE}
-                                             GTest::gtest GTest::gtest_main)
+                                             jindou_test_paths GTest::gtest GTest::gtest_main)
   target_include_directories(test_${name} PRIVATE "${PROJECT_SOURCE_DIR}")
-  target_compile_definitions(
-    test_${name} PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-                         JINDOU_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
   if(TEST_OPTIMISED)
     # It cannot use `product_headers`, in which the mutant points are empty.
     jindou_test_batches(10 ${sources})

@@ -59,8 +59,6 @@ target_sources(test_mutants PRIVATE $<TARGET_OBJECTS:jindou_storage_mutant>
 
 # The crash campaign, and the program in which it must find the faults.
 jindou_mutant(jindou-node-mutant jindou-node storage)
-target_compile_definitions(
-  test_crash PRIVATE JINDOU_MUTANT_PROGRAM="${CMAKE_BINARY_DIR}/tests/jindou-node-mutant")
 add_dependencies(test_crash jindou-node jindou-node-mutant)
 
 # A node whose services throw when an end-to-end test asks for it. Its two sources replace their

@@ -1,4 +1,5 @@
 #include "tests/crash/campaign.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/seed.hpp"
 #include "tests/support/temp_folder.hpp"
 
@@ -48,7 +49,8 @@ class mutant_run {
 public:
   explicit mutant_run(const std::string& mutant)
       : seed_(seed()),
-        aut_({JINDOU_MUTANT_PROGRAM, folder_.path(), mutant, seed_, 12}) {
+        aut_({test::in_build("tests/jindou-node-mutant"), folder_.path(),
+              mutant, seed_, 12}) {
     aut_.run();
     std::cout << mutant << ": ";
     print(aut_, seed_);
@@ -91,7 +93,7 @@ bool is_found(const std::string& mutant,
 TEST(crash_test, keeps_everything_acknowledged_through_every_kill) {
   test::temp_folder folder;
   auto used_seed = seed();
-  campaign aut{{JINDOU_BIN_DIR "/jindou-node", folder.path(), "", used_seed,
+  campaign aut{{test::in_build("bin/jindou-node"), folder.path(), "", used_seed,
                 test::number_of("JINDOU_CRASH_ROUNDS", 20)}};
   aut.run();
   print(aut, used_seed);

@@ -4,9 +4,8 @@ include(sources.cmake)
 jindou_test_support(stores support MAY_USE jindou_storage)
 
 add_library(jindou_fuzz_targets STATIC ${sources})
-target_compile_definitions(jindou_fuzz_targets PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(jindou_fuzz_targets PUBLIC jindou_actors jindou_app_move jindou_cluster
-                                                 jindou_configs jindou_test_stores)
+                                                 jindou_configs jindou_test_paths jindou_test_stores)
 
 add_library(jindou_fuzz_main OBJECT fuzz_main.cpp)
 target_link_libraries(jindou_fuzz_main PUBLIC jindou_fuzz_targets)

@@ -1,5 +1,7 @@
 #include "tests/fuzz/golden.hpp"
 
+#include "tests/support/paths.hpp"
+
 #include <nlohmann/json.hpp>
 
 #include <fstream>
@@ -10,7 +12,7 @@ namespace {
 
 const nlohmann::json& golden() {
   static const auto file = [] {
-    std::ifstream in{JINDOU_SOURCE_DIR "/tests/golden/golden-vectors.json"};
+    std::ifstream in{test::in_source("tests/golden/golden-vectors.json")};
     return nlohmann::json::parse(in);
   }();
   return file;

@@ -2,6 +2,7 @@
 #include "tests/simulation/script.hpp"
 #include "tests/simulation/setting.hpp"
 #include "tests/simulation/world.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 
@@ -16,7 +17,7 @@ namespace jindou::sim {
 namespace {
 
 void expect_as_written(const std::string& name) {
-  auto path = JINDOU_SOURCE_DIR "/tests/scenario/" + name + ".txt";
+  auto path = test::in_source("tests/scenario/") + name + ".txt";
   std::ostringstream written;
   ASSERT_TRUE(written << std::ifstream{path}.rdbuf()) << path;
   auto played = play(written.str());

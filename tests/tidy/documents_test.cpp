@@ -1,3 +1,4 @@
+#include "tests/support/paths.hpp"
 #include "tests/tidy/source_tree.hpp"
 
 #include <gtest/gtest.h>
@@ -28,7 +29,7 @@ std::vector<std::string> named_files(const std::string& line) {
 
 /// A name counts from the root or from the document's folder.
 bool exists(const std::string& document, const std::string& name) {
-  auto root = fs::path{JINDOU_SOURCE_DIR};
+  auto root = fs::path{test::in_source()};
   return fs::exists(root / name)
          || fs::exists((root / document).parent_path() / name);
 }
@@ -107,7 +108,7 @@ TEST(documents_test, reads_the_scripts_of_the_build) {
 TEST(documents_test, has_a_readme_in_every_room) {
   for (auto room :
        {"messages", "storage", "cluster", "actors", "configs", "apps", "tests"})
-    EXPECT_TRUE(fs::exists(fs::path{JINDOU_SOURCE_DIR} / room / "README.md"))
+    EXPECT_TRUE(fs::exists(fs::path{test::in_source(room)} / "README.md"))
       << room;
 }
 

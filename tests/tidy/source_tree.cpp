@@ -1,5 +1,7 @@
 #include "tests/tidy/source_tree.hpp"
 
+#include "tests/support/paths.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cstring>
@@ -40,7 +42,7 @@ std::string read(const fs::path& path) {
 }
 
 std::string project_path(const fs::path& path) {
-  return fs::relative(path, JINDOU_SOURCE_DIR).generic_string();
+  return fs::relative(path, test::in_source()).generic_string();
 }
 
 bool is_text(const std::string& path) {
@@ -52,7 +54,7 @@ bool is_text(const std::string& path) {
 
 std::vector<source> walk() {
   std::vector<source> found;
-  fs::recursive_directory_iterator i{JINDOU_SOURCE_DIR};
+  fs::recursive_directory_iterator i{test::in_source()};
   for (; i != fs::recursive_directory_iterator{}; ++i) {
     if (i->is_directory() && is_skipped(i->path()))
       i.disable_recursion_pending();

@@ -3,6 +3,7 @@
 
 #include "messages/wire/codec.hpp"
 #include "tests/e2e/support/node_process.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -16,7 +17,7 @@ using namespace jindou::test;
 namespace {
 
 nlohmann::json vectors() {
-  std::ifstream in{JINDOU_SOURCE_DIR "/tests/golden/golden-vectors.json"};
+  std::ifstream in{test::in_source("tests/golden/golden-vectors.json")};
   return nlohmann::json::parse(in);
 }
 

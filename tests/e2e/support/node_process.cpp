@@ -1,6 +1,7 @@
 #include "tests/e2e/support/node_process.hpp"
 
 #include "tests/support/appliers.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 
@@ -78,7 +79,7 @@ bool node_process::alive() const {
 }
 
 void node_process::spawn(std::vector<std::string> arguments) {
-  std::string program = std::string{JINDOU_BIN_DIR} + "/jindou-node";
+  std::string program = test::in_build("bin/jindou-node");
   std::vector<char*> argv{program.data()};
   for (auto& x : arguments)
     argv.push_back(x.data());

@@ -1,6 +1,7 @@
 // Short runs of the benchmarks of jindou-bench.
 
 #include "tests/e2e/support/node_process.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -28,7 +29,7 @@ struct outcome {
 };
 
 outcome bench(const std::string& arguments) {
-  auto command = std::string{JINDOU_BIN_DIR} + "/jindou-bench " + arguments;
+  auto command = test::in_build("bin/jindou-bench ") + arguments;
   outcome x;
   auto* out = ::popen(command.c_str(), "r");
   if (out == nullptr)
@@ -108,7 +109,7 @@ TEST(bench_test, an_actor_of_the_base_class_costs_time_and_memory) {
 }
 
 TEST(bench_test, a_whole_node_runs_on_the_store_of_a_run_before) {
-  auto folder = std::string{JINDOU_BIN_DIR} + "/../bench_test.XXXXXX";
+  auto folder = test::in_build("bench_test.XXXXXX");
   ASSERT_NE(::mkdtemp(folder.data()), nullptr);
   auto words = "pools --channels 50 --rate 500 --data-dir " + folder;
   EXPECT_EQ(short_run(words).code, 1); // is not there to be removed

@@ -5,6 +5,7 @@
 #include "apps/move/v2/state_file.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/state/imported.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -23,7 +24,7 @@ channel_key group(std::string id) {
 
 /// Applies the log that a real v2 wrote for one call of each kind.
 void apply_recorded_log(old_state& to) {
-  std::ifstream in{JINDOU_SOURCE_DIR "/tests/golden/v2-move/slot-log.json"};
+  std::ifstream in{test::in_source("tests/golden/v2-move/slot-log.json")};
   for (const auto& x : json::parse(in)) {
     const auto content = json::parse(text_in(x, "data"));
     EXPECT_TRUE(is_understood(text_in(x, "cmd"), content)) << x;

@@ -1,6 +1,7 @@
 #include "configs/src/command_line.hpp"
 #include "configs/src/input/strict_load.hpp"
 #include "configs/src/table/manual.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 
@@ -176,7 +177,7 @@ TEST(command_line_test, names_the_line_of_what_only_others_can_check) {
 
 TEST(command_line_test, checks_a_file_and_ends) {
   auto done
-    = ending_of({"--config-file=" JINDOU_SOURCE_DIR "/configs/single.conf",
+    = ending_of({"--config-file=" + test::in_source("configs/single.conf"),
                  "--check-config"});
   EXPECT_EQ(done.code, exit_ok);
   EXPECT_TRUE(contains(done.text, "single.conf: good"));

@@ -2,6 +2,7 @@
 #include "configs/src/table/manual.hpp"
 #include "configs/src/table/option_table.hpp"
 #include "configs/src/version.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 
@@ -13,7 +14,7 @@ using namespace jindou::configs;
 namespace {
 
 std::string content(const std::string& path) {
-  std::ifstream in{JINDOU_SOURCE_DIR "/" + path};
+  std::ifstream in{test::in_source(path)};
   std::ostringstream out;
   out << in.rdbuf();
   return out.str();

@@ -5,6 +5,7 @@
 #include "configs/src/table/remembered.hpp"
 #include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/table.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
@@ -522,7 +523,7 @@ TEST_F(wukongim_mode_test, runs_alone_only_without_a_seed) {
 }
 
 TEST(wukongim_table_test, is_documented_row_by_row) {
-  auto page = read_file(JINDOU_SOURCE_DIR "/docs/wukongim/differences.md");
+  auto page = read_file(test::in_source("docs/wukongim/differences.md"));
   ASSERT_TRUE(page);
   for (const auto& x : wk::counterparts()) {
     auto start = page->find("\n| `" + std::string{x.key} + "` |");

@@ -1,6 +1,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/caught_lines.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/node/small_node.hpp"
 
@@ -142,7 +143,7 @@ TEST_F(damaged_message_test, restores_a_group_quarantined_for_one_message) {
 
 TEST_F(damaged_message_test, restores_groups_of_the_first_release) {
   namespace fs = std::filesystem;
-  fs::copy(fs::path{JINDOU_SOURCE_DIR} / "tests/golden/data-v3/stopped",
+  fs::copy(fs::path{test::in_source("tests/golden/data-v3/stopped")},
            folder.path());
   run("UPDATE log SET rec = CAST(substr(rec, 1, length(rec) - 1) || x'55' "
       "AS BLOB) WHERE "

@@ -1,5 +1,6 @@
 #include "cluster/slot_table.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/node/small_node.hpp"
 
@@ -21,7 +22,7 @@ using test::message;
 using test::small_node;
 namespace fs = std::filesystem;
 
-const fs::path golden = fs::path{JINDOU_SOURCE_DIR} / "tests/golden/data-v1";
+const fs::path golden = fs::path{test::in_source("tests/golden/data-v1")};
 
 /// The noon behind the birth of that directory: a repeat is found for three
 /// days only.
@@ -150,7 +151,7 @@ namespace {
 /// A copy of what a node of store format 3 left.
 struct former_data : test::temp_folder {
   explicit former_data(const char* name) {
-    auto from = fs::path{JINDOU_SOURCE_DIR} / "tests/golden/data-v3" / name;
+    auto from = fs::path{test::in_source("tests/golden/data-v3")} / name;
     for (const auto& x : fs::directory_iterator{from})
       fs::copy(x.path(), fs::path{path()} / x.path().filename());
   }

@@ -1,6 +1,7 @@
 #include "storage/log/log_store.hpp"
 #include "storage/schema/schema.hpp"
 #include "tests/support/edit_options.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/temp_folder.hpp"
 
@@ -49,8 +50,8 @@ public:
 
 private:
   void put(const char* file, test::file_kind kind) {
-    std::ifstream in{std::string{JINDOU_SOURCE_DIR "/tests/golden/data-v3/"}
-                       + name_ + "/" + file,
+    std::ifstream in{test::in_source("tests/golden/data-v3/") + name_ + "/"
+                       + file,
                      std::ios::binary};
     if (!in)
       return; // A node that stopped cleanly leaves no write-ahead log.

@@ -2,6 +2,7 @@
 #include "storage/log/log_store.hpp"
 #include "storage/schema/schema.hpp"
 #include "tests/support/edit_options.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
 
@@ -43,7 +44,7 @@ protected:
 };
 
 std::string golden(const char* name) {
-  std::ifstream in{std::string{JINDOU_SOURCE_DIR "/tests/golden/"} + name};
+  std::ifstream in{test::in_source("tests/golden/") + name};
   std::ostringstream res;
   res << in.rdbuf();
   return res.str();

@@ -1,5 +1,6 @@
 #include "storage/state/rules/history/message_rows.hpp"
 #include "tests/support/managed_files.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 #include "tests/unit/tables/test_tables.hpp"
 
@@ -144,9 +145,9 @@ std::vector<std::string> table_structs_in(std::istream& source) {
 std::vector<std::string> table_structs_of_product() {
   namespace fs = std::filesystem;
   std::vector<std::string> res;
-  for (const auto* folder : {"/messages", "/storage"})
-    for (const auto& file : fs::recursive_directory_iterator{
-           std::string{JINDOU_SOURCE_DIR} + folder})
+  for (const auto* folder : {"messages", "storage"})
+    for (const auto& file :
+         fs::recursive_directory_iterator{test::in_source(folder)})
       if (std::ifstream source{file.path()}; file.path().extension() == ".hpp")
         std::ranges::move(table_structs_in(source), std::back_inserter(res));
   return res;

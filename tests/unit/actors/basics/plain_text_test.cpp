@@ -1,4 +1,5 @@
 #include "actors/basics/text/plain_text.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -15,7 +16,7 @@ std::string without_markdown(std::string_view text) {
 }
 
 TEST(plain_text_test, shows_a_typed_text_as_the_element_does) {
-  std::ifstream in{JINDOU_SOURCE_DIR "/tests/golden/typed-text.json"};
+  std::ifstream in{test::in_source("tests/golden/typed-text.json")};
   const auto all = nlohmann::json::parse(in);
   ASSERT_FALSE(all.empty());
   for (const auto& x : all)

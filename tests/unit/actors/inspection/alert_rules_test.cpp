@@ -12,6 +12,7 @@
 #include "actors/inspection/alerts/service_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 
@@ -262,7 +263,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   std::erase_if(ours,
                 [](const auto& rule) { return advice_for(rule).empty(); });
   std::set<std::string> theirs;
-  std::ifstream in{JINDOU_SOURCE_DIR "/configs/alerts.rules.yml"};
+  std::ifstream in{test::in_source("configs/alerts.rules.yml")};
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));

@@ -2,6 +2,7 @@
 #include "messages/policy/policy.hpp"
 #include "messages/users/group_rule_names.hpp"
 #include "tests/support/known_facts.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 
@@ -167,7 +168,7 @@ void replace_table(std::string& page, std::string_view heading,
 }
 
 TEST(rights_page_test, the_manual_has_the_decisions_of_the_policy) {
-  const std::string path = JINDOU_SOURCE_DIR "/docs/reference/rights.md";
+  const std::string path = test::in_source("docs/reference/rights.md");
   std::ifstream in{path};
   const std::string page{std::istreambuf_iterator<char>{in}, {}};
   auto wanted = page;

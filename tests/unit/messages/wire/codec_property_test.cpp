@@ -1,5 +1,6 @@
 #include "messages/wire/codec.hpp"
 #include "messages/wire/layout.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/unit/messages/wire/hex.hpp"
 
 #include <gtest/gtest.h>
@@ -109,7 +110,7 @@ struct golden_frame {
 };
 
 std::vector<golden_frame> golden_frames() {
-  std::ifstream in{JINDOU_SOURCE_DIR "/tests/golden/golden-vectors.json"};
+  std::ifstream in{test::in_source("tests/golden/golden-vectors.json")};
   auto file = nlohmann::json::parse(in);
   std::vector<golden_frame> frames;
   for (const char* section : {"vectors", "streams", "malformed"})

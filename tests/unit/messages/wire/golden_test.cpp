@@ -1,3 +1,4 @@
+#include "tests/support/paths.hpp"
 #include "tests/vectors/vector_check.hpp"
 
 #include <gtest/gtest.h>
@@ -15,7 +16,7 @@ namespace {
 using nlohmann::json;
 
 std::string golden_text() {
-  std::ifstream in{JINDOU_SOURCE_DIR "/tests/golden/golden-vectors.json"};
+  std::ifstream in{test::in_source("tests/golden/golden-vectors.json")};
   std::ostringstream text;
   text << in.rdbuf();
   return text.str();

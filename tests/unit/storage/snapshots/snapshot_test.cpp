@@ -5,6 +5,7 @@
 #include "storage/retention/eraser.hpp"
 #include "storage/snapshots/chunk.hpp"
 #include "tests/support/managed_files.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/random_revisions.hpp"
 #include "tests/unit/storage/snapshots/snapshot_store.hpp"
 
@@ -313,7 +314,7 @@ TEST_F(snapshot_test, keeps_the_tails_of_other_groups) {
 
 TEST_F(snapshot_test, copies_a_golden_store_of_format_3) {
   snapshot_store old{1};
-  old.load_files(JINDOU_SOURCE_DIR "/tests/golden/data-v3/stopped");
+  old.load_files(test::in_source("tests/golden/data-v3/stopped"));
   ASSERT_EQ(old.open(), "");
   snapshot_store copy{2};
   test::edit(copy.drv.options.config)->cluster.groups
