@@ -73,7 +73,7 @@ export const contents = {
   async react(w) {
     const x = await w.message();
     for (const uid of w.people) {
-      const emoji = w.dice.pick(['a', 'b']);
+      const emoji = w.dice.pick(['👍', '🎉']);
       await w.call(uid, '/reaction/set', { message_id: x.id, emoji }, reaches(w, uid, x));
       if (reaches(w, uid, x))
         x.reactions.set(uid, emoji);

@@ -23,7 +23,7 @@ const seedCount = Number(process.env.JINDOU_ENDINGS_SEEDS ?? 2);
 const worldsPerNode = 10;
 
 const options = ['--cluster.groups=2', '--moderation.on=true', '--files.dir=files', '--retention.interval=200ms',
-  '--client-api.calls-per-second=0', '--jwt.failures-per-minute=0'];
+  '--client-api.calls-per-second=0', '--jwt.failures-per-minute=0', '--gateway.connect-timeout=1min'];
 
 const steps = { ...sanctions, ...endings };
 const rounds = Object.keys(steps).length;

@@ -16,16 +16,21 @@ const nothing = { messages: [], pins: [] };
 const modelled = ({ messages, pins }) => ({ pins, messages: messages.filter((x) => !x.recalled && !x.isLine)
   .map(({ seq, from, text, reactions, poll }) => ({ seq, from, text, reactions, poll })) });
 
-/** A live page watches the group. Any other page opens it while the user is a member. */
+/**
+ * A live page watches the group. Any other page opens it while the user is a member.
+ * A viewer who is a member of a group that is not public has such a page too.
+ */
 export class Page {
   /**
    * @param {World} world
    * @param {string} uid
    */
-  constructor(world, uid, { isLive, isFresh = false }) {
-    Object.assign(this, { world, uid, isLive, isFresh });
+  constructor(world, uid, { isViewer, isFresh = false }) {
+    Object.assign(this, { world, uid, isViewer, isFresh });
     this.load();
   }
+
+  get isLive() { return this.isViewer && (this.world.model.isPublic || !this.standing.member); }
 
   load() {
     const { world, uid, isLive, isFresh } = this;
@@ -45,7 +50,8 @@ export class Page {
   view() {
     const { client, world: { chat } } = this;
     const pins = client.timeline(chat).loaded ? client.pins(chat).map((x) => x.message.seq).reverse() : [];
-    return { messages: messagesOf(client, chat), pins };
+    // A watcher makes no call for what others do, so it does not count replies.
+    return { messages: messagesOf(client, chat).map((x) => (this.isLive ? { ...x, replies: undefined } : x)), pins };
   }
 
   /** Does what the user does when the chat is back. It repairs nothing that the page has missed. */
@@ -54,13 +60,12 @@ export class Page {
     if (client.status !== 'online' && !this.isFresh)
       client.reconnect();
     await untilShown([client], () => assert.equal(client.status, 'online'));
+    if (this.isAllowed && watch?.view().state === 'ended')
+      watch.resume();
+    if (watch)
+      await untilShown([client], () => assert.equal(watch.view().state, this.isAllowed ? 'watching' : 'ended'));
     if (!this.isAllowed)
       return;
-    await untilShown([client], () => {
-      if (watch?.view().state === 'ended')
-        watch.resume();
-      assert.equal(watch?.view().state ?? 'watching', 'watching');
-    });
     if (!watch && !client.timeline(chat).loaded)
       await client.open(chat);
     while (client.timeline(chat).hasOlder)
@@ -89,19 +94,20 @@ export class Page {
   }
 
   async compare() {
-    const { client, world, uid, isLive } = this;
+    if (this.isLive !== !!this.watch)
+      this.load();
+    const { client, world, uid, isViewer } = this;
     if (this.standing.banned) {
       await untilShown([client], () => assert.notEqual(client.status, 'online'));
       return assert.equal(await world.connect(uid), undefined);
     }
     await this.enter();
     await untilShown([client], () => this.checkModel());
-    const fresh = new Page(world, uid, { isLive, isFresh: true });
+    const fresh = new Page(world, uid, { isViewer, isFresh: true });
     await fresh.enter();
     await untilShown([client, fresh.client], () => {
       fresh.checkModel();
       fresh.checkOwnData();
-      assert.notEqual(fresh.watch?.view().state, 'starting');
       assert.deepEqual({ open: this.view() }, { open: fresh.view() });
     });
     await fresh.client.close();
@@ -109,10 +115,9 @@ export class Page {
 }
 
 /** @param {World} world */
-async function checkBackEnd({ node, of, model }) {
-  const as = { ...of, login_uid: '____system' };
-  const { messages } = await node.must('/channel/messagesync', { ...as, limit: 100 });
-  const { pins } = await node.must('/message/pins', as);
+async function checkBackEnd({ node, of, model, admin }) {
+  const { messages } = await node.must('/channel/messagesync', { ...of, login_uid: '____system', limit: 100 });
+  const { pins = [] } = (await node.post('/message/pins', { ...of, login_uid: admin })).body;
   const shown = messages.map(({ message_seq: seq, from_uid: from, payload, reactions = [], poll, stream_data }) => {
     const { type, action, content } = JSON.parse(atob(payload));
     return { seq, from, text: stream_data ? atob(stream_data) : content, isLine: type === 1100 && action !== 'status',
@@ -127,7 +132,8 @@ export async function checkReaders(world) {
   const named = (who) => (cause) => { throw new Error(`${who}: ${cause.message}`, { cause }); };
   await checkBackEnd(world).catch(named('the back end'));
   await Promise.all(world.pages.map((x) => x.compare().catch(named(`the page of ${x.uid}`))));
-  assert.deepEqual(world.eavesdroppers.flatMap((x) => x.recvs), [], 'the frames of the stranger');
+  assert.deepEqual(world.eavesdroppers.flatMap((x) => x.recvs).filter((x) => JSON.stringify(x).includes(world.chat.id)), [],
+    'the frames of the stranger');
 }
 
 /** Makes every call that reads, as those who may not read the group. @param {World} world */

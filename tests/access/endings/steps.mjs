@@ -181,7 +181,7 @@ export const endings = {
     x.pinned = false;
   },
   async deleteChat(w) {
-    const page = w.pages.find((x) => !x.isLive && x.isAllowed);
+    const page = w.pages.find((x) => !x.isViewer && x.isAllowed);
     if (!page)
       return;
     const { seq } = await w.write(w.admin);

@@ -22,7 +22,7 @@ export class World {
   pages = [];
   /** @type {Map<string, number>} The time from which a user's tokens are not revoked. */
   validFrom = new Map();
-  /** @type {JsonClient[]} The connections of the stranger, which must get nothing. */
+  /** @type {JsonClient[]} The connections of the stranger, which must get nothing of the group. */
   eavesdroppers = [];
   count = 0;
 
@@ -52,7 +52,7 @@ export class World {
     model.remove(ben);
     await this.setPublic(this.dice.chance(0.8));
     this.line = await Line.to(this.t, node);
-    this.pages = [ann, ben, cem, this.guest].map((uid) => new Page(this, uid, { isLive: ![ann, ben].includes(uid) }));
+    this.pages = [ann, ben, cem, this.guest].map((uid) => new Page(this, uid, { isViewer: ![ann, ben].includes(uid) }));
     await this.eavesdrop();
   }
 
@@ -84,8 +84,8 @@ export class World {
   async connect(uid, token = this.token(uid)) {
     const client = new JsonClient(`ws://${this.node.ws}`, uid, token);
     this.t.after(() => client.close());
-    const result = await client.connect().catch(() => undefined);
-    return result?.reasonCode === 1 ? client : client.close();
+    const result = await client.connect().catch((e) => (e.code === undefined ? Promise.reject(e) : e));
+    return result.reasonCode === 1 ? client : client.close();
   }
 
   /**
