@@ -12,12 +12,12 @@ sanction_effect effect_on(imposed_sanction x, occasion when) {
   static constexpr std::array<row, 7> effects{{
     // ban     mute      silence   bar       removal   decline
     {holds,    holds,    holds,    holds,    holds,    holds},    // erasure
-    {ends,     ends,     ends,     ends,     ends,     ends},     // keep_ban: 0
+    {ends,     ends,     ends,     ends,     ends,     ends},     // keep_ban 0
     {holds,    holds,    holds,    prevents, ends,     ends},     // addition
     {holds,    holds,    prevents, prevents, prevents, prevents}, // own entry
     {holds,    holds,    prevents, prevents, holds,    holds},    // profile
-    {prevents, prevents, ends,     ends,     ends,     ends},     // admin's undo
-    {ends,     ends,     ends,     ends,     ends,     ends},     // back end's
+    {prevents, prevents, ends,     ends,     ends,     ends},     // admin undo
+    {ends,     ends,     ends,     ends,     ends,     ends},     // back end
   }};
   // clang-format on
   // An administrator undoes a removal or a decline by an addition.

@@ -54,4 +54,10 @@ inline bool prevents(imposed_sanction x, occasion when) {
   return effect_on(x, when) == sanction_effect::prevents;
 }
 
+inline bool outlasts_erasure(sanction x, bool keeps_bans) {
+  const auto when
+    = keeps_bans ? occasion::erasure : occasion::erasure_without_bans;
+  return effect_on({x}, when) == sanction_effect::holds;
+}
+
 } // namespace jindou::policy

@@ -73,24 +73,16 @@ bool is_table_of(const keyed::description& x) {
   return ((x.id == Rows::declared.id) || ...);
 }
 
-bool outlasts_erasure(policy::sanction x, erasure_exceptions kept) {
-  using policy::occasion;
-  return policy::effect_on({x}, kept.keeps_removals
-                                  ? occasion::erasure
-                                  : occasion::erasure_without_bans)
-         == policy::sanction_effect::holds;
-}
-
 /// True if `sanctions_keep` must decide about the rows of a table.
-bool needs_keeping(const keyed::description& x, erasure_exceptions kept) {
+bool needs_keeping(const keyed::description& x, bool keeps_bans) {
   using namespace keyed;
   using policy::sanction;
   if (is_table_of<barred_row, back_end_bar_row>(x))
-    return outlasts_erasure(sanction::bar, kept);
+    return outlasts_erasure(sanction::bar, keeps_bans);
   if (is_table_of<join_request_row>(x))
-    return outlasts_erasure(sanction::decline, kept);
+    return outlasts_erasure(sanction::decline, keeps_bans);
   return is_table_of<removed_member_row, membership_row, own_move_row>(x)
-         && outlasts_erasure(sanction::removal, kept);
+         && outlasts_erasure(sanction::removal, keeps_bans);
 }
 
 } // namespace
@@ -198,7 +190,7 @@ bool user_removal::is_removed(const keyed::description& from,
     return true;
   if (is_table_of<silenced_member_row, silence_by_user_row,
                   back_end_silence_row>(from)
-      && outlasts_erasure(policy::sanction::silence, kept_))
+      && outlasts_erasure(policy::sanction::silence, kept_.keeps_removals))
     return false;
   return names_user(from, row, scan_.uid());
 }
@@ -211,7 +203,8 @@ command::any user_removal::removal_of(const keyed::description& from,
           || from.id == keyed::report_copy_row::declared.id
           || from.id == keyed::kept_subject_row::declared.id))
     return command::report_erase{std::get<std::string>(row[0]), scan_.uid()};
-  if (scan_.level() >= eleventh_feature_level && needs_keeping(from, kept_))
+  if (scan_.level() >= eleventh_feature_level
+      && needs_keeping(from, kept_.keeps_removals))
     if (auto group = keyed::channel_in(row, 1);
         group.type == channel_type::group)
       return command::sanctions_keep{std::move(group), scan_.uid(), started_};

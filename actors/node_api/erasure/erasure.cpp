@@ -1,6 +1,7 @@
 #include "actors/node_api/erasure/erasure.hpp"
 
 #include "actors/node_api/writes.hpp"
+#include "messages/policy/sanctions.hpp"
 #include "messages/users/kept_ban.hpp"
 #include "messages/users/revocation.hpp"
 
@@ -104,7 +105,7 @@ waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
     co_return commands.error();
   // The limit comes first, so that a rejected call has changed nothing.
   result<bool> kept_ban = false;
-  if (request.keeps_ban)
+  if (outlasts_erasure(policy::sanction::ban, request.keeps_ban))
     kept_ban = co_await keep_bans(call, uid);
   if (!kept_ban)
     co_return kept_ban;

@@ -3,7 +3,7 @@ import { roleIn } from './logic/access.js';
 import { unaskedBytesMax } from './logic/attachments.js';
 import { passes, silenceOf } from './logic/attention.js';
 import { isGuest } from './logic/identity.js';
-import { chatKey, person, personType } from './logic/ids.js';
+import { chatKey, personType } from './logic/ids.js';
 import { selectionKey, selectionOf, totalOf, totalsByLabel } from './logic/labels.js';
 import { isCard, isLine, namesForStop } from './logic/messages.js';
 import { ModerationClient } from './moderation.js';

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 
 import { ClientApi } from '../build/api.js';
 import { Blocks } from '../build/logic/blocks.js';
+import { HiddenSenders } from '../build/logic/hidden_senders.js';
 import { LogoLinks } from '../build/logic/logo_links.js';
 import { Account } from '../build/sync/account.js';
 import { chatState, conversation, message, row } from './chats.mjs';
@@ -21,6 +22,17 @@ test('a block marks messages and quotes, and its end removes the marks', () => {
   blocks.replace([]);
   assert.equal(blocks.mark(own), own);
   assert.deepEqual([own.blocked, own.mentionsMe], [false, true]);
+});
+
+test('a sender stays without a name in one chat, until a later message or the members say more', () => {
+  const hidden = new HiddenSenders();
+  const [early, silenced, later] = [message(1), message(2, 'hi', { from_hidden: 1 }), message(3)];
+  const isHiddenAfter = (x) => (hidden.noteMessage(x), hidden.has(x.chat, 'ann'));
+  assert.deepEqual([early, silenced, early, later, silenced].map(isHiddenAfter), [false, true, true, false, false]);
+  hidden.noteMember(later.chat, { uid: 'ann', silenced: true });
+  assert.deepEqual([isHiddenAfter(later), hidden.has({ id: 'other', type: 2 }, 'ann')], [true, false]);
+  hidden.noteMember(later.chat, { uid: 'ann', silenced: false });
+  assert.equal(isHiddenAfter(silenced), false);
 });
 
 test('the reactions and the mentions of a blocked user are left out', () => {

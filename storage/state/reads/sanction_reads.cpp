@@ -1,6 +1,7 @@
 #include "storage/state/reads/sanction_reads.hpp"
 
 #include "messages/log/commands/group_commands.hpp"
+#include "messages/system/numbers.hpp"
 #include "messages/tables/barred_row.hpp"
 #include "messages/tables/command_tables.hpp"
 #include "messages/tables/evidence_tables.hpp"
@@ -11,7 +12,6 @@
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::storage {
@@ -43,9 +43,7 @@ result<bool> may_have_left_unnoted(state& in, const channel_key& group,
   const auto since = control_value(in.rows(), noted_leaves_name);
   if (!since || !*since)
     return since ? result<bool>{false} : since.error();
-  const std::string_view text = **since;
-  std::uint64_t time = 0;
-  std::from_chars(text.begin(), text.end(), time);
+  const auto time = parse_number<std::uint64_t>(**since).value_or(0);
   if (x.left_at_ms > time || x.reset_id != 0)
     return false;
   const auto facts = member_facts_of(in, group, {});

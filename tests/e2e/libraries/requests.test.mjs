@@ -75,6 +75,17 @@ for (const library of libraries) describe(library.name, () => {
     assert.deepEqual((await chat.groups.get(group)).members, members);
   });
 
+  // A function does not reach Python from here, so python_only.py has this test.
+  if (library.name === 'js') it('names the barred users also if it writes nothing', async (t) => {
+    const { chat, group } = await setUp(t);
+    await chat.groups.set(group, { publicRead: true });
+    await chat.groups.bar(group, 'mal');
+    const skipped = [];
+    for (const writes of [true, false])
+      assert.equal(await chat.groups.set(group, { members: ['ann', 'mal'], onSkipped: (x) => skipped.push(x) }), writes);
+    assert.deepEqual(skipped, [['mal'], ['mal']]);
+  });
+
   it('assigns more members than one request can name', async (t) => {
     const { chat, group } = await setUp(t);
     await chat.groups.add(group, Array.from({ length: 501 }, (_, i) => `u${i}`), { unread: true });

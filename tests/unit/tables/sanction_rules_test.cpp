@@ -71,7 +71,7 @@ struct sanctioning_world : erasure_world {
   }
 
   void erase_account(const char* uid, bool keeps_bans) {
-    const auto started = ++now();
+    const auto started = ++node.make.head().time;
     for (const auto is_first : {true, false, false}) {
       node.compact();
       storage::scanned_store store{node.connect()};
@@ -135,13 +135,13 @@ struct sanctioning_world : erasure_world {
 /// The parameter is true for a user group.
 struct sanction_rules_test : testing::TestWithParam<bool>, sanctioning_world {
   sanction_rules_test() : sanctioning_world(GetParam()) {
-    node.run(node.make.level(ninth_feature_level));
+    begin_at_level(ninth_feature_level);
     make_group();
     run(command::group_remove{group, "ben", {"ben"}});
     run(command::group_remove{group, "ann", {"cat"}});
     raise_level();
     open_group();
-    ++now();
+    ++node.make.head().time;
   }
 };
 

@@ -177,8 +177,7 @@ waiting<result<std::string>> row_of(http_call& call, std::string_view uid,
   if (earlier_bytes
       > scaled_to_memory(messages_bytes_max, call.options.memory->limit()))
     show.count = 0;
-  const wanted_details details{show.brief, true, found.last_reaction != 0,
-                               found.has_replies, found.may_hide_senders};
+  const auto details = details_of_page(found, show.brief, true);
   auto streams = co_await prepare_messages(call, x.of.channel,
                                            recents_in(found, show), details);
   if (!streams)

@@ -23,6 +23,14 @@ struct wanted_details {
   bool hidden_senders = true;
 };
 
+/// Leaves out what the page says that its channel does not have.
+/// Shape: the page was read `with_reaction_state`.
+inline wanted_details details_of_page(const history& x, brief_form brief,
+                                      bool snapshots) {
+  return {brief, snapshots, x.last_reaction != 0, x.has_replies,
+          x.may_hide_senders};
+}
+
 /// Reads the streams, reactions and threads of `messages`, as far as the caller
 /// may see them. It replaces the payloads that `wanted.brief` does not allow by
 /// their previews. Errors: those of a read, and `errc::too_large` beyond

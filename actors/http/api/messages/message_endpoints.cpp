@@ -59,9 +59,8 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
     co_return lines.error();
   found->missing.insert(found->missing.end(), lines->begin(), lines->end());
   std::ranges::sort(found->missing);
-  const wanted_details details{request.brief, request.snapshots,
-                               found->last_reaction != 0, found->has_replies,
-                               found->may_hide_senders};
+  const auto details
+    = details_of_page(*found, request.brief, request.snapshots);
   auto streams = co_await prepare_messages(call, request.channel,
                                            found->messages, details);
   if (!streams)

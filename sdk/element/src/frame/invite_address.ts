@@ -18,8 +18,8 @@ export const withoutToken = (hash: string): string =>
   );
 
 /**
- * Returns the address of new links, with `{token}` in it, or '' if it is unknown. A query can choose
- * the page, but can also have the user's secrets. So can a fragment that is no plain route.
+ * Returns the address of new links, with `{token}` in it, or '' if it is unknown. A query can
+ * choose the page, but can also have secrets. So can a fragment that is no plain route.
  */
 export function inviteLinkOf(chosen: string, page?: Pick<URL, 'href' | 'search' | 'hash'>): string {
   if (chosen) return chosen.includes('{token}') ? chosen : withToken(chosen);
