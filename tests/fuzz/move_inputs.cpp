@@ -85,10 +85,15 @@ inputs seeds() {
     = R"([{"type":"message","data":{"id":1,"channel_type":"t","user":"a",)"
       R"("channel_member_ids":["a"],"created_at":"2024-01-01T00:00:00Z",)"
       R"("attachments":[{"url":"http://a"}]}},{"type":"user","item":{}}])";
+  constexpr const char* exported
+    = R"({"channel":{"id":"c","type":"t","created_by":{"id":"a"}},"messages":)"
+      R"([{"id":"m","user":{"id":"a"},"reaction_counts":{"like":2},)"
+      R"("latest_reactions":[{"type":"like"}]}],"members":[{"user_id":"a"}]})";
   auto saved = state_of_log(users);
   saved.log = {{7, "1/1"}};
   saved.users["a"].conversations[{2, "g"}] = {1, 2, true, true};
-  return {bytes_of(history), bytes_of(users), bytes_of(channels),
+  return {bytes_of(history),        bytes_of(exported),
+          bytes_of(users),          bytes_of(channels),
           bytes_of(file_of(saved)), bytes_of(file_of(state_of_log(channels)))};
 }
 

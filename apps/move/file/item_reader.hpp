@@ -10,7 +10,7 @@
 
 namespace jindou::moving {
 
-/// The size of the largest item. Its payload then always fits into a message.
+/// The size of the largest item.
 constexpr std::size_t item_bytes_max = 256 << 10;
 
 using item_visitor = std::function<void(const json&, const item_place&)>;

@@ -2,6 +2,7 @@
 
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/payload_keys.hpp"
+#include "messages/log/state/imported.hpp"
 #include "messages/reactions/emoji.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
@@ -80,9 +81,10 @@ std::string_view first_characters(std::string_view text, std::size_t most) {
   return text.substr(0, bytes);
 }
 
-std::string_view fitted_name(std::string_view name) {
+std::string fitted_name(std::string_view name) {
   constexpr auto most = keyed::profile_row::name_bytes_max;
-  return name.size() <= most ? name : first_characters(name, most / 4);
+  return without_controls(
+    name.size() <= most ? name : first_characters(name, most / 4));
 }
 
 std::vector<staged_upload> read_content(item_fields& x, staged_message& to,
@@ -112,6 +114,13 @@ std::vector<staged_upload> read_content(item_fields& x, staged_message& to,
   }
   for (const auto& uid : to.mentioned)
     rows += uid + ' ';
+  // An upload that stays a link is in the text too, with three bytes for a
+  // space. The rest is for the ids and the quote.
+  constexpr std::size_t other_bytes_max = 16 << 10;
+  x.reject_if(wire::json_string(to.text).size() + (4 * rows.size())
+                  + other_bytes_max
+                > imported_message_bytes_max,
+              "the text and the attachments are too long for one message");
   // A copy adds a key, and so can the quote of a reply.
   constexpr std::size_t keys_max = 90;
   x.reject_if(file_keys_in(to.text + rows, keys_max + 1).size() > keys_max,

@@ -23,8 +23,8 @@ bool is_ending_address(std::string_view address);
 /// Returns the emoji of a reaction. A type without a known one stays a word.
 std::string read_reaction_emoji(item_fields& x);
 
-/// Returns as much of a name as a profile takes.
-std::string_view fitted_name(std::string_view name);
+/// Returns a name as a profile stores it, so that a later run finds it equal.
+std::string fitted_name(std::string_view name);
 
 /// Returns the first `most` characters of a text in UTF-8.
 std::string_view first_characters(std::string_view text, std::size_t most);

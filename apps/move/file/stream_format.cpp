@@ -209,7 +209,8 @@ private:
     const auto name = x_.text("name");
     to.name = fitted_name(name);
     if (to.name != name)
-      tally_.leave_out("ends of names above 256 bytes");
+      tally_.leave_out(
+        "ends of names above 256 bytes, and their control characters");
     to.logo = x_.address("image");
   }
 

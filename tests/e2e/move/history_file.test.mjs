@@ -101,6 +101,7 @@ test('each bad item is named with its line, and nothing is written', async () =>
     [message('never', 'c', 1, { created_at: 1_709_287_200 }), 'created_at "1709287200"'],
     [message('never', 'd', 1, { text: { type: 1200 } }), 'message.text must be a string'],
     [message('never', 'e', 1, { type: 'ephemeral' }), 'message.type'], [message('never', 'f', 1, { text: 'x'.repeat(300_000) }), '256 KiB'],
+    [message('never', 'g', 1, { attachments: [{ url: `https://example.com/${' '.repeat(261_000)}` }] }), 'too long'],
     [channel('a#b'), 'channel.id'], [channel(undefined), 'either id or member_ids'], [channel('never', { type: 'other' }), 'in line'],
     [item('mesage')({}), '"mesage"'], [{ id: 'ann' }, 'must have the form'], ['text', 'JSON object']];
   const missing = [[message('never', 'a', 1, { user: 'bob' }), 'no user "bob"'], [member('nowhere', 'ann'), 'no channel "team:nowhere"'],

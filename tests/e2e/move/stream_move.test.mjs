@@ -127,14 +127,15 @@ test('without a record, an import changes nothing that exists, and says so', asy
 
 test('visibility, system lines and private settings keep their meaning', async () => {
   const live = (id, more) => channel(id, { type: 'livestream', ...more });
-  const items = [user('ann'), user('ida', { name: 'Ida', invisible: true, privacy_settings: { read_receipts: { enabled: false } }, channel_mutes: ['team:plain'] }),
-    user('jon', { name: 'Jon' }), live('show'), live('inside', { team: 'red' }), channel('off', { disabled: true }), member('off', 'jon'),
+  const items = [user('ann'), user('ida', { name: 'Ida', invisible: true, privacy_settings: { read_receipts: { enabled: false } }, channel_mutes: ['team:plain', 'team:elsewhere'] }),
+    user('jon', { name: 'Jon\n' }), live('show'), live('inside', { team: 'red' }), channel('off', { disabled: true }), member('off', 'jon'), member('inside', 'ann', { channel_type: 'livestream', banned: true }),
     message('off', 'o1', 1), channel('plain'), member('plain', 'ida', { last_read: at(5) }), member('plain', 'jon', { archived_at: at(5), last_read: at(5) }),
     message('plain', 'p3', 1, { created_at: '2024-03-01T10:01:00.0002Z', text: '**b**' }),
     message('plain', 'p2', 1, { created_at: '2024-03-01T10:01:00.00011Z', type: 'system', text: 'Jon joined' })];
   const output = await run(0, items);
   assertRows(output, 'Kept', '1  public groups', '1  system lines', '1  mutes', '1  archived chats', '1  invisible users');
-  assert.match(output, /every user can read and write the chat show,/);
+  assert.match(output, /the chat show is public/);
+  assertRows(output, 'Left out', '1  mutes of channels');
   const [show, inside, off, plain] = await Promise.all(['show', 'inside', 'off', 'plain'].map(describe));
   assert.deepEqual([show.public_read, show.public_write, inside.public_read, off.members, plain.name], [1, 1, 0, [], 'Ida, Jon']);
   assert.deepEqual((await node.history('', 'plain', 2)).map((x) => [x.from_uid, payloadOf(x)]), [
@@ -142,7 +143,7 @@ test('visibility, system lines and private settings keep their meaning', async (
   assert.deepEqual((await node.must('/channel/receipts', group('plain'))).receipts.map((x) => [x.uid, x.read_seq]), [['ida', 0], ['jon', 2]]);
   const { channels: [own] } = await node.must('/channel/get', { login_uid: 'ida', channels: [group('plain')] });
   assert.deepEqual([(await profileOf('ida')).hide_presence, own.mute, await chatsOf('jon', 'archived')], [1, 1, ['plain']]);
-  await run(0, [...items, message('plain', 'p4', 6)]);
+  assert.doesNotMatch(await run(0, [...items, message('plain', 'p4', 6)]), /differ/);
   assert.deepEqual(await chatsOf('jon', 'archived'), ['plain']);
   await node.must('/conversation/settings', { ...group('plain'), uid: 'jon', archived: 0 });
   await run(0, [...items, message('plain', 'p4', 6), message('plain', 'p5', 7)]);

@@ -107,7 +107,7 @@ std::string name_of_group(import_run& run, const chat_plan& x,
   }
   if (wanted.all.size() > names_max)
     res += ", …";
-  return std::string{fitted_name(res)};
+  return fitted_name(res);
 }
 
 void admit_pair(import_run& run, const chat_plan& x,
@@ -159,9 +159,6 @@ void write_some_chats(import_run& run, std::span<chat_plan> all) {
     run.node.send(owner.name, changes_of_group(run, x, wanted, found[i]));
     profiles.push_back({owner, x.target, found[i].profile,
                         name_of_group(run, x, wanted), x.channel.logo});
-    if (x.channel.is_public && x.may_change)
-      run.log.note("every user can read and write " + owner.name
-                   + ", because it is a livestream without a team");
   }
   run.node.wait();
   write_profiles(run, profiles);

@@ -86,19 +86,29 @@ private:
     } else {
       run_.tally.keep("groups");
     }
-    const auto is_public = chat_.channel.is_public;
-    if (const auto x = decide(
-          "public", {},
-          {0, "public groups, made from livestreams",
-           "groups that are no longer public", value_of_flag(is_public),
-           value_of_flag(number_in(found_.profile, "public_read") != 0)})) {
-      body.number("public_read", is_public ? 1 : 0)
-        .number("public_write", is_public ? 1 : 0);
-      effects.push_back(*x);
-    }
+    add_visibility(body, effects);
     add_roles(body, effects);
     if (!effects.empty())
       requests_.push_back({"/channel/set", body.end(), std::move(effects)});
+  }
+
+  void add_visibility(wire::json_object& body,
+                      std::vector<write_effect>& effects) {
+    const auto is_public = chat_.channel.is_public;
+    const auto was_public = number_in(found_.profile, "public_read") != 0;
+    const auto effect
+      = decide("public", {},
+               {0, "public groups, made from livestreams",
+                "groups that are no longer public", value_of_flag(is_public),
+                value_of_flag(was_public)});
+    if (is_public && (effect || was_public))
+      run_.log.note(owner_.name
+                    + " is public, because it is a livestream without a team");
+    if (!effect)
+      return;
+    body.number("public_read", is_public ? 1 : 0)
+      .number("public_write", is_public ? 1 : 0);
+    effects.push_back(*effect);
   }
 
   /// The creator of a channel is its owner only as a member.

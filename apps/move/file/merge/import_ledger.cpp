@@ -44,7 +44,7 @@ std::optional<write_effect> import_ledger::decide(const fact_owner& of,
 void import_ledger::count_yield(const fact_owner& of, std::string_view what) {
   tally_.leave_out(std::string{what} + " that differ on the node");
   if (of.may_change)
-    log_.note_about("the node keeps its later changes of {}", of.name);
+    log_.note_about("the node keeps its own values for {}", of.name);
 }
 
 void import_ledger::note_written(const write_effect& x) {

@@ -29,8 +29,10 @@ struct import_run {
   std::uint64_t now = 0;
   /// The node's content epoch, which an edit must name.
   std::string epoch = {};
-  /// The reactions of the file that have found their message.
+  /// The reactions and the mutes of the file that have found their message or
+  /// member.
   std::uint64_t reactions_read = 0;
+  std::uint64_t mutes_read = 0;
 
   bool is_erased(std::string_view uid) const {
     return stage.has_mark(stage_key(stage_kind::user, {uid}),

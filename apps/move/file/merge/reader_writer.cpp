@@ -218,9 +218,11 @@ void plan_readers(import_run& run, const chat_plan& chat,
     x.cleared_seq = seq_at(x.cleared_at);
     if (has_position(x))
       x.read_seq = seq_at(x.read_at != 0 ? x.read_at : UINT64_MAX);
-    x.is_muted = x.is_muted
-                 || run.stage.find(
-                   stage_key(stage_kind::mute, {x.uid, of.type + ':' + of.id}));
+    if (run.stage.find(
+          stage_key(stage_kind::mute, {x.uid, of.type + ':' + of.id}))) {
+      x.is_muted = true;
+      ++run.mutes_read;
+    }
     run.stage.add(stage_key(stage_kind::position, {of.source, x.uid}),
                   packed(x));
   }
@@ -240,6 +242,9 @@ void write_readers(import_run& run, const std::vector<chat_plan>& chats) {
     run.progress("settings", ++done, chats.size());
   }
   run.node.wait();
+  run.tally.leave_out(
+    "mutes of channels that the file lacks, or whose user is no member",
+    run.stage.count(stage_key(stage_kind::mute)) - run.mutes_read);
 }
 
 } // namespace jindou::moving
