@@ -1,5 +1,6 @@
 import { ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
+import type { Answering } from './link/outgoing.js';
 import { roles } from './logic/access.js';
 import { cleanName, payloadWithoutKey } from './logic/attachments.js';
 import { dataOf } from './logic/file_data.js';
@@ -8,9 +9,11 @@ import { checkedLabels, labelsField } from './logic/labels.js';
 import { messageOfRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
 import { bytesOf, commandType, replyTo, textFields, textType, toBase64 } from './logic/payloads.js';
+import { forwardedText } from './logic/polls.js';
 import { PollClient } from './polls.js';
 import type { FindOptions, FoundChats, SearchOptions, SearchPage } from './search_types.js';
 import { cancelled } from './storage/waiting_files.js';
+import { seenIn } from './sync/answers.js';
 import { findChats } from './sync/chat_search.js';
 import { loadFileCode } from './sync/file_code.js';
 import type {
@@ -77,7 +80,9 @@ export class Client extends PollClient implements Chat {
         notes.link(x.notes_of, x.channel_id);
         this.session.changed();
       }
-      return this.marked(messageOfRow(chatOf(x), x, this.uid));
+      const hit = this.marked(messageOfRow(chatOf(x), x, this.uid));
+      this.hits.add(hit);
+      return hit;
     });
     const { total, incomplete } = found;
     const more = page * searchRows < total;
@@ -91,7 +96,7 @@ export class Client extends PollClient implements Chat {
   }
 
   send(chat: ChatId, content: string | object, options: SendOptions = {}) {
-    return this.sendPayload(chat, this.payloadOf(content, options));
+    return this.sendPayload(chat, this.payloadOf(content, options), undefined, true, options);
   }
 
   queueFile(
@@ -110,7 +115,7 @@ export class Client extends PollClient implements Chat {
     const clientMsgNo = randomId();
     this.needOpen();
     files.all.set(clientMsgNo, { chat, details, data, onProgress, memoryOnly: !outbox });
-    return this.sendPayload(chat, payload, clientMsgNo);
+    return this.sendPayload(chat, payload, clientMsgNo, false, options);
   }
 
   async sendFile(
@@ -155,7 +160,7 @@ export class Client extends PollClient implements Chat {
       this.isCard(message) ||
       this.isLine(message)
     )
-      return this.send(chat, message.text);
+      return this.send(chat, forwardedText(message), { keepUnread: true });
     const copy: Record<string, unknown> = { ...payload, reply: undefined, mention: undefined };
     if (message.file) await allow(message.file.key);
     // Without its thumbnail, the picture is its own preview.
@@ -163,7 +168,7 @@ export class Client extends PollClient implements Chat {
       await allow(message.file.thumbnail).catch(() =>
         Object.assign(copy, { thumbnail: undefined, cover: undefined }),
       );
-    return this.send(chat, copy);
+    return this.send(chat, copy, { keepUnread: true });
   }
 
   async upload(chat: ChatId, file: Blob | FileBytes, options: UploadOptions = {}): Promise<string> {
@@ -178,7 +183,10 @@ export class Client extends PollClient implements Chat {
   resend(message: ChatMessage): void {
     const failed = this.stateOf(message.chat).pending.get(message.key);
     if (failed?.state === 'failed' && failed.payload)
-      this.sendPayload(failed.chat, failed.payload, failed.clientMsgNo);
+      this.sendPayload(failed.chat, failed.payload, failed.clientMsgNo, false, {
+        keepUnread: failed.keepsUnread,
+        seenTo: 0,
+      });
   }
 
   discard(message: ChatMessage): Promise<DiscardResult> {
@@ -367,14 +375,15 @@ export class Client extends PollClient implements Chat {
     payload: Payload,
     clientMsgNo?: string,
     isNew = !clientMsgNo,
+    { keepUnread, seenTo = seenIn(this.stateOf(chat)) }: Answering = {},
   ): ChatMessage {
     this.needOpen();
     const { sender, mirror, listeners } = this.session;
-    const packet = sender.send(chat, bytesOf(payload), true, clientMsgNo);
+    const packet = sender.send(chat, bytesOf(payload), true, clientMsgNo, { keepUnread, seenTo });
     const state = this.stateOf(chat);
     const message = state.pending.get(packet.clientMsgNo) as ChatMessage;
     if (isNew) listeners.guard(() => mirror?.announceOwn(message, packet.clientSeq));
-    if (state.hasNewer && !message.keepsUnread)
+    if (state.hasNewer && !keepUnread && !(payload.reply as Payload | undefined)?.keep_unread)
       this.open(chat).catch((error: unknown) => this.session.failed(error));
     return message;
   }

@@ -64,7 +64,7 @@ export interface Presence {
 
 export interface SendOptions {
   readonly replyTo?: ChatMessage;
-  /** With `replyTo`, the message does not mark its chat as read. */
+  /** The message marks nothing as read. By default, it marks what the client had at the call. */
   readonly keepUnread?: boolean;
   readonly mention?: Partial<Mention>;
   /**

@@ -31,6 +31,9 @@ export class Getters extends ModerationClient {
   /** The cache compares only plain values, so the map is made again when its entries change. */
   private byLabel?: { totals: unknown; map: ReadonlyMap<string, number> };
 
+  /** The results of a search. They come without their reactions and votes. */
+  protected readonly hits = new WeakSet<object>();
+
   get uid(): string {
     const { uid, confirmed } = this.session.api.identity;
     // No uid has these characters, so the guess is wrong.
@@ -158,7 +161,12 @@ export class Getters extends ModerationClient {
   }
 
   sendableAt(chat: ChatId): number {
+    this.session.crowds.askForWait(chat);
     return this.session.slowMode.endOf(chat);
+  }
+
+  unsent(): readonly ChatMessage[] {
+    return this.cached('unsent', () => this.session.persistence.unsent());
   }
 
   nodeTime(deviceTime?: number): number {
@@ -173,7 +181,9 @@ export class Getters extends ModerationClient {
     );
   }
 
-  reactions({ chat, seq }: Pick<ChatMessage, 'chat' | 'seq'>): readonly Reaction[] {
+  reactions(message: Pick<ChatMessage, 'chat' | 'seq'>): readonly Reaction[] {
+    const { chat, seq } = message;
+    this.wantTotals(message);
     return this.session.account.blocks.filter(this.stateOf(chat).reactions.of(seq));
   }
 
@@ -244,6 +254,10 @@ export class Getters extends ModerationClient {
 
   protected stateOf(chat: ChatId) {
     return this.session.list.of(chat).state;
+  }
+
+  protected wantTotals(message: Pick<ChatMessage, 'chat' | 'seq'>): void {
+    if (this.hits.has(message)) this.session.list.of(message.chat).single(message.seq);
   }
 
   protected marked(message: ChatMessage): ChatMessage {

@@ -82,6 +82,9 @@ export class InboxClient extends Getters implements PinnedMessages {
       await this.changeSettings(chat, { draft: '' });
     const before = this.stateOf(chat).sequencer.newest;
     await this.session.api.call('/conversations/delete', named(chat));
+    // So would a failed message.
+    for (const x of [...this.stateOf(chat).pending.values()].filter((y) => y.state === 'failed'))
+      void this.session.persistence.waiting.discard(x);
     // Only the node knows whether a message that came meanwhile is deleted too.
     if (this.stateOf(chat).sequencer.newest === before) this.session.list.remove(chat, 'deleted');
     this.session.list.request(chat);

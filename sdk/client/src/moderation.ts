@@ -9,6 +9,7 @@ import type {
   Moderation,
   Privacy,
   ReportReason,
+  Sanctions,
 } from './moderation_types.js';
 import { allPages } from './sync/account.js';
 import type { ChatId, ChatMessage } from './types.js';
@@ -97,6 +98,18 @@ export class ModerationClient extends InviteClient implements Moderation {
 
   bar(group: ChatId, uid: string, barred: boolean): Promise<void> {
     return this.changeMembers('/channel/bar', group, { member_uid: uid, barred: flag(barred) });
+  }
+
+  async loadSanctions(group: ChatId): Promise<Sanctions> {
+    const all: Record<'barred' | 'silenced', readonly string[]> &
+      Partial<Record<`${'barred' | 'silenced'}_by_back_end`, readonly string[]>> =
+      await this.session.api.call('/channel/bars', named(group));
+    return {
+      barred: all.barred,
+      silenced: all.silenced,
+      barredByBackEnd: all.barred_by_back_end ?? [],
+      silencedByBackEnd: all.silenced_by_back_end ?? [],
+    };
   }
 
   removeReaction(message: ChatMessage, uid: string): Promise<void> {

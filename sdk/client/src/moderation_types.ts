@@ -60,6 +60,15 @@ export interface Privacy {
   readonly onlyContactsAdd: boolean;
 }
 
+/** The uids of the users whom a group has barred or silenced, members or not. */
+export interface Sanctions {
+  readonly barred: readonly string[];
+  readonly silenced: readonly string[];
+  /** These parts of the two lists no user can undo. */
+  readonly barredByBackEnd: readonly string[];
+  readonly silencedByBackEnd: readonly string[];
+}
+
 export type GroupChanges = Partial<
   Pick<Profile, 'readOnly' | 'readersReact' | 'open' | 'slowSeconds'>
 >;
@@ -91,6 +100,8 @@ export interface Moderation extends Invitations {
   silence(group: ChatId, uid: string, silenced: boolean): Promise<void>;
   /** Keeps a user from watching or joining a public group, or ends that. A member is removed. */
   bar(group: ChatId, uid: string, barred: boolean): Promise<void>;
+  /** It needs the right `silence`. */
+  loadSanctions(group: ChatId): Promise<Sanctions>;
   /** Removes the reaction of another member. */
   removeReaction(message: ChatMessage, uid: string): Promise<void>;
   /** Ends a group for all members. */

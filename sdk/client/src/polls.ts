@@ -1,7 +1,7 @@
 import { ChatError } from './api.js';
 import { InboxClient } from './inbox.js';
 import { chatKey, named } from './logic/ids.js';
-import { payloadOfPoll, type PollRow } from './logic/polls.js';
+import { payloadOfPoll, pollIn, type PollRow } from './logic/polls.js';
 import type { NewPoll, Poll, PollsAndReactions } from './poll_types.js';
 import type { ChatId, ChatMessage } from './types.js';
 
@@ -14,6 +14,7 @@ export abstract class PollClient extends InboxClient implements PollsAndReaction
   poll(message: ChatMessage): Poll | undefined {
     if (!message.payload?.poll) return undefined;
     const { chat, key, seq, version } = message;
+    this.wantTotals(message);
     return this.session.cache.of(`poll ${seq || key} ${version} ${chatKey(chat)}`, () =>
       this.stateOf(chat).reactions.polls.of(message, this.nodeTime()),
     );
@@ -26,6 +27,14 @@ export abstract class PollClient extends InboxClient implements PollsAndReaction
   vote(message: ChatMessage, options: readonly number[]): Promise<void> {
     const body = { ...placeOf(message), options };
     return this.changePoll(message, () => this.session.api.call('/poll/vote', body));
+  }
+
+  choose(message: ChatMessage, option: number, chosen: boolean): Promise<void> {
+    return this.changePoll(message, async () => {
+      const own = pollIn(message.payload)?.multiple ? await this.loadOwnVote(message) : [];
+      const options = [...own.filter((x) => x !== option), ...(chosen ? [option] : [])];
+      return this.session.api.call('/poll/vote', { ...placeOf(message), options });
+    });
   }
 
   closePoll(message: ChatMessage): Promise<void> {
@@ -43,6 +52,12 @@ export abstract class PollClient extends InboxClient implements PollsAndReaction
     const page = await this.session.api.call('/reaction/list', body);
     const users = page.reactions.map(({ uid, emoji }) => ({ uid, emoji }));
     return { users, next: page.next_uid || undefined };
+  }
+
+  /** No event tells this page of a vote in another tab. */
+  private async loadOwnVote({ chat, seq }: ChatMessage): Promise<readonly number[]> {
+    const page = await this.session.api.call('/messages', { ...named(chat), message_seqs: [seq] });
+    return page.messages?.[0]?.poll?.own ?? [];
   }
 
   /** The call keeps its order with the reads of the history, which also name the own choice. */

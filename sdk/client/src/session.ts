@@ -10,7 +10,7 @@ import { isGuest } from './logic/identity.js';
 import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
 import { type Envelope, hasStatus, messageOf } from './logic/messages.js';
 import { commandOf } from './logic/notices.js';
-import { inBlacklist, success } from './logic/outbox.js';
+import { success } from './logic/outbox.js';
 import { textOr } from './logic/payloads.js';
 import { SlowMode } from './logic/slow_mode.js';
 import { soon } from './soon.js';
@@ -347,7 +347,8 @@ export class Session implements Host {
     return this.persistence.allows(message);
   }
 
-  onSending({ chat, clientMsgNo, setting, bytes }: Omit<Outgoing, 'clientSeq' | 'stored'>): void {
+  onSending(outgoing: Omit<Outgoing, 'clientSeq' | 'stored'>): void {
+    const { chat, clientMsgNo, setting, bytes, keepUnread } = outgoing;
     this.persistence.outbox?.add(chat, clientMsgNo, bytes);
     const message = messageOf(
       {
@@ -360,6 +361,8 @@ export class Session implements Host {
         setting,
         redDot: true,
         syncOnce: false,
+        // The binary SEND of the adapter has no such flag.
+        ...(keepUnread && this.watching && { keepsUnread: true }),
       },
       bytes,
       this.api.uid,
@@ -369,8 +372,15 @@ export class Session implements Host {
     state.pending.set(clientMsgNo, { ...message, key: clientMsgNo, state: 'sending' });
     this.persistence.files.change(clientMsgNo);
     state.typing.sent();
+    this.slowMode.queued(outgoing, state.pending.values());
     this.slowMode.sent(chat, Date.now());
     this.changed();
+  }
+
+  outwaits(message: Outgoing, waitMs: number): boolean {
+    this.slowMode.rejected(message.chat, Date.now(), waitMs);
+    this.changed();
+    return this.slowMode.isPatient(message);
   }
 
   onRetry({ clientMsgNo }: Outgoing, reason: number): void {
@@ -380,9 +390,6 @@ export class Session implements Host {
   onResult(message: Pick<Outgoing, 'chat' | 'clientMsgNo'>, ack: Ack): void {
     if (ack.reason === success) this.slowMode.sent(message.chat, Date.now());
     else this.slowMode.rejected(message.chat, Date.now(), ack.retryAfterMs);
-    // No notice tells a watcher of a silence.
-    if (ack.reason === inBlacklist && this.crowds.has(message.chat))
-      this.directory.profileChanged(message.chat);
     this.persistence.waiting.finish(message, ack);
   }
 }

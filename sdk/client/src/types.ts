@@ -162,7 +162,7 @@ export interface Chat
    * The result has no `file` if the message is held, or stays in the storage after `close`.
    */
   sendFile(chat: ChatId, file: Blob | FileBytes, options?: FileOptions): Promise<ChatMessage>;
-  /** Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing. */
+  /** Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing, and marks nothing as read. */
   forward(
     message: ChatMessage,
     chat: ChatId,
@@ -172,6 +172,8 @@ export interface Chat
   upload(chat: ChatId, file: Blob | FileBytes, options?: UploadOptions): Promise<string>;
   /** Returns an address for a key, which lasts an hour. A browser saves the file as `name`. */
   link(chat: ChatId, key: string, name?: string): Promise<string>;
+  /** The user's waiting and failed messages, of all chats. `logout` discards them. */
+  unsent(): readonly ChatMessage[];
   /** Sends a failed message again. The node stores it at most once. */
   resend(message: ChatMessage): void;
   /** Removes a waiting or failed message, also from the storage and from other tabs. */

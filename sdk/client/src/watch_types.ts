@@ -2,7 +2,7 @@
 import type { ChatId } from './data_types.js';
 
 export interface WatchView {
-  /** It has `ended` if the group is not public, or if the user is barred from it. */
+  /** It has `ended` while the group is not public, or the user is barred. It returns by itself. */
   readonly state: 'starting' | 'watching' | 'ended';
   /** About how many are watching. It is 0 until the node has said that. */
   readonly watchers: number;
@@ -18,7 +18,7 @@ export interface GroupWatch {
   view(): WatchView;
   /** Keeps new messages out of the timeline, so that the user can read it, or call `loadOlder`. */
   pause(): void;
-  /** Goes on with the newest messages. After `ended`, it asks the node again. */
+  /** Goes on with the newest messages. After `ended`, it asks the node again at once. */
   resume(): void;
   close(): void;
 }

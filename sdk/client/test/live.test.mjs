@@ -11,12 +11,18 @@ const named = { channel_id: 'spin', channel_type: 2 };
 const range = (first, last) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
 const settings = { name: 'Spin', member_count: 1, public_read: 1, public_write: 1, slow_seconds: 0 };
 
+function pinnedPoll(chat) {
+  const { options, closed } = chat.poll(chat.pins(spin)[0].message);
+  return options.map((x) => x.votes + (x.chosen ? '*' : '')).join(' ') + (closed ? ' closed' : '');
+}
+
 /** It has the public group `spin`, of which the user is no member. */
 class LiveNode extends FakeNode {
   history = [];
   group = { ...named, ...settings, logo: '', extra: {}, role: 0, crowd: 1, watcher: 1,
     rights: { send: 'allowed', react: 'allowed', edit: 'allowed', recall: 'allowed' } };
   subReason = 1;
+  subWaitMs;
   sendResult;
 
   constructor(t) {
@@ -30,11 +36,26 @@ class LiveNode extends FakeNode {
         const older = this.history.filter((y) => y.message_seq <= (x.start_message_seq || Infinity));
         return { more: Number(older.length > x.limit), messages: older.slice(-x.limit) };
       },
+      '/messages': (x) => ({ messages: x.message_seqs.map((seq) => this.history[seq - 1]) }),
+      '/message/pins': () => ({ pin_version: 1, pins: [{ message: this.history[0], pinned_by: 'host', pinned_at_ms: 1 }] }),
     });
   }
 
+  /** Makes the user a member. */
+  list() {
+    this.group.watcher = undefined;
+    this.routes['/conversation/sync'] = () => ({ removed: [], cursor: 'c', more: 0, conversations: [conversation(0, named)] });
+  }
+
+  /** Stores a poll as the first message, and returns its totals. */
+  storePoll(totals, terms) {
+    const poll = { message_seq: 1, seq: 4, counts: [3, 1], voters: 4, ...totals };
+    this.store({ poll, payload: base64(JSON.stringify({ type: 1, content: 'When?', poll: { options: ['a', 'b'], ...terms } })) });
+    return poll;
+  }
+
   answer(method, params) {
-    if (method === 'subscribe') return { reasonCode: this.subReason };
+    if (method === 'subscribe') return { reasonCode: this.subReason, retryAfterMs: this.subWaitMs };
     if (method !== 'send' || params.channelId !== 'spin' || params.header.noPersist) return super.answer(method, params);
     this.attempts.push('spin');
     const seq = !this.sendResult && this.store({ from_uid: 'me', payload: params.payload });
@@ -220,7 +241,7 @@ it('keeps its messages during a pause, but not a recalled one', async (t) => {
   assert.deepEqual([shown(), watch.view().skips, chat.heard], [range(142, 241), [], range(41, 241)]);
 });
 
-it('keeps nothing after the end, and asks again only on request', async (t) => {
+it('keeps nothing after the end, and seldom asks again after a bar', async (t) => {
   const node = new LiveNode(t);
   const { chat, watch, shown } = await node.watch();
   node.say(2);
@@ -245,6 +266,117 @@ it('keeps nothing after the end, and asks again only on request', async (t) => {
   node.say(1);
   await node.pass();
   assert.deepEqual([shown(), node.traffic(), chat.chats()], [[], ['unsubscribe'], []]);
+});
+
+it('begins to watch when the group has become public', async (t) => {
+  const node = new LiveNode(t);
+  node.subReason = 3;
+  const { watch } = await node.watch();
+  assert.equal(watch.view().state, 'ended');
+  node.subReason = 1;
+  await node.pass(5500);
+  assert.equal(watch.view().state, 'watching');
+  node.event('watch_ended', { reason: 3 });
+  watch.close();
+  await node.pass();
+  node.traffic();
+  await node.pass(6000);
+  assert.deepEqual(node.traffic(), []);
+});
+
+for (const isMember of [false, true]) {
+  it(`tells a ${isMember ? 'member' : 'watcher'} of a silence and of its end`, async (t) => {
+    const node = new LiveNode(t);
+    if (isMember) node.list();
+    const { chat } = await node.watch();
+    for (const send of ['silenced', 'allowed']) {
+      node.group = { ...node.group, rights: { ...node.group.rights, send } };
+      node.notice('channelUpdate', { own_rights: 1 });
+      await node.pass();
+      assert.equal(chat.rights(spin).send, send);
+    }
+  });
+
+  it(`asks once for the wait that an earlier page of a ${isMember ? 'member' : 'watcher'} has begun`, async (t) => {
+    const node = new LiveNode(t);
+    Object.assign(node, { subWaitMs: 40_000 }).group.slow_seconds = 60;
+    if (isMember) node.list();
+    const chat = node.open();
+    if (!isMember) chat.watchGroup(spin);
+    chat.summary(spin);
+    chat.subscribe(() => chat.sendableAt(spin));
+    await node.pass(2000);
+    assert.deepEqual([Math.round((chat.sendableAt(spin) - Date.now()) / 1000), node.traffic().filter((x) => /subscribe/.test(x))],
+      [38, isMember ? ['subscribe', 'unsubscribe'] : ['subscribe']]);
+  });
+}
+
+it('sends a file, and the text behind it, after the waits of slow mode', async (t) => {
+  const node = new LiveNode(t);
+  const { chat } = await node.watch();
+  node.sendResult = { reasonCode: 11, retryAfterMs: 3000 };
+  chat.send(spin, { type: 8, content: '', url: ['a', 'b', 'c'].map((x) => x.repeat(32)).join('/'), name: 'a.pdf', size: 1 });
+  chat.send(spin, 'behind');
+  await node.pass(4000);
+  assert.deepEqual([chat.unsent().map((x) => x.state), node.attempts.length], [['sending', 'sending'], 2]);
+  node.sendResult = undefined;
+  await node.pass(3000);
+  assert.deepEqual([chat.unsent(), chat.heard], [[], [1, 2]]);
+});
+
+it('has the totals of a pinned poll outside of the page, also after a reconnect', async (t) => {
+  const node = new LiveNode(t);
+  const poll = node.storePoll({ own: [0] });
+  Object.assign(node.history[0], { reaction_seq: 2, reaction_counts: [{ emoji: 'x', count: 2 }] });
+  range(1, 120).forEach(() => node.store());
+  const { chat } = await node.watch();
+  node.state({ pin_version: 1, pinned_seqs: [1] });
+  await node.pass();
+  assert.deepEqual([pinnedPoll(chat), chat.reactions(chat.pins(spin)[0].message)[0].count], ['3* 1', 2]);
+  chat.cut();
+  Object.assign(poll, { seq: 9, counts: [3, 5], closed: 1 });
+  chat.restore();
+  await node.pass(2000);
+  assert.equal(pinnedPoll(chat), '3* 5 closed');
+});
+
+for (const cameLater of [false, true]) {
+  it(`shows the own vote when an old poll is pinned, and calls ${cameLater ? 'if it has never had' : 'not if it has had'} the poll`, async (t) => {
+    const node = new LiveNode(t);
+    const poll = node.storePoll({ own: [0] });
+    range(1, cameLater ? 40 : 1).forEach(() => node.store());
+    const { chat } = await node.watch();
+    node.say(120);
+    await node.pass();
+    node.state({ pin_version: 1, pinned_seqs: [1], pinned: { ...node.history[0], message_id: '701', poll: { ...poll, own: undefined } } });
+    await node.pass();
+    assert.deepEqual([pinnedPoll(chat), node.traffic()], ['3* 1', cameLater ? ['/message/pins'] : []]);
+  });
+}
+
+it('keeps the choices of another tab in a poll with several answers', async (t) => {
+  const node = new LiveNode(t);
+  const poll = node.storePoll({ own: [] }, { multiple: true });
+  node.routes['/poll/vote'] = (x) => ({ poll: Object.assign(poll, { own: x.options }) });
+  const { chat } = await node.watch();
+  const [message] = chat.timeline(spin).messages;
+  poll.own = [0];
+  await chat.choose(message, 1, true);
+  assert.deepEqual(poll.own, [0, 1]);
+  await chat.choose(message, 0, false);
+  assert.deepEqual(poll.own, [1]);
+});
+
+it('loads the totals of a poll that a search has found', async (t) => {
+  const node = new LiveNode(t);
+  node.list();
+  node.storePoll();
+  node.routes['/message/search'] = () => ({ total: 1, messages: [{ ...node.history[0], ...named, poll: undefined }] });
+  const chat = await node.start();
+  const { messages: [hit] } = await chat.search('when');
+  chat.poll(hit);
+  await node.pass();
+  assert.equal(chat.poll(hit).voters, 4);
 });
 
 it('lets a guest watch with ever new uids, but not become a user', async (t) => {

@@ -54,11 +54,18 @@ export const connectText = (
   login: Record<'uid' | 'token' | 'deviceId', string> & { deviceFlag: number },
 ): string => textOf('connect', login, 'connect');
 
-export const sendText = ({ chat, clientMsgNo, clientSeq, bytes, stored }: Outgoing): string =>
+export const sendText = ({
+  chat,
+  clientMsgNo,
+  clientSeq,
+  bytes,
+  stored,
+  keepUnread,
+}: Outgoing): string =>
   textOf(
     'send',
     {
-      header: { noPersist: !stored, redDot: stored },
+      header: { noPersist: !stored, redDot: stored, keepUnread },
       channelId: chat.id,
       channelType: chat.type,
       clientMsgNo,

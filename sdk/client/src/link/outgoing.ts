@@ -1,8 +1,15 @@
 import type { Judged } from '../logic/messages.js';
 import type { ChatId, ChatMessage } from '../types.js';
 
+/** How much of its chat a message marks as read. */
+export interface Answering {
+  /** The last message that the user had seen when writing this one. */
+  readonly seenTo?: number;
+  keepUnread?: boolean;
+}
+
 /** A message on its way to the node. */
-export interface Outgoing {
+export interface Outgoing extends Answering {
   readonly chat: ChatId;
   readonly clientMsgNo: string;
   /** Numbers the messages of one session. */

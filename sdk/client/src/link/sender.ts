@@ -4,7 +4,7 @@ import { commandType, utf8 } from '../logic/payloads.js';
 import { soon } from '../soon.js';
 import type { ChatId } from '../types.js';
 import type { Connection } from './connection.js';
-import type { Ack, Outgoing } from './outgoing.js';
+import type { Ack, Answering, Outgoing } from './outgoing.js';
 
 /** `wukongimjssdk` overflows the stack on larger payloads, also as their receiver. */
 const payloadBytesMax = 64 * 1024;
@@ -27,6 +27,8 @@ export interface SenderObserver {
   onResult(message: Outgoing, ack: Ack): void;
   /** The node has rejected the message for the moment. `allows` is asked again. */
   onRetry(message: Outgoing, reason: number): void;
+  /** Slow mode has rejected the message. Returns true if it is sent again after the wait. */
+  outwaits(message: Outgoing, waitMs: number): boolean;
   /** After it has returned false, the observer must call `flush` or `finish`. */
   allows(message: Outgoing): boolean;
 }
@@ -45,8 +47,14 @@ export class Sender {
   ) {}
 
   /** A message that is not `stored` is sent once, and only while the user is logged in. */
-  send(chat: ChatId, bytes: Uint8Array, stored: boolean, clientMsgNo?: string): Outgoing {
-    const message = this.make(chat, bytes, stored, clientMsgNo);
+  send(
+    chat: ChatId,
+    bytes: Uint8Array,
+    stored: boolean,
+    clientMsgNo?: string,
+    answering?: Answering,
+  ): Outgoing {
+    const message = Object.assign(this.make(chat, bytes, stored, clientMsgNo), answering);
     this.submit(message);
     return message;
   }
@@ -82,12 +90,17 @@ export class Sender {
       done(ack);
       return false;
     }
-    if (!this.outbox.retries(clientSeq, ack.reason, Date.now())) {
+    const { reason, retryAfterMs: waitMs } = ack;
+    const message = this.outbox.find((x) => x.clientSeq === clientSeq)?.packet;
+    if (message && waitMs && this.observer.outwaits(message, waitMs)) {
+      this.outbox.postpone(clientSeq, waitMs, Date.now());
+      this.observer.onRetry(message, rateLimit);
+    } else if (this.outbox.retries(clientSeq, reason, Date.now())) {
+      if (message) this.observer.onRetry(message, reason);
+    } else {
       this.finish(clientSeq, ack);
       return true;
     }
-    const item = this.outbox.find((x) => x.clientSeq === clientSeq);
-    if (item) this.observer.onRetry(item.packet, ack.reason);
     this.flush();
     return false;
   }

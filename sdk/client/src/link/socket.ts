@@ -3,6 +3,7 @@ import { randomId } from '../logic/ids.js';
 import type { Envelope } from '../logic/messages.js';
 import { success, systemError } from '../logic/outbox.js';
 import type { Session } from '../session.js';
+import { spareUnseen } from '../sync/answers.js';
 import type { ChatId, SocketClass } from '../types.js';
 import { Connection } from './connection.js';
 import {
@@ -50,6 +51,7 @@ class SocketConnection extends Connection implements Watching {
   }
 
   transmit(message: Outgoing): void {
+    if (message.stored) spareUnseen(this.session, message);
     this.write(sendText(message));
   }
 

@@ -4,6 +4,8 @@ import type { Profile } from '../types.js';
 import type { Access } from './access.js';
 import type { ChatState } from './chat_state.js';
 import type { MessageRow } from './messages.js';
+import { applyTotals } from './reaction_notices.js';
+import type { CountsRow } from './reactions.js';
 
 type Flag =
   | 'public_read'
@@ -68,12 +70,20 @@ export function accessAfter(access: Access, { silenced }: Profile, x: GroupState
   return { ...access, rights };
 }
 
-/** The pins must be read only if one of them is neither loaded nor in the event. */
-export function takePins(state: ChatState, x: GroupState, now: number): void {
+/**
+ * The pins must be read only if one of them is neither loaded nor in the event, or if it can have
+ * an own vote that this page does not know. It knows those from the message `knownFrom` on.
+ */
+export function takePins(state: ChatState, x: GroupState, now: number, knownFrom: number): void {
   const { pins } = state;
   if (x.pin_version <= pins.version) return;
   const { message_id: id = '', ...row } = x.pinned ?? {};
   const carried = x.pinned && state.convert({ ...row, message_idstr: id } as MessageRow, false);
+  if (carried && !state.loaded(carried.seq)) {
+    const { reaction_seq, poll } = row as MessageRow;
+    applyTotals(state, { counts: reaction_seq ? [row as CountsRow] : [], polls: poll && [poll] });
+    pins.stale ||= !!poll?.voters && carried.seq < knownFrom;
+  }
   const before = pins.after(0);
   const all = x.pinned_seqs.flatMap((seq) => {
     const message = state.loaded(seq) ?? (carried?.seq === seq ? carried : undefined);

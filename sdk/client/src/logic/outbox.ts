@@ -26,6 +26,9 @@ const recoveryCount = 50;
 /** While they do, a message that is not allowed yet keeps its turn for this long. */
 const turnMs = 1000;
 
+/** Slow mode can be turned off during a long wait, so a message asks again after this time. */
+const postponeMaxMs = 30_000;
+
 /** The node answers within 5 seconds. After this time, the connection is considered dead. */
 export const ackWaitMs = 10_000;
 
@@ -105,6 +108,13 @@ export class Outbox<Packet extends { clientSeq: number }> {
     item.mayBeStored = true;
     item.deadline = now + backoff(item.failures);
     return item.failures < attemptsMax;
+  }
+
+  /** Sends a rejected packet again after a wait. Only its own chat waits with it. */
+  postpone(clientSeq: number, waitMs: number, now: number): void {
+    const item = this.heads().find((x) => x.packet.clientSeq === clientSeq);
+    if (item)
+      Object.assign(item, { inFlight: false, deadline: now + Math.min(waitMs, postponeMaxMs) });
   }
 
   remove(clientSeq: number): Packet | undefined {

@@ -27,6 +27,10 @@ export function pollIn({ type, content, poll }: Payload = {}): NewPoll | undefin
   return { question: content, options, ...terms, ...(end > 0 && { closesAt: end * 1000 }) };
 }
 
+/** A copy of a poll would begin without its votes, so it becomes a text with its options. */
+export const forwardedText = ({ text, payload }: ChatMessage): string =>
+  [text, ...(pollIn(payload)?.options.map((x) => `• ${x}`) ?? [])].join('\n');
+
 export function payloadOfPoll({ question, options, multiple, anonymous, closesAt }: NewPoll) {
   const end = closesAt === undefined ? undefined : Math.ceil(closesAt / 1000);
   const poll = { options, multiple, anonymous, closes_at: end };

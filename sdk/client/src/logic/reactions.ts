@@ -133,6 +133,12 @@ export class Reactions {
     this.polls.rows.delete(messageSeq);
   }
 
+  /** Is true if the user has reacted or voted. The totals of an event do not say that. */
+  hasOwn(messageSeq: number): boolean {
+    const own = this.byMessage.get(messageSeq)?.rows.get(this.uid());
+    return !!own?.emoji || !!this.polls.rows.get(messageSeq)?.own?.length;
+  }
+
   /** Drops all that belongs to other messages. */
   retain(isKept: (messageSeq: number) => boolean): void {
     [...this.byMessage.keys(), ...this.polls.rows.keys()]

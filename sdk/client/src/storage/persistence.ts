@@ -280,7 +280,7 @@ export class Persistence {
     return unsent;
   }
 
-  private unsent(): ChatMessage[] {
+  unsent(): ChatMessage[] {
     return this.session.list
       .all()
       .flatMap((x) => [...x.state.pending.values()])

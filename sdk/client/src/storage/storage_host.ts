@@ -3,6 +3,7 @@ import type { Link } from '../link/link.js';
 import type { Ack, Outgoing } from '../link/outgoing.js';
 import type { Listeners } from '../listeners.js';
 import type { GetterCache } from '../logic/getter_cache.js';
+import type { SlowMode } from '../logic/slow_mode.js';
 import type { Account } from '../sync/account.js';
 import type { ChatList } from '../sync/chat_list.js';
 import type { ChatLoader } from '../sync/chat_loader.js';
@@ -23,6 +24,7 @@ export interface StorageHost<Parts = unknown> extends Host, Pick<Link, 'sender' 
   readonly list: ChatList;
   readonly directory: Directory;
   readonly files: Files;
+  readonly slowMode: SlowMode;
   readonly persistence: Parts;
   changed(draftOf?: ChatId): void;
   touch(chat: ChatId, change: (loader: ChatLoader) => void): void;

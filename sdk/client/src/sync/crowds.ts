@@ -1,6 +1,8 @@
 import type { Watching } from '../link/link.js';
+import type { Ack } from '../link/outgoing.js';
 import { changeEvents, takeChange } from '../logic/endings.js';
 import { type GroupState, takePins } from '../logic/group_state.js';
+import { isGuest } from '../logic/identity.js';
 import { chatOf, groupType, type Named } from '../logic/ids.js';
 import type { Notice } from '../logic/notices.js';
 import { takeTotals } from '../logic/reaction_notices.js';
@@ -33,6 +35,8 @@ export class Crowds {
   /** The watched groups of which the node has said that the user is a member. */
   private readonly joined = new Set<string>();
   private readonly watches = new Map<string, Watch>();
+  /** The groups for which the node has named the wait of slow mode. */
+  private readonly askedForWait = new Set<string>();
 
   constructor(private readonly host: CrowdHost) {}
 
@@ -53,7 +57,8 @@ export class Crowds {
 
   /** Is true for a notice that needs no call. The next sync of the list brings the rest. */
   covers({ name, chat, param, feed }: Notice): boolean {
-    if (chat?.type !== groupType || !this.host.watching || param.removed) return false;
+    if (chat?.type !== groupType || !this.host.watching || param.removed || param.own_rights)
+      return false;
     if (!this.host.list.find(chat)?.state.listed) return false;
     const isBare = name === 'syncMessageReaction' && !feed;
     if (isBare) this.host.directory.profile(chat); // Only the profile says that it is a crowd.
@@ -67,7 +72,8 @@ export class Crowds {
     if (!watching || group.type !== groupType)
       throw new TypeError('watchGroup needs a group, and @jindou/client');
     const watch =
-      this.watches.get(group.id) ?? new Watch(group, this.host, () => watching.subscribe(group));
+      this.watches.get(group.id) ??
+      new Watch(group, this.host, () => this.subscribe(watching, group));
     this.watches.set(group.id, watch);
     watch.users += 1;
     directory.profile(group);
@@ -81,6 +87,15 @@ export class Crowds {
         isOpen = false;
       },
     };
+  }
+
+  /** Only a SUB says whether an earlier page has begun a wait of slow mode. */
+  askForWait(chat: ChatId): void {
+    const { watching, directory } = this.host;
+    if (!watching || !this.host.connected() || directory.pauseMs(chat) === 0) return;
+    if (this.askedForWait.has(chat.id) || this.isWatched(chat)) return;
+    void this.subscribe(watching, chat);
+    if (directory.knownProfile(chat).publicRead) void watching.unsubscribe(chat);
   }
 
   onGroup(row: ProfileRow): void {
@@ -98,7 +113,7 @@ export class Crowds {
     const chat = chatOf(event as unknown as Named);
     const watch = this.isWatched(chat) ? this.watches.get(chat.id) : undefined;
     if (type === 'messages_skipped') watch?.read();
-    else if (type === 'watch_ended') watch?.end();
+    else if (type === 'watch_ended') watch?.end('ended', Number(event.reason));
     else if (type === 'group_state') this.onState(chat, event as unknown as GroupState, watch);
     else if (changeEvents.includes(type) && this.has(chat)) this.onChange(chat, type, event);
     return true;
@@ -116,6 +131,23 @@ export class Crowds {
   stop(): void {
     this.watches.forEach((x) => x.stop());
     this.known.forEach((x) => clearTimeout(x.timer));
+  }
+
+  private async subscribe(watching: Watching, group: ChatId): Promise<Ack> {
+    this.askedForWait.add(group.id);
+    const ack = await watching.subscribe(group);
+    if (ack.retryAfterMs)
+      this.takeWait(group, ack.retryAfterMs).catch((x: unknown) => this.host.failed(x));
+    return ack;
+  }
+
+  /** The wait needs the group's pause and the user's role. */
+  private async takeWait(group: ChatId, waitMs: number): Promise<void> {
+    const { directory, slowMode } = this.host;
+    const now = Date.now();
+    if (directory.pauseMs(group) === 0) await directory.freshProfile(group);
+    if (directory.pauseMs(group) > 0) slowMode.rejected(group, now, waitMs);
+    this.host.changed();
   }
 
   /** A group that stops being a crowd sends no event, and an event can be lost. */
@@ -146,7 +178,8 @@ export class Crowds {
     if (watch) watch.watchers = event.watchers;
     this.host.directory.takeState(chat, event);
     this.inOrder(chat, ({ state }) => {
-      takePins(state, event, this.host.api.nodeTime());
+      const { api } = this.host;
+      takePins(state, event, api.nodeTime(), isGuest(api.uid) ? 0 : (watch?.knownFrom ?? Infinity));
       takeTotals(state, event.totals);
     });
   }

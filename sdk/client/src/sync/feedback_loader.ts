@@ -78,12 +78,13 @@ export class FeedbackLoader {
 
   private async loadPins(): Promise<void> {
     const { state, api } = this;
-    const { previewBytes } = this.history;
+    // A live chat shows the whole pinned message, and cannot load the rest.
+    const previewBytes = state.observer.isWatched?.(state.chat) ? 0 : this.history.previewBytes;
     const page = await api.call('/message/pins', {
       ...named(state.chat),
-      reactions_max: 0,
       ...(previewBytes > 0 && { preview_bytes: previewBytes }),
     });
+    page.pins.forEach(({ message: row }) => state.reactions.read(row, false));
     const all = page.pins.map(({ message: row, pinned_by: by, pinned_at_ms: time }) => ({
       by,
       time,

@@ -1,7 +1,7 @@
 import { ChatError } from '../api.js';
 import type { Ack } from '../link/outgoing.js';
 import { chatKey } from '../logic/ids.js';
-import { rateLimit, success, systemError } from '../logic/outbox.js';
+import { inBlacklist, rateLimit, success, systemError } from '../logic/outbox.js';
 import { messagesMax } from '../logic/window.js';
 import type { StorageHost } from '../storage/storage_host.js';
 import type { ChatId } from '../types.js';
@@ -14,6 +14,10 @@ const gapWaitMs = 2000;
 
 const skipsMax = 10;
 
+/** The node tells nobody that a group has become public, or that a bar has ended. So the client asks. */
+const askAgainMs = 4000;
+const askAgainBarredMs = 20_000;
+
 /**
  * Keeps one watched group current. Its only repair is to read the newest page, which replaces all
  * loaded messages. So no edit or recall can be missed, and a repair costs one call.
@@ -22,6 +26,8 @@ export class Watch {
   watchers = 0;
   /** The number of `watchGroup` calls that are not closed. */
   users = 0;
+  /** This page has had all messages from this one on. */
+  knownFrom = Infinity;
   private phase: WatchView['state'] = 'starting';
   private paused = false;
   private skips: readonly number[] = [];
@@ -29,6 +35,7 @@ export class Watch {
   private mustRead = true;
   private job: Job;
   private gapTimer?: ReturnType<typeof setTimeout>;
+  private askTimer?: ReturnType<typeof setTimeout>;
 
   constructor(
     readonly chat: ChatId,
@@ -47,7 +54,7 @@ export class Watch {
 
   /** A new job does not wait for the response on a connection that has ended. */
   restart(): void {
-    this.job.stop();
+    this.stop();
     this.subscribed = false;
     this.mustRead = true;
     this.job = this.start();
@@ -74,7 +81,10 @@ export class Watch {
     if (!state.window.loaded) return this.read();
     if (!state.isOnlyWatched) return;
     const { released = 0, newest, hasGap } = state.sequencer;
-    state.reactions.retain((seq) => seq > released || !!state.loaded(seq));
+    // A message can be pinned long after it has left the page.
+    state.reactions.retain(
+      (seq) => seq > released || !!state.loaded(seq) || state.reactions.hasOwn(seq),
+    );
     if (!hasGap || this.gapTimer) return;
     this.gapTimer = setTimeout(() => {
       this.gapTimer = undefined;
@@ -84,17 +94,22 @@ export class Watch {
   }
 
   /** A user who may no longer read the group keeps none of its messages. */
-  end(phase: WatchView['state'] = 'ended'): void {
+  end(phase: WatchView['state'] = 'ended', reason?: number): void {
     const { state } = this.loader;
     this.stop();
-    Object.assign(this, { phase, paused: false, watchers: 0, skips: [] });
+    Object.assign(this, { phase, paused: false, watchers: 0, skips: [], knownFrom: Infinity });
     Object.assign(state.window, { frozen: false, limit: messagesMax });
     if (!state.listed) this.host.list.remove(this.chat, 'left');
+    // The viewers of a group must not all ask at the same moment.
+    const waitMs =
+      (reason === inBlacklist ? askAgainBarredMs : askAgainMs) * (0.75 + Math.random() / 2);
+    if (this.users > 0) this.askTimer = setTimeout(() => this.restart(), waitMs);
     this.host.changed();
   }
 
   stop(): void {
     this.job.stop();
+    clearTimeout(this.askTimer);
     clearTimeout(this.gapTimer);
     this.gapTimer = undefined;
   }
@@ -116,7 +131,7 @@ export class Watch {
       if (!isWanted()) return;
       if (reason === rateLimit || reason === systemError)
         throw new ChatError(503, 'unavailable', `cannot watch ${chatKey(this.chat)} now`);
-      if (reason !== success) return this.end();
+      if (reason !== success) return this.end('ended', reason);
       this.subscribed = true;
       if (this.phase === 'ended') this.host.directory.profileChanged(this.chat);
     }
@@ -130,8 +145,19 @@ export class Watch {
     });
     if (!isWanted()) return;
     this.phase = 'watching';
+    this.afterPage(!!skip);
     if (skip) this.skips = [...this.skips, skip].slice(-skipsMax);
     state.window.frozen = this.paused;
     if (state.isOnlyWatched) state.window.limit = pageRowsMax;
+  }
+
+  /** The page has not repaired the pins outside of it. */
+  private afterPage(hasSkipped: boolean): void {
+    const { window, pins, isOnlyWatched } = this.loader.state;
+    const isFirst = this.knownFrom === Infinity;
+    if (isFirst || hasSkipped) this.knownFrom = window.messages()[0]?.seq ?? 0;
+    pins.stale ||=
+      !isFirst && isOnlyWatched && pins.after(0).some((x) => !window.find(x.message.seq));
+    this.loader.check();
   }
 }
