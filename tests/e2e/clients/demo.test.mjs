@@ -60,8 +60,15 @@ test('the links of the banner open a chat, but only with the secret', async (t) 
   await tab.logIn(second, secret);
   await tab.endsWith('first\nsecond');
   assert.equal(await tab.page.locator('.mine').count(), 0);
+  await tab.page.locator('jindou-chat').evaluate((x) => void x.chat.send({ id: 'no-such-group', type: 2 }, 'lost'));
+  await tab.shows('.chats .row', 'lost');
+  const questions = [];
+  tab.page.on('dialog', (x) => questions.push(x.message()) === 1 ? x.dismiss() : x.accept());
+  await tab.click('Log out');
+  await tab.is('online');
   await tab.click('Log out');
   await tab.page.waitForSelector('.login');
+  assert.deepEqual(questions.map((x) => /not sent yet/.test(x)), [true, true]);
   assert.equal(await tab.page.evaluate('JSON.stringify([sessionStorage, localStorage])'), '[{},{}]');
   assert.deepEqual(tab.problems, []);
 });

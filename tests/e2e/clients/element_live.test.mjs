@@ -84,12 +84,17 @@ test('a guest watches the example, and the coach deals with a rude viewer', asyn
   assert.deepEqual(await ben.texts(), []);
   const bars = () => own.must('/channel/bars', { channel_id: 'spin', ...inGroup });
   assert.deepEqual((await bars()).barred, ['ben']);
-  await choose(coach, 'Boo', 'Let Ben Wu write again');
-  await coach.shows('.toast', 'This user can write again.');
-  assert.deepEqual(Object.values(await bars()).flat(), []);
+  await guest.act('Boo', 'React');
+  await guest.shows('.toast', 'Log in to do this.');
   await coach.act('Boo', 'Recall');
   await coach.click('Recall', 'dialog');
   await guest.lacks('.message', 'Boo');
+  await coach.click('Barred and silenced users');
+  await coach.shows('dialog .member', /Ben Wu.*Barred · Silenced/);
+  await coach.view('live-sanctions');
+  await coach.click('Undo');
+  await coach.shows('dialog', 'Nobody is barred or silenced.');
+  assert.deepEqual(Object.values(await bars()).flat(), []);
   await settleChats(own, [guest]);
   assert.deepEqual(guest.urls.slice(requests), []);
   assert.deepEqual([guest, ben, coach].flatMap((x) => [...x.problems, ...x.printed]), []);
@@ -139,6 +144,11 @@ test('the list follows the newest message, pauses, and lets a viewer report and 
   await sendAs(node, 'host', 'show', JSON.stringify({ type: 1, content: 'Faster?', poll: { options: ['Yes', 'No'] } }), inGroup);
   await tab.page.locator('.poll-option', { hasText: 'Yes' }).tap();
   await tab.shows('.poll-footer', '1');
+  // The option with the focus leaves the list.
+  for (let i = 1; i <= 101; i += 1)
+    await sendText(node, 'host', 'show', `More ${i}.`, inGroup);
+  await tab.endsWith('More 101.');
+  await tab.lacks('.follow');
   await tab.view('live-poll');
 
   const poll = { type: 1, content: 'Louder?', poll: { options: ['Much', 'A bit'] } };
@@ -153,13 +163,38 @@ test('the list follows the newest message, pauses, and lets a viewer report and 
   await node.must('/message/pin', { channel_id: 'show', ...inGroup, login_uid: 'host', message_id, pinned: 1 });
   await tab.shows('.pin-bar .poll-option', 'Much');
 
-  await node.must('/channel/silence', { channel_id: 'show', ...inGroup, member_uid: 'ann', silenced: 1 });
-  await say(tab, 'Hello');
+  const silence = (silenced) => node.must('/channel/silence', { channel_id: 'show', ...inGroup, member_uid: 'ann', silenced });
+  await silence(1);
   await tab.shows('.barrier', 'You have been silenced');
+  await silence(0);
+  await tab.lacks('.barrier');
 
   await node.must('/channel/set', { channel_id: 'show', public_read: 0 });
   await tab.shows('[role=status]', 'not open to viewers');
   assert.deepEqual([await tab.texts(), tab.problems], [[], []]);
+});
+
+test('a tall pinned poll leaves room for the chat, and every menu is in view', async (t) => {
+  const group = { channel_id: 'tall', ...inGroup };
+  await node.must('/channel/set', { channel_id: 'tall', admins: ['host'], public_read: 1, public_write: 1 });
+  const payload = { type: 1, content: 'Which?', poll: { options: [...'abcdefghij'] } };
+  const { message_idstr: message_id } = (await node.must('/message/send', { ...group, from_uid: 'u1', payload })).data;
+  await node.must('/message/pin', { ...group, login_uid: 'host', message_id, pinned: 1 });
+  await sendText(node, 'u2', 'tall', 'Newest', inGroup);
+  const tab = await site.open(t, browser, { html: site.element('host', 'live="tall"'), css: `${css} jindou-chat { height: 100vh }` },
+    { ...phone, viewport: { width: 390, height: 720 } });
+  const isOnTop = (selector) => tab.page.locator(selector).evaluate((x) => {
+    const { left, right, top, bottom } = x.getBoundingClientRect();
+    return [[left + 12, top + 8], [right - 12, bottom - 8]].every((at) => x.contains(x.getRootNode().elementFromPoint(...at)));
+  });
+
+  await tab.page.locator('.pin-bar .text').tap();
+  await tab.page.locator('.pin-bar').getByRole('button', { name: 'React', exact: true }).tap();
+  await tab.view('live-pinned-emojis');
+  assert.deepEqual([await isOnTop('.emojis'), await isOnTop('.timeline .message:has-text("Newest")')], [true, true]);
+  await tab.act('Newest', 'More');
+  await tab.view('live-menu');
+  assert.ok(await isOnTop('.menu'));
 });
 
 test('an administrator sets slow mode in an ordinary group, and the field of a member shows the wait', async (t) => {
@@ -176,13 +211,10 @@ test('an administrator sets slow mode in an ordinary group, and the field of a m
   await settleChats(node, [ben]);
   assert.deepEqual([await ben.page.inputValue('textarea'), (await ben.texts()).at(-1)], ['Second', 'First']);
 
-  // A new page does not know the last message's time, so the node names the wait.
   await ben.page.reload();
-  await say(ben, 'Third');
-  await ben.shows('.failure', 'too fast');
-  await ben.shows('[role=timer]', 'write again');
+  await ben.shows('[role=timer]', /write again in (60|59) min/);
   await admin.page.getByLabel('Slow mode').selectOption('0');
   await ben.lacks('[role=timer]');
-  await ben.click('Try again');
+  await say(ben, 'Third');
   await admin.endsWith('Third');
 });

@@ -65,6 +65,21 @@ test('Forward, New chat and the search find an old chat without loading the list
   assert.deepEqual(tab.problems, []);
 });
 
+test('the search finds a deleted group, also if all chats are loaded', async (t) => {
+  const group = { channel_id: 'choir', channel_type: 2 };
+  await node.must('/channel/set', { channel_id: 'choir', name: 'Choir', members: ['bea', 'cem'] });
+  await sendText(node, 'cem', 'choir', 'Hello', { channel_type: 2 });
+  await becomes(async () => (await node.must('/conversation/channels', { uid: 'bea' })).length, 1);
+  await node.must('/conversations/delete', { uid: 'bea', ...group });
+  const tab = await site.open(t, browser, { html: site.element('bea') });
+  await tab.is('online');
+  await tab.page.fill('#search', 'choir');
+  await tab.page.locator('.chats .row', { hasText: 'Choir' }).click();
+  await tab.say('Back');
+  await tab.page.fill('#search', '');
+  await tab.shows('.chats .row', /Choir.*Back/);
+});
+
 test('a node without the call is searched page by page', async (t) => {
   const tab = await open(t);
   await tab.page.route('**/conversation/search', (x) => x.continue({ url: `${site.api}/unknown` }));

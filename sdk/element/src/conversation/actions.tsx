@@ -13,6 +13,7 @@ import { nameOf } from '../text/names';
 import { readable } from '../text/plain';
 import { isText } from '../text/previews';
 import { focusMessage } from './focus';
+import { forUsers } from './guests';
 import { pinChoice } from './pins';
 import type { Target } from './target';
 import { discard } from './unsent';
@@ -95,7 +96,7 @@ export function removingActionsOf(session: Session, rights: Rights): Action[] {
       label: 'report',
       icon: 'flag',
       keys: ['!'],
-      run: () => report(session, message),
+      run: forUsers(session, () => report(session, message)),
     },
     ...(rights.maySilence ? silencingActionsOf(session, message) : []),
     mayBar && {
@@ -143,7 +144,12 @@ export function actionsOf(
     : [
         can.profiles &&
           mayReact &&
-          has('reactions') && { label: 'react', icon: 'smile', keys: ['+', '='], run: pickEmoji },
+          has('reactions') && {
+            label: 'react',
+            icon: 'smile',
+            keys: ['+', '='],
+            run: forUsers(session, pickEmoji),
+          },
         has('replies') &&
           mayReply && {
             label: 'reply',
@@ -188,7 +194,14 @@ export const keysOf =
     }
   };
 
-export function ActionButtons({ message, actions }: { message: ChatMessage; actions: Action[] }) {
+interface ButtonsProps {
+  message: ChatMessage;
+  actions: Action[];
+  /** Is called when the bar appears. */
+  onShown?: (bar: HTMLElement | null) => void;
+}
+
+export function ActionButtons({ message, actions, onShown }: ButtonsProps) {
   const session = useSession();
   const { chat, t, messageActions } = session;
   const inMenu = [
@@ -201,7 +214,7 @@ export function ActionButtons({ message, actions }: { message: ChatMessage; acti
   }
   if (actions.length + inMenu.length === 0) return null;
   return (
-    <div class="actions">
+    <div class="actions" ref={onShown}>
       {actions
         .filter((x) => !x.inMenu)
         .map((x) => (

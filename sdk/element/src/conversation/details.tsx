@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { askToBlock, LeaveDialog } from '../dialogs/blocks';
 import { ProfileDialog } from '../dialogs/profile';
 import { report } from '../dialogs/report';
+import { SanctionsDialog } from '../dialogs/sanctions';
 import { useLayer } from '../frame/layers';
 import { useSession } from '../frame/session';
 import { askToDelete } from '../list/chat_menu';
@@ -62,6 +63,9 @@ function GroupSettings({ id }: { id: ChatId }) {
         </Switch>
       )}
       {may(chat, id, 'setReadOnly') && <SlowSetting id={id} />}
+      {id.type === 2 &&
+        may(chat, id, 'silence') &&
+        item('block', t('sanctions'), () => dialog.set(() => <SanctionsDialog id={id} />), '')}
     </>
   );
 }

@@ -7,8 +7,8 @@ import { useChanges } from '../store';
 export const focusMessage = (part: Element | null) =>
   part?.closest<HTMLElement>('.message')?.focus({ preventScroll: true });
 
-/** Returns the handlers for the element around the list. */
-export function useFocusKeeping(box: { current: HTMLElement | null }) {
+/** Returns the handlers for the element around the list. With `toList`, no message gets the focus. */
+export function useFocusKeeping(box: { current: HTMLElement | null }, toList = false) {
   const { root, dialog, mayFocus } = useSession();
   const last = useRef<{ element: HTMLElement; message: HTMLElement | null }>(undefined);
   useChanges(dialog);
@@ -18,10 +18,10 @@ export function useFocusKeeping(box: { current: HTMLElement | null }) {
     last.current = undefined;
     // The frame has the focus only because nothing else has it, and a closed dialog loses it.
     if (!root.activeElement?.matches(':not(.frame, dialog:not([open]) *)') && mayFocus()) {
-      (message?.isConnected
+      const next = message?.isConnected
         ? message
-        : box.current?.querySelector<HTMLElement>('.message[tabindex="0"]')
-      )?.focus({ preventScroll: true });
+        : box.current?.querySelector<HTMLElement>('.message[tabindex="0"]');
+      (toList ? box.current : next)?.focus({ preventScroll: true });
     }
   });
 

@@ -8,9 +8,7 @@ import { LiveAvatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { Icon, IconButton } from '../parts/icon';
 import { dotted, handleOf, shownName } from '../text/names';
-import { may, maySilence, ranks } from './rights';
-
-const pageRows = 100;
+import { may, maySilence, memberPageRows, ranks } from './rights';
 
 function MemberActions({ id, member }: { id: ChatId; member: Member }) {
   const session = useSession();
@@ -53,7 +51,7 @@ function MemberActions({ id, member }: { id: ChatId; member: Member }) {
 export function Members({ id }: { id: ChatId }) {
   const session = useSession();
   const { chat, t, has, openChat, single, dialog, shownGroup } = session;
-  const [rows, setRows] = useState(pageRows);
+  const [rows, setRows] = useState(memberPageRows);
   // eslint-disable-next-line react-hooks/exhaustive-deps -- Each chat has its own component, but `id` can be a new object.
   useEffect(() => shownGroup.set(id), []);
   // `useEffect` cleans up after the next paint, when another group can be shown already.
@@ -102,7 +100,7 @@ export function Members({ id }: { id: ChatId }) {
         )}
       </ul>
       {members.length > rows && (
-        <button class="link" onClick={() => setRows(rows + pageRows)}>
+        <button class="link" onClick={() => setRows(rows + memberPageRows)}>
           {t('moreMembers')}
         </button>
       )}

@@ -2,6 +2,7 @@
 import type { ChatId, ChatMessage } from '@jindou/client';
 
 import type { Session } from '../frame/session';
+import { offersReacting } from './guests';
 import { mayPin, pinsOf } from './pins';
 import { may, mayBar, mayChange, maySilenceSender, writingBarrier } from './rights';
 
@@ -12,7 +13,7 @@ export function rightsIn(session: Session, id: ChatId) {
   const { reports } = chat.features();
   const hasEdits = can.edit && has('edits');
   const pins = pinsOf(session, id);
-  const rightsInChat = { mayReply: !writingBarrier(chat, id), mayReact: may(chat, id, 'react') };
+  const rightsInChat = { mayReply: !writingBarrier(chat, id), mayReact: offersReacting(chat, id) };
   const isPinned = (x: ChatMessage) => pins.some((pin) => pin.message.seq === x.seq);
   return (x: ChatMessage) => ({
     ...rightsInChat,

@@ -9,6 +9,7 @@ import { useChanges } from '../store';
 import { dotted } from '../text/names';
 import { oneLine } from '../text/plain';
 import { clockText, dateText } from '../text/times';
+import { forUsers, offersReacting } from './guests';
 import { may } from './rights';
 
 interface Props {
@@ -51,7 +52,8 @@ function PollFooter({ message, poll }: Props & { poll: PollState }) {
 }
 
 export function Poll({ message }: Props) {
-  const { chat, t, attempt } = useSession();
+  const session = useSession();
+  const { chat, t, attempt } = session;
   useChanges(chat);
   // The choice that is on its way. A second tap builds on it.
   const [sent, setSent] = useState<readonly number[]>();
@@ -60,14 +62,18 @@ export function Poll({ message }: Props) {
   if (!poll) return null;
   const { options, voters, multiple, anonymous, closed, votesHidden } = poll;
   const own = sent ?? options.flatMap((x, i) => (x.chosen ? i : []));
-  const isOpen = !closed && message.state === 'sent' && may(chat, message.chat, 'react');
+  const isOpen = !closed && message.state === 'sent' && offersReacting(chat, message.chat);
 
   function toggle(option: number) {
     const others = multiple ? own.filter((x) => x !== option) : [];
     const choice = own.includes(option) ? others : [...others, option];
     const tap = ++taps.current;
     setSent(choice);
-    attempt(chat.vote(message, choice).finally(() => tap === taps.current && setSent(undefined)));
+    attempt(
+      chat
+        .choose(message, option, !own.includes(option))
+        .finally(() => tap === taps.current && setSent(undefined)),
+    );
   }
 
   return (
@@ -83,7 +89,7 @@ export function Poll({ message }: Props) {
           // With `disabled`, the button would lose the focus when the poll closes.
           aria-disabled={!isOpen}
           aria-pressed={own.includes(i)}
-          onClick={(e) => isOpen && e.detail < 2 && toggle(i)}>
+          onClick={(e) => isOpen && e.detail < 2 && forUsers(session, () => toggle(i))()}>
           <span class={multiple ? 'poll-mark square' : 'poll-mark'}>
             {own.includes(i) && <Icon name="check" />}
           </span>

@@ -8,13 +8,14 @@ import { type Session, useSession } from '../frame/session';
 import { directedKey } from '../frame/shortcuts';
 import { Dialog } from '../parts/dialog';
 import { onEscape } from '../parts/escape';
+import { fit } from '../parts/fit';
 import { IconButton } from '../parts/icon';
 import { useChanges } from '../store';
 import { nameOf } from '../text/names';
 import { isolated, oneLine } from '../text/plain';
 import { EmojiGrid } from './emoji_picker';
 import { focusMessage } from './focus';
-import { may } from './rights';
+import { forUsers, offersReacting } from './guests';
 
 const choices = ['👍', '❤️', '😂', '😮', '😢', '🎉', '🙏'];
 
@@ -62,8 +63,8 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
             aria-pressed={emoji === own}
             title={names}
             aria-label={`${emoji} ${count} ${names}`}
-            disabled={!can.profiles || !has('reactions') || !may(chat, message.chat, 'react')}
-            onClick={() => toggle(session, message, emoji)}>
+            disabled={!can.profiles || !has('reactions') || !offersReacting(chat, message.chat)}
+            onClick={forUsers(session, () => toggle(session, message, emoji))}>
             <bdi>{oneLine(emoji)}</bdi>
             {t.number(count)}
           </button>
@@ -100,6 +101,7 @@ export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClos
   const box = useRef<HTMLDivElement>(null);
   const buttons = () => [...(box.current?.querySelectorAll('button') ?? [])];
   const own = ownEmoji(chat, message);
+  useLayoutEffect(() => fit(box.current as HTMLElement), []);
   // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the opening of the picker moves the focus.
   useLayoutEffect(() => buttons()[Math.max(0, choices.indexOf(own ?? ''))]?.focus(), []);
 

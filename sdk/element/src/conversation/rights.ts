@@ -19,6 +19,9 @@ const barriers: Partial<Record<Verdict, Label>> = {
   turned_off: 'typeRefused',
 };
 
+/** The details show this many members at once. */
+export const memberPageRows = 100;
+
 export const ranks = { owner: 0, admin: 1, member: 2 };
 
 type Right = keyof ReturnType<Chat['rights']>;
@@ -64,10 +67,12 @@ export const mayBar = (chat: Chat, { chat: id, from, mine }: ChatMessage) =>
 export const maySilence = (chat: Chat, id: ChatId, role: Role) =>
   may(chat, id, 'silence') && ranks[chat.roleOf(id, chat.uid)] < ranks[role];
 
-/** If the members are hidden, or the sender can be none of them, only a message leads to it. */
+/** Only a message leads to its sender if the members are hidden or many, or if the sender can be none of them. */
 export const maySilenceSender = (chat: Chat, { chat: id, from }: ChatMessage) =>
   !!from &&
-  (!chat.features().memberLists || chat.summary(id).publicRead) &&
+  (!chat.features().memberLists ||
+    chat.summary(id).publicRead ||
+    chat.summary(id).memberCount > memberPageRows) &&
   maySilence(chat, id, chat.roleOf(id, from));
 
 /** Renders the component again when one of these messages becomes too old for a change. */

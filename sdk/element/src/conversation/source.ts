@@ -1,5 +1,5 @@
 // What a list of messages shows: a chat, or one of its threads.
-import type { Chat, ChatId, ChatMessage, ChatSummary, Timeline } from '@jindou/client';
+import type { Chat, ChatId, ChatMessage, ChatSummary, Payload, Timeline } from '@jindou/client';
 import type { Thread } from '@jindou/client/threads';
 
 import type { Route } from '../frame/session';
@@ -37,7 +37,9 @@ export function sourceOf(chat: Chat, id: ChatId, route: Route): Source {
     unread: ownUnread(summary),
     route,
     // A press on a card, or a reply in a thread, must not skip the unread messages.
-    sent: summary.last?.keepsUnread ? undefined : summary.last,
+    sent: (summary.last?.payload?.reply as Payload | undefined)?.keep_unread
+      ? undefined
+      : summary.last,
     open: (around) => chat.open(id, around),
     loadOlder: () => chat.loadOlder(id),
     loadNewer: () => chat.loadNewer(id),

@@ -27,7 +27,9 @@ export const isForwardable = (chat: Chat, x: ChatMessage) =>
 
 /** A text goes out as the user has seen it, without further fields of its payload. */
 const forward = async (chat: Chat, x: ChatMessage, to: ChatId) =>
-  x.file ? chat.forward(x, to) : chat.send(to, x.text, { format: formatOf(x) });
+  x.file || chat.poll(x)
+    ? chat.forward(x, to)
+    : chat.send(to, x.text, { format: formatOf(x), keepUnread: true });
 
 const stateLabels = { sending: 'sending', sent: 'sent', failed: 'retry' } as const;
 

@@ -15,16 +15,22 @@ interface Found {
   words: string;
   after?: string;
   next?: string;
+  /** All results so far. */
+  chats?: readonly ChatSummary[];
   failure?: unknown;
 }
 
 /** A proxy in front of the node can hold the call back. */
 const lacksCall = (x: unknown) => x instanceof ChatError && [403, 404, 405].includes(x.status);
 
-/** After a pause in typing, the node adds the chats that fit `text` to the loaded ones. */
-export function useChatSearch(text: string, labels?: readonly string[]) {
+/**
+ * After a pause in typing, the node adds the chats that fit `text` to the loaded ones. If all are
+ * loaded, it is asked only `forDeleted` groups, and the user does not wait for that.
+ */
+export function useChatSearch(text: string, labels?: readonly string[], forDeleted = false) {
   const { chat } = useSession();
-  const words = chat.hasMoreChats({ labels }) && chat.status === 'online' ? text.trim() : '';
+  const isNeeded = chat.hasMoreChats({ labels });
+  const words = (isNeeded || forDeleted) && chat.status === 'online' ? text.trim() : '';
   const [last, setLast] = useState<Found>();
   const [more, setMore] = useState<{ words: string; after?: string }>();
   const found = last?.words === words ? last : undefined;
@@ -36,7 +42,7 @@ export function useChatSearch(text: string, labels?: readonly string[]) {
     const take = (x: Partial<Found>) => signal.aborted || setLast({ words, after, ...x });
     const ask = () =>
       void chat.findChats(words, { after, signal, labels }).then(
-        ({ next }) => take({ next }),
+        ({ chats, next }) => take({ chats: [...(found?.chats ?? []), ...chats], next }),
         (failure: unknown) => take({ failure }),
       );
     const timer = setTimeout(ask, after ? 0 : typingPauseMs);
@@ -47,11 +53,12 @@ export function useChatSearch(text: string, labels?: readonly string[]) {
     };
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Other labels get another component.
   }, [chat, words, after]);
-  const isSearching = !!words && (!found || found.after !== after);
+  const isSearching = isNeeded && !!words && (!found || found.after !== after);
   return {
+    chats: found?.chats ?? [],
     isSearching,
     isMissing: lacksCall(found?.failure),
-    failure: lacksCall(found?.failure) ? undefined : found?.failure,
+    failure: !isNeeded || lacksCall(found?.failure) ? undefined : found?.failure,
     findMore: found?.next && !isSearching ? () => setMore({ words, after: found.next }) : undefined,
   };
 }
@@ -59,12 +66,23 @@ export function useChatSearch(text: string, labels?: readonly string[]) {
 /** `foundIn` returns the chats that fit `text`, best first. The list shows `end` after them. */
 export function useFoundChats(text: string) {
   const { chat, t, has, labels, titleOf, isListed, hasOwnTitles } = useSession();
-  const { isSearching, isMissing, failure, findMore } = useChatSearch(text, labels);
+  const {
+    chats: results,
+    isSearching,
+    isMissing,
+    failure,
+    findMore,
+  } = useChatSearch(text, labels, true);
   const uid = has('uids') && text.trim().toLowerCase();
   const hasUid = ({ id, type }: ChatId) => uid && type === 1 && id.toLowerCase().startsWith(uid);
   // The node also finds the names and uids that the host page hides.
-  const foundIn = (chats: readonly ChatSummary[]) =>
-    ranked(chats, text, (x) => [titleOf(x), hasUid(x.chat) && x.chat.id]).filter(isListed);
+  function foundIn(listed: readonly ChatSummary[]) {
+    const deleted = results.filter(
+      (x) => x.chat.type === 2 && !listed.some((y) => y.key === x.key),
+    );
+    const chats = [...listed, ...deleted.map((x) => chat.summary(x.chat))];
+    return ranked(chats, text, (x) => [titleOf(x), hasUid(x.chat) && x.chat.id]).filter(isListed);
+  }
   // Only loaded chats can be compared if the node cannot search, or does not know their titles.
   const mustLoad = (isMissing || hasOwnTitles) && chat.hasMoreChats({ labels });
   const end = (isSearching || !!failure || !!findMore || mustLoad) && (

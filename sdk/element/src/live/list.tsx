@@ -81,7 +81,10 @@ export function LiveList(props: LiveProps) {
   const { paused, waiting, skips } = watch.view();
   const { messages: all, loaded } = chat.timeline(id);
   const { box, onScroll, onOlder } = useFollowing(props);
-  const focusHandlers = useFocusKeeping(box);
+  const focusHandlers = useFocusKeeping(box, !paused);
+  // Safari gives the focus to the message around a pressed button.
+  const pressesButton = useRef(false);
+  const endPress = () => void (pressesButton.current = false);
   const [chosen, choose] = useState('');
   // The names in a line about members would cost each viewer a call.
   const isShown = (x: ChatMessage) =>
@@ -101,6 +104,7 @@ export function LiveList(props: LiveProps) {
   /** A message that the viewer has chosen must stand still. A vote or a reaction pauses nothing. */
   function onFocus(event: FocusEvent) {
     const target = event.target as HTMLElement;
+    if (pressesButton.current || target === box.current) return;
     if (!target.matches('.message, :focus-visible')) return;
     choose(target.closest<HTMLElement>('.message')?.dataset.key ?? '');
     if (box.current?.contains(target)) watch.pause();
@@ -125,7 +129,14 @@ export function LiveList(props: LiveProps) {
     </Boundary>
   );
   return (
-    <div class="live-messages" {...focusHandlers} onFocusCapture={onFocus}>
+    <div
+      class="live-messages"
+      {...focusHandlers}
+      onFocusCapture={onFocus}
+      onPointerDown={(e) => (pressesButton.current = !!(e.target as Element).closest('button'))}
+      onPointerCancel={endPress}
+      onClickCapture={endPress}
+      onKeyDownCapture={endPress}>
       {pinned && (
         <div class="pin-bar" part="pins">
           <Icon name="pin" label={t('pinnedMessage')} />

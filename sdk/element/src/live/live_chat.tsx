@@ -4,6 +4,7 @@ import { useLayoutEffect, useReducer, useState } from 'preact/hooks';
 
 import { may } from '../conversation/rights';
 import { SlowSetting } from '../conversation/slow_mode';
+import { SanctionsDialog } from '../dialogs/sanctions';
 import { ConnectionBar } from '../frame/connection_bar';
 import { useSession } from '../frame/session';
 import { Dialog, DialogHost } from '../parts/dialog';
@@ -57,6 +58,13 @@ function Header({ id, watchers }: { id: ChatId; watchers: number }) {
           <Icon name="eye" />
           {t('watchers', t.number(watchers))}
         </p>
+      )}
+      {has('details') && may(chat, id, 'silence') && (
+        <IconButton
+          icon="block"
+          label={t('sanctions')}
+          onClick={() => dialog.set(() => <SanctionsDialog id={id} />)}
+        />
       )}
       {has('details') && may(chat, id, 'setReadOnly') && (
         <IconButton icon="clock" label={t('slowMode')} onClick={() => dialog.set(settings)} />

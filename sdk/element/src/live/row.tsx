@@ -15,6 +15,7 @@ import { Unsent } from '../conversation/unsent';
 import { askToBlock } from '../dialogs/blocks';
 import { type Session, useSession } from '../frame/session';
 import { useCustomContent } from '../parts/custom_content';
+import { fit } from '../parts/fit';
 import { nameOf } from '../text/names';
 import { previewOf } from '../text/previews';
 import { quoteOf } from '../text/quotes';
@@ -30,10 +31,12 @@ interface Props {
   onTarget: (x: Target) => void;
 }
 
+const fitBar = (bar: HTMLElement | null) => void (bar && fit(bar));
+
 /** A live page has no other place for a block, or for its end. */
 function blockingActionsOf(session: Session, { from, mine, blocked }: ChatMessage): Action[] {
   const { chat, has, attempt } = session;
-  if (mine || !from || !has('blocks') || !chat.features().blocks) return [];
+  if (mine || !from || chat.isGuest || !has('blocks') || !chat.features().blocks) return [];
   const run = () => (blocked ? attempt(chat.unblock(from)) : askToBlock(session, from));
   return [{ label: blocked ? 'unblock' : 'block', icon: 'block', keys: [], inMenu: true, run }];
 }
@@ -92,28 +95,30 @@ function Row({ message: x, place, isChosen, isPinned, tabStop, onTarget }: Props
       tabIndex={tabStop ? 0 : -1}
       aria-label={name}
       onKeyDown={keysOf(session, actions)}>
-      {quote && quote.author && (
-        <p class="subtitle" dir="auto">
-          <bdi>{quote.author.name}</bdi>
-          {t('colon') + quote.text}
-        </p>
-      )}
-      <div class="said">
-        {role && role !== 'member' && has('admin-badges') && (
-          <span class="role-badge" part="role">
-            {t(role)}
-          </span>
+      <div class="told">
+        {quote && quote.author && (
+          <p class="subtitle" dir="auto">
+            <bdi>{quote.author.name}</bdi>
+            {t('colon') + quote.text}
+          </p>
         )}
-        {!x.blocked && !chat.isLine(x) && <Sender message={x} name={name} t={t} />}
-        {custom?.box ? <slot name={custom.box.slot} /> : <Body message={x} />}
-        {isFolded && chat.poll(x) && <span class="link"> ({t('pollOptions')})</span>}
-        {x.edited && <span class="hint"> ({t('edited')})</span>}
+        <div class="said">
+          {role && role !== 'member' && has('admin-badges') && (
+            <span class="role-badge" part="role">
+              {t(role)}
+            </span>
+          )}
+          {!x.blocked && !chat.isLine(x) && <Sender message={x} name={name} t={t} />}
+          {custom?.box ? <slot name={custom.box.slot} /> : <Body message={x} />}
+          {isFolded && chat.poll(x) && <span class="link"> ({t('pollOptions')})</span>}
+          {x.edited && <span class="hint"> ({t('edited')})</span>}
+        </div>
+        {hasPoll && !isFolded && <Poll message={x} />}
+        {chat.reactions(x).length > 0 && <Reactions message={x} mayRemove={false} />}
+        {x.state !== 'sent' && <Unsent message={x} onTarget={onTarget} />}
       </div>
-      {hasPoll && !isFolded && <Poll message={x} />}
-      {chat.reactions(x).length > 0 && <Reactions message={x} mayRemove={false} />}
-      {x.state !== 'sent' && <Unsent message={x} onTarget={onTarget} />}
       {picking && <EmojiPicker message={x} onClose={() => pick(false)} />}
-      {isChosen && !picking && <ActionButtons message={x} actions={actions} />}
+      {isChosen && !picking && <ActionButtons message={x} actions={actions} onShown={fitBar} />}
     </article>
   );
 }

@@ -74,7 +74,10 @@ function Inbox({ login, onEnd }: { login: LoggedIn; onEnd: () => void }) {
     await element.current?.logOut();
   }
 
-  const logOut = () => void endLogin(login, leave).finally(onEnd);
+  function logOut() {
+    const losesMessages = !!element.current?.chat?.unsent().length;
+    if (!losesMessages || confirm(t('logOutUnsent'))) void endLogin(login, leave).finally(onEnd);
+  }
 
   // eslint-disable-next-line react-hooks/exhaustive-deps -- `leave` does the same in each render.
   useLayoutEffect(() => onLogoutElsewhere(uid, () => void leave().finally(onEnd)), [uid]);

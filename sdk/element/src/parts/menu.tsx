@@ -6,6 +6,7 @@ import { useSession } from '../frame/session';
 import { moveFocus, stepOf } from '../frame/shortcuts';
 import type { Label } from '../text/language';
 import { onEscape } from './escape';
+import { fit, roomOf } from './fit';
 import { Icon, IconButton, type IconName } from './icon';
 
 export interface Choice {
@@ -29,13 +30,13 @@ interface Props {
   onChoice: (choice: Choice | HostChoice, button: Element) => void;
 }
 
-/** Moves the menu into the list or the pane, which would cut it off. */
+/** A menu that fits neither below nor above its button covers it. One that is too high scrolls. */
 function place(menu: HTMLElement) {
+  const room = roomOf(menu);
+  menu.style.maxHeight = `${room.bottom - room.top}px`;
   const own = menu.getBoundingClientRect();
-  const room = menu.closest('.timeline, .rows, .conversation')?.getBoundingClientRect() ?? own;
   menu.classList.toggle('upward', own.bottom > room.bottom && own.top - room.top > own.height + 40);
-  const shift = Math.max(0, room.left + 8 - own.left) || Math.min(0, room.right - 8 - own.right);
-  menu.style.translate = `${shift}px`;
+  fit(menu);
 }
 
 function Menu({ label = 'more', choices, onChoice }: Props) {

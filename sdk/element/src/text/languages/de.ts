@@ -41,6 +41,7 @@ export default {
   useSecret: 'Stattdessen Demo-Schlüssel verwenden',
   logIn: 'Anmelden',
   logOut: 'Abmelden',
+  logOutUnsent: 'Einige Nachrichten sind noch nicht gesendet. Abmelden und sie verwerfen?',
   wrongSecret: 'Das ist nicht der Schlüssel dieses Knotens.',
   wrongToken: 'Das Token ist falsch oder der Benutzer existiert nicht.',
   linkFailed: 'Dieser Link ist abgelaufen oder ungültig. Fordere einen neuen an.',
@@ -57,6 +58,7 @@ export default {
   other_user: 'Auf dieser Seite hat sich jemand anderes angemeldet.',
   closed: 'Du bist abgemeldet.',
   notLoggedIn: 'Du bist nicht angemeldet. Melde dich an, um eine Nachricht zu schreiben.',
+  logInFirst: 'Dafür ist eine Anmeldung nötig.',
   unavailable: 'Der Chat ist gerade nicht verfügbar.',
   socketRefused:
     'Der Server antwortet, aber sein WebSocket wird abgelehnt. ' +
@@ -432,6 +434,10 @@ export default {
   barQuestion:
     '{0} kann diese Gruppe dann weder lesen noch ihr beitreten, bis ein Admin es wieder erlaubt.',
   barred: 'Diese Person kann nicht mehr beitreten.',
+  sanctions: 'Personen mit Ausschluss oder Schreibverbot',
+  noSanctions: 'Niemand hat einen Ausschluss oder ein Schreibverbot.',
+  isBarred: 'Ausgeschlossen',
+  undoSanction: 'Aufheben',
   disband: 'Gruppe auflösen',
   disbandQuestion: 'Die Gruppe endet für alle Mitglieder. Das lässt sich nicht rückgängig machen.',
 

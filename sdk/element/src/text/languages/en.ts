@@ -17,6 +17,7 @@ const demo = {
   useSecret: 'Use the demo secret instead',
   logIn: 'Log in',
   logOut: 'Log out',
+  logOutUnsent: 'Some messages are not sent yet. Log out and discard them?',
   wrongSecret: 'This is not the secret of this node.',
   wrongToken: 'The token is wrong, or this user does not exist.',
   linkFailed: 'This link has expired or is not valid. Ask for a new one.',
@@ -66,6 +67,7 @@ export default {
   other_user: 'Another user has logged in on this page.',
   closed: 'You are logged out.',
   notLoggedIn: 'You are not logged in. Log in to write a message.',
+  logInFirst: 'Log in to do this.',
   unavailable: 'The chat is not available at the moment.',
   socketRefused:
     'The server responds, but its WebSocket is refused. A firewall or proxy may block it.',
@@ -469,6 +471,10 @@ export default {
   bar: 'Bar from the group',
   barQuestion: '{0} can then neither read nor join this group, until an admin allows it again.',
   barred: 'This user can no longer join.',
+  sanctions: 'Barred and silenced users',
+  noSanctions: 'Nobody is barred or silenced.',
+  isBarred: 'Barred',
+  undoSanction: 'Undo',
   disband: 'Disband group',
   disbandQuestion: 'This ends the group for all members. It cannot be undone.',
 

@@ -40,6 +40,7 @@ export default {
   useSecret: 'Usar la clave de la demo',
   logIn: 'Iniciar sesión',
   logOut: 'Cerrar sesión',
+  logOutUnsent: 'Algunos mensajes aún no se han enviado. ¿Cerrar sesión y descartarlos?',
   wrongSecret: 'Esta no es la clave de este nodo.',
   wrongToken: 'El token es incorrecto o el usuario no existe.',
   linkFailed: 'Este enlace caducó o no es válido. Pide uno nuevo.',
@@ -56,6 +57,7 @@ export default {
   other_user: 'Otro usuario inició sesión en esta página.',
   closed: 'Cerraste la sesión.',
   notLoggedIn: 'No has iniciado sesión. Iníciala para escribir un mensaje.',
+  logInFirst: 'Inicia sesión para hacer esto.',
   unavailable: 'El chat no está disponible en este momento.',
   socketRefused:
     'El servidor responde, pero se rechaza su WebSocket. ' +
@@ -429,6 +431,10 @@ export default {
   barQuestion:
     '{0} no podrá leer este grupo ni unirse a él hasta que un administrador vuelva a permitirlo.',
   barred: 'Esta persona ya no puede unirse.',
+  sanctions: 'Personas vetadas o que no pueden escribir',
+  noSanctions: 'Nadie está vetado y todos pueden escribir.',
+  isBarred: 'Con veto',
+  undoSanction: 'Deshacer',
   disband: 'Disolver el grupo',
   disbandQuestion: 'El grupo terminará para todos los miembros. No se puede deshacer.',
 

@@ -41,6 +41,7 @@ export default {
   useSecret: 'Utiliser plutôt le secret de la démo',
   logIn: 'Se connecter',
   logOut: 'Se déconnecter',
+  logOutUnsent: 'Certains messages ne sont pas encore envoyés. Se déconnecter et les supprimer ?',
   wrongSecret: 'Ce n’est pas le secret de ce nœud.',
   wrongToken: 'Le jeton est incorrect, ou cet utilisateur n’existe pas.',
   linkFailed: 'Ce lien a expiré ou n’est pas valide. Demandez-en un nouveau.',
@@ -57,6 +58,7 @@ export default {
   other_user: 'Un autre utilisateur s’est connecté sur cette page.',
   closed: 'Votre session est fermée.',
   notLoggedIn: 'Aucune session n’est ouverte. Connectez-vous pour écrire un message.',
+  logInFirst: 'Connectez-vous pour faire cela.',
   unavailable: 'Le chat n’est pas disponible pour le moment.',
   socketRefused:
     'Le serveur répond, mais son WebSocket est refusé. ' +
@@ -432,6 +434,10 @@ export default {
   barQuestion:
     '{0} ne pourra plus lire ni rejoindre ce groupe, jusqu’à ce qu’un admin le permette à nouveau.',
   barred: 'Cette personne ne peut plus rejoindre le groupe.',
+  sanctions: 'Personnes bannies ou privées d’écriture',
+  noSanctions: 'Personne n’est banni ni privé d’écriture.',
+  isBarred: 'Personne bannie',
+  undoSanction: 'Lever la sanction',
   disband: 'Dissoudre le groupe',
   disbandQuestion: 'Le groupe prendra fin pour tous les membres. Cette action est irréversible.',
 

@@ -38,6 +38,7 @@ export default {
   useSecret: 'デモ用シークレットを使う',
   logIn: 'ログイン',
   logOut: 'ログアウト',
+  logOutUnsent: '未送信のメッセージがあります。破棄してログアウトしますか？',
   wrongSecret: 'このノードのシークレットではありません。',
   wrongToken: 'トークンが正しくないか、このユーザーは存在しません。',
   linkFailed: 'このリンクは期限切れか無効です。新しいリンクを依頼してください。',
@@ -54,6 +55,7 @@ export default {
   other_user: 'このページで別のユーザーがログインしました。',
   closed: 'ログアウトしました。',
   notLoggedIn: 'ログインしていません。メッセージを送るにはログインしてください。',
+  logInFirst: 'この操作にはログインが必要です。',
   unavailable: '現在チャットを利用できません。',
   socketRefused:
     'サーバーは応答していますが、WebSocket 接続が拒否されました。ファイアウォールやプロキシが遮断している可能性があります。',
@@ -423,6 +425,10 @@ export default {
   bar: 'グループから追放',
   barQuestion: '{0}さんは、管理者が再び許可するまで、このグループの閲覧も参加もできなくなります。',
   barred: 'このユーザーは参加できなくなりました。',
+  sanctions: '追放・投稿禁止中のユーザー',
+  noSanctions: '追放・投稿禁止中のユーザーはいません。',
+  isBarred: '追放済み',
+  undoSanction: '解除',
   disband: 'グループを解散',
   disbandQuestion: 'すべてのメンバーに対してグループが終了します。元に戻すことはできません。',
 

@@ -38,6 +38,7 @@ export default {
   useSecret: '데모 비밀 키 사용',
   logIn: '로그인',
   logOut: '로그아웃',
+  logOutUnsent: '아직 보내지 못한 메시지가 있습니다. 삭제하고 로그아웃할까요?',
   wrongSecret: '이 노드의 비밀 키가 아닙니다.',
   wrongToken: '토큰이 잘못되었거나 없는 사용자입니다.',
   linkFailed: '만료되었거나 유효하지 않은 링크입니다. 새 링크를 요청하세요.',
@@ -54,6 +55,7 @@ export default {
   other_user: '이 페이지에서 다른 사용자가 로그인했습니다.',
   closed: '로그아웃되었습니다.',
   notLoggedIn: '로그인되어 있지 않습니다. 메시지를 보내려면 로그인하세요.',
+  logInFirst: '이 기능을 사용하려면 로그인하세요.',
   unavailable: '지금은 채팅을 사용할 수 없습니다.',
   socketRefused:
     '서버는 응답하지만 WebSocket 연결이 거부되었습니다. 방화벽이나 프록시가 차단하고 있을 수 있습니다.',
@@ -421,6 +423,10 @@ export default {
   bar: '그룹에서 차단',
   barQuestion: '관리자가 다시 허용할 때까지 {0} 님은 이 그룹을 보거나 참여할 수 없습니다.',
   barred: '이 사용자는 더 이상 참여할 수 없습니다.',
+  sanctions: '차단되거나 채팅 금지된 사용자',
+  noSanctions: '차단되거나 채팅 금지된 사용자가 없습니다.',
+  isBarred: '차단됨',
+  undoSanction: '해제',
   disband: '그룹 해체',
   disbandQuestion: '모든 멤버에게서 그룹이 종료됩니다. 되돌릴 수 없습니다.',
 

@@ -38,6 +38,7 @@ export default {
   useSecret: 'Usar a chave da demonstração',
   logIn: 'Entrar',
   logOut: 'Sair',
+  logOutUnsent: 'Algumas mensagens ainda não foram enviadas. Sair e descartá-las?',
   wrongSecret: 'Esta não é a chave deste nó.',
   wrongToken: 'O token está incorreto ou o usuário não existe.',
   linkFailed: 'Este link expirou ou é inválido. Peça um novo.',
@@ -54,6 +55,7 @@ export default {
   other_user: 'Outro usuário entrou nesta página.',
   closed: 'Você saiu da conta.',
   notLoggedIn: 'Você não entrou na conta. Entre para escrever uma mensagem.',
+  logInFirst: 'Entre na conta para fazer isso.',
   unavailable: 'O chat não está disponível no momento.',
   socketRefused:
     'O servidor responde, mas o WebSocket é recusado. ' +
@@ -425,6 +427,10 @@ export default {
   bar: 'Banir do grupo',
   barQuestion: '{0} não poderá ler este grupo nem entrar nele até que um admin permita novamente.',
   barred: 'Esta pessoa não pode mais entrar.',
+  sanctions: 'Pessoas banidas ou impedidas de escrever',
+  noSanctions: 'Ninguém está banido nem impedido de escrever.',
+  isBarred: 'Pessoa banida',
+  undoSanction: 'Desfazer',
   disband: 'Encerrar o grupo',
   disbandQuestion: 'O grupo será encerrado para todos os membros. Não é possível desfazer.',
 
