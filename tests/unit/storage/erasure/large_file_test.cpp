@@ -16,11 +16,11 @@ namespace {
 
 class large_file_test : public testing::TestWithParam<std::uint64_t> {
 protected:
-  static constexpr std::uint64_t page_bytes = 512;
+  static constexpr std::uint64_t page_bytes = 2'048;
 
-  /// Makes an empty table in a file whose next page is just before `first`.
+  /// Makes an empty table in a file whose new pages come after the hole.
   large_file_test() {
-    EXPECT_TRUE(open().run("PRAGMA page_size=512;"
+    EXPECT_TRUE(open().run("PRAGMA page_size=2048;"
                            "CREATE TABLE t(k INTEGER PRIMARY KEY, b TEXT);"
                            "CREATE INDEX i ON t(substr(b, -30), k)"));
     std::filesystem::resize_file(path, hole_bytes);
@@ -53,13 +53,13 @@ TEST_P(large_file_test, leaves_no_fragments_and_changes_no_overflow_page) {
   auto db = open();
   std::minstd_rand random{1};
   // The bytes 1 make an overflow page look like one with unused bytes.
-  const std::string kept(2'000, '\1');
+  const std::string kept(8'000, '\1');
   const auto insert = [&](std::int64_t key, std::string_view text) {
     return statement{db, "INSERT INTO t VALUES(?, ?)"}.bind(key, text).run();
   };
   ASSERT_TRUE(db.run("BEGIN"));
-  for (std::int64_t i = 1; i <= 3'000; ++i)
-    ASSERT_TRUE(insert(i, std::string(random() % 60, '.')
+  for (std::int64_t i = 1; i <= 12'000; ++i)
+    ASSERT_TRUE(insert(i, std::string(random() % 200, '.')
                             + (random() % 5 == 0 ? "kept" : "secret")));
   ASSERT_TRUE(db.run("COMMIT;BEGIN"));
   ASSERT_TRUE(db.overwriting([&] {
