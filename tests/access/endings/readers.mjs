@@ -16,6 +16,9 @@ const nothing = { messages: [], pins: [] };
 const modelled = ({ messages, pins }) => ({ pins, messages: messages.filter((x) => !x.recalled && !x.isLine)
   .map(({ seq, from, text, reactions, poll }) => ({ seq, from, text, reactions, poll })) });
 
+/** A watcher makes no call for what others do. So it counts no replies, and cannot tell an erasure from a recall. */
+const asWatched = (x) => ({ ...x, replies: undefined, from: x.recalled ? '' : x.from });
+
 /**
  * A live page watches the group. Any other page opens it while the user is a member.
  * A viewer who is a member of a group that is not public has such a page too.
@@ -50,8 +53,7 @@ export class Page {
   view() {
     const { client, world: { chat } } = this;
     const pins = client.timeline(chat).loaded ? client.pins(chat).map((x) => x.message.seq).reverse() : [];
-    // A watcher makes no call for what others do, so it does not count replies.
-    return { messages: messagesOf(client, chat).map((x) => (this.isLive ? { ...x, replies: undefined } : x)), pins };
+    return { messages: this.isLive ? messagesOf(client, chat).map(asWatched) : messagesOf(client, chat), pins };
   }
 
   /** Does what the user does when the chat is back. It repairs nothing that the page has missed. */
@@ -88,7 +90,7 @@ export class Page {
     for (const x of client.timeline(chat).messages) {
       const vote = model.messages.find((y) => y.seq === x.seq)?.poll?.votes.get(uid);
       assert.equal(client.poll(x)?.options.findIndex((y) => y.chosen) ?? -1, vote ?? -1, `the own vote in ${x.seq}`);
-      if (model.of(x.from).barred || model.of(x.from).silenced)
+      if (x.from !== uid && (model.of(x.from).barred || model.of(x.from).silenced))
         assert.ok(!x.senderName, `the name of the sender of ${x.seq}`);
     }
   }
