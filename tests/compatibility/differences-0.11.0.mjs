@@ -1,5 +1,10 @@
 // The tests of release 0.11.0 that fail with this build. tests/README.md describes the fields.
 export const everywhere = [{
+  // Each test of the file has this list.
+  reason: 'The tests pin the services of their release.',
+  replace: [['Object.keys(cases).sort()', "[...Object.keys(cases), 'backup-comparison'].sort()",
+    'tests/e2e/operation/failing_services.test.mjs']],
+}, {
   // As entries of the list, many tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
   replace: [['newestFormat] = [15, 16];', 'newestFormat] = [16, 17];', 'tests/e2e/storage/golden_data.test.mjs']],
@@ -11,7 +16,22 @@ export const everywhere = [{
   copy: ['tests/e2e/support/golden_community.mjs'],
 }];
 
-export default [{
+const startsOlderStore = (file, test) => ({
+  file: `storage/${file}.test.mjs`,
+  test,
+  reason: 'A store that is older than its backups does not start.',
+  copy: [`tests/e2e/storage/${file}.test.mjs`, 'tests/e2e/support/offsite_nodes.mjs'],
+});
+
+const olderStores = [
+  startsOlderStore('backup_log', 'a copy of the store deletes nothing that it shares with the original'),
+  startsOlderStore('histories',
+    'histories > a second loss finds the files of the first history, and a rehearsal competes with a live node'),
+  startsOlderStore('offsite_faults', 'the off-site copy > is not changed by a rehearsal or by a copy of the data directory'),
+  startsOlderStore('restore_buckets', 'a restore does not take the history of a copy for that of a service that goes on'),
+];
+
+export default [...olderStores, {
   file: 'messages/polls.test.mjs',
   test: 'names no voter of an anonymous poll, and forgets an erased one',
   reason: 'An open anonymous poll has no counts.',
