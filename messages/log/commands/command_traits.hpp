@@ -140,7 +140,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::invite_drop, 10, notifies::nobody, erased::never, revokes::yes},
   {op::invite_join, 10, notifies::channel, erased::never, revokes::no},
   {op::join_request_put, 10, notifies::nobody, erased::never, revokes::no},
-  {op::join_request_end, 10, notifies::channel, erased::never, revokes::no},
+  {op::join_request_end, 10, notifies::channel, erased::never, revokes::yes},
   {op::vote_put, 10, notifies::nobody, erased::if_rejected, revokes::no},
   {op::poll_close, 10, notifies::nobody, erased::never, revokes::no},
   {op::bar_put, 11, notifies::nobody, erased::never, revokes::yes},

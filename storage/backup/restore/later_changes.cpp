@@ -30,15 +30,25 @@ void later_changes::add(byte_span rec, std::uint64_t time_ms) {
     return;
   if (const auto* x = std::get_if<command::messages_delete>(&*decoded))
     deletions_ += x->messages.size();
-  for (const auto& x : right_changes_of(*decoded))
+  for (const auto& x : right_changes_of(*decoded)) {
+    // A ban also ends the links that its user has made, and they stay ended.
+    if (x.kind == change_kind::banned && !x.revokes
+        && has_user(x.kind, x.subject))
+      note({change_kind::ban_ended_links, x.subject}, time_ms);
     if (!is_step_of_erasure(x))
       note(x, time_ms);
+  }
+}
+
+bool later_changes::has_user(change_kind kind, const channel_key& x) const {
+  return x.type == channel_type::person
+         && times_[std::to_underlying(kind)].contains({x, {}});
 }
 
 bool later_changes::is_step_of_erasure(const right_change& x) const {
   const auto is_erased = [this](std::string_view uid) {
-    return times_[std::to_underlying(change_kind::user_erased)].contains(
-      {{channel_type::person, std::string{uid}}, {}});
+    return has_user(change_kind::user_erased,
+                    {channel_type::person, std::string{uid}});
   };
   if (x.kind == change_kind::removed || x.kind == change_kind::disallowed)
     return is_erased(x.detail);

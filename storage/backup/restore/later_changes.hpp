@@ -52,6 +52,7 @@ public:
   }
 
 private:
+  bool has_user(change_kind kind, const channel_key& x) const;
   /// The line of an erasure stands for all its steps.
   bool is_step_of_erasure(const right_change& x) const;
   void note(const right_change& x, std::uint64_t time_ms);

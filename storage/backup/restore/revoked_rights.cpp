@@ -30,11 +30,13 @@ constexpr auto change_patterns = std::to_array<std::string_view>({
   "disbanded {0}",
   "purged {0}",
   "revoked a link to {0}",
+  "ended the links of {0}, by a ban that was lifted",
   "removed user {1} from {0}",
   "put user {1} on the deny list of {0}",
   "took user {1} off the allow list of {0}",
   "silenced user {1} in {0}",
   "barred user {1} from {0}",
+  "declined the request of user {1} to join {0}",
   "demoted user {1} in {0}",
   "removed the system account {1}",
   "turned on {1} for {0}",
@@ -222,6 +224,14 @@ public:
     note(silenced, x.channel, x.uid, x.silenced);
   }
 
+  void on(const command::bar_put& x) {
+    note(barred, x.channel, x.uid, x.barred);
+  }
+
+  void on(const command::join_request_end& x) {
+    note(declined, x.channel, x.uid, !x.approved);
+  }
+
   // -- feature tables ---------------------------------------------------------
 
   void on(const command::table_put& x) {
@@ -287,6 +297,20 @@ private:
       note(turned_on, user(x->uid), "hide_read_marks", x->hide_read_marks);
   }
 };
+
+template <class Command>
+constexpr bool is_collected
+  = requires(right_collector to, const Command& x) { to.on(x); };
+
+template <class... Commands>
+consteval bool collects_all_that_revoke(const std::variant<Commands...>*) {
+  const auto* row = command::all_traits.data();
+  return (((row++)->revokes == command::revokes::no || is_collected<Commands>)
+          && ...);
+}
+
+static_assert(collects_all_that_revoke(static_cast<command::any*>(nullptr)),
+              "a command that can take a right away needs an `on` above");
 
 } // namespace
 

@@ -23,12 +23,14 @@ enum class change_kind : std::uint8_t {
   disbanded,
   purged,
   link_revoked,
+  ban_ended_links,
   // The detail of these is a uid.
   removed,
   denied,
   disallowed,
   silenced,
   barred,
+  declined,
   demoted,
   system_account_removed,
   // The detail of these is a name.

@@ -73,6 +73,9 @@ TEST_F(later_changes_test, lists_each_loss_of_a_right_without_secrets) {
      "turned off members_leave for channel 2/team"},
     {group_silence{team, "ann", "eve", true},
      "silenced user eve in channel 2/team"},
+    {bar_put{team, "ann", "max", true}, "barred user max from channel 2/team"},
+    {join_request_end{team, "ann", "max", false},
+     "declined the request of user max to join channel 2/team"},
     {role_put{team, "ann", "eve"}, "demoted user eve in channel 2/team"},
     {block_put{"ann", "eve", true},
      "put user eve on the deny list of user ann"},
@@ -103,6 +106,7 @@ TEST_F(later_changes_test, lists_no_right_that_was_given_or_given_back) {
          keyed::drop_rows<keyed::barred_row>(team), flags_put{team, bit, 0},
          flags_put{team, bit, bit}, group_remove{team, "ann", {"eve"}},
          group_add{team, "ann", {"eve"}}, messages_hide{team, 7, "policy"},
+         bar_put{team, "", "max", true}, bar_put{team, "", "max", false},
          members_remove{team, list::deny, {"eve"}}})
     add(x);
   EXPECT_EQ(texts(), std::vector<std::string>{});
@@ -138,7 +142,9 @@ TEST_F(later_changes_test, forgets_a_ban_that_was_lifted) {
   EXPECT_EQ(all.listed().size(), 2U);
   add(command::flag_put{ann, bits::ban, false});
   add(command::channel_put{team, 0});
-  EXPECT_TRUE(all.listed().empty());
+  const std::vector<later_change> wanted{
+    {change_kind::ban_ended_links, ann, 5}};
+  EXPECT_EQ(all.listed(), wanted);
 }
 
 TEST_F(later_changes_test, a_flood_of_one_kind_hides_no_other) {
