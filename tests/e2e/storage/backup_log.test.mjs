@@ -126,6 +126,8 @@ test('a copy of the store deletes nothing that it shares with the original', asy
     rmSync(files, { recursive: true });
   });
   const [own] = basesIn(node.dir);
+  await say(node, 'original');
+  await logged(node, 'original');
   // A copy that is older than the backups would not start.
   await node.freeze();
   try {
@@ -134,8 +136,6 @@ test('a copy of the store deletes nothing that it shares with the original', asy
   } finally {
     node.child.kill('SIGCONT');
   }
-  await say(node, 'original');
-  await logged(node, 'original');
   const deletion = async (x) => (await ask(x, 'files', 'look')).deletion;
   assert.deepEqual([await deletion(node), await deletion(copy)], ['on', 'paused_after_restore']);
   await copy.says(/\[backup-dir-shared\]/);
