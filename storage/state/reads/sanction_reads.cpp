@@ -44,6 +44,7 @@ result<bool> may_have_left_unnoted(state& in, const channel_key& group,
   if (!since || !*since)
     return since ? result<bool>{false} : since.error();
   const auto time = parse_number<std::uint64_t>(**since).value_or(0);
+  // The entry of a level has the time of the entry before it.
   if (x.left_at_ms > time || x.reset_id != 0)
     return false;
   const auto facts = member_facts_of(in, group, {});

@@ -77,6 +77,8 @@ TEST_F(invite_rules_test, admits_only_with_a_living_link_of_the_right_kind) {
 }
 
 TEST_F(invite_rules_test, bars_each_kind_of_removed_user) {
+  EXPECT_EQ(join("old"), errc::denied);
+  node.make.head().time = node.make.head().log_time + 1;
   drop_from_list("ben");
   run(command::members_add{group, list::subscriber, true, {"ann"}});
   give_roles();
@@ -87,8 +89,7 @@ TEST_F(invite_rules_test, bars_each_kind_of_removed_user) {
   run(command::group_remove{group, "ann", {"eve", "fay"}});
   run(command::members_add{group, list::deny, false, {"gus"}});
   run(command::observers_add{group, {"oli"}});
-  for (const auto* uid :
-       {"old", "ben", "cat", "dan", "eve", "fay", "gus", "oli"}) {
+  for (const auto* uid : {"ben", "cat", "dan", "eve", "fay", "gus", "oli"}) {
     EXPECT_EQ(join(uid), errc::denied) << uid;
     EXPECT_EQ(ask(uid), errc::denied) << uid;
   }

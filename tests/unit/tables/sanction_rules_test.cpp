@@ -54,7 +54,7 @@ struct sanctioning_world : erasure_world {
       run(command::join_request_put{group, "mal", "asks"});
       return run(command::join_request_end{group, by, "mal", false}).error;
     }
-    add(by);
+    run(command::members_add{group, members, false, {"mal"}});
     // A reset leaves no row with the name of the user.
     return by.empty()
              ? run(command::members_add{group, members, true, {"ann"}}).error
@@ -135,13 +135,14 @@ struct sanctioning_world : erasure_world {
 /// The parameter is true for a user group.
 struct sanction_rules_test : testing::TestWithParam<bool>, sanctioning_world {
   sanction_rules_test() : sanctioning_world(GetParam()) {
+    node.make.head().time = node.make.head().log_time + 1;
     begin_at_level(ninth_feature_level);
     make_group();
     run(command::group_remove{group, "ben", {"ben"}});
     run(command::group_remove{group, "ann", {"cat"}});
     raise_level();
-    open_group();
     ++node.make.head().time;
+    open_group();
   }
 };
 
