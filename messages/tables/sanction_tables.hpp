@@ -115,19 +115,21 @@ struct kept_exclusion_row {
 /// so a ban cannot delete them. A link works only with the count that its maker
 /// had then.
 struct lifted_bans_row {
-  std::string uid;
+  /// The channel (uid, person), whose Raft group applies the ban.
+  channel_key user;
   std::uint64_t count = 0;
 
   static constexpr declaration declared{
     .id = feature_table(103),
     .name = "lifted_bans",
-    .key_columns = 1,
-    .owned_by = owner::user,
+    .key_columns = 2,
+    .owned_by = owner::channel,
     .level = eleventh_feature_level,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
-    f({"uid", content::uid}, x.uid);
+    f({"type"}, x.user.type);
+    f({"id", content::channel_id}, x.user.id);
     f({"count"}, x.count);
   }
 };

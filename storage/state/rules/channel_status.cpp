@@ -14,7 +14,7 @@ result<void> note_status(state& in, raft::log_index index, const channel_row& x,
   // The flags of a user are not shown to the user's peers.
   if (x.key.type == channel_type::person) {
     change_marks{in, index}.bans(x.key);
-    return (before & ~x.flags & ban) != 0 ? note_lifted_ban(in, x.key.id)
+    return (before & ~x.flags & ban) != 0 ? note_lifted_ban(in, x.key)
                                           : result<void>{};
   }
   if ((x.flags & disband) != 0)

@@ -12,7 +12,8 @@ waiting<result<std::uint64_t>> read_lifted_bans(http_call& call,
   using keyed::lifted_bans_row;
   if (uid.empty())
     co_return std::uint64_t{0};
-  auto query = keyed::query_rows(keyed::row_with<lifted_bans_row>(uid));
+  const channel_key user{channel_type::person, std::move(uid)};
+  auto query = keyed::query_rows(keyed::row_with<lifted_bans_row>(user));
   auto found = co_await call.read(std::move(query));
   if (!found)
     co_return found.error();

@@ -178,15 +178,15 @@ result<void> begin_noted_leaves(state& in, const record::head& head,
   return {};
 }
 
-result<void> note_lifted_ban(state& in, const std::string& uid) {
+result<void> note_lifted_ban(state& in, const channel_key& user) {
   using keyed::lifted_bans_row;
   if (in.mark().feature_level < eleventh_feature_level)
     return {};
-  const auto old = in.rows().find<lifted_bans_row>(uid);
+  const auto old = in.rows().find<lifted_bans_row>(user);
   if (!old)
     return old.error();
   in.rows().put(
-    lifted_bans_row{uid, old->value_or(lifted_bans_row{}).count + 1});
+    lifted_bans_row{user, old->value_or(lifted_bans_row{}).count + 1});
   return {};
 }
 

@@ -31,7 +31,7 @@ private:
 result<void> begin_noted_leaves(state& in, const record::head& head,
                                 feature_level before);
 
-/// Call this when the ban of a user ends.
-result<void> note_lifted_ban(state& in, const std::string& uid);
+/// Call this when the ban of the channel (uid, person) ends.
+result<void> note_lifted_ban(state& in, const channel_key& user);
 
 } // namespace jindou::storage
