@@ -101,14 +101,12 @@ export class ModerationClient extends InviteClient implements Moderation {
   }
 
   async loadSanctions(group: ChatId): Promise<Sanctions> {
-    const all: Record<'barred' | 'silenced', readonly string[]> &
-      Partial<Record<`${'barred' | 'silenced'}_by_back_end`, readonly string[]>> =
-      await this.session.api.call('/channel/bars', named(group));
+    const all = await this.session.api.call('/channel/bars', named(group));
     return {
       barred: all.barred,
       silenced: all.silenced,
-      barredByBackEnd: all.barred_by_back_end ?? [],
-      silencedByBackEnd: all.silenced_by_back_end ?? [],
+      barredByBackEnd: all.barred_by_back_end,
+      silencedByBackEnd: all.silenced_by_back_end,
     };
   }
 

@@ -1363,6 +1363,8 @@ export interface operations {
                     readonly "application/json": {
                         readonly barred: readonly string[];
                         readonly silenced: readonly string[];
+                        readonly barred_by_back_end: readonly string[];
+                        readonly silenced_by_back_end: readonly string[];
                     };
                 };
             };

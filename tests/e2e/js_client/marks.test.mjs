@@ -5,7 +5,7 @@ import { after, before, it } from 'node:test';
 import WebSocket from 'ws';
 
 import { becomes, chatNode, person, say } from '../support/adapter.mjs';
-import { online } from '../support/js_client.mjs';
+import { online, start } from '../support/js_client.mjs';
 import { settleChats } from '../support/settle_chats.mjs';
 
 let node;
@@ -91,4 +91,17 @@ it('loads receipts after a sync only if their notice was lost', async (t) => {
   assert.equal(await loadsFor(first), 0);
   line.loses = true;
   assert.equal(await loadsFor(await say(dan, person('eve'), 'two')), 1);
+});
+
+it('reads nothing with a message that has waited for the login, or with a forward', async (t) => {
+  const alice = await online(t, node.url, 'alice');
+  const question = await say(alice, person('bob'), 'Are you there?');
+  const bob = start(t, node.url, 'bob');
+  const waited = bob.send(person('alice'), 'Written before');
+  await becomes(() => alice.heard.at(-1).text, waited.text);
+  await bob.forward(waited, person('alice'));
+  await becomes(() => alice.receipt(question)?.delivered, ['bob']);
+  await settleChats(node, [alice, bob]);
+  const fresh = await online(t, node.url, 'bob');
+  assert.deepEqual([alice.heard.length, alice.receipt(question).read, bob.unread(), fresh.unread()], [3, [], 1, 1]);
 });
