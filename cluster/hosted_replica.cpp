@@ -73,7 +73,7 @@ void hosted_replica::append(const mutable_block& block,
   h.group = group();
   h.index = core.last();
   h.term = core.term();
-  h.log_time = std::max(wall, core.log_time());
+  h.log_time = std::max(wall, core.shared().log_time());
   stamped_.clear();
   std::size_t start = 0;
   for (auto end : ends) {

@@ -211,7 +211,7 @@ bool replica_set::append_own(hosted_replica& x, byte_vector record) {
   if (x.core.admits(x.core.term(), end) != raft::refused::no)
     return false;
   x.append(std::make_shared<byte_vector>(std::move(record)), {&end, 1}, *ids_,
-           x.core.log_time());
+           x.core.shared().log_time());
   touch(x);
   return true;
 }

@@ -94,14 +94,19 @@ raft_snapshot::member status_of(const roster& all, listed_member x,
   if (!all.list)
     x.data_uuid = own ? all.options.data_uuid : p->data_uuid;
   auto votes_in = all.votes_in(x.node());
+  // A slow link still carries a majority, so it does not prevent a stop.
+  auto links
+    = static_cast<std::uint8_t>(own ? all.hears() + all.report.slow_links
+                                    : p->last.hears + p->report.slow_links);
   if (own)
-    return {std::move(x), true, newest_feature_level, votes_in,
-            own_copy,     {},   all.hears()};
+    return {std::move(x), true, newest_feature_level, votes_in, own_copy,
+            {},           links};
   // A member that is being removed also declines to lead, but it keeps voting.
   auto unfit = p->last.unfit && x.state != member_state::leaving;
-  return {
-    std::move(x), p->heartbeats.alive(), p->level, votes_in, p->status.copy,
-    {},           p->last.hears,         unfit};
+  return {std::move(x),   p->heartbeats.alive(),
+          p->level,       votes_in,
+          p->status.copy, {},
+          links,          unfit};
 }
 
 raft_snapshot::peer status_of(const roster& all, const hosted_replica& x,

@@ -76,6 +76,11 @@ public:
     return heard_at_;
   }
 
+  /// Returns for how long the oldest unconfirmed heartbeat has waited at `now`.
+  std::int64_t delay(std::int64_t now) const {
+    return unanswered_.empty() ? 0 : now - unanswered_.front().second;
+  }
+
   /// Converts a write deadline of this node for the peer.
   /// Shape: the peer's last heartbeat has been dated.
   forwarded_deadline forward(write_deadline deadline) const;

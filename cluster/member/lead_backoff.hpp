@@ -11,8 +11,8 @@ class lead_backoff {
 public:
   enum class peer_state : std::uint8_t {
     up,
-    /// The link is up, but the peer is silent or reaches fewer members than
-    /// this node. This counts as a loss only if it lasts.
+    /// The link is up, but the peer is silent, is slow or reaches fewer members
+    /// than this node. This counts as a loss only if it lasts.
     impaired,
     /// The link went down without notice.
     lost,

@@ -7,6 +7,15 @@ namespace jindou::cluster {
 
 namespace {
 
+/// True if the leader should give way to `x`, which reaches more peers. The
+/// load follows the leadership, so a slow member can make the link of each
+/// leader slow in turn. A substitute therefore waits, or the group would keep
+/// moving.
+bool gives_way(const contender& leader, const contender& x) {
+  return x.hears > leader.hears + leader.slow_links || leader.rank == 0
+         || leader.wished || (x.proven && !leader.is_new);
+}
+
 /// True if a healthy leader should transfer its leadership to `x`. The number
 /// of reachable peers matters most: if the link between two of three nodes is
 /// down, only the third node can serve all of them.
@@ -16,7 +25,7 @@ bool has_better_claim(const contender& x, const contender& leader) {
   if (!x.ready || !x.steady)
     return false;
   if (x.hears != leader.hears)
-    return x.hears > leader.hears;
+    return x.hears > leader.hears && gives_way(leader, x);
   if (!x.proven || leader.wished)
     return false;
   // Only the leader of a group sends its webhooks.

@@ -39,7 +39,7 @@ struct contender {
   /// The voter's position in the order of preferred leaders. It is 0 for the
   /// member at position `group mod members`, 1 for the next member, and so on.
   std::size_t rank = 0;
-  /// The number of peers that respond to this voter.
+  /// The number of peers that respond to this voter in time.
   std::size_t hears = 0;
   /// True if the voter is able to lead. A peer must also follow the current
   /// leader.
@@ -62,6 +62,11 @@ struct contender {
   distance away = distance::unknown;
   /// The result of `compare_webhooks` for this voter and the leader.
   int webhooks = 0;
+  /// The last two fields are known only for the leader. This one is the number
+  /// of peers that `hears` lacks because their links are slow.
+  std::size_t slow_links = 0;
+  /// True if the voter has got the leadership within the last few seconds.
+  bool is_new = false;
 };
 
 /// Returns the position in `others` of the voter that should replace `leader`,

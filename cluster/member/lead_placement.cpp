@@ -1,5 +1,7 @@
 #include "cluster/member/lead_placement.hpp"
 
+#include "cluster/member/slow/slow_members.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -24,6 +26,9 @@ constexpr std::uint64_t steady_ticks_max = 35;
 /// from a busy machine have no effect.
 constexpr std::uint64_t far_ticks_min = 120;
 
+/// A leader counts as new for this many ticks (10 s).
+constexpr std::uint64_t new_leader_ticks = 200;
+
 /// The request timeout, in ticks.
 constexpr std::uint64_t request_ticks = request_deadline_ms / 50;
 
@@ -42,7 +47,7 @@ constexpr std::uint64_t transfer_retry_ticks = 80;
 constexpr std::int64_t hand_over_ms = 2'000;
 
 bool can_lead(const peer_node& p) {
-  return p.heartbeats.alive() && !p.last.unfit;
+  return p.punctual() && !p.last.unfit;
 }
 
 } // namespace
@@ -151,7 +156,8 @@ void lead_placement::fill(const hosted_replica& x, group_row& row) const {
 }
 
 bool lead_placement::declines(const hosted_replica& x) const {
-  return x.quarantined || is_learner(x) || catch_up_.failed(x.group());
+  return x.quarantined || is_learner(x) || catch_up_.failed(x.group())
+         || has_slow_store(roster_, x);
 }
 
 std::size_t lead_placement::waiting_peers() const {
@@ -177,8 +183,10 @@ void lead_placement::tick() {
 
 lead_backoff::peer_state lead_placement::state_of(const peer_node& p) const {
   using enum lead_backoff::peer_state;
+  auto is_worse = p.pace.slow() || p.last.hears < roster_.hears()
+                  || (p.report.slow_store && !roster_.report.slow_store);
   if (p.heartbeats.alive())
-    return p.last.hears < roster_.hears() ? impaired : up;
+    return is_worse ? impaired : up;
   if (members_[p.place].announced)
     return stopped;
   if (roster_.hears() == 0)
@@ -222,6 +230,8 @@ void lead_placement::settle() {
   for (auto x : roster_.replicas.all())
     if (x->core.leads())
       place(*x);
+    else
+      groups_[x->group()].followed_at = ticks_;
   std::erase_if(requests_, [this](request& x) {
     auto outcome = outcome_of(x);
     if (outcome)
@@ -304,11 +314,14 @@ void lead_placement::place(hosted_replica& x) {
        && target->heartbeats.alive())
       || (!stuck && !x.core.read_index()))
     return;
-  contender self{.hears = roster_.hears(),
+  contender self{.rank = roster_.rank(roster_.place, x.group()),
+                 .hears = roster_.hears(),
                  .willing = !unfit_ && !declines(x),
                  .wished = of.wish.node == roster_.options.self,
-                 .away = far_ticks_ >= far_ticks_min ? distance::far
-                                                     : distance::near};
+                 .away
+                 = far_ticks_ >= far_ticks_min ? distance::far : distance::near,
+                 .slow_links = roster_.report.slow_links,
+                 .is_new = ticks_ - of.followed_at < new_leader_ticks};
   std::array<contender, cluster_members_max> others;
   for (std::size_t i = 0; i < roster_.peers.size(); ++i)
     others[i] = contender_of(x, roster_.peers[i]);

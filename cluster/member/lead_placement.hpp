@@ -69,6 +69,8 @@ private:
     node_id tried = 0;
     // The first tick at which a transfer may be retried.
     std::uint64_t retry = 0;
+    // The last tick at which this node did not lead the group.
+    std::uint64_t followed_at = 0;
   };
 
   struct of_member {

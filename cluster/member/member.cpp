@@ -4,6 +4,7 @@
 #include "cluster/member/changes/group_keeper.hpp"
 #include "cluster/member/changes/served_level.hpp"
 #include "cluster/member/lead_choice.hpp"
+#include "cluster/member/slow/slow_members.hpp"
 #include "cluster/snapshot.hpp"
 #include "messages/basics/assert.hpp"
 
@@ -112,6 +113,7 @@ void member::begin_flush(moment now) {
       send_status(p);
   if (!ticked_)
     return;
+  measure_paces(roster_);
   proposals_.expire(now.steady);
   views_.expire(now.steady, errc::unavailable);
   learn_target(bootstrap_groups(roster_));
@@ -278,6 +280,7 @@ void member::send_heartbeat(peer_node& to) {
     views_.fill(*x, to, row);
     leads_.fill(*x, row);
   }
+  report_pace(roster_, to);
   to.heartbeats.send(scratch_, roster_.now.steady);
   to.stream.send(scratch_);
 }

@@ -68,6 +68,8 @@ void member::on_link(peer_node& p, const peer::link_state& state) {
   p.heartbeats.restart();
   p.blamed = p.has_status = false;
   p.status_sent.clear();
+  p.pace = {};
+  p.report = p.report_sent = {};
   for (auto x : roster_.replicas.all()) {
     auto& row = p.last.rows[x->group()];
     row.raft.leader = 0;

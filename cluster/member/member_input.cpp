@@ -1,6 +1,7 @@
 // The part of `member` that handles the records from peers.
 
 #include "cluster/member/member.hpp"
+#include "cluster/member/slow/slow_members.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -36,6 +37,11 @@ bool member::on_record(peer_node& from, const peer::record& x) {
     return true;
   case raft_record::status:
     return on_status(from, x.body.span());
+  case raft_record::pace: {
+    auto report = decode_pace_report(x.body.span());
+    from.report = report.value_or(from.report);
+    return report.has_value();
+  }
   case raft_record::chunk_request: {
     auto request = decode_chunk_request(x.body.span());
     if (request)
@@ -59,7 +65,8 @@ bool member::on_messages(const peer_node& from, byte_span bytes) {
     if (!decode(in, item) || item.group >= groups_.size())
       return false;
     auto x = roster_.replicas.find(item.group);
-    if (x == nullptr || !takes_part(*x) || from.replicas[item.group] == 0)
+    if (x == nullptr || !takes_part(*x) || from.replicas[item.group] == 0
+        || helps_slow_leader(roster_, *x, from, item.message.kind))
       continue;
     item.message.from = from.replicas[item.group];
     item.message.to = x->core.shared().id();
@@ -99,6 +106,13 @@ bool member::on_row(peer_node& from, hosted_replica& x) {
       || (row.ready && row.raft.leader != id)) {
     row = {};
     return !counts;
+  }
+  if (row.raft.leader == id && has_slow_link(roster_, x, from)) {
+    // The next heartbeat confirms this one, but the vote delay is not renewed.
+    // It would extend the leader's lease if it still named that leader.
+    x.core.forget_leader(id);
+    row = {};
+    return true;
   }
   x.core.heard(id, row.raft);
   roster_.replicas.touch(x);

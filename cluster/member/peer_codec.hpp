@@ -24,6 +24,8 @@ enum class raft_record : std::uint8_t {
   chunk_response = 6,
   /// Forwarded proposals, with a `forwarded_deadline` in front of each item.
   timed_proposals = 7,
+  /// A `pace_report`. Release 0.11.0 skips it, and sends none.
+  pace = 8,
 };
 
 /// An operator's choice of the leader of a group. If two nodes have different
@@ -81,7 +83,7 @@ struct heartbeat {
   /// Acknowledgements for flow control: how many bytes of Raft appends and of
   /// forwarded proposals the sender has read on this connection.
   std::uint64_t appends_read = 0, requests_read = 0;
-  /// The number of peers that respond to the sender.
+  /// The number of peers that respond to the sender in time.
   std::uint8_t hears = 0;
   /// True if the receiver should reply with a heartbeat immediately.
   bool urgent = false;

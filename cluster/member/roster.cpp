@@ -13,7 +13,8 @@ roster::roster(replica_set& own, member_options given)
     : replicas(own),
       options(std::move(given)),
       list(options.list),
-      round(options.boot << 44 | 1) {
+      round(options.boot << 44 | 1),
+      pace(options.groups) {
   JINDOU_ASSERT(options.cache_validity
                 && options.members.size() <= cluster_members_max);
   seat();
@@ -106,10 +107,8 @@ node_id roster::leader_of(const hosted_replica& x) const {
 }
 
 std::uint8_t roster::hears() const {
-  return static_cast<std::uint8_t>(
-    std::ranges::count_if(peers, [this](const peer_node& p) {
-      return p.heartbeats.alive() && admits(p);
-    }));
+  return static_cast<std::uint8_t>(std::ranges::count_if(
+    peers, [this](const peer_node& p) { return p.punctual() && admits(p); }));
 }
 
 bool roster::out_of_space(const hosted_replica& x) const {
@@ -136,7 +135,7 @@ void roster::compare_clocks() {
       clocks[known++] = *x;
   std::uint64_t log_time = 0;
   for (const auto* x : replicas.all())
-    log_time = std::max(log_time, x->core.log_time());
+    log_time = std::max(log_time, x->core.shared().log_time());
   time = cluster_time_of(static_cast<std::int64_t>(now.wall),
                          std::span{clocks}.first(known), size(),
                          static_cast<std::int64_t>(log_time));

@@ -5,6 +5,7 @@
 #include "cluster/member/member_status.hpp"
 #include "cluster/member/peer_codec.hpp"
 #include "cluster/member/peer_stream.hpp"
+#include "cluster/member/slow/pace.hpp"
 #include "cluster/replica_set.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 
@@ -43,6 +44,14 @@ struct peer_node {
   std::uint64_t highest_boot = 0;
   /// True if the peer has sent an invalid record on the current connection.
   bool blamed = false;
+  link_pace pace = {};
+  /// The last reports that were received and sent on this link.
+  pace_report report = {}, report_sent = {};
+
+  /// True if the peer responds to heartbeats, and its link is not slow.
+  bool punctual() const {
+    return heartbeats.alive() && !pace.slow();
+  }
 };
 
 /// The state that all components of a member share: the local replicas, the
@@ -92,7 +101,7 @@ struct roster {
     return members.size();
   }
 
-  /// Returns the number of peers that respond to this node's heartbeats.
+  /// Returns the number of peers that respond to this node in time.
   std::uint8_t hears() const;
 
   /// True if so many disks are full that no reachable majority can store new
@@ -140,6 +149,9 @@ struct roster {
   /// `member::end_flush` increases it.
   std::uint64_t round;
   raft_snapshot::totals total;
+  /// The pace of this node's store, and what it tells the peers.
+  store_pace pace;
+  pace_report report;
 };
 
 /// True if replica `id` is a voter in the membership that `x` currently uses.

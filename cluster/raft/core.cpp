@@ -75,7 +75,7 @@ proposed core::propose(term_t expected, std::span<shared_bytes> commands) {
     auto h = record::peek(x.span());
     JINDOU_ASSERT(h.group == self_.cfg().group);
     JINDOU_ASSERT(h.term == term() && h.index == last() + 1);
-    JINDOU_ASSERT(h.log_time >= log_time());
+    JINDOU_ASSERT(h.log_time >= self_.log_time());
     self_.append({h.index, h.term, h.kind, std::move(x)}, h.log_time);
   }
   return {refused::no, first, last()};
@@ -229,6 +229,12 @@ void core::heard(replica_id from, const heartbeat_row& row) {
     follow(from).on_heartbeat(self_, row.commit);
   else if (auto lead = std::get_if<leader>(&role_))
     lead->on_heartbeat(self_, from, row);
+}
+
+void core::forget_leader(replica_id peer) {
+  JINDOU_ASSERT(peer != self_.id());
+  if (leader_ == peer)
+    leader_ = 0;
 }
 
 void core::unreachable(replica_id peer) {

@@ -137,6 +137,10 @@ public:
   /// Takes a heartbeat.
   void heard(replica_id from, const heartbeat_row& row);
 
+  /// Stops following `peer` until its next message. The vote delay and the
+  /// election timeout continue.
+  void forget_leader(replica_id peer);
+
   /// What was under way to `peer` is lost.
   void unreachable(replica_id peer);
 
@@ -192,11 +196,6 @@ public:
 
   log_index applied_index() const {
     return self_.applied_index();
-  }
-
-  /// log_time of the newest entry: nothing earlier may be proposed.
-  std::uint64_t log_time() const {
-    return self_.log_time();
   }
 
   /// All that decides what a core does after a `take`, for a search that must

@@ -74,14 +74,14 @@ void read_lease::renew(raft::log_index commit, std::int64_t now) {
 }
 
 grant read_lease::give(member_place to, raft::log_index commit,
-                       std::int64_t heard, std::int64_t now) {
+                       std::int64_t heard, std::int64_t now, bool is_slow) {
   JINDOU_MUTANT_POINT("trust-unanswered", answered(to, now));
   auto& x = members_[to];
   if (x.applied >= x.owed) {
     x.owed = commit;
     x.owed_since = now;
   }
-  auto lags = now - x.owed_since > times_.lag;
+  auto lags = now - x.owed_since > (is_slow ? times_.slow_lag : times_.lag);
   grant res{term_, commit,
             lags ? 0 : std::max<std::int64_t>(leader_lease_end() - now, 0),
             expired_members(now), visible_index()};

@@ -30,6 +30,8 @@ struct read_lease_times {
   /// A follower that takes longer than this to apply entries gets no read
   /// lease, so that changes do not wait for it.
   std::int64_t lag = 1'000;
+  /// The same for a member that is reported as slow.
+  std::int64_t slow_lag = 250;
 };
 
 /// A read lease: the leader's permission for a follower to use cached data for
@@ -107,7 +109,7 @@ public:
   /// Returns the read lease that this leader grants to member `to`. The last
   /// heartbeat of that member arrived at or before the time `heard`.
   grant give(member_place to, raft::log_index commit, std::int64_t heard,
-             std::int64_t now);
+             std::int64_t now, bool is_slow = false);
 
   /// True if all leases that any leader has granted to member `who` have ended.
   /// Without a place, the member has got no lease in the current term.

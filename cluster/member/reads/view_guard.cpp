@@ -1,5 +1,6 @@
 #include "cluster/member/reads/view_guard.hpp"
 
+#include "cluster/member/slow/slow_members.hpp"
 #include "messages/basics/mutant.hpp"
 
 #include <algorithm>
@@ -96,9 +97,9 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
   auto takes_part = to.last.rows[x.group()].raft.term != 0
                     && votes(x, to.replicas[x.group()])
                     && roster_.entry_of(to.node).state != member_state::leaving;
-  auto given
-    = of.read_lease.give(to.place, row.raft.commit,
-                         takes_part ? to.heartbeats.heard_at() : long_ago, now);
+  auto given = of.read_lease.give(
+    to.place, row.raft.commit, takes_part ? to.heartbeats.heard_at() : long_ago,
+    now, is_suspected(roster_, to));
   row.read_lease_ms = takes_part ? static_cast<std::uint16_t>(given.ms) : 0;
   row.excused = given.excused;
   row.visible_index = given.visible_index;

@@ -94,7 +94,7 @@ private:
     auto term = core_->term();
     auto index = core_->last() + 1;
     auto bytes = test::stamped(1, index, term, std::string(rng_() % 300, 'x'),
-                               std::max(now_, core_->log_time()));
+                               std::max(now_, core_->shared().log_time()));
     auto got = core_->propose(term, std::span{&bytes, 1});
     if (got.why == refused::no)
       proposed_[index] = term;

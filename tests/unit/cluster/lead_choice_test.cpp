@@ -65,6 +65,26 @@ TEST(lead_choice_test, kept_groups_on_a_member_that_cannot_send_webhooks) {
   EXPECT_FALSE(choose_successor(leader, others, false));
 }
 
+TEST(lead_choice_test, substitute_with_a_slow_link_waits_for_the_backoff) {
+  contender leader{.rank = 1, .hears = 1, .willing = true, .slow_links = 1};
+  std::vector<contender> others{{.hears = 2,
+                                 .willing = true,
+                                 .current = true,
+                                 .steady = true,
+                                 .ready = true}};
+  EXPECT_FALSE(choose_successor(leader, others, false));
+  leader.slow_links = 0; // The link is down.
+  EXPECT_EQ(choose_successor(leader, others, false), 0U);
+  leader.slow_links = 1;
+  leader.rank = 0;
+  EXPECT_EQ(choose_successor(leader, others, false), 0U);
+  leader.rank = 1;
+  others[0].proven = true;
+  EXPECT_EQ(choose_successor(leader, others, false), 0U);
+  leader.is_new = true;
+  EXPECT_FALSE(choose_successor(leader, others, false));
+}
+
 TEST(lead_choice_test, rounds_the_time_to_reach_a_majority) {
   EXPECT_EQ(majority_rtt({80, 0}, 3), 10);
   EXPECT_EQ(majority_rtt({200, 78, 1, 90}, 5), 80);

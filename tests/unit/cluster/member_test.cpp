@@ -152,8 +152,8 @@ TEST_F(member_test, gives_higher_ids_than_a_leader_whose_clock_was_ahead) {
   // timestamps of its log entries still follow the correct clock.
   auto passed_on = id_in(1);
   EXPECT_GT(passed_on, ahead);
-  EXPECT_LT(world[3].host->core_of(1)->log_time() + 3'000'000,
-            world[3].host->core_of(0)->log_time());
+  EXPECT_LT(world[3].host->core_of(1)->shared().log_time() + 3'000'000,
+            world[3].host->core_of(0)->shared().log_time());
   world.start(1);
   world.transfer(3, 1, 3);
   world.run(200);
@@ -178,7 +178,8 @@ TEST_F(member_test, keeps_ids_of_all_groups_in_order_around_a_clock_jump) {
         world[id].clock_lead = lead;
       expect_order();
       // A single wrong clock has reached no entry.
-      EXPECT_EQ(world[1].host->core_of(0)->log_time() > 1'800'002'000'000,
+      EXPECT_EQ(world[1].host->core_of(0)->shared().log_time()
+                  > 1'800'002'000'000,
                 wrong == 3);
     }
   }

@@ -254,10 +254,21 @@ void member_world::deliver(node_id from, peer::batch what) {
     std::erase_if(held.records, std::not_fn(is_request));
     std::erase_if(what.records, is_request);
   }
-  if (nodes_[from].far || nodes_[to].far)
+  if (auto& slow = slow_links_[{from, to}];
+      slow.delay > 0 || !slow.queue.empty())
+    slow.queue.emplace_back(now_ + slow.delay, std::move(what));
+  else if (nodes_[from].far || nodes_[to].far)
     delayed_.emplace_back(to, std::move(what));
   else if (auto& host = nodes_[to].host)
     host->receive(what);
+}
+
+void member_world::deliver_slow_batches() {
+  for (auto& [ends, x] : slow_links_)
+    for (; !x.queue.empty() && x.queue.front().first <= now_;
+         x.queue.pop_front())
+      if (auto& host = nodes_[ends.second].host)
+        host->receive(x.queue.front().second);
 }
 
 void member_world::write(model_member& x) {
@@ -385,6 +396,7 @@ void member_world::run(std::int64_t ms) {
   settle();
   for (auto end = now_ + ms; now_ < end; settle()) {
     now_ += 50;
+    deliver_slow_batches();
     for (const auto& [to, batch] : std::exchange(delayed_, {}))
       if (nodes_[batch.node].requests_stall)
         delayed_.emplace_back(to, batch);

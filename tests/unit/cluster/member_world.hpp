@@ -74,8 +74,9 @@ enum class first_data {
   none,
 };
 
-/// A simulated cluster whose links have no delay. The options of each node list
-/// the nodes 1 to 3, and the node itself. Time advances only in `run`.
+/// A simulated cluster whose links have no delay at first. The options of each
+/// node list the nodes 1 to 3, and the node itself. Time advances only in
+/// `run`.
 class member_world {
 public:
   /// The result of a request. It is empty until the response arrives.
@@ -106,6 +107,11 @@ public:
   /// Lets flow control allow or block sending from node `from` to node `to`, on
   /// all lanes (streams) of their link.
   void lanes(node_id from, node_id to, bool open);
+
+  /// Delays the batches that node `from` sends to node `to` from now on.
+  void delay(node_id from, node_id to, std::int64_t ms) {
+    slow_links_[{from, to}].delay = ms;
+  }
 
   /// Starts all stopped nodes and runs until each group g is led by its default
   /// leader, node 1 + g mod 3.
@@ -150,7 +156,14 @@ public:
   std::shared_ptr<int> credit = std::make_shared<int>();
 
 private:
+  struct slow_link {
+    std::int64_t delay = 0;
+    // The batches in transit, with their arrival times.
+    std::deque<std::pair<std::int64_t, peer::batch>> queue;
+  };
+
   void deliver(node_id from, peer::batch what);
+  void deliver_slow_batches();
   void write(model_member& x);
   bool apply_all(model_member& x);
   void apply(model_member& x, const apply_order& request);
@@ -168,6 +181,8 @@ private:
   std::vector<outcome> requests_;
   // The delayed batches, with their receivers.
   std::vector<std::pair<node_id, peer::batch>> delayed_;
+  // Indexed by the sender and the receiver.
+  std::map<std::pair<node_id, node_id>, slow_link> slow_links_;
   std::uint64_t epochs_ = 0, wipes_ = 0;
   std::int64_t now_ = 0;
 };

@@ -45,4 +45,14 @@ TEST(read_lease_test, lagging_follower_gets_none_and_blocks_no_change) {
   EXPECT_EQ(x.give(2, 9, 2'000, 2'000).ms, 750);
 }
 
+TEST(read_lease_test, slow_follower_gets_one_only_if_it_keeps_up) {
+  read_lease x{3, 0};
+  x.lead(2, 0);
+  x.answered(1, 300);
+  EXPECT_GT(x.give(2, 7, 0, 0, true).ms, 0);
+  EXPECT_EQ(x.give(2, 7, 300, 300, true).ms, 0);
+  x.applied(2, 7);
+  EXPECT_GT(x.give(2, 9, 400, 400, true).ms, 0);
+}
+
 } // namespace jindou::cluster
