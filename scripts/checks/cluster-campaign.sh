@@ -49,6 +49,7 @@ scripts/build.sh release "${targets[@]}"
   seeds "$CORES" test_simulation 'world_test.agrees*'
   seeds "$((A / 50))" test_simulation 'failover_test.*'
   seeds "$((A / 50))" test_simulation 'wrong_clocks_test.*:failing_link_test.*'
+  seeds "$((A / 100))" test_simulation 'slow_member_test.*'
 } | xargs --no-run-if-empty -L 1 -P "$processors" env
 
 # These tests measure real time, so they must not run in parallel with others.

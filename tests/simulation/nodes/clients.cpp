@@ -186,7 +186,13 @@ clients::call clients::finish(std::uint64_t request, errc error) {
           "L2: a call is answered by its deadline");
   require(error == errc::none || !strict || x.at->broken || x.needs_level,
           "L2: calls succeed while a majority is well");
+  note_time(*x.at, x.since);
   return std::move(x);
+}
+
+void clients::note_time(const machine& at, millis since) {
+  if (!at.broken)
+    longest = std::max(longest, env_.time.now() - since);
 }
 
 void clients::on_answer(const applied_batch& response) {
@@ -218,7 +224,11 @@ void clients::enforce(const call& x,
   };
   JINDOU_MUTANT_POINT("no-effect-at-once",
                       if (result.changed == 0) return answer());
-  await(*x.at, x.group, true, [answer](storage::state&) { answer(); });
+  await(*x.at, x.group, true,
+        [this, answer, at = x.at, since = x.since](storage::state&) {
+          note_time(*at, since);
+          answer();
+        });
 }
 
 void clients::on_end(node_id node) {

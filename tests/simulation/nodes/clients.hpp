@@ -47,6 +47,9 @@ public:
   /// L2). Errors from a node that has a permanent failure are still allowed.
   bool strict = false;
   std::uint64_t acknowledged = 0;
+  /// The longest time that a request to a healthy node has taken. That of a
+  /// change ends when it is visible on all nodes.
+  millis longest = 0;
 
 private:
   struct call {
@@ -74,6 +77,7 @@ private:
   void await(machine& at, group_id group, bool visible,
              std::function<void(storage::state&)> then);
   call finish(std::uint64_t request, errc error);
+  void note_time(const machine& at, millis since);
   void on_answer(const applied_batch& response);
   void enforce(const call& x, const command::applied& result);
   void on_end(node_id node);

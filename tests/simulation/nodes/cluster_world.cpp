@@ -116,6 +116,46 @@ public:
     expect_recovery();
   }
 
+  void live_with_a_slow_member(std::uint64_t way) {
+    expect_recovery();
+    settle(1500);
+    auto& slow = nemesis_.anybody();
+    slow.broken = clients_.active = true;
+    nemesis_.slow_down(slow, way);
+    const auto before = elections();
+    // The member can get leaderships back during a pause of the load.
+    for (const auto active : {true, false, true}) {
+      clients_.active = active;
+      expect_service_beside_a_slow_member(active ? 10'000 : 8000);
+    }
+    require(elections() - before <= 14ULL * plan_.groups,
+            "L4: a slow member moves few leaderships");
+    nemesis_.speed_up(slow);
+    clients_.active = clients_.strict = slow.broken = false;
+    time_.pass(3000);
+    expect_recovery();
+    expect_history();
+  }
+
+  void live_overloaded() {
+    expect_recovery();
+    settle(1500);
+    const auto before = elections();
+    const auto latency = time_.chance.one_of({0, 40, 100});
+    for (auto& x : machines_) {
+      env_.net.slow_down(x.id(), {.latency = latency}, {});
+      x.threads().slow_write = 150;
+    }
+    clients_.active = true;
+    for (const auto end = time_.now() + 20'000; time_.now() < end;) {
+      auto& x = nemesis_.anybody();
+      if (x.frozen_until < time_.now())
+        x.frozen_until = time_.now() + time_.chance.between(50, 400);
+      time_.pass(time_.chance.between(1, 400));
+    }
+    require(elections() == before, "L4: the leaders stay if all are slow");
+  }
+
 private:
   // -- failures ---------------------------------------------------------------
 
@@ -220,6 +260,21 @@ private:
                && x.cache_validity().has_read_lease(g);
       });
     });
+  }
+
+  void expect_service_beside_a_slow_member(millis time) {
+    for (const auto end = time_.now() + time; time_.now() < end;) {
+      await(5000, "L8: healthy members are ready again within 5 s", [this] {
+        return everywhere([this](machine& x, group_id) {
+          require(x.cache_validity().serves(),
+                  "L8: healthy members keep their clients");
+          return x.host().ready_groups() == plan_.groups;
+        });
+      });
+      time_.pass(50);
+      require(clients_.longest <= 5000,
+              "L8: healthy members respond within 5 s");
+    }
   }
 
   void expect_voters() {
@@ -423,6 +478,24 @@ void live_with_a_failing_link(std::uint64_t seed, bool verbose) {
             .call_gap = 200};
   cluster_world{seed, std::move(with), "failing_link_test.*", verbose}
     .live_with_a_failing_link();
+}
+
+void live_with_a_slow_member(std::uint64_t seed, bool verbose) {
+  plan with{.name = "slow member",
+            .troubles = {},
+            .nodes = seed % 5 == 0 ? 5U : 3U,
+            .groups = seed % 3 == 0 ? 1U : 3U,
+            .call_gap = 60,
+            .burst = 2,
+            .padding = 20'000};
+  cluster_world{seed, std::move(with), "slow_member_test.stops*", verbose}
+    .live_with_a_slow_member(seed % 4);
+}
+
+void live_overloaded(std::uint64_t seed, bool verbose) {
+  plan with{.name = "overload", .troubles = {}, .groups = 3, .call_gap = 200};
+  cluster_world{seed, std::move(with), "slow_member_test.moves*", verbose}
+    .live_overloaded();
 }
 
 millis failover_time(std::uint64_t seed, bool verbose) {

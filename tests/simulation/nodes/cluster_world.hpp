@@ -35,6 +35,14 @@ void live_with_wrong_clocks(std::uint64_t seed, bool verbose);
 /// must get no error.
 void live_with_a_failing_link(std::uint64_t seed, bool verbose);
 
+/// Runs a cluster in which one member has a slow link or a slow disk. The
+/// others must respond to each request within 5 seconds, and keep their
+/// clients.
+void live_with_a_slow_member(std::uint64_t seed, bool verbose);
+
+/// Runs a cluster in which all members are slow. Their leaderships must stay.
+void live_overloaded(std::uint64_t seed, bool verbose);
+
 /// Kills one node in a cluster of three nodes and 33 groups. Returns the time
 /// until both other nodes have acknowledged a SEND to every group.
 millis failover_time(std::uint64_t seed, bool verbose = false);

@@ -77,7 +77,9 @@ std::size_t ledger::send(node_id at, std::size_t message, byte_vector& block) {
   x.channel_type = channel_.type;
   x.channel_id = channel_.id;
   x.from_uid = (message & 1) != 0 ? "ann" : "bob";
-  x.payload = (message & 2) != 0 ? "hello" : "good bye";
+  const auto payload = ((message & 2) != 0 ? "hello" : "good bye")
+                       + std::string(time_.plan.padding, ' ');
+  x.payload = payload;
   x.client_msg_no = number;
   x.topic = attempt;
   command::encode(x, block);

@@ -175,6 +175,29 @@ millis nemesis::relent() {
   return std::max(calm_from_, env_.time.now());
 }
 
+void nemesis::slow_down(machine& x, std::uint64_t way) {
+  auto& chance = env_.time.chance;
+  if (way == 3) {
+    x.threads().slow_write = chance.one_of({300, 700, 1500, 4000});
+    return env_.time.note(x.id(), "takes up to # ms for a write",
+                          {x.threads().slow_write});
+  }
+  network::bottleneck limit;
+  if (chance.percent(30))
+    limit.latency = chance.one_of({200, 400, 800, 2500});
+  else
+    limit = {chance.one_of({30, 125, 250, 500}), chance.percent(50)};
+  env_.time.note(x.id(), "is slow in way #: # kB/s, shared #, # ms",
+                 {way, limit.rate, limit.shared, limit.latency});
+  const network::bottleneck none;
+  env_.net.slow_down(x.id(), way == 1 ? none : limit, way == 0 ? none : limit);
+}
+
+void nemesis::speed_up(machine& x) {
+  x.threads().slow_write = 0;
+  env_.net.speed_up();
+}
+
 void nemesis::part_for_good() {
   auto one = anybody().id();
   auto other = one;

@@ -29,6 +29,11 @@ public:
   /// send, or has a store that hangs or is full.
   void break_for_good(machine& x);
 
+  /// Makes a node slow until `speed_up`: its incoming link, its outgoing link,
+  /// both links, or its disk. `way` chooses among these four.
+  void slow_down(machine& x, std::uint64_t way);
+  void speed_up(machine& x);
+
   /// Permanently blocks the link between two nodes. Both can still reach all
   /// other nodes.
   void part_for_good();

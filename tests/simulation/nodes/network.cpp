@@ -66,8 +66,35 @@ void network::write(node_id node, connection on, std::string frame) {
   // Hash only the last 4 bytes, which are the frame's CRC. A CRC over the data
   // and its own CRC would be the same for every frame.
   time_.witness(record::crc32c(all.last(std::min<std::size_t>(all.size(), 4))));
-  post(nodes_[node].sockets.at(on).peer, on,
-       {.frame = {owner, all.data(), all.size()}});
+  const auto to = nodes_[node].sockets.at(on).peer;
+  const auto left = nodes_[node].out.pass(to, all.size(), time_.now());
+  post(to, on,
+       {.due = nodes_[to].in.pass(node, all.size(), left) - time_.now(),
+        .frame = {owner, all.data(), all.size()}});
+}
+
+millis network::direction::pass(node_id peer, std::size_t size, millis time) {
+  if (limit.rate == 0)
+    return time + limit.latency;
+  auto& until = busy_until[limit.shared ? 0 : peer];
+  until = std::max(until, time * 1000) + (size * 1000 / limit.rate);
+  return (until / 1000) + limit.latency;
+}
+
+void network::slow_down(node_id node, bottleneck in, bottleneck out) {
+  nodes_[node].in.limit = in;
+  nodes_[node].out.limit = out;
+}
+
+void network::speed_up() {
+  for (auto& x : nodes_) {
+    x.in = x.out = {};
+    for (auto& [on, from] : x.sockets)
+      for (auto& waiting : from.inbox)
+        waiting.due = time_.now();
+    if (x.listens)
+      time_.at(time_.now(), x.wake);
+  }
 }
 
 void network::close(node_id node, connection on) {

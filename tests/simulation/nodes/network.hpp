@@ -43,6 +43,21 @@ public:
 
   void block(node_id from, node_id to, millis until);
 
+  /// How slow one direction of a node's network is.
+  struct bottleneck {
+    /// Units: bytes per ms. 0 means no limit.
+    std::uint64_t rate = 0;
+    /// If false, each connection has the whole rate, and its own queue.
+    bool shared = false;
+    millis latency = 0;
+  };
+
+  /// Delays the frames that `node` receives and sends from now on.
+  void slow_down(node_id node, bottleneck in, bottleneck out);
+
+  /// Ends all bottlenecks. The frames in their queues arrive at once.
+  void speed_up();
+
   /// Breaks the connections between two nodes. Each side notices this soon,
   /// late or never.
   void sever(node_id one, node_id other);
@@ -64,6 +79,16 @@ private:
     bool severed = false;
   };
 
+  struct direction {
+    bottleneck limit{};
+    // For each peer, the time until which the queue is busy. The shared queue
+    // has the index 0. Units: microseconds.
+    std::array<std::uint64_t, node_slots> busy_until{};
+
+    /// Returns when a frame that enters at `time` has passed.
+    millis pass(node_id peer, std::size_t size, millis time);
+  };
+
   struct endpoint {
     bool listens = false;
     timeline::timer wake = 0;
@@ -71,6 +96,7 @@ private:
     // For each sender, the time until which its frames to this node are
     // blocked.
     std::array<millis, node_slots> deaf_until{};
+    direction in, out;
   };
 
   void post(node_id to, connection on, segment x);

@@ -130,6 +130,14 @@ TEST(failing_link_test, rejects_no_request) {
   run_scenario(live_with_a_failing_link, 20);
 }
 
+TEST(slow_member_test, stops_no_healthy_member_for_5_s) {
+  run_scenario(live_with_a_slow_member, 24);
+}
+
+TEST(slow_member_test, moves_no_leadership_if_all_members_are_slow) {
+  run_scenario(live_overloaded, 10);
+}
+
 TEST(failover_test, takes_sends_in_all_groups_within_3_s_of_a_kill) {
   auto replay = setting("JINDOU_REPLAY", 0);
   std::vector<millis> times(replay != 0 ? 1 : setting("JINDOU_SEEDS", 100));

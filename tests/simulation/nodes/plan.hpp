@@ -96,6 +96,8 @@ struct plan {
   /// True if clients also edit and delete messages, and propose trims of the
   /// log. A SQLite store then erases the released rows.
   bool revises = false;
+  /// The number of bytes that each message has in addition to its text.
+  std::size_t padding = 0;
 
   /// True if the entries of a bootstrap need several appends, which they never
   /// do with the limits of production. A new leader can then drop the first

@@ -174,7 +174,7 @@ storage::state* store_threads::state_of(group_id group) {
 void store_threads::take(cluster::host_output& from) {
   auto& time = env_.time;
   if (batches_.empty() && !from.write.empty())
-    time.within(time.plan.job, writer_);
+    begin_write();
   for (const auto& to : appliers_)
     if (std::ranges::any_of(from.apply, [&](const auto& x) {
           return &applier_of(x->group) == &to;
@@ -207,6 +207,15 @@ bool store_threads::follows(const log_batch& batch) const {
                      [&](const auto& x) { return x.job == ++last[x.group]; });
 }
 
+void store_threads::begin_write() {
+  auto& time = env_.time;
+  if (slow_write == 0)
+    time.within(time.plan.job, writer_);
+  else
+    time.at(time.now() + time.chance.between(slow_write / 4, slow_write),
+            writer_);
+}
+
 void store_threads::write() {
   if (versions_ == nullptr || batches_.empty())
     return;
@@ -215,7 +224,7 @@ void store_threads::write() {
   auto batch = std::move(batches_.front());
   batches_.pop_front();
   if (!batches_.empty())
-    env_.time.within(env_.time.plan.job, writer_);
+    begin_write();
   for (const auto& job : batch.jobs)
     migrate(level_of(job));
   auto done = follows(batch) ? store_->write(batch)

@@ -90,6 +90,8 @@ public:
   millis appliers_hang_until() const;
 
   millis writer_hangs_until = 0;
+  /// Unless it is 0, each write takes from a quarter of this time to all of it.
+  millis slow_write = 0;
   /// True if the running program stands for the last release.
   bool old_program = false;
   /// True if the Raft host has a member list, so that the log can be trimmed.
@@ -103,6 +105,7 @@ private:
   };
 
   void format();
+  void begin_write();
   void write();
   bool follows(const log_batch& batch) const;
   applier& applier_of(group_id group);
