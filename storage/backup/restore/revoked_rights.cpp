@@ -21,7 +21,7 @@ namespace jindou::storage::backup_log {
 namespace {
 
 /// In the order of `change_kind`. {0} is the subject, and {1} the detail.
-constexpr auto change_patterns = std::to_array<std::string_view>({
+constexpr std::array change_patterns{
   "erased {0}",
   "erased {0}",
   "banned {0}",
@@ -49,7 +49,7 @@ constexpr auto change_patterns = std::to_array<std::string_view>({
   "changed the {1} of {0}",
   "replaced or revoked the stored token of {0}",
   "set the manager token {1}",
-});
+};
 
 static_assert(change_patterns.size() == change_kinds);
 
