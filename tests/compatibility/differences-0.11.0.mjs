@@ -37,6 +37,16 @@ export default [...olderStores, {
   reason: 'An open anonymous poll has no counts.',
   replace: [['.counts, [0, 0, 1]);', '.counts, []);'], ['.counts, [0, 0, 0]);', '.counts, []);']],
 }, {
+  file: 'storage/upkeep.test.mjs',
+  test: 'a node > keeps a sound backup, and notices corrupt and lost ones',
+  reason: 'The node replaces a lost backup at once.',
+  replace: [["await metric(node, 'jindou_backup_age_seconds', (x) => x === -1);", '']],
+}, {
+  file: 'shell/moderators.test.mjs',
+  test: 'the page says when nothing has changed, and lifts the ban of a group by its id',
+  reason: 'The console also skips the actions for a report that a colleague has closed.',
+  replace: [['These actions were not possible', 'These actions have not run']],
+}, {
   file: 'messages/polls.test.mjs',
   test: 'sends the totals of a crowd to its members and its watchers in one event',
   reason: 'An open anonymous poll has no counts.',
