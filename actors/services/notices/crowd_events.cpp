@@ -82,8 +82,9 @@ waiting<errc> add_pinned_message(node_call& call, const pin_row& pin,
   if (!found || found->empty())
     co_return found ? errc::none : found.error();
   const auto& x = found->front();
+  // This event can arrive after the expiry, and would bring the message back.
   if (x.deleted || x.body.payload.size() > payload_bytes_max
-      || is_member_line(x.body))
+      || x.body.expire != 0 || is_member_line(x.body))
     co_return errc::none;
   std::vector<channel_key> sender(1);
   sender[0] = {channel_type::person, std::string{x.body.from_uid}};
