@@ -16,8 +16,8 @@ const nothing = { messages: [], pins: [] };
 const modelled = ({ messages, pins }) => ({ pins, messages: messages.filter((x) => !x.recalled && !x.isLine)
   .map(({ seq, from, text, reactions, poll }) => ({ seq, from, text, reactions, poll })) });
 
-/** A watcher makes no call for what others do. So it counts no replies, and cannot tell an erasure from a recall. */
-const asWatched = (x) => ({ ...x, replies: undefined, from: x.recalled ? '' : x.from });
+/** A watcher makes no call for what others do. So it counts no replies. */
+const asWatched = (x) => ({ ...x, replies: undefined });
 
 /**
  * A live page watches the group. Any other page opens it while the user is a member.
@@ -42,8 +42,6 @@ export class Page {
     this.client = start(world.t, world.node.url, uid, { token: () => world.token(uid), watchOnly: isLive,
       socketUrl: isFresh ? `ws://${world.node.ws}` : world.line.socketUrl });
     this.watch = isLive ? this.client.watchGroup(world.chat) : undefined;
-    // A page asks for what it shows after each change.
-    this.client.subscribe(() => this.view());
   }
 
   get standing() { return this.world.model.of(this.uid); }

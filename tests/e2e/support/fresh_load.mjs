@@ -8,20 +8,21 @@ import { patienceMs } from './eventually.mjs';
 
 /**
  * Returns the loaded messages of a chat, with what users have added to them. It leaves out the own vote,
- * which a client learns only when it reads the message again.
+ * which a client learns only when it reads the message again. It also leaves out the sender of a tombstone,
+ * because an open client cannot tell an erasure from a recall.
  * @param {Chat} chat
  * @param {ChatId} id
  */
 export const messagesOf = (chat, id) => chat.timeline(id).messages.map((x) => {
   const poll = chat.poll(x);
-  return { seq: x.seq, from: x.from, text: x.text, recalled: x.recalled, quote: x.reply?.text, replies: x.replyCount ?? 0,
+  return { seq: x.seq, from: x.recalled ? '' : x.from, text: x.text, recalled: x.recalled, quote: x.reply?.text, replies: x.replyCount ?? 0,
     isLine: x.payload?.type === 1100 && x.payload.action !== 'status',
     reactions: Object.fromEntries(chat.reactions(x).map((y) => [y.emoji, y.count ?? y.uids.length])),
     poll: poll && { voters: poll.voters, closed: poll.closed, counts: poll.options.map((y) => y.votes) } };
 });
 
 /**
- * Runs `check` after each change of the clients, until it no longer throws. The time ends before the
+ * Runs `check` after the changes of the clients, until it no longer throws. The time ends before the
  * periodic sync, which would repair what a client has missed.
  * @param {Chat[]} chats
  * @param {() => void} check
@@ -29,8 +30,9 @@ export const messagesOf = (chat, id) => chat.timeline(id).messages.map((x) => {
  */
 export function untilShown(chats, check) {
   const { promise, resolve, reject } = Promise.withResolvers();
-  let failure;
+  let failure, next;
   const attempt = () => {
+    next = undefined;
     try {
       check();
       resolve();
@@ -39,7 +41,9 @@ export function untilShown(chats, check) {
     }
   };
   const timer = setTimeout(() => reject(failure), patienceMs / 2);
-  const ends = [() => clearTimeout(timer), ...chats.map((x) => x.subscribe(attempt))];
+  // The text of a failure is expensive, so one attempt covers several changes.
+  const soon = () => { next ??= setTimeout(attempt, 50); };
+  const ends = [() => [timer, next].forEach(clearTimeout), ...chats.map((x) => x.subscribe(soon))];
   attempt();
   return promise.finally(() => ends.forEach((x) => x()));
 }
