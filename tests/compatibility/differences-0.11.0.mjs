@@ -9,6 +9,10 @@ export const everywhere = [{
   reason: 'The tests pin the store format of their release.',
   replace: [['newestFormat] = [15, 16];', 'newestFormat] = [16, 17];', 'tests/e2e/storage/golden_data.test.mjs']],
 }, {
+  // The test can still see that value by chance, so an entry of the list could be stale.
+  reason: 'The node replaces a lost backup at once.',
+  replace: [["await metric(node, 'jindou_backup_age_seconds', (x) => x === -1);", '', 'tests/e2e/storage/upkeep.test.mjs']],
+}, {
   reason: 'An open anonymous poll has no counts.',
   replace: [['await readCommunity(node, tenant), expected)', 'await readCommunity(node, tenant), withoutOpenCounts(expected, tenant))',
     'tests/e2e/storage/golden_data.test.mjs'],
@@ -36,11 +40,6 @@ export default [...olderStores, {
   test: 'names no voter of an anonymous poll, and forgets an erased one',
   reason: 'An open anonymous poll has no counts.',
   replace: [['.counts, [0, 0, 1]);', '.counts, []);'], ['.counts, [0, 0, 0]);', '.counts, []);']],
-}, {
-  file: 'storage/upkeep.test.mjs',
-  test: 'a node > keeps a sound backup, and notices corrupt and lost ones',
-  reason: 'The node replaces a lost backup at once.',
-  replace: [["await metric(node, 'jindou_backup_age_seconds', (x) => x === -1);", '']],
 }, {
   file: 'shell/moderators.test.mjs',
   test: 'the page says when nothing has changed, and lifts the ban of a group by its id',
