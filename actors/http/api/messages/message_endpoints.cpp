@@ -25,6 +25,17 @@ struct page_read {
   shown_streams streams = {};
 };
 
+/// For a channel that was used, it echoes the range.
+waiting<result<page_read>> read_no_messages(http_call& call,
+                                            sync_request request) {
+  auto view = co_await fetch_view(call, request.channel);
+  if (!view)
+    co_return view.error();
+  history none;
+  none.last_seq = view->last_seq;
+  co_return page_read{std::move(request), std::move(none)};
+}
+
 waiting<result<page_read>> read_page(http_call& call, sync_request request) {
   request.peer_channel_id = call.shows_peer(request.peer_channel_id);
   request.with_deleted = call.shows_tombstones(request.with_deleted);
@@ -35,14 +46,8 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
     co_return hidden.error();
   request.hidden_to = *hidden;
   auto range = range_of(request);
-  if (!range) { // empty, but of a channel that was used it echoes the range
-    auto view = co_await fetch_view(call, request.channel);
-    if (!view)
-      co_return view.error();
-    history none;
-    none.last_seq = view->last_seq;
-    co_return page_read{std::move(request), std::move(none)};
-  }
+  if (!range)
+    co_return co_await read_no_messages(call, std::move(request));
   range->with_reaction_state = true;
   auto wanted = range->limit;
   // A client needs only acknowledged messages, so it need not wait in the
