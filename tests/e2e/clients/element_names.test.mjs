@@ -78,3 +78,15 @@ test('a mention at the start leaves a sentence its direction', async (t) => {
   }
   await tab.view('mentions-direction');
 });
+
+test('a group that its members name loses the name of an erased one', async (t) => {
+  const trio = { channel_id: 'trio', channel_type: 2 };
+  await node.must('/channel/profile', { channel_id: 'u5', channel_type: 1, name: 'Eve' });
+  await node.must('/channel/set', { ...trio, members: ['me', 'u1', 'u5'], labels: ['named-by-members'] });
+  await sendText(node, 'u1', 'trio', 'Hello', { channel_type: 2 });
+  const tab = await site.open(t, browser, { html: site.element('me') });
+  const title = () => tab.page.locator('.row .name').first().textContent();
+  await becomes(title, 'Élodie, Eve');
+  await node.post('/user/erase', { uid: 'u5' });
+  await becomes(title, 'Élodie');
+});

@@ -137,7 +137,8 @@ test('visibility, system lines and private settings keep their meaning', async (
   assert.match(output, /the chat show is public/);
   assertRows(output, 'Left out', '1  mutes of channels');
   const [show, inside, off, plain] = await Promise.all(['show', 'inside', 'off', 'plain'].map(describe));
-  assert.deepEqual([show.public_read, show.public_write, inside.public_read, off.members, plain.name], [1, 1, 0, [], 'Ida, Jon']);
+  assert.deepEqual([show.public_read, show.public_write, inside.public_read, off.members, plain.name, plain.labels],
+    [1, 1, 0, [], '', ['named-by-members']]);
   assert.deepEqual((await node.history('', 'plain', 2)).map((x) => [x.from_uid, payloadOf(x)]), [
     ['', { type: 1100, action: 'status', content: 'Jon joined' }], ['ann', { type: 1, content: '**b**', format: 'markdown', typed: true }]]);
   assert.deepEqual((await node.must('/channel/receipts', group('plain'))).receipts.map((x) => [x.uid, x.read_seq]), [['ida', 0], ['jon', 2]]);

@@ -1,7 +1,6 @@
 #include "apps/move/file/merge/chat_writer.hpp"
 
 #include "apps/move/file/merge/group_changes.hpp"
-#include "apps/move/file/stream_content.hpp"
 #include "messages/basics/channel_id.hpp"
 
 namespace jindou::moving {
@@ -90,26 +89,6 @@ bool admit_chat(import_run& run, chat_plan& x, const listed_members& wanted,
   return true;
 }
 
-/// The readers of a public group must not learn who its members are.
-std::string name_of_group(import_run& run, const chat_plan& x,
-                          const listed_members& wanted) {
-  constexpr std::size_t names_max = 5;
-  if (!x.channel.name.empty() || x.channel.is_public)
-    return x.channel.name;
-  std::string res;
-  for (const auto& one :
-       std::span{wanted.all}.first(std::min(names_max, wanted.all.size()))) {
-    const auto user = unpacked<staged_user>(
-      run.stage.find(stage_key(stage_kind::user, {one.uid})).value_or(""));
-    if (!user.is_deleted)
-      res += (res.empty() ? "" : ", ")
-             + (user.name.empty() ? one.uid : user.name);
-  }
-  if (wanted.all.size() > names_max)
-    res += ", …";
-  return fitted_name(res);
-}
-
 void admit_pair(import_run& run, const chat_plan& x,
                 const listed_members& wanted) {
   const auto& of = x.channel;
@@ -157,8 +136,8 @@ void write_some_chats(import_run& run, std::span<chat_plan> all) {
     }
     const auto owner = owner_of_chat(x);
     run.node.send(owner.name, changes_of_group(run, x, wanted, found[i]));
-    profiles.push_back({owner, x.target, found[i].profile,
-                        name_of_group(run, x, wanted), x.channel.logo});
+    profiles.push_back(
+      {owner, x.target, found[i].profile, x.channel.name, x.channel.logo});
   }
   run.node.wait();
   write_profiles(run, profiles);

@@ -82,6 +82,9 @@ private:
     if (number_in(found_.lists, "exists") == 0) {
       // Stream's default lets members leave.
       body.number("members_leave", 1);
+      // A stored list of names would outlast the erasure of these users.
+      if (chat_.channel.name.empty() && !chat_.channel.is_public)
+        body.json("labels", R"(["named-by-members"])");
       effects.push_back({"groups"});
     } else {
       run_.tally.keep("groups");

@@ -9,6 +9,7 @@ import {
 
 import { onlyObserves } from '../conversation/source';
 import type { Translate } from '../text/language';
+import { namesOfMembers } from '../text/names';
 import { oneLine } from '../text/plain';
 import type { Attributes, Feature, Hooks } from './host';
 import { inviteLinkOf } from './invite_address';
@@ -80,6 +81,8 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
       const title = ask('chatTitle', summary);
       if (title && typeof title === 'string') return oneLine(title);
       const { id, type } = summary.chat;
+      if (summary.name === id && summary.labels.includes('named-by-members'))
+        return namesOfMembers({ t, chat, has, foundNames }, summary.chat) || t('unnamedChat');
       const name = type === 1 ? foundNames.of({ uid: id, name: summary.name }) : summary.name;
       // A chat without a name has its id as the name.
       return has('uids') || name !== id ? name : t('unnamedChat');

@@ -23,7 +23,7 @@ export function checkedName(text: string): string {
 
 /** A user without a profile has the uid as the name. */
 export function shownName(
-  { t, chat, has, foundNames }: Naming,
+  { t, chat, has, foundNames }: Omit<Naming, 'hostTextOf'>,
   user: Pick<Member, 'uid' | 'name'>,
 ): string {
   const { uid } = user;
@@ -32,6 +32,15 @@ export function shownName(
   const shown = oneLine(name);
   const isReserved = [t('system'), t('you')].map(folded).includes(folded(shown));
   return isReserved ? t('userNamed', shown) : shown;
+}
+
+/** Returns the names of up to five other members, or an empty text while they load. */
+export function namesOfMembers(naming: Omit<Naming, 'hostTextOf'>, id: ChatId): string {
+  const others = naming.chat.members(id).filter((x) => x.uid !== naming.chat.uid);
+  return others
+    .slice(0, 6)
+    .map((x, i) => (i < 5 ? shownName(naming, x) : '…'))
+    .join(', ');
 }
 
 /** A line in a one-to-one chat is stored in the name of a user, who has not written it. */
