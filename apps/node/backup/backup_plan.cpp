@@ -78,10 +78,11 @@ void backup_plan::lost(std::int64_t begun, std::int64_t now, std::string why) {
   loss_ = std::move(why);
   if (!is_newest(begun))
     return;
+  // A loss counts only if it causes a backup that was not due anyway.
   const auto is_repeated
-    = is_recent(std::exchange(newest_lost_, now), 2 * backup_retry_s, now);
-  // A backup that is already due does not wait either.
-  retry_s_ = is_repeated && !due(now)
+    = !due(now)
+      && is_recent(std::exchange(newest_lost_, now), 2 * backup_retry_s, now);
+  retry_s_ = is_repeated
                ? std::clamp(2 * retry_s_, repeated_loss_pause_s, backup_retry_s)
                : 0;
   failed_ = now;

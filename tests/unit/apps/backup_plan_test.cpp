@@ -110,6 +110,9 @@ TEST_F(backup_plan_test, does_not_delay_a_due_backup_after_a_loss) {
   plan.lost(today, today + 25 * hour, "corrupt");
   EXPECT_TRUE(plan.due(today + 25 * hour));
   EXPECT_EQ(plan.fault(today + 25 * hour), "corrupt");
+  plan.made(today + 25 * hour, "");
+  plan.lost(today + 25 * hour, today + 25 * hour + 10, "gone");
+  EXPECT_TRUE(plan.due(today + 25 * hour + 10));
 }
 
 TEST_F(backup_plan_test, reports_the_loss_of_an_older_backup_for_an_hour) {
