@@ -29,7 +29,7 @@ test('an administrator makes a link, approves a request and revokes the link', a
   const coach = await tabOf('coach', 'group="club"');
   await coach.click('Details');
   await coach.click('Invitation links');
-  await coach.click('New link with approval');
+  await coach.click('Link with approval');
   const field = coach.page.getByLabel('With approval, valid until');
   const link = new URL(await field.inputValue());
 
@@ -50,7 +50,10 @@ test('an administrator makes a link, approves a request and revokes the link', a
   const oldToken = link.hash.split('=')[1];
   const cat = await tabOf('cat', `invite="${oldToken}"`);
   await cat.click('Ask to join');
-  await coach.shows('.requests-bar', 'Requests to join: 1');
+  const list = await tabOf('coach');
+  await list.page.getByRole('img', { name: 'Requests to join: 1' }).waitFor();
+  await list.page.locator('[part~=row]').click();
+  await list.shows('.requests-bar', 'Requests to join: 1');
   await coach.page.getByRole('button', { name: /^Decline/ }).click();
   await cat.shows('.toast', 'was declined');
   await cat.lacks('dialog');
@@ -68,7 +71,7 @@ test('an administrator makes a link, approves a request and revokes the link', a
   await coach.shows('dialog', 'The requests that wait because of it are deleted.');
   await coach.click('Revoke the link');
   await coach.shows('dialog', 'New link');
-  await coach.lacks('.requests-bar');
+  await list.lacks('.requests-bar');
   await ben.page.goto(page);
   await ben.shows('.toast', 'is no longer valid');
   await follow(ben);

@@ -417,7 +417,7 @@ export default {
   revokeQuestion: 'Diesen Link widerrufen? Die offenen Anfragen dazu werden gelöscht.',
   requestDeclined: 'Die Beitrittsanfrage für {0} wurde abgelehnt.',
   requestLinkEnded: 'Der Link der Beitrittsanfrage für {0} ist nicht mehr gültig.',
-  barredSkipped: 'Wer ausgeschlossen ist, wurde nicht hinzugefügt.',
+  barredSkipped: 'Personen mit Ausschluss wurden nicht hinzugefügt.',
   joinGroup: 'Gruppe beitreten',
   silence: '{0} das Schreiben verbieten',
   unsilence: '{0} wieder schreiben lassen',

@@ -437,7 +437,7 @@ export default {
   invites: 'Invitation links',
   joinRequests: 'Requests to join: {0}',
   newLink: 'New link',
-  needsApproval: 'New link with approval',
+  needsApproval: 'Link with approval',
   joinUntil: 'Valid until {0}',
   askUntil: 'With approval, valid until {0}',
   copyLink: 'Copy the link',
