@@ -16,8 +16,8 @@ const nothing = { messages: [], pins: [] };
 const modelled = ({ messages, pins }) => ({ pins, messages: messages.filter((x) => !x.recalled && !x.isLine)
   .map(({ seq, from, text, reactions, poll }) => ({ seq, from, text, reactions, poll })) });
 
-/** A watcher makes no call for what others do. So it counts no replies. */
-const asWatched = (x) => ({ ...x, replies: undefined });
+/** A watcher makes no call for what others do. So it counts no replies, and lacks the earlier lines after it has joined. */
+const asWatched = (all) => all.filter((x) => !x.isLine).map((x) => ({ ...x, replies: undefined }));
 
 /**
  * A live page watches the group. Any other page opens it while the user is a member.
@@ -51,7 +51,7 @@ export class Page {
   view() {
     const { client, world: { chat } } = this;
     const pins = client.timeline(chat).loaded ? client.pins(chat).map((x) => x.message.seq).reverse() : [];
-    return { messages: this.isLive ? messagesOf(client, chat).map(asWatched) : messagesOf(client, chat), pins };
+    return { messages: this.isLive ? asWatched(messagesOf(client, chat)) : messagesOf(client, chat), pins };
   }
 
   /** Does what the user does when the chat is back. It repairs nothing that the page has missed. */
@@ -74,11 +74,10 @@ export class Page {
 
   checkModel() {
     const { client, standing, world: { chat, model } } = this;
-    const view = this.view();
-    assert.deepEqual(modelled(view), this.isAllowed ? model.view(standing.deletedTo) : nothing);
+    assert.deepEqual(modelled(this.view()), this.isAllowed ? model.view(standing.deletedTo) : nothing);
     if (standing.member)
       return;
-    assert.deepEqual(view.messages.filter((x) => x.isLine), [], 'the lines of a watcher');
+    assert.deepEqual(messagesOf(client, chat).filter((x) => x.isLine), [], 'the lines of a watcher');
     assert.equal(client.chats().filter((x) => x.chat.id === chat.id).length, 0, 'the list of chats');
   }
 
