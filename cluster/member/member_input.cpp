@@ -111,7 +111,8 @@ bool member::on_row(peer_node& from, hosted_replica& x) {
     // The next heartbeat confirms this one, but the vote delay is not renewed.
     // It would extend the leader's lease if it still named that leader.
     x.core.forget_leader(id);
-    row = {};
+    row.raft.leader = 0;
+    row.ready = false;
     return true;
   }
   x.core.heard(id, row.raft);

@@ -75,6 +75,7 @@ TEST_F(slow_members_test, slow_leader_has_no_lease_when_another_is_elected) {
   const auto term = world[3].host->core_of(2)->term();
   while (world[1].host->core_of(2)->term() == term) {
     ASSERT_LT(world.now(), 10'000);
+    ASSERT_FALSE(world[1].host->snapshot().missing.contains("aside"));
     world.run(50);
   }
   EXPECT_FALSE(world[3].host->core_of(2)->leads());
