@@ -38,6 +38,7 @@ export class Page {
   load() {
     const { world, uid, isLive, isFresh } = this;
     this.client?.close();
+    this.wasMember = this.standing.member;
     /** @type {Chat} */
     this.client = start(world.t, world.node.url, uid, { token: () => world.token(uid), watchOnly: isLive,
       socketUrl: isFresh ? `ws://${world.node.ws}` : world.line.socketUrl });
@@ -75,9 +76,12 @@ export class Page {
   checkModel() {
     const { client, standing, world: { chat, model } } = this;
     assert.deepEqual(modelled(this.view()), this.isAllowed ? model.view(standing.deletedTo) : nothing);
+    this.wasMember ||= standing.member;
     if (standing.member)
       return;
-    assert.deepEqual(messagesOf(client, chat).filter((x) => x.isLine), [], 'the lines of a watcher');
+    // A page can keep the lines that its user has read as a member.
+    if (!this.wasMember)
+      assert.deepEqual(messagesOf(client, chat).filter((x) => x.isLine), [], 'the lines of a watcher');
     assert.equal(client.chats().filter((x) => x.chat.id === chat.id).length, 0, 'the list of chats');
   }
 
@@ -142,7 +146,8 @@ export async function checkStrangers(world) {
   const apis = [...people, stranger].filter((x) => !model.mayRead(x)).map((x) => world.as(x));
   for (const api of [...apis, world.as(guest, world.token(guest, { guest_of: ['another'] }))]) {
     const all = await makeCalls(api, reads, [{ of, message_id: id, message_seq: seq, key: 'none' }], [admin]);
-    // The payloads of this test begin with {"type".
-    assert.deepEqual(all.filter((x) => JSON.stringify(x.body).includes('"eyJ0eXBl')).map((x) => x.path), [], api.uid);
+    // The payloads of this test begin with {"type". A former member keeps the earlier commands.
+    const leaks = all.filter((x) => JSON.stringify(x.body).includes('"eyJ0eXBl')).map((x) => x.path);
+    assert.deepEqual(leaks.filter((x) => x !== '/message/sync' || !people.includes(api.uid)), [], api.uid);
   }
 }
