@@ -35,7 +35,25 @@ const olderStores = [
   startsOlderStore('restore_buckets', 'a restore does not take the history of a copy for that of a service that goes on'),
 ];
 
-export default [...olderStores, {
+const liveChats = [{
+  file: 'clients/element_live.test.mjs',
+  test: 'the list follows the newest message, pauses, and lets a viewer report and block',
+  reason: 'A silence reaches the field of a live chat at once.',
+  replace: [["  await say(tab, 'Hello');\n", '']],
+}, {
+  file: 'clients/element_live.test.mjs',
+  test: 'an administrator sets slow mode in an ordinary group, and the field of a member shows the wait',
+  reason: 'After a reload, the field shows the wait of slow mode.',
+  replace: [["  await say(ben, 'Third');\n  await ben.shows('.failure', 'too fast');\n", ''],
+    ["ben.click('Try again')", "say(ben, 'Third')"]],
+}, {
+  file: 'clients/element_frame.test.mjs',
+  test: 'the first load is below 142 kB, and Markdown and emojis load when they are needed',
+  reason: 'The test pins the size of the sources of its release.',
+  replace: [['142_000', '145_000']],
+}];
+
+export default [...olderStores, ...liveChats, {
   file: 'messages/polls.test.mjs',
   test: 'names no voter of an anonymous poll, and forgets an erased one',
   reason: 'An open anonymous poll has no counts.',

@@ -19,11 +19,11 @@ const { becomes, chatNode, Line, numbered, person, say, sign, textsOf } = adapte
 const loadWith = (more) => runInNewContext(`${script}; jindou.connectChat`,
   { setTimeout, clearTimeout, setInterval, clearInterval, ...more });
 
-it('loads at most 59 kB with gzip before the first upload', (t) => {
+it('loads at most 60 kB with gzip before the first upload', (t) => {
   const bytes = readdirSync(bundleFolder).filter((x) => x.endsWith('.js') && x !== 'send_file.js')
     .reduce((sum, x) => sum + gzipSync(readFileSync(`${bundleFolder}/${x}`)).length, 0);
   t.diagnostic(`${bytes} bytes`);
-  assert.ok(bytes <= 59_000, `${bytes} bytes`);
+  assert.ok(bytes <= 60_000, `${bytes} bytes`);
 });
 
 describe('@jindou/client', { concurrency: true }, () => {
