@@ -173,6 +173,12 @@ waiting<result<void>> close_reports(node_call& call, metrics& stats,
   co_return result<void>{};
 }
 
+report_actions actions_to_run(const report_resolution& x, const auto& report) {
+  if (x.is_only_for_open && report.state != report_state::open)
+    return 0;
+  return x.actions & actions_that_fit(report);
+}
+
 } // namespace
 
 waiting<result<std::vector<resolved_report>>>
@@ -190,10 +196,7 @@ resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
   std::vector<resolved_report> res;
   action_runner runner{call, *stats, !x.by_operator};
   for (const auto& one : *found) {
-    const auto is_late = x.is_only_for_open && one.state != report_state::open;
-    const report_actions chosen
-      = is_late ? 0 : x.actions & actions_that_fit(one);
-    auto done = co_await runner.run(one, chosen);
+    auto done = co_await runner.run(one, actions_to_run(x, one));
     if (!done)
       co_return done.error();
     res.push_back(*std::move(done));

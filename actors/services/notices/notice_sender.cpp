@@ -164,6 +164,11 @@ waiting<result<void>> announce_denial(node_call& call, const notice_ports& to,
   co_return result<void>{};
 }
 
+bool is_of_own_list(chat_change::kind what) {
+  using enum chat_change::kind;
+  return what == blocks || what == bans || what == allowed;
+}
+
 /// False for a change of a user's list that has no effect with these options.
 bool is_announced(const notice_ports& to, chat_change::kind what) {
   if (what == chat_change::kind::blocks)
@@ -180,8 +185,7 @@ waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
     push_to_readers(to, x);
     co_return result<void>{};
   }
-  if (x.what == kind::blocks || x.what == kind::bans
-      || x.what == kind::allowed) {
+  if (is_of_own_list(x.what)) {
     if (is_announced(to, x.what))
       push_to_users(to, {x.uid}, notice_payload(x.what, x.channel));
     co_return result<void>{};

@@ -104,13 +104,8 @@ public:
   }
 
   void run() {
-    const auto start = rest().substr(0, 2);
-    if (start == "\xff\xfe" || start == "\xfe\xff")
-      return reject("the file is UTF-16. Save it as UTF-8");
-    if (start == "\x1f\x8b" || start == "PK")
-      return reject("the file is compressed. Unpack it first");
-    if (skip_space() && !rest().starts_with('{') && !rest().starts_with('['))
-      return reject(other_format_text("text that does not begin as JSON"));
+    if (const auto why = objection_to_start(); !why.empty())
+      return reject(why);
     while (skip_space()) {
       if (!in_array_ && take("[")) {
         in_array_ = true;
@@ -133,6 +128,17 @@ public:
   }
 
 private:
+  std::string objection_to_start() {
+    const auto start = rest().substr(0, 2);
+    if (start == "\xff\xfe" || start == "\xfe\xff")
+      return "the file is UTF-16. Save it as UTF-8";
+    if (start == "\x1f\x8b" || start == "PK")
+      return "the file is compressed. Unpack it first";
+    if (skip_space() && !rest().starts_with('{') && !rest().starts_with('['))
+      return other_format_text("text that does not begin as JSON");
+    return {};
+  }
+
   void reject(std::string_view why) {
     faults_.reject(at_.line, at_.label + std::string{why});
     is_complete_ = false;

@@ -31,15 +31,19 @@ result<void> add_waiting_requests(state& in, const fetch_invites& what,
                                   invite_view& to) {
   const auto& group = what.channel;
   auto all = in.rows().list(rows_with<join_request_row>(group));
-  if (!all || all->empty())
-    return all ? result<void>{} : all.error();
-  const auto found = in.channels().find(group.type, group.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
-  const auto chan_no = (*found)->row.chan_no;
+  if (!all)
+    return all.error();
   std::erase_if(*all, [&what](const join_request_row& x) {
     return x.declined || x.has_expired(what.now);
   });
+  if (all->empty())
+    return {};
+  const auto found = in.channels().find(group.type, group.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return {};
+  const auto chan_no = (*found)->row.chan_no;
   for (auto& x : *all) {
     const auto is_member
       = in.rows().has<member_row>(chan_no, command::list::subscriber, x.uid);

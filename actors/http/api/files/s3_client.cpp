@@ -196,6 +196,14 @@ s3_client::outcome<deletion> s3_client::remove(std::string_view key,
 
 // -- listings -----------------------------------------------------------------
 
+namespace {
+
+bool shows_support_of_versions(const query_values& query, long status) {
+  return query.contains("versions") && (status == 200 || status == 501);
+}
+
+} // namespace
+
 s3_client::outcome<listing_page> s3_client::list_some(const std::string& prefix,
                                                       const std::string& after,
                                                       std::size_t most) {
@@ -225,7 +233,7 @@ s3_client::list_page(const std::string& prefix, query_values query,
       return page || !(bucket_ || is_broken_xml(body));
     };
     const auto got = send(x.url, {"GET", "", {}, {}, query}, {}, is_whole);
-    if (query.contains("versions") && (got.status == 200 || got.status == 501))
+    if (shows_support_of_versions(query, got.status))
       lacks_versions_ = got.status == 501;
     if (page) {
       bucket_ = x;

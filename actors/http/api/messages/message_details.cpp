@@ -91,6 +91,8 @@ waiting<result<void>> add_senders(http_call& call, const channel_key& group,
 void add_expiry_times(const http_call& call,
                       std::span<const stored_message> messages,
                       shown_streams& to) {
+  if (!call.caller.is_user())
+    return;
   const auto all_expire = call.options.config->retention.expire_on;
   for (const auto& x : messages)
     if (const auto end = x.body.end_of_life(x.time, all_expire); end != 0)
@@ -109,8 +111,7 @@ prepare_messages(http_call& call, const channel_key& channel,
     co_return members;
   const auto most = wanted.brief.payload_bytes_max;
   const auto long_bytes = mark_previews(messages, *members, most);
-  if (call.caller.is_user())
-    add_expiry_times(call, messages, *members);
+  add_expiry_times(call, messages, *members);
   result<void> done;
   if (wanted.reactions)
     done

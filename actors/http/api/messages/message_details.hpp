@@ -25,7 +25,7 @@ struct wanted_details {
 
 /// Leaves out what the page says that its channel does not have.
 /// Shape: the page was read `with_reaction_state`.
-inline wanted_details details_of_page(const history& x, brief_form brief,
+inline wanted_details details_of_page(const history& x, const brief_form& brief,
                                       bool snapshots) {
   return {brief, snapshots, x.last_reaction != 0, x.has_replies,
           x.may_hide_senders};

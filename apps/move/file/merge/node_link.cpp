@@ -116,8 +116,9 @@ void node_link::finish_oldest() {
 
 void node_link::note_outcome(const std::string& about, const node_request& x,
                              const std::string& error) {
+  const auto failure = error.empty() ? error : about + ": " + error;
   if (!error.empty() && !x.may_fail)
-    return log_.stop(exit_code::failed, about + ": " + error);
+    return log_.stop(exit_code::failed, failure);
   for (const auto& effect : x.effects) {
     if (error.empty())
       ledger_.note_written(effect);
@@ -126,7 +127,7 @@ void node_link::note_outcome(const std::string& about, const node_request& x,
                              ? ""
                              : std::string{effect.what}
                                  + " that the node has rejected",
-                           about + ": " + error);
+                           failure);
   }
 }
 

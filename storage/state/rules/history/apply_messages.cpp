@@ -162,6 +162,12 @@ errc why_not_stored(const state& in, const command::append_message& x,
   return is_kept ? errc::reserved_for_notes : errc::none;
 }
 
+result<void> note_sender_of(state& in, channel& to,
+                            const command::append_message& x) {
+  const auto noted = note_kept_unread(in, to, x);
+  return noted ? note_watcher_message(in, to.row, x.from_uid) : noted;
+}
+
 } // namespace
 
 applying::number_hashes applying::hashes_of(const command::append_message& x,
@@ -209,9 +215,7 @@ result<void> applying::on(const command::append_message& x) {
                                 head_.time);
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
-  if (auto noted = note_kept_unread(state_, *to, x); !noted)
-    return noted;
-  if (auto noted = note_watcher_message(state_, to->row, x.from_uid); !noted)
+  if (auto noted = note_sender_of(state_, *to, x); !noted)
     return noted;
   store(*to, x, hash);
   if (stored_seq_ == 1)

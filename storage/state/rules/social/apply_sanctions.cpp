@@ -50,8 +50,10 @@ result<bool> sanction_rules::adds_barred_user(const channel_key& group,
 result<void> sanction_rules::on(const command::bar_put& x) {
   const auto by = member_facts_of(state_, x.channel, x.by);
   const auto target = member_facts_of(state_, x.channel, x.uid);
-  if (!by || !target)
-    return by ? target.error() : by.error();
+  if (!by)
+    return by.error();
+  if (!target)
+    return target.error();
   const auto found = bar_of(state_, x.channel, x.uid);
   if (!found)
     return found.error();
