@@ -130,6 +130,14 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }}: the command after a backup has failed
+      - alert: JindouBackupConflict
+        expr: >-
+          jindou_backup_conflict == 1
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the backups have a history that the node
+            lacks
       - alert: JindouOffsiteFailing
         expr: >-
           jindou_offsite_failing == 1

@@ -1076,6 +1076,10 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        readonly Addition: {
+            readonly skipped_uids?: readonly string[];
+            readonly status: number;
+        };
         readonly Addresses: {
             readonly tcp_addr: string;
             readonly uids?: components["schemas"]["Names"];
@@ -1195,8 +1199,8 @@ export interface components {
             };
             readonly expire: number;
             readonly expires_at_ms?: number;
-            readonly from_name?: string;
             readonly from_hidden?: number;
+            readonly from_name?: string;
             readonly from_role?: number;
             readonly from_uid: string;
             readonly header: components["schemas"]["Header"];
@@ -1276,10 +1280,6 @@ export interface components {
             readonly reaction_counts: readonly components["schemas"]["ReactionCount"][];
             readonly reaction_seq: number;
             readonly reaction_total: number;
-        };
-        readonly Addition: {
-            readonly status: number;
-            readonly skipped_uids?: readonly string[];
         };
         readonly Status: {
             readonly status: number;
@@ -1362,8 +1362,8 @@ export interface operations {
                 content: {
                     readonly "application/json": {
                         readonly barred: readonly string[];
-                        readonly silenced: readonly string[];
                         readonly barred_by_back_end: readonly string[];
+                        readonly silenced: readonly string[];
                         readonly silenced_by_back_end: readonly string[];
                     };
                 };
@@ -2219,6 +2219,7 @@ export interface operations {
                         readonly conversations: readonly {
                             readonly channel_id: string;
                             readonly channel_type: number;
+                            readonly deleted?: number;
                             readonly labels?: readonly string[];
                             readonly name: string;
                             readonly notes_of?: string;
