@@ -173,10 +173,10 @@ waiting<result<void>> close_reports(node_call& call, metrics& stats,
   co_return result<void>{};
 }
 
-report_actions actions_to_run(const report_resolution& x, const auto& report) {
-  if (x.is_only_for_open && report.state != report_state::open)
+report_actions actions_to_run(const report_resolution& x, const report& of) {
+  if (x.is_only_for_open && of.state != report_state::open)
     return 0;
-  return x.actions & actions_that_fit(report);
+  return x.actions & actions_that_fit(of);
 }
 
 } // namespace
