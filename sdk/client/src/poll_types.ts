@@ -44,7 +44,7 @@ export interface PollsAndReactions {
   sendPoll(chat: ChatId, poll: NewPoll): ChatMessage;
   /** Replaces the user's vote. The options count from 0, and `[]` takes the vote back. */
   vote(message: ChatMessage, options: readonly number[]): Promise<void>;
-  /** Chooses one option, or takes it back. It keeps the others of a `multiple` poll, also those from another device. */
+  /** Changes one option. A `multiple` poll keeps the others, also those from another device. */
   choose(message: ChatMessage, option: number, chosen: boolean): Promise<void>;
   /** The author and those with the right `recallAny` can close a poll. */
   closePoll(message: ChatMessage): Promise<void>;

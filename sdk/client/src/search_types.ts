@@ -30,6 +30,9 @@ export interface FindOptions extends LabelOptions {
 export interface Searches {
   /** Finds messages by their text, and files by their name. The newest comes first. */
   search(text: string, options?: SearchOptions): Promise<SearchPage>;
-  /** Finds up to 50 of the user's chats by their names, and adds them to `chats()`. A deleted group is only in the result. */
+  /**
+   * Finds up to 50 of the user's chats by their names, and adds them to `chats()`. A deleted group
+   * is only in the result.
+   */
   findChats(text: string, options?: FindOptions): Promise<FoundChats>;
 }

@@ -162,7 +162,10 @@ export interface Chat
    * The result has no `file` if the message is held, or stays in the storage after `close`.
    */
   sendFile(chat: ChatId, file: Blob | FileBytes, options?: FileOptions): Promise<ChatMessage>;
-  /** Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing, and marks nothing as read. */
+  /**
+   * Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing, and
+   * marks nothing as read.
+   */
   forward(
     message: ChatMessage,
     chat: ChatId,

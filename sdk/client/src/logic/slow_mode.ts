@@ -11,7 +11,7 @@ export class SlowMode {
   /** `pauseMs` returns the pause that the user must keep between two messages. */
   constructor(private readonly pauseMs: (chat: ChatId) => number) {}
 
-  /** A file waits instead of failing, and so does a message behind it. `unsent` ends with `item`. */
+  /** A file waits instead of failing, as does a message behind it. `unsent` ends with `item`. */
   queued(item: object, unsent: Iterable<ChatMessage>): void {
     if ([...unsent].some((x) => x.state === 'sending' && (x.upload ?? x.file)))
       this.patient.add(item);

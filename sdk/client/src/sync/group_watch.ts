@@ -14,7 +14,7 @@ const gapWaitMs = 2000;
 
 const skipsMax = 10;
 
-/** The node tells nobody that a group has become public, or that a bar has ended. So the client asks. */
+/** No event says that a group has become public, or that a bar has ended. So the client asks. */
 const askAgainMs = 4000;
 const askAgainBarredMs = 20_000;
 

@@ -7,7 +7,7 @@ import { useChanges } from '../store';
 export const focusMessage = (part: Element | null) =>
   part?.closest<HTMLElement>('.message')?.focus({ preventScroll: true });
 
-/** Returns the handlers for the element around the list. With `toList`, no message gets the focus. */
+/** Returns the handlers for the box around the list. With `toList`, the list gets the focus. */
 export function useFocusKeeping(box: { current: HTMLElement | null }, toList = false) {
   const { root, dialog, mayFocus } = useSession();
   const last = useRef<{ element: HTMLElement; message: HTMLElement | null }>(undefined);

@@ -36,7 +36,8 @@ function showUsers({ chat, t, dialog }: Session, message: ChatMessage, mayRemove
     const page = await chat.loadReactions(message, next);
     return { ...page, users: page.users.map((x) => ({ ...x, text: x.emoji })) };
   };
-  const remove = mayRemove ? (uid: string) => chat.removeReaction(message, uid) : undefined;
+  const removeOf = (uid: string) => chat.removeReaction(message, uid).then(() => undefined);
+  const remove = mayRemove ? removeOf : undefined;
   const title = t(mayRemove ? 'removeReaction' : 'whoReacted');
   dialog.set(() => <UsersDialog title={title} via={message.chat} load={load} remove={remove} />);
 }

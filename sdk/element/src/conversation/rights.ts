@@ -67,7 +67,7 @@ export const mayBar = (chat: Chat, { chat: id, from, mine }: ChatMessage) =>
 export const maySilence = (chat: Chat, id: ChatId, role: Role) =>
   may(chat, id, 'silence') && ranks[chat.roleOf(id, chat.uid)] < ranks[role];
 
-/** Only a message leads to its sender if the members are hidden or many, or if the sender can be none of them. */
+/** Only a message leads to a sender who is a watcher, or one of many or hidden members. */
 export const maySilenceSender = (chat: Chat, { chat: id, from }: ChatMessage) =>
   !!from &&
   (!chat.features().memberLists ||

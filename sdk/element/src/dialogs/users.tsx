@@ -20,7 +20,7 @@ interface Props {
   via?: ChatId;
   load: (next?: string) => Promise<Page>;
   /** With it, each user has the button *Remove*. It returns the row, if that stays. */
-  remove?: (uid: string) => Promise<Row | void>;
+  remove?: (uid: string) => Promise<Row | undefined>;
   /** Another text for that button. */
   removal?: Label;
   /** The text of an empty list. */
@@ -37,7 +37,7 @@ export function UsersDialog({ title, via, load, remove, removal = 'remove', none
   // A second click repeats the same page, and so gives the same list.
   const loadMore = () =>
     run(load(next).then((page) => setPage({ ...page, users: [...users, ...page.users] })));
-  const replace = (uid: string, rest: Row | void) =>
+  const replace = (uid: string, rest?: Row) =>
     setPage(
       (old) =>
         old && { ...old, users: old.users.flatMap((x) => (x.uid === uid ? (rest ?? []) : x)) },

@@ -26,8 +26,8 @@ protected:
   void ask_applier(look_up_ptr query) override {
     if (auto* x = std::get_if<fetch_user>(&query->what))
       x->answer->answer(user);
-    else if (auto* rows = std::get_if<fetch_rows>(&query->what))
-      rows->answer->answer(profile);
+    else if (auto* rows = std::get_if<fetch_each<fetch_rows>>(&query->what))
+      rows->answer->answer(std::vector(1, profile));
     else
       std::get<fetch_named_values>(query->what).answer->answer(erasures);
   }
