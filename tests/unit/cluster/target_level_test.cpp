@@ -58,7 +58,8 @@ protected:
   }
 
   /// What `levels` returns before and after an upgrade.
-  const std::string last_released = "999";
+  const std::string one_old = std::to_string(oldest_served_level);
+  const std::string last_released = one_old + one_old + one_old;
   const std::string one_newest = std::to_string(newest_feature_level);
   const std::string newest = one_newest + one_newest + one_newest;
   test::member_world world{3, without_replay(), test::first_data::none};
