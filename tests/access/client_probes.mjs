@@ -173,8 +173,10 @@ export const clientChannelProbes = {
   '/channel/invites': groupChange(() => ({})),
   '/channel/invite_remove': (w, path, uid, x) => groupChange(() => ({ token: guessedToken(keyFor(x, uid)) }))(w, path, uid, x),
   '/channel/request_answer': groupChange((uid) => ({ member_uid: uid, approved: 1 })),
+  // Any token leads a member to the group, so a used link shows no error.
   ...Object.fromEntries(['/invite/preview', '/invite/join'].map((name) => [name,
-    async (w, path, uid, x) => [(await w.client(uid, path, { token: guessedToken(x.key) })).status, 404]])),
+    async (w, path, uid, x) => [(await w.client(uid, path, { token: guessedToken(x.key) })).status,
+      x.type === 2 && x.members.includes(uid) ? 200 : 404]])),
   '/channel/delete': groupChange(() => ({})),
   '/channel/subscriber_add': groupChange((uid) => ({ subscribers: [uid] })),
   '/channel/subscriber_remove': groupChange((uid) => ({ subscribers: [uid] })),

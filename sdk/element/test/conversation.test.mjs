@@ -124,7 +124,7 @@ test('a name from the search stands in for a missing profile, up to a limit', ()
   assert.equal(lineText(x, change('members_added', 'ben', ['erin'])), 'Ben added Erin Example');
   const { titleOf } = trimming({ labels: '', without: 'uids', invite: '', inviteLink: '{token}' }, x, x.t);
   assert.deepEqual([[1, 'erin'], [1, 'Erin E.'], [2, 'erin']].map(([type, name]) =>
-    titleOf({ chat: { id: 'erin', type }, name })), ['Erin Example', 'Erin E.', 'Chat']);
+    titleOf({ chat: { id: 'erin', type }, name, labels: [] })), ['Erin Example', 'Erin E.', 'Chat']);
   x.foundNames.note(Array.from({ length: 5000 }, (_, i) => ({ uid: `${i}`, name: 'Sam' })));
   assert.deepEqual(['erin', '0'].map((uid) => nameOf(x, uid)), ['Unnamed user', 'Sam']);
 });

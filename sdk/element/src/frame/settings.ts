@@ -81,7 +81,7 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
       const title = ask('chatTitle', summary);
       if (title && typeof title === 'string') return oneLine(title);
       const { id, type } = summary.chat;
-      if (type !== 1 && summary.name === id && summary.labels.includes('named-by-members'))
+      if (summary.name === id && summary.labels.includes('named-by-members'))
         return namesOfMembers({ t, chat, has, foundNames }, summary.chat) || t('unnamedChat');
       const name = type === 1 ? foundNames.of({ uid: id, name: summary.name }) : summary.name;
       // A chat without a name has its id as the name.
