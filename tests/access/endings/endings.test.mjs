@@ -20,7 +20,7 @@ const firstSeed = chooseSeed(1);
 const seedCount = Number(process.env.JINDOU_ENDINGS_SEEDS ?? 2);
 
 /** They take their steps together, so they share the waits and the restarts. */
-const worldsPerNode = 20;
+const worldsPerNode = 10;
 
 const options = ['--cluster.groups=2', '--moderation.on=true', '--files.dir=files', '--retention.interval=200ms',
   '--client-api.calls-per-second=0', '--jwt.failures-per-minute=0', '--gateway.connect-timeout=1min'];

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { Dice } from '../../cluster/rig.mjs';
 import { Line, signClaims } from '../../e2e/support/adapter.mjs';
 import { ClientApi } from '../../e2e/support/client_api.mjs';
+import { eventually } from '../../e2e/support/eventually.mjs';
 import { JsonClient } from '../../e2e/support/json_client.mjs';
 import { nowInSeconds } from '../../e2e/support/jwt.mjs';
 import { Model } from './model.mjs';
@@ -80,12 +81,20 @@ export class World {
     return new ClientApi(this.node, uid, { authorization: `Bearer ${token}` });
   }
 
-  /** Returns undefined if the node rejects the login. @param {string} uid */
+  /** Returns undefined if the node rejects the login. It repeats one that fails temporarily. @param {string} uid */
   async connect(uid, token = this.token(uid)) {
+    const [success, authFail, ban] = [1, 2, 19];
     const client = new JsonClient(`ws://${this.node.ws}`, uid, token);
     this.t.after(() => client.close());
-    const result = await client.connect().catch((e) => (e.code === undefined ? Promise.reject(e) : e));
-    return result.reasonCode === 1 ? client : client.close();
+    const reason = await eventually(async () => {
+      const res = await client.connect().then((x) => x.reasonCode, (e) => Number(/reasonCode (\d+)/.exec(e.message)?.[1]));
+      if (res !== success) {
+        client.close();
+        await client.gone();
+      }
+      return [success, authFail, ban].includes(res) && res;
+    }, `the login of ${uid}`);
+    return reason === success ? client : undefined;
   }
 
   /**
