@@ -28,12 +28,14 @@ test('an older store does not serve until the operator keeps it, and restores na
     return { ...got, texts: existsSync(join(dir, 'store.db')) && (await exported(dir)).texts.map((x) => x.split(' ')[1]) };
   };
   await post(node, 'early');
+  await node.must('/channel/flags', { channel_id: 'early-pest', channel_type: 1, ban: 1 });
   await safeOffsite(node);
   await node.stop();
   replaceFolder(node.dataFolder, image);
   replaceFolder(node.backupDir, stale);
   await node.run();
   await post(node, 'late');
+  await node.must('/channel/flags', { channel_id: 'late-pest', channel_type: 1, ban: 1 });
   await safeOffsite(node);
   await node.stop();
 
@@ -60,6 +62,7 @@ test('an older store does not serve until the operator keeps it, and restores na
 
   const kept = await command('--keep-store');
   assert.equal(kept.code, 0, kept.err);
+  assert.deepEqual(kept.out.match(/banned .*|not listed|cannot be listed/g), ['banned user late-pest'], kept.out);
   await node.run();
   assert.deepEqual(await textsOf(node), ['early']);
   assert.notEqual((await command('--keep-store')).code, 0, 'the store of a running node stays as it is');
