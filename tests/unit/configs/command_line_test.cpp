@@ -176,9 +176,9 @@ TEST(command_line_test, names_the_line_of_what_only_others_can_check) {
 }
 
 TEST(command_line_test, checks_a_file_and_ends) {
-  auto done
-    = ending_of({"--config-file=" + test::in_source("configs/single.conf"),
-                 "--check-config"});
+  auto done = ending_of(
+    {"--config-file=" + jindou::test::in_source("configs/single.conf"),
+     "--check-config"});
   EXPECT_EQ(done.code, exit_ok);
   EXPECT_TRUE(contains(done.text, "single.conf: good"));
   auto bad = file_with("[node]\nid = 0\n");

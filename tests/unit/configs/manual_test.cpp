@@ -14,7 +14,7 @@ using namespace jindou::configs;
 namespace {
 
 std::string content(const std::string& path) {
-  std::ifstream in{test::in_source(path)};
+  std::ifstream in{jindou::test::in_source(path)};
   std::ostringstream out;
   out << in.rdbuf();
   return out.str();
