@@ -29,7 +29,7 @@ struct outcome {
 };
 
 outcome bench(const std::string& arguments) {
-  auto command = test::in_build("bin/jindou-bench ") + arguments;
+  auto command = jindou::test::in_build("bin/jindou-bench ") + arguments;
   outcome x;
   auto* out = ::popen(command.c_str(), "r");
   if (out == nullptr)
@@ -109,7 +109,7 @@ TEST(bench_test, an_actor_of_the_base_class_costs_time_and_memory) {
 }
 
 TEST(bench_test, a_whole_node_runs_on_the_store_of_a_run_before) {
-  auto folder = test::in_build("bench_test.XXXXXX");
+  auto folder = jindou::test::in_build("bench_test.XXXXXX");
   ASSERT_NE(::mkdtemp(folder.data()), nullptr);
   auto words = "pools --channels 50 --rate 500 --data-dir " + folder;
   EXPECT_EQ(short_run(words).code, 1); // is not there to be removed

@@ -177,7 +177,8 @@ TEST(strict_load_test, refuses_a_file_that_is_too_long) {
 
 TEST(strict_load_test, loads_the_file_that_make_run_uses) {
   options x;
-  auto report = strict_load_file(test::in_source("configs/single.conf"), x);
+  auto report
+    = strict_load_file(jindou::test::in_source("configs/single.conf"), x);
   for (auto& found : report.errors)
     ADD_FAILURE() << to_string(found);
   EXPECT_TRUE(validate(x));

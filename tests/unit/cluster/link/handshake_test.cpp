@@ -43,13 +43,13 @@ TEST(link_handshake, reads_only_the_node_of_a_release_that_is_too_old) {
   EXPECT_FALSE(have_common_protocol(*x, golden_handshake()));
 }
 
-TEST(link_handshake, reads_and_writes_the_handshake_of_release_0_10_0) {
+TEST(link_handshake, reads_and_writes_the_handshake_of_release_0_11_0) {
   auto x = golden_handshake();
-  x.level_max = ninth_feature_level;
+  x.level_max = tenth_feature_level;
   x.groups[0].role = handshake::role::voter;
   x.groups[0].members_at = 7;
   x.groups[0].applied_members_at = 6;
-  const auto bytes = from_hex("01000900" + std::string{released_fields}
+  const auto bytes = from_hex("01000a00" + std::string{released_fields}
                               + "00000207000000000000000600000000000000");
   EXPECT_EQ(encode(x), bytes);
   EXPECT_EQ(encode(decode_handshake(bytes).value()), bytes);

@@ -235,7 +235,8 @@ TEST_F(peer_transport_test, links_with_the_last_release_until_finalizing) {
   a.self.level_min = newest_feature_level;
   pass(1);
   EXPECT_FALSE(a.up());
-  expect_refusal("node 2 has 9, and node 1 needs 10. Upgrade jindou on node 2");
+  expect_refusal(
+    "node 2 has 10, and node 1 needs 11. Upgrade jindou on node 2");
 }
 
 } // namespace

@@ -50,6 +50,11 @@ protected:
     file.seekp(-3, std::ios::end) << "xyz";
   }
 
+  /// SQLite ignores these bytes of its header, so only a checksum shows that.
+  static void change_store(const std::string& base) {
+    std::fstream{base + "/store.db"}.seekp(72) << "xyz";
+  }
+
   test::logged_store node;
   std::vector<std::string> bases;
   local_source source{node.backups.path()};
@@ -98,12 +103,12 @@ TEST_F(local_source_test, avoids_suspect_unfinished_and_manual_backups) {
 }
 
 TEST_F(local_source_test, takes_an_earlier_base_instead_of_a_corrupt_one) {
-  change_last_bytes(bases[2] + "/store.db");
+  change_store(bases[2]);
   std::ofstream{bases[1] + "/backup.txt"} << "rubbish";
   EXPECT_EQ(spans(), "1 7 to 9;");
   EXPECT_EQ(fetch(9'000)->base_dir, bases[0]);
   EXPECT_EQ(source.damage().size(), 2U);
-  change_last_bytes(bases[0] + "/store.db");
+  change_store(bases[0]);
   EXPECT_EQ(fetch(9'000).error().what, fault::corrupt);
 }
 
