@@ -1,5 +1,6 @@
 #include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/inspection/alerts/alert_table.hpp"
 #include "actors/inspection/alerts/busy_shares.hpp"
 #include "actors/inspection/alerts/cluster_copy.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
@@ -258,6 +259,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
                                         ~0U))
     ours.emplace(one.rule);
   ours.emplace(gone_offsite_member(with_silent_uploader()).at(0).rule);
+  ours.emplace(alert_rows::backup_conflict.name); // The node raises it.
   ours.merge(rules_about_files());
   ours.merge(rules_about_services());
   std::erase_if(ours,
@@ -267,7 +269,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 46U);
+  EXPECT_EQ(ours.size(), 47U);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

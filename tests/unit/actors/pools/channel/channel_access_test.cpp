@@ -124,6 +124,7 @@ TEST_F(channel_access_test, lets_only_the_back_end_send_to_a_frozen_group) {
 
 TEST_F(channel_access_test, rejects_listeners_not_on_the_allow_list) {
   auto& x = script->channels[feed];
+  x.flags = flags::public_read;
   x.subscribers = {"ann"};
   x.allowed = {"ann", "bob"};
   auto stranger = subscribe("mal", 7, feed);
@@ -137,6 +138,7 @@ TEST_F(channel_access_test, rejects_listeners_not_on_the_allow_list) {
 }
 
 TEST_F(channel_access_test, removes_listeners_that_are_no_longer_allowed) {
+  script->channels[feed].flags = flags::public_read;
   script->channels[feed].subscribers = {"ann"};
   subscribe("mal", 7, feed);
   subscribe("bob", 8, feed);
@@ -154,15 +156,12 @@ TEST_F(channel_access_test, removes_listeners_that_are_no_longer_allowed) {
   EXPECT_EQ(pushed_uids(), (uids{"ann", "bob"})) << "open to all again";
 }
 
-TEST_F(channel_access_test, command_channel_uses_lists_of_data_channel) {
+TEST_F(channel_access_test, keeps_the_commands_of_a_public_channel_private) {
   channel_key commands{feed.type, command_channel_id(feed.id)};
-  subscribe("mal", 7, commands);
+  script->channels[feed].flags = flags::public_read;
+  auto stranger = subscribe("mal", 7, commands);
   settle();
-  script->channels[feed].allowed = {"ann"};
-  slots->cache_validity->raise(slot_of(hash_of_channel(feed.type, feed.id)));
+  EXPECT_EQ(stranger->verdict, errc::not_subscribed);
   verdict("boss", commands, true);
   EXPECT_TRUE(pushed_uids().empty());
-  auto again = subscribe("mal", 7, commands);
-  settle();
-  EXPECT_EQ(again->verdict, errc::not_allowed);
 }

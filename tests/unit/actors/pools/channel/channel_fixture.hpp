@@ -28,7 +28,6 @@ protected:
   channel_fixture() {
     auto services = std::make_shared<channel_services>();
     services->slots = fake_slots(sys, script);
-    services->slots->cache_validity->set_upgraded(false);
     services->stats = stats;
     services->ids = std::make_shared<id_generator>(1, 0);
     services->now_ms = [this] { return now; };

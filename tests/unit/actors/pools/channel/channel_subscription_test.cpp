@@ -14,6 +14,10 @@ using sessions = std::vector<connection_id>;
 
 class channel_subscription_test : public test::channel_fixture {
 protected:
+  channel_subscription_test() {
+    script->channels[feed].flags = flags::exists | flags::public_read;
+  }
+
   const channel_key feed{channel_type::data, "feed"};
 };
 
@@ -75,7 +79,7 @@ TEST_F(channel_subscription_test, tells_sessions_of_one_user_apart) {
 
 TEST_F(channel_subscription_test,
        pushes_once_to_a_subscriber_that_listens_too) {
-  group(feed, {"a"});
+  script->channels[feed].subscribers = {"a"};
   subscribe("a", 7, feed);
   settle();
   settled(send("a", feed, {message("1")}));
@@ -108,12 +112,11 @@ TEST_F(channel_subscription_test, refuses_what_the_record_and_lists_forbid) {
      errc::disbanded},
     {"a denied user", flags::exists, "a", errc::denied},
     {"another denied user", flags::exists, "b", errc::none},
-    {"a channel without a record", 0, "", errc::none},
   };
   for (auto& x : rules) {
     SCOPED_TRACE(x.sentence);
     channel_key key{channel_type::data, x.sentence};
-    script->channels[key].flags = x.flags;
+    script->channels[key].flags = x.flags | flags::public_read;
     if (*x.denied != '\0')
       script->channels[key].denied = {x.denied};
     auto sub = subscribe("a", 7, key);
@@ -135,10 +138,9 @@ TEST_F(channel_subscription_test, lets_go_of_who_is_denied_later) {
   EXPECT_EQ(again->verdict, errc::denied);
 }
 
-TEST_F(channel_subscription_test, lets_go_of_strangers_at_feature_level_10) {
+TEST_F(channel_subscription_test, lets_go_of_strangers_without_public_read) {
   subscribe("a", 7, feed);
-  settle();
-  shared->slots->cache_validity->set_upgraded(true);
+  settled(order(feed, command::flags_put{feed, flags::public_read, 0}));
   settled(send("boss", feed, {message("1")}, true));
   EXPECT_EQ(pushed_uids(), uids{});
 }
@@ -184,7 +186,7 @@ TEST_F(channel_subscription_test, tells_others_whether_they_receive_anyway) {
 }
 
 TEST_F(channel_subscription_test, keeps_the_order_behind_a_view_under_way) {
-  group(feed, {"m"});
+  script->channels[feed].subscribers = {"m"};
   auto sub = subscribe("a", 7, feed);
   auto sent = send("m", feed, {message("1")});
   settle();
