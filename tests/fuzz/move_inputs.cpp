@@ -47,7 +47,7 @@ void check_history(const std::string& text) {
   std::istringstream in{text};
   moving::import_tally tally;
   moving::item_stage stage;
-  moving::read_items(in, tally, [&](const moving::json& x, auto at) {
+  moving::read_items(in, tally, [&](const moving::json& x, const auto& at) {
     moving::stage_item(x, at, stage, tally, 1'800'000'000'000);
   });
   moving::reject_missing_items(stage, tally);

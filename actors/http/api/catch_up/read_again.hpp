@@ -2,6 +2,7 @@
 
 #include "actors/http/api/api_error.hpp"
 #include "actors/http/api/http_call.hpp"
+#include "actors/http/api/steps.hpp"
 
 #include <array>
 #include <chrono>
