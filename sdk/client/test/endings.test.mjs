@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
 import { Lifetimes } from '../build/logic/lifetimes.js';
+import { Reactions } from '../build/logic/reactions.js';
 import { row, seqs } from './chats.mjs';
 import { FakeNode, memory, person } from './fake_node.mjs';
 
@@ -85,4 +86,13 @@ it('keeps the tombstones of an open chat that the list no longer has', async (t)
   chat.restore();
   await node.pass(5000);
   assert.deepEqual([chat.chats(), chat.timeline(ann).messages.map((x) => [x.seq, x.recalled])], [[], [[2, true]]]);
+});
+
+it('loses the reactions of a message whose tombstone comes in a page of the history', () => {
+  const reactions = new Reactions();
+  reactions.apply({ message_seq: 1, uid: 'ann', emoji: '👍', seq: 1 });
+  reactions.read(row(1), false);
+  assert.equal(reactions.of(1).length, 1);
+  reactions.read(row(1, undefined, { is_deleted: 1 }), false);
+  assert.deepEqual(reactions.of(1), []);
 });

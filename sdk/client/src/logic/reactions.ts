@@ -105,6 +105,7 @@ export class Reactions {
   /** Takes a row of the history. Counts without a number are only those of a preview. */
   read(row: MessageRow, looksLikePoll: boolean): void {
     const { message_seq, reaction_seq, reaction_counts, reaction_total = 0, poll } = row;
+    if (row.is_deleted) return this.drop(message_seq);
     if (reaction_seq && reaction_counts)
       this.count({ message_seq, reaction_seq, reaction_counts, reaction_total }, true);
     else if (!reaction_counts && this.countsOf(message_seq)) this.byMessage.delete(message_seq);
