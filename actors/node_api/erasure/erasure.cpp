@@ -1,5 +1,6 @@
 #include "actors/node_api/erasure/erasure.hpp"
 
+#include "actors/node_api/access/kept_bans.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/policy/sanctions.hpp"
 #include "messages/users/kept_ban.hpp"
@@ -107,6 +108,8 @@ waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
   result<bool> kept_ban = false;
   if (outlasts_erasure(policy::sanction::ban, request.keeps_ban))
     kept_ban = co_await keep_bans(call, uid);
+  else if (auto done = co_await lift_kept_bans(call, uid, UINT32_MAX); !done)
+    co_return done;
   if (!kept_ban)
     co_return kept_ban;
   commands->insert(commands->end(), node.revocation.begin(),

@@ -84,6 +84,8 @@ export const sanctions = {
   bar: restriction('barred', '/channel/bar', true),
   unbar: restriction('barred', '/channel/bar', false),
   async remove(w, uid = w.person((x) => x.member)) {
+    if (!w.model.of(uid).member)
+      return;
     await w.call(anyModerator(w), '/channel/subscriber_remove', { subscribers: [uid] });
     w.model.remove(uid);
     await probe(w, uid);

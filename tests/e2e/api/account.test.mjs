@@ -117,6 +117,16 @@ test('an erasure keeps only a ban, and only until unban', async () => {
   assert.equal((await ask(node, 'unban kept')).changed, 'no');
 });
 
+test('an erasure without keep_ban also ends what an earlier erasure has kept', async () => {
+  await node.must('/channel/flags', { ...user('twice'), ban: 1, send_ban: 1 });
+  for (const [keep_ban, shown] of [[1, 'yes'], [0, 'no']]) {
+    await node.erase('twice', { keep_ban });
+    await node.addUsers('twice');
+    const { ban, send_ban } = await ask(node, 'user twice');
+    assert.deepEqual([ban, send_ban], [shown, shown]);
+  }
+});
+
 test('an erasure keeps a mute like a ban', async () => {
   const erasures = { muted: {}, forgiven: {}, both: { ban: 1 }, unmuted: { keep_ban: 0 } };
   await Promise.all(Object.entries(erasures).map(async ([uid, { ban, keep_ban }]) => {
