@@ -72,8 +72,8 @@ async function stores({ http }, chat) {
   const body = JSON.stringify({ from_uid: `from${chat}`, channel_id: `to${chat}`, channel_type: 1, payload: btoa('text') });
   try {
     const response = await fetch(`http://${http}/message/send`, { method: 'POST', body, signal: AbortSignal.timeout(10_000) });
-    const answer = await response.json();
-    return (answer.data ?? answer).message_seq > 0;
+    // v3 rejects a message with status 200 and another reason.
+    return response.ok && ((await response.json()).reason ?? 1) === 1;
   } catch {
     return false;
   }
