@@ -92,12 +92,13 @@ async function firstStored(to, chat) {
 
 /** Measures the time from the kill of a node until each of 64 chats has stored a message. @param {Server[]} servers */
 async function failover([first, , third]) {
-  const writeToAll = () => Promise.all(Array.from({ length: 64 }, (_, chat) => firstStored(first, chat)));
-  await writeToAll();
+  const writeToAll = (/** @type {Server} */ to) => Promise.all(Array.from({ length: 64 }, (_, chat) => firstStored(to, chat)));
+  // A server can let the node that gets a chat's first message lead that chat.
+  await writeToAll(third);
   await sleep(warmUpSeconds * 1e3);
   third.child.kill('SIGKILL');
   const begin = performance.now();
-  await writeToAll();
+  await writeToAll(first);
   return { figures: [/** @type {Figure} */ (['time', 's', (performance.now() - begin) / 1e3])] };
 }
 
