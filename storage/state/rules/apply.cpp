@@ -199,6 +199,14 @@ void note(cut_row& mark, const record::head& head, applied x) {
     x.message_id = 0;
     x.payload_differs = false;
   }
+  // Only the notices need these, and the digests of release 0.11.0 lack them.
+  if (head.kind == record::kind::command) {
+    const auto code = command::op{head.op};
+    if (code == command::op::messages_hide)
+      x.chan_no = x.seq = 0;
+    else if (code == command::op::message_expire)
+      x.chan_no = 0;
+  }
   mark.digest = digest(mark.digest, head, x);
   mark.applied = head.index;
   mark.applied_term = head.term;

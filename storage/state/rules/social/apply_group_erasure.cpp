@@ -41,7 +41,8 @@ result<void> group_erasure_rules::on(const command::group_erase& x) {
   const command::messages_hide purge{key, 0, {}};
   if (auto done = retention_rules{state_, head_, res_}.on(purge); !done)
     return done;
-  res_.seq = 0; // With one, the entry would count as a message.
+  // Only the result of a plain purge has these. They would enter the digest.
+  res_.chan_no = res_.seq = 0;
   if (auto done = drop_owned_rows(key); !done)
     return done;
   const auto has_job = !is_command_channel(key.id);
