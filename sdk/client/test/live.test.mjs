@@ -324,6 +324,19 @@ it('sends a file, and the text behind it, after the waits of slow mode', async (
   assert.deepEqual([chat.unsent(), chat.heard], [[], [1, 2]]);
 });
 
+it('loses the reactions that were removed while it was offline', async (t) => {
+  const node = new LiveNode(t);
+  node.store({ reactions: ['ann', 'ben'].map((uid, i) => ({ message_seq: 1, uid, emoji: 'x', seq: i + 1 })) });
+  const { chat } = await node.watch();
+  const reactions = () => chat.reactions(chat.timeline(spin).messages[0]);
+  assert.deepEqual(reactions(), [{ emoji: 'x', uids: ['ann', 'ben'] }]);
+  chat.cut();
+  node.history[0].reactions.shift();
+  chat.restore();
+  await node.pass(2000);
+  assert.deepEqual(reactions(), [{ emoji: 'x', uids: ['ben'] }]);
+});
+
 it('has the totals of a pinned poll outside of the page, also after a reconnect', async (t) => {
   const node = new LiveNode(t);
   const poll = node.storePoll({ own: [0] });

@@ -37,7 +37,7 @@ export class ChatState {
   readonly typing = new Typing();
   readonly marks = new OwnMarks();
   readonly receipts = new Receipts();
-  readonly reactions = new Reactions(() => this.observer.uid());
+  readonly reactions = new Reactions(() => this.observer.uid(), this);
   readonly mentions = new Mentions();
   readonly inbox = new ChatMarks();
   readonly pins = new Pins();

@@ -71,7 +71,10 @@ export class Reactions {
   readonly polls = new Polls();
   private readonly byMessage = new Map<number, Entry>();
 
-  constructor(private readonly uid: () => string = () => '') {}
+  constructor(
+    private readonly uid: () => string = () => '',
+    private readonly chat: { readonly isOnlyWatched: boolean } = { isOnlyWatched: false },
+  ) {}
 
   /** Returns false if the row is known already, is out of date, or will be in the next counts. */
   apply(row: ReactionRow): boolean {
@@ -102,13 +105,17 @@ export class Reactions {
     return this.byMessage.get(messageSeq)?.counts;
   }
 
-  /** Takes a row of the history. Counts without a number are only those of a preview. */
+  /**
+   * Takes a row of the history. Counts without a number are only those of a preview. A watcher does
+   * not read the feed, so only such a row shows it the removals that it has missed.
+   */
   read(row: MessageRow, looksLikePoll: boolean): void {
     const { message_seq, reaction_seq, reaction_counts, reaction_total = 0, poll } = row;
     if (row.is_deleted) return this.drop(message_seq);
     if (reaction_seq && reaction_counts)
       this.count({ message_seq, reaction_seq, reaction_counts, reaction_total }, true);
-    else if (!reaction_counts && this.countsOf(message_seq)) this.byMessage.delete(message_seq);
+    else if (!reaction_counts && (this.countsOf(message_seq) || this.chat.isOnlyWatched))
+      this.dropRows(message_seq);
     row.reactions?.forEach((x) => this.apply(x));
     if (poll) this.polls.take(poll);
     else if (looksLikePoll) this.polls.rows.set(message_seq, null);
