@@ -23,6 +23,12 @@ export { eventually, patienceMs, retryIfLate };
 const withPauses = (env) => !env.TEST_PAUSES ? env
   : { ...env, LD_PRELOAD: `${env.LD_PRELOAD ?? ''} ${join(binFolder, '../tests/random_pauses.so')}` };
 
+const crashSignals = ['SIGABRT', 'SIGSEGV', 'SIGBUS', 'SIGILL', 'SIGFPE', 'SIGTRAP'];
+
+/** The test itself sees only a lost connection. Its last lines are those that a log of CI keeps. */
+const reportCrash = (signal, output) => process.once('exit', () =>
+  console.error(`A node has crashed with ${signal}:\n${output.split('\n').slice(-30).join('\n')}`));
+
 export class NodeProcess {
   constructor(options = []) {
     this.options = options;
@@ -79,6 +85,8 @@ export class NodeProcess {
       // Unlike 'exit', this event comes after the last output.
       this.child.on('close', (code, signal) => {
         this.exit = { code, signal };
+        if (crashSignals.includes(signal))
+          reportCrash(signal, this.output);
         done(this.exit);
       });
     });
