@@ -12,6 +12,7 @@ import { type Envelope, hasStatus, messageOf } from './logic/messages.js';
 import { commandOf } from './logic/notices.js';
 import { success } from './logic/outbox.js';
 import { textOr } from './logic/payloads.js';
+import type { ProfileRow } from './logic/profiles.js';
 import { SlowMode } from './logic/slow_mode.js';
 import { soon } from './soon.js';
 import { Persistence } from './storage/persistence.js';
@@ -20,7 +21,7 @@ import { ChatList } from './sync/chat_list.js';
 import type { ChatLoader } from './sync/chat_loader.js';
 import { takeTransient } from './sync/commands.js';
 import { Crowds } from './sync/crowds.js';
-import { Directory, type ProfileRow } from './sync/directory.js';
+import { Directory } from './sync/directory.js';
 import { Files } from './sync/files.js';
 import { type Host, Job } from './sync/job.js';
 import { JoinRequests } from './sync/join_requests.js';
@@ -102,6 +103,8 @@ export class Session implements Host {
       isClosed: () => this.account.features.closed,
       isCrowd: (chat) => this.crowds.has(chat),
       isOnlyWatched: (chat) => !!this.list.find(chat)?.state.isOnlyWatched,
+      rereadSender: async (uid) =>
+        (await Promise.all(this.list.all().map((x) => x.rereadSender(uid)))).flat(),
       onProfile: (chat) => guard(() => this.mirror?.showProfile(chat)),
       onGroup: (row) => this.onGroup(row),
       onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),

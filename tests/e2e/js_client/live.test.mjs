@@ -104,3 +104,28 @@ it('makes no call for what others do, as a guest and as a member of a large grou
     assert.deepEqual([beforeSync.filter((x) => x !== '/channel/get'), guestPaths], [[], []]);
   }
 });
+
+it('shows no new name of a barred user above the messages that an open page has loaded', async (t) => {
+  const node = await chatNode();
+  t.after(() => node.discard());
+  await node.must('/channel/set', { channel_id: 'spin', members: ['ann', 'ben', 'troll'], public_read: 1 });
+  const rename = (name) => Promise.all(['ben', 'troll'].map((uid) =>
+    node.must('/channel/profile', { channel_id: uid, channel_type: 1, name })));
+  await rename('Early');
+  for (const from_uid of ['troll', 'ben'])
+    await node.must('/message/send', { ...named, from_uid, payload: { type: 1, content: 'hi' } });
+  // A one-to-one chat brings the notice of a new name.
+  for (const from_uid of ['troll', 'ben'])
+    await node.must('/message/send', { channel_id: 'ann', channel_type: 1, from_uid, payload: { type: 1, content: 'hi' } });
+  const ann = await online(t, node.url, 'ann');
+  await ann.open(spin);
+  const names = () => ann.timeline(spin).messages.filter((x) => x.from).map((x) => ann.profile(x.from, spin).name);
+  await becomes(names, ['Early', 'Early']);
+  await settleChats(node, [ann]);
+
+  await node.must('/channel/bar', { ...named, member_uid: 'troll', barred: 1 });
+  await rename('Late');
+  await becomes(() => ['troll', 'ben'].map((x) => ann.profile(x).name), ['Late', 'Late']);
+  await settleChats(node, [ann]);
+  assert.deepEqual(names(), ['troll', 'Late']);
+});

@@ -25,6 +25,12 @@ export class HiddenSenders {
     if (x) x[field] = Math.max(x[field], seq);
   }
 
+  /** Takes the user's newest loaded message, read just now. It outranks the earlier copies. */
+  noteCurrent({ chat, from, seq, senderHidden }: ChatMessage): void {
+    const x = senderHidden && this.evidence(chat, from, true);
+    if (x) x.hiddenSeq = Math.max(x.hiddenSeq, x.shownSeq + 0.5, seq + 0.5);
+  }
+
   noteMember(group: ChatId, { uid, silenced }: Member): void {
     const x = this.evidence(group, uid, silenced);
     if (!x) return;

@@ -2,7 +2,7 @@ import { ChatError, type ClientApi, isFinal } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import type { ChatState } from '../logic/chat_state.js';
 import { dropExpired } from '../logic/endings.js';
-import { named } from '../logic/ids.js';
+import { groupType, named } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
 import { differs, hasButtons, messageOfRow, recalled } from '../logic/messages.js';
 import { isUndone } from '../logic/restore.js';
@@ -184,6 +184,14 @@ export class ChatLoader {
     );
     this.host.changed();
     return found?.[0];
+  }
+
+  /** Reads the newest loaded message of a user in a group again, to learn of a sanction. */
+  async rereadSender(uid: string): Promise<ChatMessage[]> {
+    const { chat, window } = this.state;
+    const last = lastOf(window.messages().filter((x) => x.from === uid && !x.recalled));
+    if (!last || chat.type !== groupType) return [];
+    return (await this.rowsOf([last.seq])).map((x) => messageOfRow(chat, x, ''));
   }
 
   /** Runs `work` after all calls of this chat that have begun. */

@@ -5,11 +5,11 @@ import { type GroupState, takePins } from '../logic/group_state.js';
 import { isGuest } from '../logic/identity.js';
 import { chatOf, groupType, type Named } from '../logic/ids.js';
 import type { Notice } from '../logic/notices.js';
+import type { ProfileRow } from '../logic/profiles.js';
 import { takeTotals } from '../logic/reaction_notices.js';
 import type { StorageHost } from '../storage/storage_host.js';
 import type { ChatId, Payload } from '../types.js';
 import type { GroupWatch } from '../watch_types.js';
-import type { ProfileRow } from './directory.js';
 import { Watch } from './group_watch.js';
 
 /** In a crowd, an event has the data of each of these notices. */

@@ -8,6 +8,7 @@ import { chatKey, chatOf, groupType, named, person, personType } from '../logic/
 import { lastOf } from '../logic/last.js';
 import { LogoLinks } from '../logic/logo_links.js';
 import { Meetings } from '../logic/meetings.js';
+import { isEmpty, profileOf, type ProfileRow, unnamed } from '../logic/profiles.js';
 import { reuse } from '../logic/reuse.js';
 import type { ChatId, ChatMessage, Member, Profile } from '../types.js';
 import { pageRowsMax } from './chat_loader.js';
@@ -15,8 +16,6 @@ import { type Host, Job } from './job.js';
 
 /** Of a larger group, only this many members are loaded. */
 const membersMax = 10_000;
-
-export type ProfileRow = CallResponse<'/channel/get'>['channels'][number];
 
 type MemberRow = CallResponse<'/channel/members'>['members'][number];
 
@@ -31,50 +30,13 @@ export interface DirectoryObserver {
   isClosed(): boolean;
   isCrowd(chat: ChatId): boolean;
   isOnlyWatched(chat: ChatId): boolean;
+  /** Reads the newest loaded message of a user again, in each group. */
+  rereadSender(uid: string): Promise<ChatMessage[]>;
   onProfile(chat: ChatId): void;
   /** Is called before the profile is taken from the row. */
   onGroup(row: ProfileRow): void;
   onMembers(group: ChatId, members: readonly Member[]): void;
 }
-
-const unnamed = (chat: ChatId): Profile => ({
-  name: chat.id,
-  logo: '',
-  memberCount: 0,
-  hidePresence: false,
-  readOnly: false,
-  readersReact: false,
-  open: false,
-  silenced: false,
-  disbanded: false,
-  frozen: false,
-  finalMessages: false,
-  publicRead: false,
-  publicWrite: false,
-  slowSeconds: 0,
-});
-
-const profileOf = (row: ProfileRow): Profile => ({
-  name: row.name?.trim() || row.channel_id,
-  logo: row.logo,
-  memberCount: row.member_count,
-  extra: row.extra,
-  hidePresence: !!row.hide_presence,
-  readOnly: !!row.read_only,
-  readersReact: !!row.readers_react,
-  open: !!row.open,
-  silenced: !!row.silenced,
-  ...(row.join_requests && { joinRequests: row.join_requests }),
-  disbanded: !!row.disband,
-  frozen: !!row.frozen,
-  finalMessages: !!row.final_messages,
-  publicRead: !!row.public_read,
-  publicWrite: !!row.public_write,
-  slowSeconds: row.slow_seconds ?? 0,
-});
-
-const isEmpty = (row: ProfileRow): boolean =>
-  !row.name && !row.logo && !row.hide_presence && Object.keys(row.extra).length === 0;
 
 /** The profiles, rights and member lists that the application has asked for. */
 export class Directory {
@@ -294,6 +256,7 @@ export class Directory {
       const chat = chatOf(row);
       if (chat.type === groupType) this.observer.onGroup(row);
       const profile = { ...profileOf(row), ...this.logos.take(chat, row, Date.now()) };
+      if (chat.type === personType) await this.checkRenaming(chat.id, profile);
       this.remember(chat, profile, accessOf(row));
     }
     for (const key of chats.filter((x) => x.type === groupType).map(chatKey)) {
@@ -321,8 +284,10 @@ export class Directory {
     members.forEach((x) => this.hidden.noteMember(group, x));
     for (const { uid, name, logo, logoUrl, silenced } of members) {
       const known = this.profiles.get(chatKey(person(uid)))?.profile;
-      if (known && !silenced && (known.name !== name || known.logo !== logo))
+      if (known && !silenced && (known.name !== name || known.logo !== logo)) {
+        await this.checkRenaming(uid, { name, logo });
         this.remember(person(uid), { ...known, name, logo, logoUrl });
+      }
       this.met(uid, group);
     }
     this.observer.onMembers(group, members);
@@ -341,6 +306,15 @@ export class Directory {
       ...(!!row.silenced_by_back_end && { silencedByBackEnd: true }),
       ...this.logos.take(person(uid), row, Date.now()),
     };
+  }
+
+  /** No notice names a barred user, whose new name must not appear above the loaded messages. */
+  private async checkRenaming(uid: string, now: Pick<Profile, 'name' | 'logo'>): Promise<void> {
+    const key = chatKey(person(uid));
+    const known = this.awaited.has(key) ? undefined : this.profiles.get(key)?.profile;
+    if (uid === this.api.uid || !known || (known.name === now.name && known.logo === now.logo))
+      return;
+    for (const x of await this.observer.rereadSender(uid)) this.hidden.noteCurrent(x);
   }
 
   private remember(chat: ChatId, profile: Profile, access?: Access): void {
