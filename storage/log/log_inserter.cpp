@@ -1,7 +1,10 @@
 #include "storage/log/log_inserter.hpp"
 
 #include "messages/log/entries/record.hpp"
+#include "storage/schema/log_tables.hpp"
+#include "storage/schema/page_size.hpp"
 
+#include <algorithm>
 #include <string>
 
 namespace jindou::storage {
@@ -15,8 +18,8 @@ constexpr std::size_t waiting_log_bytes_max = 128 << 10;
 
 /// With OR FAIL, SQLite keeps no copies of pages to undo this statement alone.
 /// Every error ends the transaction.
-std::string log_insert_sql(std::size_t rows) {
-  std::string res = "INSERT OR FAIL INTO log(pos, rec) VALUES(?, ?)";
+std::string log_insert_sql(const std::string& into, std::size_t rows) {
+  auto res = "INSERT OR FAIL INTO " + into + "(pos, rec) VALUES(?, ?)";
   for (; rows > 1; --rows)
     res += ",(?, ?)";
   return res;
@@ -25,7 +28,10 @@ std::string log_insert_sql(std::size_t rows) {
 } // namespace
 
 log_inserter::log_inserter(connection& db)
-    : one_(db, log_insert_sql(1)), many_(db, log_insert_sql(rows_per_insert)) {
+    : one_(db, log_insert_sql(schema::log_row_table(db), 1)),
+      many_(db, log_insert_sql(schema::log_row_table(db), rows_per_insert)),
+      split_(db, log_insert_sql("log", 1)),
+      splits_(db.page_bytes() == small_page_bytes) {
   // nop
 }
 
@@ -40,11 +46,13 @@ result<void> log_inserter::add(position pos, byte_span record, rep_t rep) {
 
 result<void> log_inserter::finish() {
   result<void> done;
-  if (rows_.size() == rows_per_insert)
+  if (rows_.size() == rows_per_insert
+      && std::ranges::none_of(rows_,
+                              [this](const row& x) { return is_split(x); }))
     done = insert(many_, rows_);
   else
     for (std::size_t i = 0; done && i < rows_.size(); ++i)
-      done = insert(one_, {&rows_[i], 1});
+      done = insert(is_split(rows_[i]) ? split_ : one_, {&rows_[i], 1});
   clear();
   return done;
 }
@@ -52,6 +60,10 @@ result<void> log_inserter::finish() {
 void log_inserter::clear() {
   rows_.clear();
   bytes_.clear();
+}
+
+bool log_inserter::is_split(const row& x) const {
+  return splits_ && schema::is_split_by_log_view(x.size);
 }
 
 result<void> log_inserter::insert(statement& with, std::span<const row> rows) {

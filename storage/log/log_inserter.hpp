@@ -34,10 +34,15 @@ private:
     std::size_t size = 0;
   };
 
+  bool is_split(const row& x) const;
   result<void> insert(statement& with, std::span<const row> rows);
 
   statement one_;
   statement many_;
+  /// Inserts into the view, which splits the record.
+  statement split_;
+  /// Larger pages hold several records of the sizes that the view splits.
+  bool splits_;
   std::vector<row> rows_;
   byte_vector bytes_;
 };

@@ -285,6 +285,9 @@ void log_store::inner::upgraded(feature_level level) {
   if (level <= schema::level_of_format(format))
     return;
   auto before = std::exchange(format, schema::format_of_level(level));
+  // Their statements name the tables of the earlier format.
+  rows = row_writer{db};
+  inserter = log_inserter{db};
   // No earlier version has used a new store, so there is nothing to go back to.
   if (!created)
     log().warn("[store-upgraded] upgraded the store to format {} from format "
@@ -334,6 +337,8 @@ void log_store::inner::rolled_back() {
   for (auto& [group, x] : replicas)
     x.runs.rollback();
   inserter.clear();
+  if (upgrading_to > schema::level_of_format(format))
+    rows = row_writer{db}; // It may use a table that no longer exists.
   next = next_before;
   upgrading_to = first_feature_level;
 }

@@ -1,6 +1,7 @@
 #include "storage/log/row_writer.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "storage/schema/log_tables.hpp"
 #include "storage/state/row_journal/row_entries.hpp"
 
 #include <algorithm>
@@ -40,7 +41,7 @@ result<void> row_writer::drop(const row_drop& rows) {
   auto n = rows.key.size();
   JINDOU_ASSERT(n > 0 && n <= schema::shape_of(rows.from).key_columns);
   auto& remove = prepared(drops_[{rows.from, n}],
-                          [&] { return schema::drop_sql(rows.from, n); });
+                          [&] { return schema::drop_sql(*db_, rows.from, n); });
   for (std::size_t i = 0; i < n; ++i)
     remove.bind_one(static_cast<int>(i) + 1, rows.key[i]);
   return remove.run();
@@ -49,16 +50,18 @@ result<void> row_writer::drop(const row_drop& rows) {
 result<void> row_writer::drop(const row_drop_range& rows) {
   auto& place = ranges_[static_cast<std::size_t>(rows.from)];
   auto& remove
-    = prepared(place, [&] { return schema::drop_range_sql(rows.from); });
+    = prepared(place, [&] { return schema::drop_range_sql(*db_, rows.from); });
   return remove.bind(rows.first, rows.last).run();
 }
 
 /// SQLite merges pages only if they are less than a third full, and the log
 /// never adds a row to an old page. A larger row fills its pages well enough.
+/// A split record stays too, so that `log_part` is not written again.
 result<void> row_writer::pack(const row_drop_range& rows) {
-  auto& select = prepared(small_rows_, [] {
-    return "SELECT pos, rec FROM log "
-           "WHERE pos BETWEEN ? AND ? AND length(rec) <= 2048";
+  auto& select = prepared(small_rows_, [this] {
+    return "SELECT pos, rec FROM " + schema::log_row_table(*db_)
+           + " WHERE pos BETWEEN ? AND ? AND length(rec) <= 2048 AND rec < "
+             "x'ff'";
   });
   std::vector<row_put> kept;
   auto done = select.bind(rows.first, rows.last).each([&] {

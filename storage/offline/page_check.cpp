@@ -13,7 +13,8 @@ namespace {
 constexpr auto table_sizes_sql
   = "WITH other AS MATERIALIZED (SELECT name, (SELECT pageno FROM "
     "dbstat('main', 1) WHERE name = x.name) AS pages FROM (SELECT name FROM "
-    "main.sqlite_master WHERE rootpage > 0 AND name != 'log' "
+    "main.sqlite_master WHERE rootpage > 0 AND "
+    "name NOT IN ('log', 'log_row', 'log_part') "
     "UNION SELECT 'sqlite_schema') x) "
     "SELECT name, pages * page_size FROM pragma_page_size, "
     "(SELECT * FROM other UNION ALL SELECT 'log', page_count - freelist_count "

@@ -8,9 +8,6 @@ namespace jindou::storage {
 /// commits change a few small rows.
 constexpr std::uint32_t small_page_bytes = 2'048;
 
-/// The page size that earlier releases gave their stores.
-constexpr std::uint32_t large_page_bytes = 8'192;
-
 /// The most that SQLite's file format allows: 8 TiB with small pages.
 constexpr std::uint64_t store_pages_max = 4'294'967'294;
 

@@ -4,6 +4,7 @@
 #include "messages/scheduling/run_progress.hpp"
 #include "messages/tables/feature_tables.hpp"
 #include "storage/schema/columns.hpp"
+#include "storage/schema/log_tables.hpp"
 #include "storage/state/formats/revision_rows.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/row_journal/row_entries.hpp"
@@ -53,7 +54,7 @@ constexpr std::array all_migrations{
   // Feature level 10. This step also runs while the node serves requests.
   migration{15},
   // Feature level 11. This step also runs while the node serves requests.
-  migration{16},
+  migration{16, log_view_sql},
 };
 
 static_assert(std::ssize(all_migrations) == version);
@@ -191,6 +192,11 @@ const char* default_of(const typed_column& x) {
   if (x.type == "TEXT")
     return "''";
   return x.type == "BLOB" ? "x''" : "0";
+}
+
+std::string delete_from_sql(connection& db, table t) {
+  return "DELETE FROM "
+         + (t == table::log ? log_row_table(db) : shape_of(t).name);
 }
 
 } // namespace
@@ -332,9 +338,9 @@ std::string insert_sql(table t) {
 
 /// With few columns of the key one statement drops many rows, in a flush that
 /// all share: a list of a million members is noticed.
-std::string drop_sql(table t, std::size_t columns) {
+std::string drop_sql(connection& db, table t, std::size_t columns) {
   auto& s = shape_of(t);
-  auto res = "DELETE FROM " + s.name;
+  auto res = delete_from_sql(db, t);
   for (std::size_t i = 0; i < columns; ++i) {
     res += i == 0 ? " WHERE " : " AND ";
     res += s.columns[i].name;
@@ -343,9 +349,9 @@ std::string drop_sql(table t, std::size_t columns) {
   return res;
 }
 
-std::string drop_range_sql(table t) {
+std::string drop_range_sql(connection& db, table t) {
   auto& s = shape_of(t);
-  return "DELETE FROM " + s.name + " WHERE " + first_names(s, 1)
+  return delete_from_sql(db, t) + " WHERE " + first_names(s, 1)
          + " BETWEEN ? AND ?";
 }
 

@@ -126,9 +126,9 @@ std::string column_names(table t);
 std::string insert_sql(table t);
 
 /// Deletes by the first `columns` columns of the key.
-std::string drop_sql(table t, std::size_t columns);
+std::string drop_sql(connection& db, table t, std::size_t columns);
 
 /// Deletes a range of the first column of the key.
-std::string drop_range_sql(table t);
+std::string drop_range_sql(connection& db, table t);
 
 } // namespace jindou::storage::schema

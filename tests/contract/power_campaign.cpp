@@ -1,6 +1,7 @@
 #include "tests/contract/power_campaign.hpp"
 
 #include "storage/schema/page_size.hpp"
+#include "tests/support/large_pages.hpp"
 
 namespace jindou::test {
 

@@ -115,7 +115,7 @@ test('a check names the size of the log, and a wrong free list', async () => {
   const dir = copyOf(node.dataFolder);
   const file = join(dir, 'store.db');
   const kib = Number(execFileSync('sqlite3',
-    [file, "SELECT sum(pgsize) / 1024 FROM dbstat WHERE name = 'log'"]));
+    [file, "SELECT sum(pgsize) / 1024 FROM dbstat WHERE name IN ('log_row', 'log_part')"]));
   assert.match((await verb('--check-store', dir)).out,
     new RegExp(` ${kib} KiB log\n`));
   const bytes = readFileSync(file);

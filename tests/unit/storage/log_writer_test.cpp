@@ -365,7 +365,7 @@ TEST_F(log_writer_test, writes_what_it_has_before_it_ends) {
 TEST_F(log_writer_test, answers_nothing_when_the_disk_failed) {
   auto db = connection::open({.path = folder / "store.db"});
   ASSERT_TRUE(db);
-  ASSERT_TRUE(db->run("DROP TABLE log")); // stands for any fault of a write
+  ASSERT_TRUE(db->run("DROP TABLE log_row")); // stands for any fault of a write
   self->send(aut, order({drv.append(1, {"a"})}));
   self->send(aut, order({drv.append(1, {"b"})}));
   settle();

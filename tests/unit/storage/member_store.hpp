@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/raft/membership.hpp"
-#include "storage/schema/page_size.hpp"
 #include "storage/state/rules/apply.hpp"
+#include "tests/support/large_pages.hpp"
 #include "tests/support/state_store.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -28,7 +28,7 @@ public:
     edit(drv.options.config)->cluster.members = members;
     // Some tests count pages of this size.
     if (*members != '\0')
-      drv.options.page_bytes = storage::large_page_bytes;
+      drv.options.page_bytes = large_page_bytes;
     tables.path = folder / "store.db";
   }
 

@@ -17,7 +17,7 @@ TEST(page_size_test, is_small_for_a_new_single_node) {
 TEST(page_size_test, is_small_after_a_shrink) {
   test::member_store node;
   ASSERT_EQ(node.open(), "");
-  ASSERT_EQ(node.drv.store->page_bytes(), large_page_bytes);
+  ASSERT_EQ(node.drv.store->page_bytes(), test::large_page_bytes);
   node.run(node.make.newest_level());
   node.run(node.message("kept"));
   node.close();

@@ -226,7 +226,7 @@ TEST_F(reader_test, took_a_whole_group_out_for_one_damaged_message) {
 TEST_F(reader_test, calls_the_node_when_the_disk_failed) {
   auto db = connection::open({.path = folder / "store.db"});
   ASSERT_TRUE(db);
-  ASSERT_TRUE(db->run("DROP TABLE log"));
+  ASSERT_TRUE(db->run("DROP TABLE log_row"));
   auto res = ask({1});
   ASSERT_FALSE(res);
   EXPECT_EQ(res.error(), errc::disk_failed);

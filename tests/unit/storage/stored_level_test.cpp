@@ -29,6 +29,10 @@ protected:
   void set_format(int x) const {
     for (const auto* table : keyed::all_feature_tables())
       node.sql("DROP TABLE IF EXISTS " + std::string{table->name});
+    if (format_of(node) == schema::version)
+      node.sql(
+        "DROP VIEW log; DROP TRIGGER log_row_delete; DROP TABLE log_part; "
+        "ALTER TABLE log_row RENAME TO log");
     node.sql("DROP TABLE revision; DROP TABLE edit_request; "
              "DROP TABLE IF EXISTS row_journal; PRAGMA user_version = "
              + std::to_string(x));

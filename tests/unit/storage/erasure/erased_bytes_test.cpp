@@ -48,7 +48,8 @@ struct erased_pages_test : erased_bytes_test,
 } // namespace
 
 INSTANTIATE_TEST_SUITE_P(sizes, erased_pages_test,
-                         testing::Values(small_page_bytes, large_page_bytes));
+                         testing::Values(small_page_bytes,
+                                         test::large_page_bytes));
 
 TEST_P(erased_pages_test, leaves_no_copies_of_rows_that_moved_between_pages) {
   ASSERT_EQ(node.drv.store->page_bytes(), GetParam());
