@@ -1,11 +1,14 @@
 #include "tests/benchmarks/bare_node.hpp"
 
+#include "actors/basics/steady_ms.hpp"
+#include "actors/sessions/session_table.hpp"
 #include "messages/basics/type_ids.hpp"
 
 #include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
 #include <string>
+#include <utility>
 
 namespace jindou::bench {
 
@@ -48,6 +51,19 @@ slot_map_ptr make_bare_slots(caf::actor_system& system) {
   auto x = std::make_shared<slot_map>();
   x->cache_validity = std::make_shared<cache_validity>();
   x->groups.push_back({{}, system.spawn(bare_applier, 0)}); // group 0 for all
+  return x;
+}
+
+std::shared_ptr<actors::user_services>
+make_bare_user_services(slot_map_ptr slots, const option_values& config) {
+  auto x = std::make_shared<actors::user_services>();
+  x->slots = std::move(slots);
+  x->stats = std::make_shared<metrics>();
+  x->ids = std::make_shared<id_generator>(1, 0);
+  x->sessions = std::make_shared<actors::session_table>();
+  x->now_ms = actors::steady_ms;
+  x->steady_ms = actors::steady_ms;
+  x->config.replace(config);
   return x;
 }
 

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "actors/pools/user/user_options.hpp"
 #include "configs/src/node_config.hpp"
 #include "messages/raft/cluster.hpp"
 
 #include <caf/actor_system.hpp>
 
+#include <memory>
 #include <string>
 
 namespace jindou::bench {
@@ -20,7 +22,12 @@ configs::options whole_node_options(const std::string& data_dir);
 /// answers at once what a log-in asks.
 slot_map_ptr make_bare_slots(caf::actor_system& system);
 
-/// Ends that actor.
+/// Returns the services of a user pool on `slots`, but for `submit`, `forget`
+/// and `quarantine`. The chains are not built yet.
+std::shared_ptr<actors::user_services>
+make_bare_user_services(slot_map_ptr slots, const option_values& config);
+
+/// Ends the actor of `make_bare_slots`.
 void end_bare_slots(const slot_map& slots);
 
 } // namespace jindou::bench

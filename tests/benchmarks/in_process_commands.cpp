@@ -2,7 +2,9 @@
 #include "apps/bench/options.hpp"
 #include "apps/bench/outcome.hpp"
 #include "tests/benchmarks/actor_cost.hpp"
+#include "tests/benchmarks/channel_pool.hpp"
 #include "tests/benchmarks/isolation.hpp"
+#include "tests/benchmarks/many_sessions.hpp"
 #include "tests/benchmarks/pools.hpp"
 #include "tests/benchmarks/product_pools.hpp"
 #include "tests/benchmarks/push_pool.hpp"
@@ -138,6 +140,12 @@ void add_storage(CLI::App& app, int& code) {
     [o](std::string& fault) { return run_storage(*o, fault); });
 }
 
+void add_events_option(CLI::App& to, std::uint64_t& events) {
+  to.add_option("--events", events,
+                "Make one run of this many events instead of the timed runs")
+    ->check(CLI::Range(1, 1'000'000'000));
+}
+
 void add_user_pool(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<user_pool_options>();
@@ -162,6 +170,7 @@ void add_user_pool(CLI::App& app, int& code) {
   cmd->add_option("--payload", o->payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(1, 500'000));
+  add_events_option(*cmd, o->events);
   auto event = std::make_shared<std::string>("send");
   cmd
     ->add_option("--event", *event,
@@ -174,6 +183,49 @@ void add_user_pool(CLI::App& app, int& code) {
       o->recvack = *event == "recvack";
       return run_user_pool(*o, fault);
     });
+}
+
+void add_channel_pool(CLI::App& app, int& code) {
+  auto w = std::make_shared<words>();
+  auto o = std::make_shared<channel_pool_options>();
+  auto* cmd = app.add_subcommand(
+    "pools-channel",
+    "Measure only the channel pool, at full speed and then at half that rate");
+  add_plan_options(*cmd, *w);
+  add_output_option(*cmd, *w);
+  cmd
+    ->add_option("--channels", o->channels,
+                 "Number of channels, used in round-robin order")
+    ->capture_default_str()
+    ->check(CLI::Range(2, 1'000'000));
+  cmd
+    ->add_option("--window", o->window, "Maximum number of messages in flight")
+    ->capture_default_str()
+    ->check(CLI::Range(1, 1'000'000));
+  add_events_option(*cmd, o->events);
+  on_run(
+    *cmd, w, code, [w, o] { return complete(*w, o->when); },
+    [o](std::string&) { return run_channel_pool(*o); });
+}
+
+void add_many_sessions(CLI::App& app, int& code) {
+  auto w = std::make_shared<words>();
+  auto o = std::make_shared<many_sessions_options>();
+  auto* cmd = app.add_subcommand(
+    "pools-sessions",
+    "Measure the sessions and the presence of three nodes, without sockets");
+  add_output_option(*cmd, *w);
+  cmd->add_option("--sessions", o->sessions, "Number of sessions on each node")
+    ->capture_default_str()
+    ->check(CLI::Range(10, 10'000'000));
+  cmd
+    ->add_option("--memory-gb", o->memory_gb,
+                 "Memory of a server in GB, from which its limits follow")
+    ->capture_default_str()
+    ->check(CLI::Range(1, 10'000));
+  on_run(
+    *cmd, w, code, [] { return std::string{}; },
+    [o](std::string& fault) { return run_many_sessions(*o, fault); });
 }
 
 void add_push_pool(CLI::App& app, int& code) {
@@ -238,7 +290,9 @@ void add_in_process_commands(CLI::App& app, int& code) {
   add_isolation(app, code);
   add_storage(app, code);
   add_user_pool(app, code);
+  add_channel_pool(app, code);
   add_push_pool(app, code);
+  add_many_sessions(app, code);
   add_actor(app, code);
 }
 

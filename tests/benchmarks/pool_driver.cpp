@@ -1,7 +1,13 @@
 #include "tests/benchmarks/pool_driver.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <thread>
+
+/// scripts/bench/cache-lines.sh counts what happens between two calls.
+extern "C" [[gnu::noinline]] void jindou_bench_mark() {
+  asm volatile("" ::: "memory"); // Keeps the calls.
+}
 
 namespace jindou::bench {
 
@@ -17,13 +23,21 @@ void say(const std::string& what, unsigned run, unsigned runs,
 
 } // namespace
 
-pool_driver::pool_driver(driven_pool& pool, plan when, std::uint64_t window)
-    : pool_(pool), when_(when), window_(window) {
+pool_driver::pool_driver(driven_pool& pool, plan when, std::uint64_t window,
+                         std::uint64_t events)
+    : pool_(pool), when_(when), window_(window), events_(events) {
   // nop
 }
 
 void pool_driver::run(report& to, const std::string& name,
                       const std::string& unit) {
+  if (events_ != 0) {
+    pass(events_ / 2);
+    jindou_bench_mark();
+    const auto rate = pass(events_);
+    jindou_bench_mark();
+    return to.at(name + ".rate", unit).runs.push_back(rate);
+  }
   char text[96];
   saturate(when_.warmup);
   for (unsigned i = 1; i <= when_.runs; ++i) {
@@ -59,17 +73,30 @@ double pool_driver::saturate(std::chrono::nanoseconds time) {
   auto before = pool_.ended();
   auto until = began + time.count();
   auto now = began;
-  for (; now < until || pool_.ended() == before; now = now_ns()) {
-    // Many at once: neither clock nor counters shall be the load.
-    for (auto goal = sent_ + window_ / 16 + 1; sent_ < goal;)
-      sent_ += pool_.send(now);
-    if (under_way() < window_)
-      continue;
-    while (under_way() > window_ / 2)
-      std::this_thread::sleep_for(between_looks);
-  }
+  for (; now < until || pool_.ended() == before; now = now_ns())
+    send_some(now, window_);
   return static_cast<double>(pool_.ended() - before)
          / (static_cast<double>(now - began) / 1e9);
+}
+
+/// Sends many at once: neither clock nor counters shall be the load.
+void pool_driver::send_some(std::int64_t now, std::uint64_t most) {
+  for (auto goal = sent_ + std::min(most, window_ / 16 + 1); sent_ < goal;)
+    sent_ += pool_.send(now);
+  if (under_way() < window_)
+    return;
+  while (under_way() > window_ / 2)
+    std::this_thread::sleep_for(between_looks);
+}
+
+/// Sends so many events, waits for their end, and returns their rate.
+double pool_driver::pass(std::uint64_t events) {
+  const auto began = now_ns();
+  for (const auto goal = sent_ + events; sent_ < goal;)
+    send_some(now_ns(), goal - sent_);
+  drain();
+  return static_cast<double>(events) * 1e9
+         / static_cast<double>(now_ns() - began);
 }
 
 /// Late sends count from the time at which they were due.

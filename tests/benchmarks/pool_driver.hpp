@@ -28,8 +28,10 @@ public:
 /// through, then, open loop, at half of the rate that it reached.
 class pool_driver {
 public:
-  /// `window`: events under way at once.
-  pool_driver(driven_pool& pool, plan when, std::uint64_t window);
+  /// `window`: events under way at once. Unless `events` is 0, it replaces the
+  /// plan: one run of so many events follows a warm-up of half as many.
+  pool_driver(driven_pool& pool, plan when, std::uint64_t window,
+              std::uint64_t events = 0);
 
   /// Adds `name`.rate in `unit` and the quantiles of `name`.half.
   void run(report& to, const std::string& name, const std::string& unit);
@@ -43,12 +45,15 @@ public:
 
 private:
   double saturate(std::chrono::nanoseconds time);
+  void send_some(std::int64_t now, std::uint64_t most);
+  double pass(std::uint64_t events);
   void keep_pace(std::chrono::nanoseconds time, double rate);
   std::uint64_t under_way() const;
 
   driven_pool& pool_;
   plan when_;
   std::uint64_t window_;
+  std::uint64_t events_;
   std::uint64_t sent_ = 0;
 };
 

@@ -1,7 +1,6 @@
 #include "tests/benchmarks/user_pool.hpp"
 
 #include "actors/pools/user/user_directory.hpp"
-#include "actors/sessions/session_table.hpp"
 #include "apps/bench/results/shared_histogram.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
@@ -115,14 +114,8 @@ class user_pool_load final : driven_pool {
 public:
   explicit user_pool_load(const user_pool_options& options)
       : options_(options), config_(make_bare_config()), system_(config_) {
-    services_ = std::make_shared<actors::user_services>();
-    services_->slots = make_bare_slots(system_);
-    services_->stats = stats_;
-    services_->ids = std::make_shared<id_generator>(1, 0);
-    services_->sessions = std::make_shared<actors::session_table>();
-    services_->now_ms = [] { return now_ns() / 1'000'000; };
-    services_->steady_ms = services_->now_ms;
-    services_->config.replace(whole_node_options({}));
+    services_ = make_bare_user_services(make_bare_slots(system_), whole_node_options({}));
+    stats_ = services_->stats;
     services_->submit = accept;
     services_->forget = [this](std::string_view uid, const lease* who) {
       users_->forget(uid, who);
@@ -136,7 +129,8 @@ public:
   }
 
   report run(std::string& fault) {
-    pool_driver driver{*this, options_.when, options_.window * options_.batch};
+    pool_driver driver{*this, options_.when, options_.window * options_.batch,
+ options_.events};
     if (log_in_all()) {
       driver.run(report_, name(), "events/s");
       if (!driver.drain())
@@ -250,7 +244,7 @@ private:
   no_io io_;
   findings findings_;
   session_list sessions_;
-  metrics_ptr stats_ = std::make_shared<metrics>();
+  metrics_ptr stats_;
   std::shared_ptr<actors::user_services> services_;
   std::shared_ptr<actors::user_directory> users_;
   report report_;

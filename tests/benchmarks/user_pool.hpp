@@ -19,6 +19,8 @@ struct user_pool_options {
   std::size_t payload_bytes = 128;
   /// Batches under way at once.
   std::uint64_t window = 8'192;
+  /// See `pool_driver`.
+  std::uint64_t events = 0;
 };
 
 /// Measures the pool of users alone: its directory and its actors, with every
