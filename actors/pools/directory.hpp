@@ -3,6 +3,7 @@
 #include "actors/basics/salted_hash.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "actors/pools/key_table.hpp"
+#include "actors/pools/mailbox_access.hpp"
 #include "actors/pools/resident.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/pools/delivery.hpp"
@@ -279,7 +280,8 @@ private:
   static void send(const Handle& to, caf::mailbox_element_ptr message,
                    const scheduling::memory_hints& hints) {
     const scheduling::hinted_send hinted{hints};
-    to->enqueue(std::move(message), nullptr);
+    put_into_mailbox(*caf::actor_cast<caf::abstract_actor*>(to),
+                     std::move(message));
   }
 
   ref find_or_spawn(std::string_view key, session_addresses* note) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pools/mailbox_access.hpp"
 #include "messages/pools/lease.hpp"
 #include "messages/scheduling/memory_hints.hpp"
 #include "messages/scheduling/prefetch.hpp"
@@ -7,9 +8,9 @@
 #include <caf/actor_cast.hpp>
 #include <caf/error.hpp>
 #include <caf/execution_unit.hpp>
-#include <caf/invoke_message_result.hpp>
 #include <caf/mailbox_element.hpp>
 #include <caf/resumable.hpp>
+#include <caf/sec.hpp>
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
@@ -19,6 +20,7 @@
 #include <exception>
 #include <functional>
 #include <memory>
+#include <typeinfo>
 #include <utility>
 
 namespace jindou::actors {
@@ -26,13 +28,17 @@ namespace jindou::actors {
 /// What an actor does about an event whose handler threw, told the reason.
 using quarantine_fun = std::function<void(std::string_view)>;
 
-/// The first so many bytes of an actor's state should hold all that a usual
-/// event needs. Each run of the actor loads them ahead.
-constexpr std::size_t hot_state_bytes = 256;
+/// The last fields of `resident_actor` and the first of an actor's state take
+/// so many bytes together. They should hold all that a usual event needs. Each
+/// run of the actor loads them ahead.
+constexpr std::size_t hot_actor_bytes = 256;
 
 /// Base of every user, channel and pusher. Sits between the state and CAF's
 /// base: counts turns and time, closes the lease when the actor ends in
 /// whatever way, and catches what a handler throws.
+///
+/// It has its own run loop, because CAF's reads a dozen cache lines for what
+/// these actors do not use: priorities, streams, `after`, `skip` and `await`.
 template <class Base>
 class resident_actor : public Base {
 public:
@@ -40,55 +46,52 @@ public:
 
   caf::resumable::resume_result resume(caf::execution_unit* eu,
                                        std::size_t max) override {
-    scheduling::prefetch(this, sizeof(*this) + hot_state_bytes);
-    if (!this->bhvr_stack_.empty())
-      scheduling::prefetch(&this->bhvr_stack_.back());
-    scheduling::prefetch(lease_.get(), sizeof(jindou::lease));
-    auto t0 = std::chrono::steady_clock::now().time_since_epoch();
+    scheduling::prefetch(hot_memory(), hot_actor_bytes);
+    scheduling::prefetch(this->ctrl());
+    scheduling::prefetch(lease_.get(), jindou::lease::hot_bytes);
+    const auto t0 = std::chrono::steady_clock::now().time_since_epoch();
     lease_->begin_turn(t0.count());
+    auto lives
+      = (std::exchange(unit_, eu) == eu && eu != nullptr) || this->activate(eu);
     // Who may go on for a while looks at the clock behind each message: one may
     // take long.
-    if (turn_.count() > 0)
-      max = 1;
-    auto res = Base::resume(eu, max);
-    auto t1 = std::chrono::steady_clock::now().time_since_epoch();
-    while (res == caf::resumable::resume_later && t1 - t0 < turn_) {
-      res = Base::resume(eu, max);
-      t1 = std::chrono::steady_clock::now().time_since_epoch();
+    const auto may_go_on = [&](std::size_t handled) {
+      if (!has_turn_ || handled == 0)
+        return handled < max;
+      return std::chrono::steady_clock::now().time_since_epoch() - t0 < turn_;
+    };
+    for (std::size_t handled = 0; lives && may_go_on(handled); ++handled) {
+      const auto x = reader_.take(*this);
+      if (!x)
+        break;
+      lives = handle_message(*x);
     }
+    const auto t1 = std::chrono::steady_clock::now().time_since_epoch();
     lease_->busy_ns.fetch_add(static_cast<std::uint64_t>((t1 - t0).count()),
                               std::memory_order_relaxed);
-    // Once its mailbox is empty the actor may run on another thread already.
-    if (active_.exchange(false, std::memory_order_relaxed))
+    if (std::exchange(active_, false))
       lease_->last_active_ns.store(t1.count(), std::memory_order_relaxed);
-    auto begun = t0.count();
-    lease_->running_since_ns.compare_exchange_strong(begun, 0,
-                                                     std::memory_order_relaxed);
-    return res;
+    lease_->running_since_ns.store(0, std::memory_order_relaxed);
+    if (!lives)
+      return caf::resumable::done;
+    return reader_.try_sleep(*this) ? caf::resumable::awaiting_message
+                                    : caf::resumable::resume_later;
   }
 
-  caf::invoke_message_result consume(caf::mailbox_element& x) override {
-    // CAF reads the timeout of the behavior at the end of the run.
-    if (!this->bhvr_stack_.empty())
-      scheduling::prefetch(&this->bhvr_stack_.back().timeout());
-    if (direct_ == nullptr || !x.mid.is_async() || !direct_(*this, x))
-      return Base::consume(x);
-    return caf::invoke_message_result::consumed;
-  }
-
-  /// Passes each message of the type `T` straight to `Handler(self, x)`, which
-  /// must be what the behavior does with it. CAF's search of the behavior reads
-  /// several more cache lines. `Self` points to the class of this actor.
-  template <class Self, class T, void (*Handler)(Self, const T&)>
+  /// Passes each message of the type `T` straight to the one of the `Handlers`
+  /// that takes `(Self, const T&)`. It must do what the behavior does with the
+  /// message, and must not quit. CAF's search of the behavior reads several
+  /// more cache lines. `Self` points to the class of this actor.
+  template <auto... Handlers>
   void handle_directly() {
     direct_ = [](resident_actor& self, caf::mailbox_element& x) {
-      const auto& content = x.content();
-      if (!content.match_elements<T>())
-        return false;
-      self.current_element_ = &x;
-      Handler(static_cast<Self>(&self), content.get_as<T>(0));
-      return true;
+      return (self.pass_to(Handlers, x) || ...);
     };
+  }
+
+  /// Returns the start of the `hot_actor_bytes`.
+  const void* hot_memory() const {
+    return &lease_;
   }
 
   bool cleanup(caf::error&& why, caf::execution_unit* host) override {
@@ -114,13 +117,14 @@ public:
   /// one among a thousand channels falls behind all of them.
   void set_turn(std::chrono::nanoseconds turn) {
     turn_ = turn;
+    has_turn_ = turn.count() > 0;
   }
 
   /// Whether this turn brings more after the message that is being handled. An
   /// actor that leaves its work for the last message of a turn hands on one
   /// batch instead of many.
   bool more_waits() {
-    return !this->mailbox().empty();
+    return reader_.has_more(*this);
   }
 
   /// Runs one handler for `events` events; what it throws costs this message,
@@ -128,7 +132,7 @@ public:
   template <class F>
   void guarded(std::uint64_t events, F f) {
     lease_->handled.fetch_add(events, std::memory_order_relaxed);
-    active_.store(true, std::memory_order_relaxed);
+    active_ = true;
     reminded(std::move(f));
   }
 
@@ -153,6 +157,32 @@ private:
   struct keeping_lease : jindou::lease {
     std::shared_ptr<const void> kept;
   };
+  // With its reference counts it takes three cache lines. jemalloc starts a
+  // block of that size at a line.
+  static_assert(sizeof(keeping_lease) == 176);
+
+  /// Returns false if the actor has ended.
+  bool handle_message(caf::mailbox_element& x) {
+    try {
+      if (direct_ != nullptr && x.mid.is_async() && direct_(*this, x))
+        return true;
+    } catch (...) { // As in CAF, what a handler lets escape ends the actor.
+      this->quit(caf::sec::runtime_error);
+      return !this->finalize();
+    }
+    return this->reactivate(x) != Base::activation_result::terminated
+           && !this->finalize();
+  }
+
+  template <class Self, class T>
+  bool pass_to(void (*handler)(Self, const T&), caf::mailbox_element& x) {
+    using element = caf::mailbox_element_vals<T>;
+    if (typeid(x) != typeid(element))
+      return false;
+    this->current_element_ = &x;
+    handler(static_cast<Self>(this), x.content().get_as<T>(0));
+    return true;
+  }
 
   void on_fault(std::string_view reason) {
     if (!quarantine_)
@@ -166,13 +196,20 @@ private:
     }
   }
 
-  std::shared_ptr<jindou::lease> lease_ = std::make_shared<keeping_lease>();
+  quarantine_fun quarantine_;
+  std::chrono::nanoseconds turn_{0};
+
+  // Each run reads these. The state follows them.
+  alignas(scheduling::cache_line_bytes) std::shared_ptr<jindou::lease> lease_
+    = std::make_shared<keeping_lease>();
   /// Returns false if the message is left to the behavior.
   bool (*direct_)(resident_actor&, caf::mailbox_element&) = nullptr;
-  std::chrono::nanoseconds turn_{0};
+  /// That of the last run. Null until the actor has started.
+  caf::execution_unit* unit_ = nullptr;
+  mailbox_reader reader_;
+  bool has_turn_ = false;
   /// Whether this turn had more than ticks.
-  std::atomic<bool> active_{true};
-  quarantine_fun quarantine_;
+  bool active_ = true;
 };
 
 /// What the factory of a resident actor gets as `self`.
@@ -193,24 +230,24 @@ const void* memory_start_of(const Handle& x) {
   return caf::actor_cast<caf::actor_control_block*>(x);
 }
 
-/// Loads ahead what a sender writes: the lease, and the start of the actor with
-/// its reference count and its mailbox. Both may be null.
+/// Loads ahead what a sender writes: the start of the lease, and the actor's
+/// reference count and inbox. Both may be null.
 inline void prefetch_for_delivery(const void* actor, const void* its_lease) {
-  constexpr std::size_t bytes_to_mailbox = 256;
-  scheduling::memory_hints hints;
-  hints.add(actor, bytes_to_mailbox);
-  hints.add_shared(its_lease, sizeof(lease));
-  hints.prefetch();
+  constexpr std::size_t bytes_to_inbox = 232;
+  if (actor != nullptr)
+    scheduling::prefetch(static_cast<const char*>(actor) + bytes_to_inbox);
+  scheduling::prefetch(actor);
+  scheduling::prefetch(its_lease);
 }
 
 /// Returns the memory that each run of an actor uses.
 template <class Handle>
 scheduling::memory_hints memory_of(const resident_ref<Handle>& x) {
-  using actor = resident_actor<typename Handle::base>;
+  const auto* actor = static_cast<resident_actor<typename Handle::base>*>(
+    caf::actor_cast<caf::abstract_actor*>(x.handle));
   scheduling::memory_hints res;
-  res.add(memory_start_of(x.handle),
-          CAF_CACHE_LINE_SIZE + sizeof(actor) + hot_state_bytes);
-  res.add_shared(x.lease.get(), sizeof(lease));
+  res.add(actor->hot_memory(), hot_actor_bytes);
+  res.add_shared(x.lease.get(), lease::hot_bytes);
   return res;
 }
 

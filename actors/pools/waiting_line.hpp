@@ -1,86 +1,95 @@
 #pragma once
 
 #include <cstddef>
-#include <iterator>
+#include <memory>
+#include <span>
 #include <utility>
 #include <vector>
 
 namespace jindou::actors {
 
-/// First in, first out. An empty one holds next to nothing: a standard deque
-/// takes 576 bytes before its first element, and there is a line or two in
-/// every user and channel.
+/// First in, first out. An empty one is only a null pointer: each user and
+/// channel has several, and checks them for each event.
 template <class T>
 class waiting_line {
 public:
-  using iterator = typename std::vector<T>::iterator;
-  using const_iterator = typename std::vector<T>::const_iterator;
-
   void push_back(T x) {
-    if (head_ > 0 && items_.size() == items_.capacity())
-      close_gap();
-    items_.push_back(std::move(x));
+    if (!line_) {
+      line_ = std::make_unique<line>(std::move(x));
+      return;
+    }
+    auto& [alone, items, head] = *line_;
+    if (items.empty()) {
+      items.reserve(4);
+      items.push_back(std::move(alone));
+    } else if (head > 0 && items.size() == items.capacity()) {
+      const auto gap = static_cast<std::ptrdiff_t>(std::exchange(head, 0));
+      items.erase(items.begin(), items.begin() + gap);
+    }
+    items.push_back(std::move(x));
   }
 
   /// Shape: not empty.
   T pop_front() {
-    auto res = std::move(items_[head_++]);
-    if (head_ == items_.size())
-      forget();
+    auto res = std::move(front());
+    if (++line_->head >= line_->items.size())
+      line_ = nullptr;
     return res;
   }
 
   T& front() {
-    return items_[head_];
+    return *begin();
   }
 
   const T& front() const {
-    return items_[head_];
+    return *begin();
   }
 
   bool empty() const {
-    return head_ == items_.size();
+    return !line_;
   }
 
   std::size_t size() const {
-    return items_.size() - head_;
+    return waiting().size();
   }
 
-  iterator begin() {
-    return items_.begin() + static_cast<std::ptrdiff_t>(head_);
+  T* begin() {
+    return waiting().data();
   }
 
-  iterator end() {
-    return items_.end();
+  T* end() {
+    return begin() + size();
   }
 
-  const_iterator begin() const {
-    return items_.begin() + static_cast<std::ptrdiff_t>(head_);
+  const T* begin() const {
+    return waiting().data();
   }
 
-  const_iterator end() const {
-    return items_.end();
+  const T* end() const {
+    return begin() + size();
   }
 
 private:
-  /// Places that an empty line keeps.
-  static constexpr std::size_t kept = 4;
+  struct line {
+    explicit line(T x) : alone(std::move(x)) {
+      // nop
+    }
 
-  void forget() {
-    head_ = 0;
-    if (items_.capacity() > kept)
-      items_ = std::vector<T>{};
-    else
-      items_.clear();
+    /// The only item while `items` is empty. It needs no second allocation.
+    T alone;
+    std::vector<T> items;
+    std::size_t head = 0;
+  };
+
+  std::span<T> waiting() const {
+    if (!line_)
+      return {};
+    if (line_->items.empty())
+      return {&line_->alone, 1};
+    return std::span{line_->items}.subspan(line_->head);
   }
 
-  void close_gap() {
-    items_.erase(items_.begin(), begin());
-    head_ = 0;
-  }
-
-  std::vector<T> items_;
-  std::size_t head_ = 0;
+  std::unique_ptr<line> line_;
 };
 
 } // namespace jindou::actors

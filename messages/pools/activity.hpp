@@ -10,11 +10,10 @@ namespace jindou {
 /// scheduler runs, and any thread can read them.
 class activity {
 public:
-  /// The number of handled events, the number of caught exceptions, the time
-  /// spent in `resume`, and the time of the last work other than a tick.
+  /// The number of handled events, the time spent in `resume`, and the time of
+  /// the last work other than a tick.
   /// Units: times are nanoseconds of the steady clock.
   std::atomic<std::uint64_t> handled{0};
-  std::atomic<std::uint64_t> faults{0};
   std::atomic<std::uint64_t> busy_ns{0};
   std::atomic<std::int64_t> last_active_ns{0};
   /// The start time of the current scheduler run, or 0 if the actor is not

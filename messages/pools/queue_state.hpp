@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/pools/event.hpp"
+#include "messages/pools/small_mutex.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -113,7 +114,7 @@ public:
 private:
   static constexpr std::int64_t closed_word = INT64_MIN / 2;
 
-  mutable std::mutex mx_;
+  mutable small_mutex mx_;
   std::atomic<std::int64_t> word_{0};
   std::atomic<std::int64_t> most_{0};
   std::atomic<std::int64_t> oldest_ns_{0};

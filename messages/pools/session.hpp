@@ -24,8 +24,9 @@ using session_ptr = std::shared_ptr<session>;
 /// Who is at the other end of a connection. Made by the user actor when it
 /// accepts a CONNECT; immutable from then on.
 struct session_identity {
-  std::string uid;
-  std::string device_id;
+  /// A SEND reads only the first so many bytes, up to the end of `keys`.
+  static constexpr std::size_t hot_bytes = 40;
+
   std::uint8_t device_flag = 0;
   device_level level = device_level::slave;
   /// Negotiated protocol version.
@@ -37,15 +38,17 @@ struct session_identity {
   /// The client may be a mobile SDK, which cannot read streamed messages. Its
   /// RECVs have no stream bits, and it gets EVENTs only after an opt-in.
   bool without_streams = false;
-  wire::session_keys keys;
-  /// When the connection is closed because its JWT has expired. 0 means never.
-  /// Units: milliseconds of the steady clock.
-  std::int64_t expires_ms = 0;
   /// The login had a JWT without a device level. Like a master device, it keeps
   /// its user out of `msg.offline`.
   bool without_level = false;
   /// The client is a visitor who has logged in without a token.
   bool without_token = false;
+  wire::session_keys keys;
+  std::string uid;
+  std::string device_id;
+  /// When the connection is closed because its JWT has expired. 0 means never.
+  /// Units: milliseconds of the steady clock.
+  std::int64_t expires_ms = 0;
   /// The ids of the groups that a guest may watch.
   std::vector<std::string> guest_of = {};
 };

@@ -54,6 +54,14 @@ constexpr bool may_run(thread_kind thread, job_kind job) {
   return thread != thread_kind::raft_only;
 }
 
+/// These get the duration, the processor time and the progress of each run of a
+/// service, unless null.
+struct job_meters {
+  busy_time* busy = nullptr;
+  busy_time* processor = nullptr;
+  run_progress* progress = nullptr;
+};
+
 /// An actor that has messages in its mailbox and waits for a thread.
 struct job {
   /// Holds one reference. Null tells the thread that takes the job to exit.
@@ -61,12 +69,15 @@ struct job {
   job_kind kind = job_kind::ordinary;
   /// The queue of the threads that run this kind of actor.
   job_queue* home = nullptr;
-  /// These get the duration, the processor time and the progress of each run,
-  /// unless null.
-  busy_time* busy = nullptr;
-  busy_time* processor = nullptr;
-  run_progress* progress = nullptr;
+  /// May be null.
+  const job_meters* meters = nullptr;
   memory_hints hints = {};
+
+  /// Starts to load the memory of its run.
+  void prefetch() const {
+    prefetch_line(actor);
+    hints.prefetch();
+  }
 };
 
 } // namespace jindou::scheduling

@@ -33,17 +33,18 @@ void submit_all(std::span<const job> jobs) {
 
 /// Gives the actor one run. Returns true if it has more messages.
 bool resume_timed(const job& x) {
-  const run_progress::run watched{x.progress};
+  const auto to = x.meters == nullptr ? job_meters{} : *x.meters;
+  const run_progress::run watched{to.progress};
   std::chrono::microseconds before{};
-  if (x.busy != nullptr)
-    x.busy->begin();
-  if (x.processor != nullptr)
+  if (to.busy != nullptr)
+    to.busy->begin();
+  if (to.processor != nullptr)
     before = thread_processor_time();
   const auto res = x.actor->resume(x.home->context, x.home->turn_messages);
-  if (x.processor != nullptr)
-    x.processor->add(thread_processor_time() - before);
-  if (x.busy != nullptr)
-    x.busy->end();
+  if (to.processor != nullptr)
+    to.processor->add(thread_processor_time() - before);
+  if (to.busy != nullptr)
+    to.busy->end();
   return res == caf::resumable::resume_later;
 }
 
@@ -128,11 +129,11 @@ void local_queue::run_own(std::span<const job> jobs) {
     if (options_.watcher != nullptr)
       options_.watcher->wake();
   }
-  jobs.front().hints.prefetch();
+  jobs.front().prefetch();
   for (;;) {
     // The memory of the next actor arrives while this one runs.
     if (jobs.size() > 1)
-      jobs[1].hints.prefetch();
+      jobs[1].prefetch();
     execute(jobs.front(), time_point::max());
     jobs = jobs.subspan(1);
     if (jobs.empty() || !take_own())

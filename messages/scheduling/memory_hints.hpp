@@ -16,7 +16,8 @@ class memory_hints {
 public:
   static constexpr std::size_t regions_max = 9;
 
-  /// Ignores null, and all regions after the first `regions_max`.
+  /// Ignores null, all regions after the first `regions_max`, and all lines of
+  /// a region after the first 64.
   void add(const void* begin, std::size_t bytes) {
     add_address(reinterpret_cast<std::uintptr_t>(begin), bytes);
   }
@@ -32,9 +33,13 @@ public:
   /// Calls `f(address)` for each cache line of each region.
   template <class F>
   void for_each_line(F f) const {
-    for (std::size_t i = 0; i < size_; ++i)
-      for (std::size_t line = 0; line < lines_[i]; ++line)
-        f(begins_[i] + (line * cache_line_bytes));
+    for (std::size_t i = 0; i < size_; ++i) {
+      const auto region = std::uint64_t{high_[i]} << 32 | low_[i];
+      const auto first = region / cache_line_bytes;
+      for (auto line = first; line <= first + (region % cache_line_bytes);
+           ++line)
+        f(static_cast<std::uintptr_t>(line * cache_line_bytes));
+    }
   }
 
   /// Starts to load all regions into the processor cache, and does not wait.
@@ -50,13 +55,16 @@ private:
     if (begin == 0 || bytes == 0 || size_ == regions_max)
       return;
     const auto last = (begin % cache_line_bytes + bytes - 1) / cache_line_bytes;
-    begins_[size_] = begin;
-    lines_[size_++]
-      = static_cast<std::uint8_t>(std::min<std::size_t>(last + 1, UINT8_MAX));
+    const std::uint64_t region = begin - (begin % cache_line_bytes)
+                                 + std::min(last, cache_line_bytes - 1);
+    low_[size_] = static_cast<std::uint32_t>(region);
+    high_[size_++] = static_cast<std::uint16_t>(region >> 32);
   }
 
-  std::array<std::uintptr_t, regions_max> begins_{};
-  std::array<std::uint8_t, regions_max> lines_{};
+  /// A region takes 48 bits, because each waiting job has a copy. They are the
+  /// address of its first line, plus the number of further lines.
+  std::array<std::uint32_t, regions_max> low_{};
+  std::array<std::uint16_t, regions_max> high_{};
   std::uint8_t size_ = 0;
 };
 

@@ -124,20 +124,21 @@ public:
 
 private:
   job service_job(caf::resumable* actor, std::size_t place) {
-    job res{actor, job_kind::applier, &service_queue_};
-    if (place == raft_host_place) {
-      res.kind = job_kind::raft_host;
-      res.busy = &times->raft_host;
-      res.progress = &times->raft_host_progress;
-    } else if (place == log_writer_place) {
-      res.kind = job_kind::log_writer;
-      res.busy = &times->log_writer;
-      res.processor = &times->log_writer_processor;
-      res.progress = &times->log_writer_progress;
-    } else {
-      res.busy = &times->appliers.at(place - first_applier_place);
-      res.progress = &times->applier_progress.at(place - first_applier_place);
-    }
+    auto kind = job_kind::applier;
+    if (place < first_applier_place)
+      kind
+        = place == raft_host_place ? job_kind::raft_host : job_kind::log_writer;
+    return {actor, kind, &service_queue_, &meters_.at(place)};
+  }
+
+  static std::array<job_meters, places_max> meters_of(service_times& x) {
+    std::array<job_meters, places_max> res;
+    res[raft_host_place] = {&x.raft_host, nullptr, &x.raft_host_progress};
+    res[log_writer_place]
+      = {&x.log_writer, &x.log_writer_processor, &x.log_writer_progress};
+    for (std::size_t i = 0; i < parallel_parts_max; ++i)
+      res.at(first_applier_place + i)
+        = {&x.appliers.at(i), nullptr, &x.applier_progress.at(i)};
     return res;
   }
 
@@ -157,6 +158,7 @@ private:
       x.join();
   }
 
+  const std::array<job_meters, places_max> meters_ = meters_of(*times);
   timer_clock clock_;
   std::optional<job_queue> worker_queue_;
   job_queue service_queue_{this, 1};

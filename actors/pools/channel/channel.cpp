@@ -30,11 +30,14 @@ static void take_from_applier(channel_pointer self, applier_event x) {
   });
 }
 
+static void take_applied(channel_pointer self, const applied_ptr& x) {
+  take_from_applier(self, x);
+}
+
 channel_actor::behavior_type
 channel(channel_pointer self, channel_services_ptr services, channel_key key) {
   self->state.start(self, std::move(services), std::move(key));
-  self->handle_directly<channel_pointer, channel_delivery_ptr,
-                        take_channel_delivery>();
+  self->handle_directly<take_channel_delivery, take_applied>();
   return {
     [self](const channel_delivery_ptr& x) { take_channel_delivery(self, x); },
     [self](const channel_fetched& x) { take_from_applier(self, x); },
@@ -47,7 +50,7 @@ channel(channel_pointer self, channel_services_ptr services, channel_key key) {
       self->reminded([&] { self->state.work(); });
       return self->state.on_status();
     },
-    [self](const applied_ptr& x) { take_from_applier(self, x); },
+    [self](const applied_ptr& x) { take_applied(self, x); },
   };
 }
 
@@ -236,10 +239,10 @@ void channel_state::take_waiting() {
       return;
     auto next = line.pop_front();
     if (std::holds_alternative<submit_batch>(next.x->content)) {
-      auto x = std::make_unique<distribution>(*this, std::move(next.x));
+      auto x = std::make_unique<distribution>(*this, follower_.key(),
+                                              std::move(next.x));
       x->since_ms = next.since_ms;
       x->failed = next.failed;
-      x->event = x->pushed ? &services_->distributed : &services_->stored;
       advance(std::move(x));
     } else if (std::holds_alternative<channel_order>(next.x->content)) {
       begin_order(std::move(next.x));

@@ -101,15 +101,8 @@ private:
 
   channel_pointer self_ = nullptr;
   channel_services_ptr services_;
-  channel_follower follower_;
   /// Null unless messages make conversations here.
   std::unique_ptr<conversation_opener> opener_;
-  token_bucket bucket_;
-  /// The senders of relayed messages and of stream events that other nodes may
-  /// not have pushed yet.
-  recent_senders relay_senders_;
-  recent_senders event_senders_;
-
   waiting_line<waiting_batch> waiting_;
   /// Messages of a batch that failed, in front of all others.
   waiting_line<waiting_batch> retries_;
@@ -119,7 +112,6 @@ private:
   waiting_batch blocked_subscription_;
   /// The order that the channel waits for, and those whose lists stand.
   std::unique_ptr<list_change> order_;
-  std::int64_t order_began_ns_ = 0;
   waiting_line<std::unique_ptr<list_change>> followed_;
   /// Records of the batches that are proposed together.
   propose proposal_;
@@ -134,6 +126,15 @@ private:
   /// last read of names covers the first `named_count_`.
   waiting_line<applier_event> unnamed_;
   std::size_t named_count_ = 0;
+  channel_follower follower_;
+
+  // A usual message on a single node reads none of these.
+  token_bucket bucket_;
+  /// The senders of relayed messages and of stream events that other nodes may
+  /// not have pushed yet.
+  recent_senders relay_senders_;
+  recent_senders event_senders_;
+  std::int64_t order_began_ns_ = 0;
 };
 
 /// Creates the behavior of one CHANNEL.

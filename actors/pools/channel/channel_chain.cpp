@@ -333,7 +333,7 @@ step channel_state::post_process(distribution& x) {
   pace_handler::settle_pace(self, x);
   x.answer(*self.services_);
   // Stored messages already have their time.
-  const auto now = x.live_ends.empty() ? 0 : self.services_->now_ms();
+  const auto now = x.rare ? self.services_->now_ms() : 0;
   auto content = x.pushed ? x.content(now) : nullptr;
   if (content) {
     if (x.relayed) // It may have waited for a long time.

@@ -105,10 +105,10 @@ public:
     return last_seq_;
   }
 
+  sender_names names;
   view_reader reader;
   channel_lists lists;
   fan_out pushes;
-  sender_names names;
 
 private:
   struct held_push {

@@ -100,7 +100,7 @@ void pace_handler::apply_pace(channel_state& self, distribution& x) {
       = self.pace_->admit(paced_message_of(x, items[i]), pace_rules(self),
                           self.services_->steady_ms());
     if (res.what == kind::counted) {
-      x.paced = i;
+      x.make_rare().paced = i;
     } else if (res.what != kind::retry) {
       reject_as_too_soon(items[i], res);
       self.services_->stats->add(counter::sends_rate_limited);
@@ -111,9 +111,9 @@ void pace_handler::apply_pace(channel_state& self, distribution& x) {
 /// A sender does not wait after a failure, or after an older message that was
 /// sent again.
 void pace_handler::settle_pace(channel_state& self, distribution& x) {
-  if (!x.paced || x.from->answered())
+  if (!x.rare || !x.rare->paced || x.from->answered())
     return;
-  const auto& item = x.batch().items[*x.paced];
+  const auto& item = x.batch().items[*x.rare->paced];
   const auto is_duplicate = x.results.size() == 1 && x.results[0].duplicate;
   const auto has_failed
     = item.verdict != errc::none && item.verdict != errc::unknown;

@@ -151,16 +151,22 @@ void push_record(push_content& out, shared_bytes record,
 
 } // namespace
 
-distribution::distribution(channel_state& owner, channel_delivery_ptr x)
-    : self(&owner), from(std::move(x)) {
+distribution::distribution(channel_state& owner, const channel_key& key,
+                           channel_delivery_ptr x)
+    : self(&owner), from(std::move(x)), channel(key) {
   auto& b = batch();
   size = b.items.size();
-  channel = b.channel;
   channel_id = b.channel_id;
   from_uid = b.from_uid;
   origin = b.from ? b.from->id() : 0;
   pushed = b.event != event_type::store;
   receivers = b.receivers;
+}
+
+distribution::rare_parts& distribution::make_rare() {
+  if (!rare)
+    rare = std::make_unique<rare_parts>();
+  return *rare;
 }
 
 bool distribution::has_stored_items() {
@@ -181,16 +187,17 @@ void distribution::build(const channel_services& services,
   auto& b = batch();
   block = shared;
   begin = static_cast<std::uint32_t>(block->size());
-  live = std::make_shared<byte_vector>();
   ends.clear(); // may run once more after a fault
-  live_ends.clear();
+  if (rare) {
+    rare->live->clear();
+    rare->live_ends.clear();
+  }
   is_stored.clear();
   is_stored.reserve(size);
   auto sent_id = unusual_id_of(b);
   for (auto& item : b.items) {
     auto stored = !item.flags.no_persist;
     item.message_id = stored ? 0 : services.next_id();
-    auto& to = stored ? block : live;
     auto record = record_of(b, item, chan_no, sent_id);
     if (stored && list_version != 0) {
       record.flags |= command::append_flags::list_version;
@@ -199,12 +206,17 @@ void distribution::build(const channel_services& services,
     if (stored && item.expire != 0 && !is_final && ends_lifetimes(services))
       record.put_details({command::detail_flags::expires});
     if (item.verdict == errc::none && !item.is_dropped)
-      item.verdict = encode_message(services, b.channel, record, item, *to);
+      item.verdict = encode_message(services, b.channel, record, item,
+                                    stored ? *block : *make_rare().live);
     if (item.verdict != errc::none)
       stored = false; // an empty record keeps the order and is not pushed
     is_stored.push_back(stored);
-    (stored ? ends : live_ends)
-      .push_back(static_cast<std::uint32_t>((stored ? block : live)->size()));
+    if (stored) {
+      ends.push_back(static_cast<std::uint32_t>(block->size()));
+    } else {
+      auto& to = make_rare();
+      to.live_ends.push_back(static_cast<std::uint32_t>(to.live->size()));
+    }
   }
 }
 
@@ -234,15 +246,14 @@ void distribution::answer(const channel_services& services) {
     if (id == 0)
       id = services.next_id();
     if (request != 0 && !done && is_stored[i])
-      told_ids.push_back(id);
+      make_rare().told_ids.push_back(id);
   }
-  if (event != nullptr) {
-    auto faults = std::ranges::count_if(
-      batch().items, [](auto& item) { return is_fault(item.verdict); });
-    const auto now = steady_ns();
-    event->ended_at(now, from->arrived_ns(), now, size,
-                    static_cast<std::uint64_t>(faults));
-  }
+  auto faults = std::ranges::count_if(
+    batch().items, [](auto& item) { return is_fault(item.verdict); });
+  const auto now = steady_ns();
+  (pushed ? services.distributed : services.stored)
+    .ended_at(now, from->arrived_ns(), now, size,
+              static_cast<std::uint64_t>(faults));
   from->answer(errc::none);
 }
 
@@ -260,9 +271,10 @@ void distribution::settle(const applied_ptr& x,
   applied = x;
   if (x->error == errc::none)
     results = std::span{x->results}.subspan(first, ends.size());
-  for (std::size_t i = 0; i < std::min(told_ids.size(), results.size()); ++i)
+  const auto told = rare ? rare->told_ids.size() : 0;
+  for (std::size_t i = 0; i < std::min(told, results.size()); ++i)
     if (results[i].error == errc::none && !results[i].duplicate)
-      services.traces->stored_late(told_ids[i], results[i].message_id);
+      services.traces->stored_late(rare->told_ids[i], results[i].message_id);
   if (from->answered())
     return;
   batch().committed_us = x->committed_us;
@@ -293,7 +305,7 @@ std::shared_ptr<push_content> distribution::content(std::int64_t now_ms) const {
   auto pushed_already = came_as_news && !receivers;
   for (bool in_log : is_stored) {
     if (!in_log) {
-      push_record(*res, cut(live, live_ends, passing++),
+      push_record(*res, cut(rare->live, rare->live_ends, passing++),
                   {.time = static_cast<std::uint64_t>(now_ms)}, origin);
       continue;
     }

@@ -1,11 +1,12 @@
 #pragma once
 
 #include "actors/pools/handler_chain.hpp"
-#include "actors/pools/timed_event.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/pools/push.hpp"
 #include "messages/raft/raft_host.hpp"
+
+#include <boost/container/small_vector.hpp>
 
 #include <cstdint>
 #include <memory>
@@ -24,7 +25,23 @@ struct order_wait;
 /// One batch of submits on its way through the Distribute chain, from the
 /// permission to the fan-out.
 struct distribution {
-  distribution(channel_state& owner, channel_delivery_ptr x);
+  /// What a usual batch does not need.
+  struct rare_parts {
+    /// The records of the messages that are not stored, and their ends.
+    mutable_block live = std::make_shared<byte_vector>();
+    std::vector<std::uint32_t> live_ends;
+    /// The ids that the sender was told while the log was silent.
+    std::vector<message_id> told_ids;
+    /// The last message that slow mode has counted.
+    std::optional<std::size_t> paced;
+  };
+
+  /// `key` is that of `owner`, and lives as long.
+  distribution(channel_state& owner, const channel_key& key,
+               channel_delivery_ptr x);
+
+  /// Creates `rare` if it is null.
+  rare_parts& make_rare();
 
   /// Number of messages, for the metrics.
   std::uint64_t events() const {
@@ -43,7 +60,7 @@ struct distribution {
   bool has_relayed_items();
 
   /// Builds the records: those to be stored at the end of `shared`, where the
-  /// host gives them their ids, the others in `live`.
+  /// host gives them their ids, the others in `rare_parts::live`.
   void build(const channel_services& services, std::uint32_t chan_no,
              std::uint64_t list_version, const mutable_block& shared);
 
@@ -63,61 +80,56 @@ struct distribution {
   /// Returns false if `x` is not the response to `contact_request`.
   bool settle_contact(const applied_batch& x);
 
+  // Thousands wait for the log at once, so these fill only five cache lines.
   channel_state* self;
   channel_delivery_ptr from;
-  /// Where its answer is counted; null: nowhere.
-  const timed_event* event = nullptr;
   std::size_t at = 0;
   std::size_t size = 0;
 
   // Kept apart from the batch, which leaves with the answer.
-  channel_key channel;
+  const channel_key& channel;
   std::string channel_id;
   std::string from_uid;
   connection_id origin = 0;
-  bool pushed = true;
   std::shared_ptr<const std::vector<std::string>> receivers;
 
-  /// Shared with the batches that are proposed together; `ends` are places in
-  /// it, `first` is the place of the first record among those proposed.
+  /// Shared with the batches that are proposed together; `begin` and `ends` are
+  /// places in it, `first` is the place of the first record among those
+  /// proposed.
   mutable_block block;
-  std::uint32_t begin = 0;
-  std::vector<std::uint32_t> ends;
+  boost::container::small_vector<std::uint32_t, 2> ends;
   std::size_t first = 0;
-  mutable_block live;
-  std::vector<std::uint32_t> live_ends;
   /// For each message: stored or live, in the order of the sender.
-  std::vector<bool> is_stored;
+  boost::container::small_vector<bool, 8> is_stored;
+  std::uint32_t begin = 0;
 
+  bool pushed = true;
   /// The result of `has_relayed_items`. Always false on a single node.
   bool relayed = false;
   /// True while it waits for earlier messages of its sender to reach the other
   /// nodes. `wait` is set once these nodes have been asked.
   bool waits_for_order = false;
-  std::shared_ptr<order_wait> wait;
   /// True once it no longer has to wait for them.
   bool in_order = false;
-
-  /// The proposal that counts a new contact of the sender, and its result.
-  std::uint64_t contact_request = 0;
-  std::optional<errc> contact_verdict;
-
-  /// The last message that slow mode has counted.
-  std::optional<std::size_t> paced;
-
   /// True if its group has final messages.
   bool is_final = false;
   bool asked_for_conversations = false;
-  std::uint64_t request = 0;
-  std::int64_t since_ms = 0;
   /// Applied, refused, or nothing to wait for.
   bool done = false;
   /// Its records came as news, and were pushed to the subscribers then.
   bool came_as_news = false;
-  /// The ids that the sender was told while the log was silent.
-  std::vector<message_id> told_ids;
   /// A handler threw once already.
   bool failed = false;
+
+  /// The result of the proposal that counts a new contact of the sender, and
+  /// that proposal.
+  std::optional<errc> contact_verdict;
+  std::uint64_t contact_request = 0;
+
+  std::shared_ptr<order_wait> wait;
+  std::unique_ptr<rare_parts> rare;
+  std::uint64_t request = 0;
+  std::int64_t since_ms = 0;
   /// The answer of the log, and this batch's share of it; none after an error.
   applied_ptr applied;
   std::span<const command::applied> results;

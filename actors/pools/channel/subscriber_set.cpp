@@ -94,6 +94,8 @@ std::size_t subscriber_set::remove(const uid_list& uids) {
 }
 
 bool subscriber_set::contains(std::string_view uid) const {
+  if (empty()) // Most lists are, and their parts are seldom in the cache.
+    return false;
   auto& xs = *parts_[part_of(uid)];
   return std::binary_search(xs.begin(), xs.end(), uid, std::less<>{});
 }

@@ -28,12 +28,13 @@ public:
       return false;
     if (current() || !waiting_.empty()) {
       waiting_.push_back({x});
-      calls_ += is_call(*x) ? 1 : 0;
+      may_have_call_ = may_have_call_ || is_call(*x);
     } else { // A batch that comes alone needs no memory outside the actor.
       current_ = {x};
       next_ = 0;
     }
-    logins_ += connects ? 1 : 0;
+    if (connects)
+      ++logins_;
     return true;
   }
 
@@ -41,12 +42,15 @@ public:
   /// batches of clients. Returns null if there is none. The caller must
   /// acknowledge the batch.
   user_delivery_ptr take_call() {
-    if (calls_ == 0)
+    if (!may_have_call_)
       return nullptr;
-    auto at = std::ranges::find_if(
+    auto* at = std::ranges::find_if(
       waiting_, [](const entry& one) { return is_call(*one.x); });
+    may_have_call_ = at != waiting_.end();
+    if (!may_have_call_)
+      return nullptr;
     std::rotate(waiting_.begin(), at, at + 1);
-    return pop().x;
+    return waiting_.pop_front().x;
   }
 
   /// Returns the next event without removing it, or null if the queue is empty.
@@ -66,7 +70,8 @@ public:
   /// Removes and returns the event that `peek` has returned.
   const user_event& take() {
     auto& res = current()->content.events[next_++];
-    logins_ -= std::holds_alternative<connect_request>(res) ? 1 : 0;
+    if (std::holds_alternative<connect_request>(res))
+      --logins_;
     return res;
   }
 
@@ -136,21 +141,17 @@ private:
     return x.content.from == nullptr;
   }
 
-  entry pop() {
-    calls_ -= is_call(*waiting_.front().x) ? 1 : 0;
-    return waiting_.pop_front();
-  }
-
   void next_batch() {
-    current_ = pop();
+    current_ = waiting_.pop_front();
     next_ = 0;
   }
 
   waiting_line<entry> waiting_;
   entry current_;
-  std::size_t next_ = 0;
-  std::uint32_t logins_ = 0;
-  std::uint32_t calls_ = 0;
+  std::uint32_t next_ = 0;
+  std::uint16_t logins_ = 0;
+  /// False if no waiting batch is an API call, so that a search is needless.
+  bool may_have_call_ = false;
 };
 
 } // namespace jindou::actors

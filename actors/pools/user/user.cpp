@@ -30,7 +30,7 @@ void add_memory_of(const user_batch& x, scheduling::memory_hints& to) {
     return;
   to.add_shared(x.from.get(), hot_session_bytes);
   to.add_shared(x.from->addresses.identity.load(std::memory_order_relaxed),
-                sizeof(session_identity));
+                session_identity::hot_bytes);
 }
 
 static void take_user_delivery(user_pointer self, const user_delivery_ptr& x) {
@@ -40,7 +40,7 @@ static void take_user_delivery(user_pointer self, const user_delivery_ptr& x) {
 user_actor::behavior_type user(user_pointer self, user_services_ptr services,
                                std::string uid) {
   self->state.start(self, std::move(services), std::move(uid));
-  self->handle_directly<user_pointer, user_delivery_ptr, take_user_delivery>();
+  self->handle_directly<take_user_delivery>();
   return {
     [self](const user_delivery_ptr& x) { take_user_delivery(self, x); },
     [self](const subscribed& x) {
@@ -192,8 +192,8 @@ void user_state::work() {
 /// holds this user.
 bool user_state::handle_next() {
   if (!retries_.empty()) {
-    sending_ = std::move(retries_.back());
-    retries_.pop_back();
+    sending_ = std::move(retries_.front());
+    retries_.pop_front();
     run_sending();
     return true;
   }

@@ -14,6 +14,7 @@
 #include "messages/scheduling/memory_hints.hpp"
 
 #include <cstdint>
+#include <forward_list>
 #include <map>
 #include <memory>
 #include <string>
@@ -102,16 +103,15 @@ private:
   void end_named(const end_sessions& which);
   void fetch_view(int device_flag);
 
-  // Each SEND reads these. They stay together, within `hot_state_bytes`.
+  // Each SEND reads these. They stay together, within `hot_actor_bytes`.
   user_pointer self_ = nullptr;
-  user_services_ptr services_;
   std::string uid_;
   event_queue queue_;
   /// At most one of them waits for a view.
   std::unique_ptr<login> login_;
   std::unique_ptr<sending> sending_;
-  /// Frames of a run that failed, in front of all others; the last is next.
-  std::vector<std::unique_ptr<sending>> retries_;
+  /// Frames of a run that failed, in front of all others.
+  std::forward_list<std::unique_ptr<sending>> retries_;
   /// Null until this user acknowledges a command.
   std::unique_ptr<read_marks> marks_;
   std::uint64_t flags_version_ = 0;
@@ -120,6 +120,7 @@ private:
   bool have_flags_ = false;
   bool fetching_ = false;
   errc fetch_error_ = errc::none;
+  user_services_ptr services_;
   token_bucket bucket_;
 
   device_sessions sessions_;

@@ -45,9 +45,11 @@ void user_state::try_one_by_one(const sending& failed) {
     one->last = retries_.empty();
     one->who = failed.who;
     one->frames = {failed.frames[i]};
-    retries_.push_back(std::move(one));
+    retries_.push_front(std::move(one));
   }
-  services_->stats->add(counter::events_retried, retries_.size());
+  services_->stats->add(
+    counter::events_retried,
+    static_cast<std::uint64_t>(std::ranges::distance(retries_)));
   if (retries_.empty())
     failed.answer_all_but(queue_.current());
 }
