@@ -158,6 +158,8 @@ for figure in "${figures[@]}"; do
         report pools-user --event "$event" --batch 8 "${length[@]}"
       done
       ;;
+    pools-channel) report pools-channel "${length[@]}" ;;
+    pools-sessions) report pools-sessions ;;
     pools-pusher)
       report pools-pusher "${length[@]}"
       report pools-pusher --batch 8 "${length[@]}"

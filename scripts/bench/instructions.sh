@@ -1,7 +1,7 @@
 #!/bin/bash
-# Counts the instructions that a node needs for one message, step by step, and
-# lays them beside those of docs/instructions.tsv. A count does not depend on
-# what else the machine does.
+# Counts the instructions that a node needs for one message, step by step, and the cache lines of an
+# event in two pools (cache-lines.sh). It lays them beside those of docs/instructions.tsv. A count
+# does not depend on what else the machine does.
 # usage: scripts/bench/instructions.sh [--save]
 #        --save writes what was counted to docs/instructions.tsv
 #        SECONDS_LONG=20 messages are sent for so long, 100 per second
@@ -72,13 +72,14 @@ if grep -P '\t0$' "$work/counts" >&2; then
   echo "instructions.sh: these steps were not found" >&2
   exit 1
 fi
+scripts/bench/cache-lines.sh "$bin/jindou-bench" "$work" >>"$work/counts"
 
 cat "$kept" >"$work/before" 2>/dev/null || true
 awk -F'\t' '
   FILENAME == ARGV[1] { before[$1] = $2; next }
   {
     change = $1 in before ? sprintf("%+.1f %%", 100 * ($2 / before[$1] - 1)) : "new"
-    printf "%-28s %10d %10s %10s\n", $1, $2, before[$1], change
+    printf "%-28s %10s %10s %10s\n", $1, $2, before[$1], change
   }' "$work/before" "$work/counts" |
   cat <(printf '%-28s %10s %10s %10s\n' "per message ($messages sent)" now before \
     change) -

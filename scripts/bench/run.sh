@@ -14,8 +14,10 @@ ack             figures.sh       Ack latency at 1,000 messages per second
 fanout          figures.sh       Messages to a group with 1,000 online members
 fanout-plain    figures.sh       The same group without encryption
 pools-user      figures.sh       The user pool alone
+pools-channel   figures.sh       The channel pool alone
 pools           figures.sh       A whole node without sockets
 pools-pusher    figures.sh       The pusher pool alone
+pools-sessions  figures.sh       333,000 sessions on each of three nodes, without sockets
 isolation       figures.sh       Latency of normal users beside four disturbances
 idle-transports figures.sh       Memory per idle user over TCP, WebSocket, TLS and WSS
 everyday        figures.sh       Processor time and system calls per message
@@ -30,7 +32,7 @@ cluster         cluster.sh       One node and three nodes. Argument: sizing or r
 file-backups    file-backups.sh  A first and a second backup of small files
 group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,000 members
 import          import.sh        A file with a million messages, imported by jindou-move
-instructions    instructions.sh  Instructions per message. Argument: --save
+instructions    instructions.sh  Instructions per message, and cache lines per event. Argument: --save
 labels          labels.sh        The first page and the count of an agent with 20,000 chats, by label
 live-page       live-page.sh     The main thread and the memory of the element in a live chat
 live            live.sh          A live chat with 10,000 viewers. CENTRIFUGO=PROGRAM compares with that server

@@ -36,7 +36,8 @@ applied_ptr applied_at_once(const propose& x, message_seq& last) {
   return res;
 }
 
-proposal_port::behavior_type bare_log(proposal_port::pointer, message_seq last) {
+proposal_port::behavior_type bare_log(proposal_port::pointer,
+                                      message_seq last) {
   return {[last](const propose_ptr& x) mutable {
     caf::anon_send(x->from, applied_at_once(*x, last));
   }};

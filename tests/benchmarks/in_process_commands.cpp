@@ -198,8 +198,7 @@ void add_channel_pool(CLI::App& app, int& code) {
                  "Number of channels, used in round-robin order")
     ->capture_default_str()
     ->check(CLI::Range(2, 1'000'000));
-  cmd
-    ->add_option("--window", o->window, "Maximum number of messages in flight")
+  cmd->add_option("--window", o->window, "Maximum number of messages in flight")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000'000));
   add_events_option(*cmd, o->events);

@@ -12,13 +12,13 @@
 #include "tests/benchmarks/quiet_session.hpp"
 
 #include <caf/send.hpp>
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <deque>
+#include <fmt/format.h>
 #include <functional>
 #include <memory>
 #include <optional>

@@ -114,7 +114,8 @@ class user_pool_load final : driven_pool {
 public:
   explicit user_pool_load(const user_pool_options& options)
       : options_(options), config_(make_bare_config()), system_(config_) {
-    services_ = make_bare_user_services(make_bare_slots(system_), whole_node_options({}));
+    services_ = make_bare_user_services(make_bare_slots(system_),
+                                        whole_node_options({}));
     stats_ = services_->stats;
     services_->submit = accept;
     services_->forget = [this](std::string_view uid, const lease* who) {
@@ -130,7 +131,7 @@ public:
 
   report run(std::string& fault) {
     pool_driver driver{*this, options_.when, options_.window * options_.batch,
- options_.events};
+                       options_.events};
     if (log_in_all()) {
       driver.run(report_, name(), "events/s");
       if (!driver.drain())

@@ -129,6 +129,12 @@ TEST(bench_test, the_pool_of_users_answers_every_event) {
   }
 }
 
+TEST(bench_test, the_pool_of_channels_pushes_every_message) {
+  expect_figures("pools-channel --channels 50 --window 100",
+                 {"pools_channel.rate", "pools_channel.half.p99"});
+  EXPECT_EQ(short_run("pools-channel --channels 50 --events 500").code, 0);
+}
+
 TEST(bench_test, the_pool_of_pushers_delivers_to_every_receiver) {
   for (std::string kind : {"plain", "encrypted"}) {
     auto flag = kind == "plain" ? "" : " --encrypted";
