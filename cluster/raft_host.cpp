@@ -76,8 +76,7 @@ void raft_host_state::start(raft_host_options options) {
 raft_host_state::~raft_host_state() {
   if (!host_)
     return;
-  for (auto& x : wait_.take_all())
-    host_->enqueue(std::move(x));
+  pass_on(wait_.take_all());
   host_->abandon(); // killed, or the drain took too long
   auto out = host_->take();
   for (const auto& x : out.answers)
@@ -93,8 +92,7 @@ void raft_host_state::stop(const caf::error& why) {
   stopping_ = why;
   self_->let_in();
   host_->close();
-  for (auto& x : wait_.take_all())
-    host_->enqueue(std::move(x));
+  pass_on(wait_.take_all());
   dispatch();
   // What was let in is refused in front of this flush, and not before it.
   flush_sent_ = true;
@@ -209,8 +207,8 @@ void raft_host_state::plan_flush() {
 /// Most waits of a busy node end early, so they share one timer.
 void raft_host_state::end_wait_if_due() {
   const auto now = self_->clock().now();
-  for (auto& x : wait_.take_due(now)) {
-    host_->enqueue(std::move(x));
+  if (auto ready = wait_.take_due(now); !ready.empty()) {
+    pass_on(std::move(ready));
     plan_flush();
   }
   if (const auto due = wait_.due(); due && !wait_timer_) {
@@ -218,6 +216,11 @@ void raft_host_state::end_wait_if_due() {
     self_->delayed_send(static_cast<raft_host_actor>(self_), *due - now,
                         atom::flush::value);
   }
+}
+
+void raft_host_state::pass_on(std::vector<propose_ptr> proposals) {
+  for (auto& x : proposals)
+    host_->enqueue(std::move(x));
 }
 
 /// It runs before a sender can get its response and send again.

@@ -117,6 +117,7 @@ private:
   bool is_quiet() const;
   void plan_flush();
   void end_wait_if_due();
+  void pass_on(std::vector<propose_ptr> proposals);
   void note_responses(const host::output& out);
   void after_input();
   void take_inputs();

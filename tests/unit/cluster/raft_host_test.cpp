@@ -11,6 +11,8 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <array>
+#include <chrono>
 #include <deque>
 #include <memory>
 #include <vector>
@@ -109,8 +111,9 @@ struct test_config : caf::actor_system_config {
 
 class raft_host_test : public ::testing::Test {
 protected:
-  raft_host_test() {
+  explicit raft_host_test(bool waits_for_senders = false) {
     raft_host_options options;
+    options.waits_for_senders = waits_for_senders;
     for (group_id g : {0u, 1u, 2u})
       options.groups.push_back({test::first_mark(g), {}});
     options.writer = disk = sys.spawn(writer, world);
@@ -167,6 +170,44 @@ protected:
   log_writer_actor disk;
   raft_host_actor aut;
   proposer_actor from;
+};
+
+/// Starts with three active senders, of which none waits for a response.
+class waiting_host_test : public raft_host_test {
+protected:
+  using ms = std::chrono::milliseconds;
+
+  waiting_host_test() : raft_host_test(true) {
+    sched.run();
+    for (auto& x : senders) {
+      x = sys.spawn(listener, world);
+      send_from(x);
+    }
+    sched.run();
+    world->answers.clear();
+    world->flushes = 0;
+  }
+
+  void send_from(const proposer_actor& sender, group_id group = 1) {
+    auto what = test::proposal(group, ++requests, {"body"});
+    what->from = sender;
+    caf::anon_send(aut, what);
+  }
+
+  /// Sends a message, lets all actors run, and counts all responses so far.
+  std::size_t send(std::size_t sender, group_id group = 1) {
+    send_from(senders.at(sender), group);
+    return advance(ms{0});
+  }
+
+  std::size_t advance(ms time) {
+    sched.advance_time(time);
+    sched.run();
+    return world->answers.size();
+  }
+
+  std::array<proposer_actor, 3> senders;
+  std::uint64_t requests = 0;
 };
 
 } // namespace
@@ -345,6 +386,55 @@ TEST_F(raft_host_test, shows_the_shell_where_its_groups_are) {
       EXPECT_NE(text.find("group.2.applied 2\n"), std::string::npos);
     },
     [](const caf::error&) { FAIL(); });
+}
+
+TEST_F(waiting_host_test, writes_the_messages_of_all_senders_together) {
+  EXPECT_EQ(send(0), 0U);
+  EXPECT_EQ(send(1, 2), 0U);
+  EXPECT_EQ(send(2), 3U);
+  EXPECT_EQ(world->flushes, 1U);
+}
+
+TEST_F(waiting_host_test, writes_four_ms_after_the_first_message) {
+  EXPECT_EQ(send(0), 0U);
+  EXPECT_EQ(advance(ms{3}), 0U);
+  EXPECT_EQ(send(1), 0U);
+  EXPECT_EQ(advance(ms{1}), 2U);
+}
+
+TEST_F(waiting_host_test, times_a_wait_that_follows_one_that_ended_early) {
+  send(0);
+  send(1);
+  EXPECT_EQ(send(2), 3U);
+  advance(ms{3});
+  send(0);
+  EXPECT_EQ(advance(ms{1}), 3U) << "the timer of the first wait has expired";
+  EXPECT_EQ(advance(ms{3}), 4U);
+}
+
+TEST_F(waiting_host_test, does_not_delay_one_message_after_another) {
+  advance(2 * batch_wait::activity_period);
+  for (std::size_t i = 0; i < 3; ++i) {
+    EXPECT_EQ(send(i), 2 * i + 1);
+    EXPECT_EQ(send(i, 9), 2 * i + 2) << "a rejection is a response too";
+  }
+  send(0);
+  EXPECT_EQ(send(0), 8U);
+}
+
+TEST_F(waiting_host_test, responds_to_held_messages_when_it_stops) {
+  send(0);
+  caf::anon_send_exit(aut, caf::exit_reason::user_shutdown);
+  ASSERT_EQ(advance(ms{0}), 1U);
+  EXPECT_EQ(world->answers[0]->error, errc::stopping);
+  EXPECT_TRUE(gone());
+}
+
+TEST_F(waiting_host_test, responds_to_held_messages_when_it_is_killed) {
+  send(0);
+  caf::anon_send_exit(aut, caf::exit_reason::kill);
+  ASSERT_EQ(advance(ms{0}), 1U);
+  EXPECT_EQ(world->answers[0]->error, errc::stopping);
 }
 
 } // namespace jindou::cluster
