@@ -19,7 +19,7 @@ namespace jindou::bench {
 namespace {
 
 constexpr std::uint64_t chat_p99_max_ns = 50'000'000;
-constexpr std::size_t fill_window = 512;
+constexpr std::size_t fill_window = 128;
 constexpr std::uint64_t messages_per_reaction = 20;
 
 class chat_load final : public conductor::player {

@@ -12,6 +12,9 @@ namespace jindou::bench {
 
 namespace {
 
+/// A slow server would end the logins that wait behind all others.
+constexpr std::size_t connecting_pairs_max = 32;
+
 class pairs_load final : public conductor::player {
 public:
   pairs_load(client::thread_kit& kit, const pairs_options& options)
@@ -39,8 +42,8 @@ public:
     fault = make_users(options_.http, uids);
     if (!fault.empty())
       return {};
-    for (auto& p : pairs_)
-      p->connect();
+    for (std::size_t i = 0; i < connecting_pairs_max; ++i)
+      connect_next();
     kit_.io.restart();
     kit_.io.run();
     fault = fault_;
@@ -99,7 +102,13 @@ private:
     keep(".unsent", before_.unsent, tally_.unsent);
   }
 
+  void connect_next() {
+    if (started_ < pairs_.size())
+      pairs_[started_++]->connect();
+  }
+
   void on_ready() {
+    connect_next();
     if (++ready_ != pairs_.size())
       return;
     if (options_.no_encrypt && pairs_.front()->encrypted())
@@ -173,6 +182,7 @@ private:
   std::vector<std::unique_ptr<pair>> pairs_;
   report report_;
   std::string fault_;
+  std::size_t started_ = 0;
   std::size_t ready_ = 0;
   std::uint64_t paced_ = 0;
   std::uint64_t flushed_ = 0;
