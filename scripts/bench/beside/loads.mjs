@@ -17,7 +17,8 @@ import { usageOf } from '../process-usage.mjs';
  */
 
 const seconds = Number(process.env.SECONDS_EACH ?? 15);
-const warmUpSeconds = 5;
+// v3 needs several seconds for the first messages of 500 new chats.
+const warmUpSeconds = 10;
 const timed = ['--runs=1', `--warmup=${warmUpSeconds}s`, `--duration=${seconds}s`, '--drain-max=20s'];
 
 /** Returns what all servers have used so far. @param {Server[]} servers */
@@ -42,8 +43,9 @@ async function costs(servers) {
  * @type {(servers: Server[], wanted: RegExp, words: string[]) => Promise<Result>}
  */
 async function bench(servers, wanted, words) {
-  const [{ tcp, http }] = servers;
-  const child = spawn(join(binFolder, 'jindou-bench'), [...words, '--json', `--addr=${tcp}`, `--http=${http}`]);
+  const [{ tcp, http, tokens }] = servers;
+  const child = spawn(join(binFolder, 'jindou-bench'),
+    [...words, '--json', `--addr=${tcp}`, ...tokens ? [`--http=${http}`] : []]);
   let said = '';
   /** @type {Promise<Figure[]> | undefined} */
   let used;
@@ -82,19 +84,21 @@ async function stores({ http }, chat) {
 /** Tries again every 200 ms, also while earlier tries wait. @type {(to: Server, chat: number) => Promise<void>} */
 async function firstStored(to, chat) {
   const { promise, resolve } = Promise.withResolvers();
-  for (let i = 0; i < 300; ++i) {
+  for (let i = 0; i < 900; ++i) {
     stores(to, chat).then((x) => x && resolve(true));
     if (await Promise.race([promise, sleep(200)]))
       return;
   }
-  throw new Error('a chat has taken no message for a minute');
+  throw new Error('a chat has taken no message for three minutes');
 }
 
-/** Measures the time from the kill of a node until each of 64 chats has stored a message. @param {Server[]} servers */
+/**
+ * Measures the time from the kill of a node until each of 64 chats has stored a message. The node leads a third of them.
+ * @param {Server[]} servers
+ */
 async function failover([first, , third]) {
   const writeToAll = (/** @type {Server} */ to) => Promise.all(Array.from({ length: 64 }, (_, chat) => firstStored(to, chat)));
-  // A server can let the node that gets a chat's first message lead that chat.
-  await writeToAll(third);
+  await writeToAll(first);
   await sleep(warmUpSeconds * 1e3);
   third.child.kill('SIGKILL');
   const begin = performance.now();
@@ -102,7 +106,7 @@ async function failover([first, , third]) {
   return { figures: [/** @type {Figure} */ (['time', 's', (performance.now() - begin) / 1e3])] };
 }
 
-/** @type {Record<string, { nodes: number, run: (servers: Server[]) => Promise<Result> }>} */
+/** @type {Record<string, { nodes: number, tokens?: boolean, run: (servers: Server[]) => Promise<Result> }>} */
 export const loads = {
   'everyday-1': { nodes: 1, run: pairs('--rate=1000') },
   'everyday-3': { nodes: 3, run: pairs('--rate=1000') },
@@ -110,7 +114,9 @@ export const loads = {
   'highest-3': { nodes: 3, run: pairs('--window=1') },
   chat: { nodes: 1, run: (all) => bench(all, /ack.p50$/,
     ['chat', '--users=3000', '--rate=300', '--steps=0', `--pid=${all[0].child.pid}`, ...timed]) },
-  fanout: { nodes: 1, run: (all) => bench(all, /deliver(ed|ies)$/, ['fanout', '--window=16', ...timed]) },
-  idle: { nodes: 1, run: (all) => bench(all, /bytes_per_user$/, ['idle', '--users=8000', `--pid=${all[0].child.pid}`]) },
+  fanout: { nodes: 1, run: (all) => bench(all, /deliveries$/, ['fanout', '--window=16', ...timed]) },
+  // The connections would reuse the memory that the calls for their tokens have freed.
+  idle: { nodes: 1, tokens: false, run: (all) => bench(all, /bytes_per_user$/,
+    ['idle', '--users=8000', `--pid=${all[0].child.pid}`]) },
   failover: { nodes: 3, run: failover },
 };

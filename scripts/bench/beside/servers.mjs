@@ -1,6 +1,6 @@
 // @ts-check
-// Starts nodes of jindou or of WuKongIM v3 on loopback. Both have their defaults, check the tokens of
-// clients, and sync each message before its SENDACK.
+// Starts nodes of jindou or of WuKongIM v3 on loopback. Both have their defaults, and sync each
+// message before its SENDACK.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,8 @@ import { freeAddresses, membersAt } from '../../../tests/e2e/support/cluster.mjs
 import { eventually } from '../../../tests/e2e/support/node_process.mjs';
 
 /**
- * @typedef {{ id: number, folder: string, peer: string, tcp: string, http: string, monitor: string }} Place
+ * @typedef {{ id: number, folder: string, peer: string, tcp: string, http: string, monitor: string,
+ *   tokens: boolean }} Place
  * @typedef {Place & { child: import('node:child_process').ChildProcess }} Server
  * @typedef {(own: Place, all: Place[]) => { words: string[], readyAt: string }} SetUp
  */
@@ -20,7 +21,7 @@ const jindou = (own, all) => ({
   readyAt: own.monitor,
   words: [`--node.data-dir=${own.folder}/data`, `--gateway.tcp-addr=${own.tcp}`, '--gateway.ws-addr=127.0.0.1:0',
     `--http.addr=${own.http}`, `--monitor.addr=${own.monitor}`, '--inspection.addr=127.0.0.1:0',
-    '--http.manager-token-on=false', '--log.level=warn',
+    '--http.manager-token-on=false', `--auth.token-auth-on=${own.tokens}`, '--log.level=warn',
     ...all.length === 1 ? [] : [`--node.id=${own.id}`, '--cluster.id=beside',
       `--cluster.members=${membersAt(all.map((x) => x.peer))}`]],
 });
@@ -36,10 +37,12 @@ function v3(own, all) {
     id = "beside"
     join_token = "beside"
     listen_addr = "${own.peer}"
+    # Its example files have 12 slots. Without this line it has one, so one node leads all chats.
+    initial_slot_count = 12
     slot_replica_n = ${all.length}
     nodes = [${all.map((x) => `{ id = ${x.id}, addr = "${x.peer}" }`).join(', ')}]
     [gateway]
-    token_auth_on = true
+    token_auth_on = ${own.tokens}
     listeners = [{ name = "tcp", network = "tcp", address = "${own.tcp}", transport = "gnet", protocol = "wkproto" }]
   `);
   return { readyAt: own.http, words: ['-config', file] };
@@ -58,15 +61,15 @@ const ready = ({ child, folder }, address) => eventually(() => {
 /**
  * Runs `use` with `count` new servers, and removes them afterwards.
  * @template T
- * @param {{ kind: string, program: string, work: string }} of
+ * @param {{ kind: string, program: string, work: string, tokens?: boolean }} of
  * @param {number} count
  * @param {(servers: Server[]) => Promise<T>} use
  */
-export async function withServers({ kind, program, work }, count, use) {
+export async function withServers({ kind, program, work, tokens = true }, count, use) {
   const addresses = await freeAddresses(4 * count);
   const places = Array.from({ length: count }, (_, i) => {
     const [peer, tcp, http, monitor] = addresses.slice(4 * i);
-    return { id: i + 1, folder: mkdtempSync(resolve(work, 'node.')), peer, tcp, http, monitor };
+    return { id: i + 1, folder: mkdtempSync(resolve(work, 'node.')), peer, tcp, http, monitor, tokens };
   });
   const servers = places.map((own) => {
     const { words, readyAt } = setUps[kind](own, places);
