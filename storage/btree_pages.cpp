@@ -47,9 +47,9 @@ void add_child_pages(byte_span page, std::vector<page_number>& to) {
 
 void btree_paths::note(page_number number, byte_span page) {
   if (is_interior_page(page))
-    interior_[number].assign(page.begin(), page.end());
+    noted_[number].assign(page.begin(), page.end());
   else
-    interior_.erase(number);
+    noted_[number].clear();
 }
 
 std::unordered_set<page_number>
@@ -58,9 +58,8 @@ btree_paths::reached_from(std::vector<page_number> roots) const {
   while (!roots.empty()) {
     const auto next = roots.back();
     roots.pop_back();
-    if (!res.insert(next).second)
-      continue;
-    if (const auto i = interior_.find(next); i != interior_.end())
+    const auto i = noted_.find(next);
+    if (i != noted_.end() && res.insert(next).second && !i->second.empty())
       add_child_pages(i->second, roots);
   }
   return res;

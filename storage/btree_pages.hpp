@@ -21,15 +21,17 @@ using page_number = std::uint32_t;
 /// root leads. Pure.
 class btree_paths {
 public:
-  /// Remembers the newest content of a page, if it can have children.
+  /// Remembers a page, and its newest content if it can have children.
   void note(page_number number, byte_span page);
 
-  /// Returns the roots, and all pages to which the noted pages lead from there.
+  /// Returns the noted pages to which the roots lead through noted pages. The
+  /// other children are left out, because there are thousands of them.
   std::unordered_set<page_number>
   reached_from(std::vector<page_number> roots) const;
 
 private:
-  std::unordered_map<page_number, byte_vector> interior_;
+  /// The content is empty for a page without children.
+  std::unordered_map<page_number, byte_vector> noted_;
 };
 
 /// Zeroes the unused bytes between the row pointers and the rows of a page.
