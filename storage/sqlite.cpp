@@ -183,8 +183,9 @@ void connection::wait_for_lock(std::chrono::milliseconds limit) {
 result<checkpoint_state>
 connection::checkpoint(checkpoint_mode mode,
                        std::chrono::milliseconds patience) {
-  auto how = mode == checkpoint_mode::passive ? SQLITE_CHECKPOINT_PASSIVE
-                                              : SQLITE_CHECKPOINT_TRUNCATE;
+  auto how = mode == checkpoint_mode::passive   ? SQLITE_CHECKPOINT_PASSIVE
+             : mode == checkpoint_mode::restart ? SQLITE_CHECKPOINT_RESTART
+                                                : SQLITE_CHECKPOINT_TRUNCATE;
   release_read_lock();
   checkpoint_state res;
   res.waited = mode == checkpoint_mode::truncate;

@@ -42,13 +42,15 @@ struct checkpoint_state {
   /// and 0: the log is empty. Negative: another program checkpoints.
   int log_frames = 0;
   int moved_frames = 0;
-  /// It waited for readers, though perhaps not for long enough.
+  /// It waited for readers to truncate the log, perhaps not for long enough.
   bool waited = false;
   /// The log's file is truncated, so it holds no old versions of pages either.
   bool emptied = false;
 };
 
-enum class checkpoint_mode { passive, truncate };
+/// `truncate` and `restart` wait for readers, so that the next commit writes to
+/// the beginning of the log.
+enum class checkpoint_mode { passive, truncate, restart };
 
 /// Translates a result code of SQLite, with what the system says where it knows
 /// better.
@@ -86,8 +88,7 @@ public:
 
   /// Moves the write-ahead log into the main file. A busy database is no error
   /// but an incomplete checkpoint.
-  /// `patience` is how long a truncation waits for readers. Flushes wait behind
-  /// it.
+  /// `patience` is how long it may wait for readers. Flushes wait behind it.
   /// Errors: every other one, `fault::full` included.
   result<checkpoint_state> checkpoint(checkpoint_mode mode,
                                       std::chrono::milliseconds patience

@@ -6,6 +6,8 @@
 #include <gtest/gtest.h>
 #include <sqlite3.h>
 
+#include <filesystem>
+
 // Tests the store while other programs read or write it.
 
 namespace jindou::storage {
@@ -114,6 +116,39 @@ TEST_F(store_readers_test, waits_only_briefly_for_a_reader) {
   EXPECT_GT(now_ms() - begin_ms, 10) << "the reader was not in the way";
   EXPECT_LT(now_ms() - begin_ms, 100);
   drv.store.reset();
+}
+
+// As with several busy appliers, a read is open during each flush. It ends when
+// the writer waits for it.
+TEST_F(store_readers_test, reuses_the_wal_file_although_reads_overlap) {
+  struct yielding_vfs : sqlite3_vfs {
+    connection read;
+  };
+  yielding_vfs vfs{*sqlite3_vfs_find(nullptr), {}};
+  vfs.zName = "yielding";
+  vfs.xSleep = [](sqlite3_vfs* self, int microseconds) {
+    static_cast<yielding_vfs*>(self)->read = {};
+    return microseconds;
+  };
+  ASSERT_EQ(sqlite3_vfs_register(&vfs, 0), SQLITE_OK);
+  drv.options.vfs = vfs.zName;
+  test::edit(drv.options.config)->storage.checkpoint_bytes = 256 << 10;
+  drv.open();
+  std::uintmax_t bytes_before = 0;
+  for (auto i = 0; i < 40; ++i) {
+    vfs.read = reader();
+    EXPECT_TRUE(drv.flush({drv.append(1, {std::string(100'000, 'x')})}));
+    EXPECT_TRUE(drv.store->checkpoint_if_due());
+    const auto bytes = std::filesystem::file_size(folder / "store.db-wal");
+    EXPECT_GE(bytes, bytes_before);
+    bytes_before = bytes;
+  }
+  EXPECT_LT(bytes_before, 2'000'000U);
+  vfs.read = {};
+  drv.open();
+  EXPECT_EQ(drv.tail(1).size(), 40U);
+  drv.store.reset();
+  sqlite3_vfs_unregister(&vfs);
 }
 
 TEST_F(store_readers_test, refuses_a_flush_while_another_program_writes) {
