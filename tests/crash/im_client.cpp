@@ -156,6 +156,8 @@ im_client::outgoing im_client::make_message() {
   if (rng_() % 6 != 0)
     x.number = "n" + x.id;
   auto fill = rng_() % 40 == 0 ? 5'000 + rng_() % 20'000 : rng_() % 300;
+  if (rng_() % 8 == 0) // The store splits most records of these sizes.
+    fill = 800 + rng_() % 1'300;
   x.payload = make_payload(x.id, fill);
   book_.sent(
     {x.id, x.target.text(), uid_, x.number, hash_of_payload(x.payload)});
