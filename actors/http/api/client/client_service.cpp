@@ -9,11 +9,13 @@
 #include "actors/http/api/client/client_login.hpp"
 #include "actors/http/api/client/public_files.hpp"
 #include "actors/http/api/client/rejected_calls.hpp"
+#include "actors/http/api/client/sync_window.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/demo/demo_page.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/browser_request.hpp"
+#include "actors/sessions/session_table.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/exempt_users.hpp"
 #include "messages/users/guests.hpp"
@@ -24,6 +26,7 @@
 #include <memory>
 #include <optional>
 #include <utility>
+#include <vector>
 
 namespace jindou::actors::http {
 
@@ -71,6 +74,32 @@ waiting<api_result> check_and_run(const route& row, http_call& call) {
     co_return row.user_handler.plain(call);
   call.fields = std::move(checked->fields);
   co_return co_await row.run_for_user(call, checked->channel);
+}
+
+bool is_routine_sync(const route& row, const http_call& call) {
+  const auto& sessions = call.options.node.sessions;
+  if (row.user_path != "/conversation/sync" || !sessions)
+    return false;
+  std::vector<session_ptr> all;
+  sessions->append_sessions(call.caller.user().uid, all);
+  return std::ranges::all_of(
+    all, [](const auto& x) { return x->load().age_s >= sync_window::login_s; });
+}
+
+waiting<api_result> run_in_window(sync_window& window, const route& row,
+                                  http_call& call) {
+  const auto place = call.expect<void>();
+  const auto ticket = window.add(
+    [start = place.receiver()] { start(result<void>{}); }, steady_ms());
+  result<void> starts;
+  if (window.waits(ticket))
+    starts = co_await place.one();
+  api_result res = unavailable_for(errc::busy);
+  call.renew_deadline();
+  if (starts)
+    res = co_await check_and_run(row, call);
+  window.end(ticket, steady_ms());
+  co_return res;
 }
 
 /// What the threads of the client API share, so that each limit counts all
@@ -281,7 +310,10 @@ private:
     call.queries_at_once = call_budget::queries_at_once;
     http_answer res;
     try {
-      auto done = co_await check_and_run(*x.row, call);
+      auto running = is_routine_sync(*x.row, call)
+                       ? run_in_window(syncs_, *x.row, call)
+                       : check_and_run(*x.row, call);
+      auto done = co_await std::move(running);
       res = done ? *std::move(done) : reject(x, done.error());
     } catch (const std::exception& e) {
       log().error("[client-api-threw] the handler of {} threw an exception: {}",
@@ -322,6 +354,7 @@ private:
   http_options options_;
   std::shared_ptr<client_state> all_;
   listener_state shared_;
+  sync_window syncs_;
 };
 
 } // namespace
