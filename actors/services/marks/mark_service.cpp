@@ -13,6 +13,10 @@ namespace {
 /// The applier reads the facts of this many marks in about a millisecond.
 constexpr std::size_t marks_per_query = 64;
 
+/// An overloaded node holds each command for up to 3 seconds. This is enough
+/// for the marks of 6,000 messages a second, and takes up to 50 MB.
+constexpr std::size_t open_marks_max = 100'000;
+
 /// Returns the changes whose notice `unreadClear` would tell the connection
 /// nothing new, because it has read these chats to the end.
 std::vector<chat_change> full_readings(const mark_command& x,
@@ -46,7 +50,7 @@ std::size_t mark_service::weight_of(const mark_command& x) {
 }
 
 void mark_service::take(mark_command x) {
-  if (open_marks_ >= mark_batches::waiting_max)
+  if (open_marks_ >= open_marks_max)
     return x.answer->answer(errc::busy);
   open_marks_ += weight_of(x);
   x.number = commands_.begin();

@@ -313,6 +313,7 @@ waiting<void> announce_reactions(node_call& call, const notice_ports& to,
 waiting<void> send_notices(node_call& call, const notice_ports& to,
                            std::vector<chat_change> all) {
   co_await announce_receipts(call, to, all);
+  call.renew_deadline(); // An overloaded applier delays each of these steps.
   co_await announce_full_reading(call, to, all);
   co_await announce_reactions(call, to, all);
   for (auto& x : all) {

@@ -11,7 +11,42 @@
 
 namespace jindou::storage {
 
+void query_runner::run_in_background(std::function<void()> query) {
+  note_queue();
+  if (delayed_.empty() && delay_.delay().count() == 0)
+    return run(std::move(query));
+  delayed_.push_back({std::move(query), self_->clock().now()});
+  release_delayed();
+}
+
+void query_runner::release_delayed() {
+  note_queue();
+  const auto now = self_->clock().now();
+  const auto delay = delay_.delay();
+  while (!delayed_.empty()
+         && (delayed_.front().since + delay <= now
+             || delayed_.size() > delayed_max)) {
+    auto query = std::move(delayed_.front().run);
+    delayed_.pop_front();
+    run(std::move(query));
+  }
+  if (delayed_.empty() || release_at_)
+    return;
+  release_at_ = delayed_.front().since + delay;
+  self_->scheduled_send(self_, *release_at_, atom::slice::value);
+}
+
+void query_runner::note_queue() {
+  delay_.note_queue(queue_.size(), self_->clock().now());
+}
+
+/// The timer sends the same message as `plan_slice`. If both have arrived, it
+/// does not matter which one counts as that of the timer.
 void query_runner::on_slice() {
+  if (release_at_ && *release_at_ <= self_->clock().now()) {
+    release_at_.reset();
+    return release_delayed();
+  }
   is_slice_planned_ = false;
   spent_ = 0;
   // A query that asks for another turn gets it in the next slice.
@@ -22,6 +57,7 @@ void query_runner::on_slice() {
     if (spent_ >= slice_steps)
       break;
   }
+  note_queue();
   plan_slice();
 }
 
@@ -77,6 +113,7 @@ void query_runner::postpone(waiting_query x) {
 
 void query_runner::enqueue(waiting_query x) {
   queue_.push_back(std::move(x));
+  note_queue();
   plan_slice();
 }
 

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "storage/read_pages.hpp"
+#include "storage/state/applier/background_delay.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 
 #include <chrono>
 #include <cstddef>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -44,6 +46,10 @@ public:
   /// `repeat_later` is dropped at that deadline.
   static constexpr std::chrono::seconds wait_max{60};
 
+  /// Further background queries end the delay of the oldest ones. A service has
+  /// at most about 1,500 at a time.
+  static constexpr std::size_t delayed_max = 4'096;
+
   query_runner(applier_actor::pointer self, const applier_options& options,
                served_replicas& replicas)
       : self_(self), options_(options), replicas_(replicas) {
@@ -53,6 +59,7 @@ public:
   /// Runs `query` now, or after the queries that wait.
   template <class Query>
   void run(Query query) {
+    delay_.count_query();
     if (!queue_.empty() || spent_ >= slice_steps)
       return enqueue({std::move(query), clock::now()});
     start(std::move(query), {});
@@ -65,6 +72,10 @@ public:
     cold_.push_back({std::move(query), clock::now()});
     plan_slice();
   }
+
+  /// Runs a query for which no user waits. While the node is overloaded, it
+  /// first waits for `background_delay`.
+  void run_in_background(std::function<void()> query);
 
   /// Runs a short query now.
   template <class Query>
@@ -138,12 +149,19 @@ private:
   void postpone(waiting_query x);
   void enqueue(waiting_query x);
   void plan_slice();
+  void note_queue();
+  void release_delayed();
 
   applier_actor::pointer self_;
   const applier_options& options_;
   served_replicas& replicas_;
   std::deque<waiting_query> queue_;
   std::deque<waiting_query> cold_;
+  background_delay delay_;
+  /// Their `since` is of the actor clock, as `release_at_` is.
+  std::deque<waiting_query> delayed_;
+  /// The time of the timer for the oldest of them.
+  std::optional<clock::time_point> release_at_;
   /// The queries that wait for a lock.
   std::vector<waiting_query> blocked_;
   /// The work since other messages have last passed.

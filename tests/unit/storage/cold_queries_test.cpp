@@ -230,6 +230,33 @@ TEST_F(cold_queries_test, applies_an_entry_before_most_queries_ahead_of_it) {
             runner::slice_steps / runner::query_steps);
 }
 
+TEST_F(cold_queries_test, delays_the_query_of_a_notice_only_in_an_overload) {
+  const channel_key warm{channel_type::group, "warm"};
+  std::size_t notices = 0;
+  const auto ask_for_notice = [&] {
+    auto answer = make_reply<answer_of<fetch_fully_read>>(
+      [&](const auto& x) { notices += x ? 1 : 100; });
+    caf::anon_send(
+      aut, std::make_shared<look_up>(fetch_fully_read{{}, std::move(answer)}));
+    settle();
+  };
+  ask_for_notice();
+  EXPECT_EQ(notices, 1U);
+  for (int i = 0; i < 500; ++i)
+    ask_for_ends({warm});
+  while (sums.size() < 100)
+    sched.try_run_once();
+  pass(1s);
+  ask_for_notice();
+  ask_for_notice();
+  ask_for_ends({warm});
+  settle();
+  EXPECT_EQ(sums.size(), 501U);
+  EXPECT_EQ(notices, 1U);
+  pass(storage::background_delay::total_max);
+  EXPECT_EQ(notices, 3U);
+}
+
 TEST(cached_read_test, reads_a_file_to_its_end_after_its_pages_are_loaded) {
   const temp_folder folder;
   const auto file = ::open((folder / "x").c_str(), O_RDWR | O_CREAT, 0600);

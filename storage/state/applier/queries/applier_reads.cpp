@@ -65,6 +65,18 @@ bool is_for_full_list(const look_up& x) {
   return news != nullptr && news->after.empty();
 }
 
+/// True for the queries with which a step of the push notifications, the marks
+/// or the notices begins. These services limit their running steps, and merge
+/// what waits. So a delay of one query saves all the work that follows it.
+bool is_of_background(const look_up& x) {
+  const auto is_listed = []<class Fetch>(const Fetch&) {
+    return listed_in<Fetch, fetch_push_facts, fetch_mark_facts,
+                     fetch_each<fetch_receipt_senders>, fetch_fully_read,
+                     fetch_reaction_news>;
+  };
+  return std::visit(is_listed, x.what);
+}
+
 } // namespace
 
 void applier_reads::start() {
@@ -297,6 +309,8 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
     on_start_checkpoint(*checkpoint);
   else if (auto* user = std::get_if<fetch_user>(&x->what))
     on_fetch_user({x, user});
+  else if (is_of_background(*x))
+    queries_.run_in_background([this, x] { read_any(x); });
   else if (is_for_full_list(*x))
     queries_.run_cold([this, x] { read_any(x); });
   else
