@@ -246,11 +246,8 @@ step user_state::check_rates(sending& x) {
   auto good = [](auto& item) { return item.verdict == errc::none; };
   auto wanted = static_cast<std::size_t>(
     std::count_if(x.items.begin(), x.items.end(), good));
+  auto allowed = x.self->admitted(ip_of(*x.from->content.from), wanted);
   const auto& services = *x.self->services_;
-  const auto ip = services.config->rates.ip_per_second == 0
-                    ? std::string_view{}
-                    : ip_of(*x.from->content.from);
-  auto allowed = x.self->admitted(ip, wanted);
   if (allowed == wanted && !services.config->moderation.on)
     return step::next();
   for (auto& item : x.items) {
