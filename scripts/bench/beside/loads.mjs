@@ -65,9 +65,12 @@ async function bench(servers, wanted, words) {
 }
 
 /** In a cluster, the receivers use another node than the senders. @param {string[]} more */
-const pairs = (...more) => (/** @type {Server[]} */ servers) =>
-  bench(servers, /delivered$|ack.p50$|ack.p99$/, ['pairs', '--pairs=500', '--payload=1024', ...timed,
+const pairs = (...more) => (/** @type {Server[]} */ servers) => {
+  const run = () => bench(servers, /delivered$|ack.p50$|ack.p99$/, ['pairs', '--pairs=500', '--payload=1024', ...timed,
     `--receivers-addr=${(servers[1] ?? servers[0]).tcp}`, ...more]);
+  // On a slow machine, a new cluster of v3 rejects some of its first logins.
+  return run().catch(run).catch(run);
+};
 
 /** Returns whether the server has stored a message in a chat. @type {(to: Server, chat: number) => Promise<boolean>} */
 async function stores({ http }, chat) {
