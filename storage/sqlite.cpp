@@ -158,6 +158,13 @@ std::uint32_t connection::page_bytes() const {
   return inner_->page_bytes;
 }
 
+bool knows_table(connection& db, const char* name) {
+  return sqlite3_table_column_metadata(db.native(), "main", name, nullptr,
+                                       nullptr, nullptr, nullptr, nullptr,
+                                       nullptr)
+         == SQLITE_OK;
+}
+
 result<void> connection::run(const std::string& sql) {
   auto rc = sqlite3_exec(inner_->db, sql.c_str(), nullptr, nullptr, nullptr);
   if (rc != SQLITE_OK)

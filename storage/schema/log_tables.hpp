@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/sqlite.hpp"
+#include "storage/sqlite_schema.hpp"
 
 #include <cstddef>
 #include <string>
@@ -53,11 +54,9 @@ constexpr bool is_split_by_log_view(std::size_t record_bytes) {
 
 /// Returns the name of the table behind `log`. Deleting rows or inserting whole
 /// records there takes far less time than in the view. The name is `log` before
-/// format 17 and after an error, which is slower but always right.
+/// format 17.
 inline std::string log_row_table(connection& db) {
-  const auto found
-    = db.number("SELECT count(*) FROM sqlite_master WHERE name = 'log_row'");
-  return found && *found != 0 ? "log_row" : "log";
+  return knows_table(db, "log_row") ? "log_row" : "log";
 }
 
 } // namespace jindou::storage::schema
