@@ -27,6 +27,17 @@ struct inbox_accessor {
 
 template struct inbox_accessor<&caf_mailbox::inbox_>;
 
+/// Reverses a linked list, and returns its new first element.
+caf::mailbox_element* reversed_messages(caf::mailbox_element* first) {
+  caf::mailbox_element* res = nullptr;
+  while (first != nullptr) {
+    auto* rest = caf_inbox::promote(first->next);
+    first->next = res;
+    res = std::exchange(first, rest);
+  }
+  return res;
+}
+
 } // namespace
 
 caf::mailbox_element_ptr mailbox_reader::take(caf::scheduled_actor& self) {
@@ -36,10 +47,10 @@ caf::mailbox_element_ptr mailbox_reader::take(caf::scheduled_actor& self) {
     auto* newest = inbox_of(self.mailbox()).take_head();
     if (newest == nullptr || newest->next == nullptr)
       return caf::mailbox_element_ptr{newest};
-    while (newest != nullptr)
-      queue.lifo_append(
-        std::exchange(newest, caf_inbox::promote(newest->next)));
-    queue.stop_lifo_append();
+    // CAF's `lifo_append` would do this, but with an invalid cast.
+    auto* oldest = reversed_messages(newest);
+    while (oldest != nullptr)
+      queue.push_back(std::exchange(oldest, caf_inbox::promote(oldest->next)));
   }
   auto res = queue.take_front();
   has_queued_ = !queue.empty();
