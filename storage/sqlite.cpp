@@ -4,6 +4,7 @@
 #include "storage/sqlite_cached_reads.hpp"
 #include "storage/sqlite_inner.hpp"
 #include "storage/sqlite_pages.hpp"
+#include "storage/sqlite_schema.hpp"
 
 #include <sqlite3.h>
 
