@@ -1,6 +1,6 @@
 #include "cluster/batch_wait.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 
 #include <algorithm>

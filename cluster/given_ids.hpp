@@ -3,7 +3,7 @@
 #include "cluster/host_options.hpp"
 #include "messages/basics/id_generator.hpp"
 #include "messages/basics/little_endian.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include "cluster/snapshot.hpp"
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
 #include "messages/log/entries/log_time.hpp"
 #include "messages/log/entries/record.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/little_endian.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
 
 #include <algorithm>
 #include <bitset>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 #include "messages/raft/cluster.hpp"
 
 #include <array>

@@ -6,8 +6,8 @@
 // rebuilds are faster without it.
 
 #include "messages/actors.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/peers/member_list.hpp"

@@ -4,28 +4,24 @@
 # of a library are one unit. So a new source changes only its own unit. Each unit instantiates the
 # same large templates again, so give a unit about 50 to 80 sources, and split it beyond that.
 set(jindou_units
-    "messages/log messages/search messages/tables messages/users"
+    "messages/catalog messages/chat messages/log messages/tables"
     "storage/backup"
     "storage/backup/offsite"
     "storage/state"
-    "storage/state/rules storage/state/reads storage/retention storage/users"
+    "storage/chat"
+    "storage/chat/history storage/chat/search storage/chat/streams storage/chat/users"
     "actors/basics/moderation actors/basics/text"
     "actors/pools"
-    "actors/services"
-    "actors/http/webhooks actors/services/log_feeds actors/services/push_notifications
-     actors/services/reminders"
-    "actors/node_api actors/http/server"
-    "actors/http/api"
-    "actors/http/api/catch_up actors/http/api/conversations actors/http/api/edits
-     actors/http/api/marks actors/http/api/messages actors/http/api/reactions
-     actors/http/api/search actors/http/api/streams actors/http/api/import actors/http/api/json
-     actors/http/api/social"
+    "actors/node_api actors/http/server actors/services"
+    "actors/http/api actors/http/webhooks"
     "actors/inspection"
-    "actors/inspection/commands actors/inspection/files actors/inspection/social
-     actors/inspection/stored actors/inspection/stored_messages"
-    "apps/node/backup apps/node/commands apps/node/files apps/node/move apps/node/repair
-     apps/node/retention apps/node/search apps/node/users"
-    "apps/node/offsite apps/node/restore")
+    "actors/chat"
+    "actors/chat/push actors/chat/reminders actors/chat/presence"
+    "actors/chat/history actors/chat/conversations actors/chat/streams"
+    "actors/chat/groups actors/chat/users actors/chat/invites"
+    "actors/chat/files actors/buckets"
+    "apps/node/backup apps/node/commands"
+    "apps/node/wiring apps/node/move apps/node/repair")
 
 # The preset `asan` is built once for CI, which is quicker with a few very large batches.
 option(JINDOU_UNITS_BY_FOLDER "Group the sources of a unity build by their folders" ON)

@@ -1,6 +1,6 @@
 #include "storage/store_size.hpp"
 
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <filesystem>
 

@@ -1,7 +1,7 @@
-#include "actors/http/api/files/bucket_exchange.hpp"
+#include "actors/buckets/bucket_exchange.hpp"
 
-#include "actors/http/api/files/bucket_xml.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "actors/buckets/bucket_xml.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <utility>
 

@@ -1,14 +1,16 @@
 #pragma once
 
-#include "actors/http/api/files/file_addresses.hpp"
-
 #include <functional>
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 /// A request of the node to the bucket, and what the response means. Pure.
 namespace jindou::actors::http {
+
+using header_list = std::vector<std::pair<std::string, std::string>>;
 
 struct bucket_probe {
   std::string method = {};

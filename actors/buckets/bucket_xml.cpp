@@ -1,8 +1,8 @@
-#include "actors/http/api/files/bucket_xml.hpp"
+#include "actors/buckets/bucket_xml.hpp"
 
-#include "messages/basics/text_encoding.hpp"
-#include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
+#include "messages/text/text_encoding.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <chrono>
 #include <pugixml.hpp>

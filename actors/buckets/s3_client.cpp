@@ -1,7 +1,7 @@
-#include "actors/http/api/files/s3_client.hpp"
+#include "actors/buckets/s3_client.hpp"
 
-#include "actors/http/api/files/s3_retries.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "actors/buckets/s3_retries.hpp"
+#include "messages/text/text_encoding.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <openssl/evp.h>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/files/bucket_exchange.hpp"
-#include "actors/http/api/files/bucket_xml.hpp"
-#include "actors/http/api/files/url_signer.hpp"
+#include "actors/buckets/bucket_exchange.hpp"
+#include "actors/buckets/bucket_xml.hpp"
+#include "actors/buckets/url_signer.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/options.hpp"
 

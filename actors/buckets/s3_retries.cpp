@@ -1,7 +1,7 @@
-#include "actors/http/api/files/s3_retries.hpp"
+#include "actors/buckets/s3_retries.hpp"
 
-#include "actors/http/api/files/bucket_xml.hpp"
-#include "actors/http/api/request_fields.hpp"
+#include "actors/buckets/bucket_xml.hpp"
+#include "messages/system/numbers.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -15,7 +15,8 @@ constexpr std::uint64_t s3_asked_pause_max_s = 60;
 
 std::chrono::milliseconds pause_asked_by(const bucket_response& x) {
   const auto i = x.headers.find("retry-after");
-  const auto seconds = i == x.headers.end() ? 0 : decimal_in(i->second);
+  const auto seconds
+    = i == x.headers.end() ? 0 : parse_number<std::uint64_t>(i->second);
   return std::chrono::seconds{
     std::min(seconds.value_or(0), s3_asked_pause_max_s)};
 }

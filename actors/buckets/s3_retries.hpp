@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/files/bucket_exchange.hpp"
+#include "actors/buckets/bucket_exchange.hpp"
 
 #include <chrono>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "actors/http/api/files/store_kind.hpp"
+#include "actors/buckets/store_kind.hpp"
 
 #include "messages/basics/bucket_url.hpp"
 

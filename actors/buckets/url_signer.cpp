@@ -1,9 +1,9 @@
-#include "actors/http/api/files/url_signer.hpp"
+#include "actors/buckets/url_signer.hpp"
 
-#include "messages/basics/hex.hpp"
-#include "messages/basics/percent_encoding.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/time.hpp"
+#include "messages/text/hex.hpp"
+#include "messages/text/percent_encoding.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <array>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/basics/net/websocket_framing.hpp"
+#include "actors/basics/net/websocket/websocket_framing.hpp"
 #include "actors/gateway/inbox.hpp"
 #include "actors/gateway/json_inbox.hpp"
 #include "actors/gateway/send_pace.hpp"

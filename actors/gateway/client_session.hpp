@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/gateway/client_handshake.hpp"
 #include "actors/gateway/frame_share.hpp"
 #include "actors/gateway/io_loop.hpp"
+#include "actors/gateway/logins/client_handshake.hpp"
 #include "actors/gateway/send_pace.hpp"
 #include "actors/gateway/session_port.hpp"
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/basics/rate_limits/rate_limit.hpp"
+#include "messages/chat/users/exempt_users.hpp"
 #include "messages/options.hpp"
 #include "messages/rate_limits.hpp"
-#include "messages/users/exempt_users.hpp"
 
 #include <algorithm>
 #include <cstddef>

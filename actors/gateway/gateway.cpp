@@ -1,7 +1,7 @@
 #include "actors/gateway/gateway.hpp"
 
 #include "actors/basics/log.hpp"
-#include "actors/basics/net/upgraded_socket.hpp"
+#include "actors/basics/net/websocket/upgraded_socket.hpp"
 #include "actors/gateway/close_waves.hpp"
 #include "actors/gateway/io_loop.hpp"
 #include "actors/gateway/listener.hpp"

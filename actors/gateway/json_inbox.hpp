@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/gateway/inbox.hpp"
-#include "messages/wire/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
 
 #include <cstddef>
 #include <cstdint>

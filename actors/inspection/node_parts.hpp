@@ -16,15 +16,15 @@
 #include "actors/sessions/presence/online_users.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/actors.hpp"
-#include "messages/files/file_page.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_page.hpp"
+#include "messages/chat/files/file_status.hpp"
+#include "messages/chat/push/push_tables.hpp"
+#include "messages/chat/search/search_port.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/peers/member_request.hpp"
 #include "messages/peers/peer_status.hpp"
 #include "messages/raft/raft_snapshot.hpp"
-#include "messages/search/search_port.hpp"
-#include "messages/tables/push_tables.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,20 +1,20 @@
 #include "actors/inspection/shell_command.hpp"
 
+#include "actors/chat/files/inspection/file_commands.hpp"
+#include "actors/chat/history/inspection/message_commands.hpp"
+#include "actors/chat/push/inspection/push_commands.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
-#include "actors/inspection/commands/cluster_commands.hpp"
+#include "actors/inspection/commands/cluster/cluster_commands.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/commands/hold_commands.hpp"
 #include "actors/inspection/commands/live_names.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
 #include "actors/inspection/commands/node_commands.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/commands/trace_commands.hpp"
-#include "actors/inspection/files/file_commands.hpp"
 #include "actors/inspection/history/history_commands.hpp"
-#include "actors/inspection/social/social_commands.hpp"
+#include "actors/inspection/stored/social_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
-#include "actors/inspection/stored_messages/message_commands.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
-#include "actors/inspection/user_events/push_commands.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "actors/node_api/node_call.hpp"
 
 #include "actors/pools/proposals.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <functional>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
+#include "messages/chat/search/message_scan.hpp"
+#include "messages/chat/search/search_port.hpp"
+#include "messages/chat/users/user_export.hpp"
 #include "messages/raft/cluster.hpp"
-#include "messages/search/message_scan.hpp"
-#include "messages/search/search_port.hpp"
-#include "messages/users/user_export.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "actors/node_api/proposal_list.hpp"
 
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 #include "messages/log/entries/record.hpp"
 
 namespace jindou::actors {

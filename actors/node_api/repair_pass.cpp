@@ -1,7 +1,7 @@
 #include "actors/node_api/repair_pass.hpp"
 
-#include "actors/node_api/attention/due_alerts.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/chat/conversations/due_alerts.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <algorithm>
 #include <map>

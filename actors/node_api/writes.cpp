@@ -1,7 +1,7 @@
 #include "actors/node_api/writes.hpp"
 
-#include "actors/node_api/groups/notes.hpp"
-#include "actors/node_api/groups/succession.hpp"
+#include "actors/chat/groups/notes.hpp"
+#include "actors/chat/groups/succession.hpp"
 #include "messages/basics/channel_flags.hpp"
 
 #include <algorithm>

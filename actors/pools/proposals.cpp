@@ -1,6 +1,6 @@
 #include "actors/pools/proposals.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 namespace jindou::actors {
 

@@ -1,6 +1,6 @@
 #include "actors/sessions/frame_encoder.hpp"
 
-#include "actors/basics/net/websocket_framing.hpp"
+#include "actors/basics/net/websocket/websocket_framing.hpp"
 #include "messages/wire/codec.hpp"
 #include "messages/wire/reason.hpp"
 

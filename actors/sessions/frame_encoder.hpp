@@ -4,7 +4,7 @@
 #include "messages/basics/errc.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/wire/frame.hpp"
-#include "messages/wire/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "actors/sessions/session_table.hpp"
 
 #include "actors/basics/salted_hash.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 #include <utility>
 

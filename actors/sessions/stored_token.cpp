@@ -1,6 +1,6 @@
 #include "actors/sessions/stored_token.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <openssl/crypto.h>

@@ -2,7 +2,7 @@
 
 #include "apps/bench/brokers/broker_load.hpp"
 #include "apps/bench/live/live_load.hpp"
-#include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/chat/chat.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "apps/bench/network/echo.hpp"
 #include "apps/bench/network/fanout.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "apps/bench/network/accounts.hpp"
-#include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/chat/chat.hpp"
 #include "apps/bench/network/conductor.hpp"
 
 #include <CLI/App.hpp>

@@ -1,6 +1,6 @@
 #include "apps/cli/output.hpp"
 
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <nlohmann/json.hpp>
 

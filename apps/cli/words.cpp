@@ -1,8 +1,8 @@
 #include "apps/cli/words.hpp"
 
-#include "messages/basics/secret_text.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/secret_text.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <boost/asio/ip/tcp.hpp>

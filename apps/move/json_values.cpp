@@ -1,7 +1,7 @@
 #include "apps/move/json_values.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/percent_encoding.hpp"
+#include "messages/text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>

@@ -1,7 +1,7 @@
 #include "apps/move/report.hpp"
 
 #include "apps/exit_code.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,7 +1,7 @@
 #include "apps/move/storable.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/state/imported.hpp"
+#include "messages/chat/imports/imported.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/start/banner.hpp"
+#include "apps/node/start/banner/banner.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "configs/src/options.hpp"
 #include "messages/basics/result.hpp"

@@ -21,7 +21,7 @@
 #include "apps/node/monitoring/scheduler_probe.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/shutdown_progress.hpp"
-#include "apps/node/start/banner.hpp"
+#include "apps/node/start/banner/banner.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/words_file.hpp"

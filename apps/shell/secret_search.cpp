@@ -2,7 +2,7 @@
 
 #include "configs/src/input/sources.hpp"
 #include "configs/src/parsers/address.hpp"
-#include "messages/basics/secret_text.hpp"
+#include "messages/text/secret_text.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -2,7 +2,7 @@
 
 #include "messages/system/numbers.hpp"
 #include "messages/system/time.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

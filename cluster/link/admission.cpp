@@ -1,7 +1,7 @@
 #include "cluster/link/admission.hpp"
 
 #include "cluster/node_name.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "cluster/link/frame.hpp"
 #include "cluster/link/linked_member.hpp"
 #include "cluster/node_name.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #include "cluster/member/member_status.hpp"
 
 #include "messages/basics/little_endian.hpp"
-#include "messages/basics/visible_text.hpp"
 #include "messages/limits.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <string_view>
 

@@ -9,8 +9,8 @@
 #include "configs/src/table/option_table.hpp"
 #include "configs/src/wukongim/conversion.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <cstdio>
 #include <optional>

@@ -5,10 +5,10 @@
 #include "messages/basics/bucket_url.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/origins.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "messages/policy/number_ranges.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 
 #include "messages/limits.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <array>
 

@@ -1,4 +1,4 @@
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/raft/feature_level.hpp"
 
 #include <algorithm>

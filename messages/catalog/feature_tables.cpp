@@ -1,4 +1,4 @@
-#include "messages/tables/feature_tables.hpp"
+#include "messages/catalog/feature_tables.hpp"
 
 #include "messages/tables/table_checks.hpp"
 

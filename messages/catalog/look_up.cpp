@@ -1,4 +1,4 @@
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 
 #include "messages/basics/channel_id.hpp"
 

@@ -2,8 +2,8 @@
 // nodes of two releases apply the same log. A new table at a released level, or
 // another limit in a released table, would let their replicas diverge.
 
+#include "messages/catalog/feature_tables.hpp"
 #include "messages/raft/feature_level.hpp"
-#include "messages/tables/feature_tables.hpp"
 
 namespace jindou::keyed {
 

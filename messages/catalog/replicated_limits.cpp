@@ -1,9 +1,9 @@
 // Applies the rows of messages/rate_limits.def with the scope `replicated`. The
 // functions are not in their headers, which most sources include.
 
+#include "messages/chat/push/push_tables.hpp"
+#include "messages/chat/reports/report_tables.hpp"
 #include "messages/rate_limits.hpp"
-#include "messages/tables/push_tables.hpp"
-#include "messages/tables/report_tables.hpp"
 
 namespace jindou::keyed {
 

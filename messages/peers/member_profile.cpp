@@ -1,6 +1,6 @@
 #include "messages/peers/member_profile.hpp"
 
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -2,7 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/policy/policy.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 namespace jindou::policy {
 

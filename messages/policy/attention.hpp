@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/fetch_listed_chats.hpp"
+#include "messages/chat/conversations/fetch_listed_chats.hpp"
 #include "messages/pools/views.hpp"
 
 #include <cstdint>

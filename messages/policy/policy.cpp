@@ -4,11 +4,11 @@
 #include "messages/basics/notes_id.hpp"
 #include "messages/options.hpp"
 #include "messages/policy/attention.hpp"
+#include "messages/policy/audience.hpp"
+#include "messages/policy/guests.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/policy/send_rights.hpp"
-#include "messages/users/audience.hpp"
-#include "messages/users/guests.hpp"
-#include "messages/users/read_rule.hpp"
-#include "messages/users/tenants.hpp"
+#include "messages/policy/tenants.hpp"
 
 // The first rule that objects gives the error, so the order of the rules is a
 // part of the released behaviour.

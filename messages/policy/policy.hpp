@@ -2,8 +2,8 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/rejection_cause.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/users/social_rules.hpp"
 
 #include <cstdint>
 #include <string_view>

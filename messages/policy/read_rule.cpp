@@ -1,4 +1,4 @@
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include "messages/basics/channel_id.hpp"
 

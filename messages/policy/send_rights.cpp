@@ -1,7 +1,7 @@
 #include "messages/policy/send_rights.hpp"
 
+#include "messages/chat/groups/social_rules.hpp"
 #include "messages/policy/number_ranges.hpp"
-#include "messages/users/social_rules.hpp"
 
 namespace jindou::moderation {
 

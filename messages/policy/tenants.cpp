@@ -1,4 +1,4 @@
-#include "messages/users/tenants.hpp"
+#include "messages/policy/tenants.hpp"
 
 #include "messages/options.hpp"
 

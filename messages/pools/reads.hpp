@@ -88,7 +88,7 @@ struct fetch_unopened {
 };
 using fetch_unopened_ptr = std::shared_ptr<fetch_unopened>;
 
-struct look_up; // messages/log/queries/look_up.hpp
+struct look_up; // messages/catalog/look_up.hpp
 using look_up_ptr = std::shared_ptr<look_up>;
 struct log_page_request;
 using log_page_request_ptr = std::shared_ptr<log_page_request>;

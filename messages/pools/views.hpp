@@ -2,10 +2,10 @@
 
 #include "messages/basics/hash.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/tables/channel_rows.hpp"
-#include "messages/tables/social_tables.hpp"
 
 #include <cstdint>
 #include <memory>

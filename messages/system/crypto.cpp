@@ -1,7 +1,7 @@
 #include "messages/system/crypto.hpp"
 
 #include "messages/basics/assert.hpp"
-#include "messages/basics/hex.hpp"
+#include "messages/text/hex.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/hmac.h>

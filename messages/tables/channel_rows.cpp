@@ -1,6 +1,6 @@
 #include "messages/tables/channel_rows.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/tables/feature_rows.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/errc.hpp"
-#include "messages/tables/feature_tables.hpp"
+#include "messages/catalog/feature_tables.hpp"
 #include "messages/tables/fetch_rows.hpp"
 #include "messages/tables/table_commands.hpp"
 

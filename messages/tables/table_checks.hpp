@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/feature_tables.hpp"
+#include "messages/catalog/feature_tables.hpp"
 
 #include <algorithm>
 

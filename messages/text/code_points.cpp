@@ -1,4 +1,4 @@
-#include "messages/basics/code_points.hpp"
+#include "messages/text/code_points.hpp"
 
 #include <cstddef>
 #include <utf8proc.h>

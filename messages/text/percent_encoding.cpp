@@ -1,4 +1,4 @@
-#include "messages/basics/percent_encoding.hpp"
+#include "messages/text/percent_encoding.hpp"
 
 #include <cstddef>
 

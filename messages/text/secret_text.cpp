@@ -1,9 +1,9 @@
-#include "messages/basics/secret_text.hpp"
+#include "messages/text/secret_text.hpp"
 
 #include "messages/basics/bytes.hpp"
-#include "messages/basics/hex.hpp"
-#include "messages/basics/text_encoding.hpp"
 #include "messages/system/files.hpp"
+#include "messages/text/hex.hpp"
+#include "messages/text/text_encoding.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <algorithm>

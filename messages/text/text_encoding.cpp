@@ -1,4 +1,4 @@
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/text_encoding.hpp"
 
 namespace jindou {
 

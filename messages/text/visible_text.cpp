@@ -1,6 +1,6 @@
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #include "messages/wire/strict_payload.hpp"
 
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "messages/wire/update_events.hpp"
 
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <cstddef>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "messages/basics/bytes.hpp"
 #include "messages/log/entries/store.hpp"
 #include "storage/schema/tables.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <cstddef>
 #include <span>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/log/entries/store.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <functional>
 

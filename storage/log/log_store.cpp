@@ -3,9 +3,9 @@
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
+#include "storage/chat/history/retention/orphan_scan.hpp"
 #include "storage/log.hpp"
 #include "storage/log/log_store_inner.hpp"
-#include "storage/retention/orphan_scan.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/start/first_rows.hpp"
 

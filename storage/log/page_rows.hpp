@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/log/queries/log_page.hpp"
-#include "storage/log/reader.hpp"
+#include "storage/log/readers/reader.hpp"
 
 namespace jindou::storage {
 

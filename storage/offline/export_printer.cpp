@@ -3,7 +3,7 @@
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/scheduling/thread_names.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 #include "storage/plain_file.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -1,6 +1,6 @@
 #include "storage/repair/covered_log.hpp"
 
-#include "storage/retention/orphan_scan.hpp"
+#include "storage/chat/history/retention/orphan_scan.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/sqlite.hpp"
-#include "storage/sqlite_schema.hpp"
+#include "storage/sqlite/sqlite.hpp"
+#include "storage/sqlite/sqlite_schema.hpp"
 
 #include <cstddef>
 #include <string>

@@ -1,11 +1,11 @@
 #include "storage/schema/schema.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/catalog/feature_tables.hpp"
 #include "messages/scheduling/run_progress.hpp"
-#include "messages/tables/feature_tables.hpp"
+#include "storage/chat/history/revision_rows.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/schema/log_tables.hpp"
-#include "storage/state/formats/revision_rows.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/row_journal/row_entries.hpp"
 

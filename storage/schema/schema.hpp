@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/raft/feature_level.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <array>
 #include <span>

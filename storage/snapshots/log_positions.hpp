@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/schema/replica_rows.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/state/formats/block.hpp"
 
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/log/tail_runs.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/state_change.hpp"
 
 #include <map>

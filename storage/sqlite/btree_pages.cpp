@@ -1,4 +1,4 @@
-#include "storage/btree_pages.hpp"
+#include "storage/sqlite/btree_pages.hpp"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
-#include "messages/basics/hex.hpp"
-#include "storage/sqlite_cached_reads.hpp"
-#include "storage/sqlite_inner.hpp"
-#include "storage/sqlite_pages.hpp"
-#include "storage/sqlite_schema.hpp"
+#include "messages/text/hex.hpp"
+#include "storage/sqlite/sqlite_cached_reads.hpp"
+#include "storage/sqlite/sqlite_inner.hpp"
+#include "storage/sqlite/sqlite_pages.hpp"
+#include "storage/sqlite/sqlite_schema.hpp"
 
 #include <sqlite3.h>
 

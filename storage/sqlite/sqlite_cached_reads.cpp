@@ -1,4 +1,4 @@
-#include "storage/sqlite_cached_reads.hpp"
+#include "storage/sqlite/sqlite_cached_reads.hpp"
 
 #include "messages/basics/assert.hpp"
 #include "messages/scheduling/run_progress.hpp"

@@ -1,7 +1,7 @@
-#include "storage/sqlite_pages.hpp"
+#include "storage/sqlite/sqlite_pages.hpp"
 
-#include "storage/btree_pages.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/btree_pages.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <sqlite3.h>
 

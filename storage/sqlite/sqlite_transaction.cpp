@@ -1,6 +1,6 @@
-#include "storage/sqlite.hpp"
-#include "storage/sqlite_inner.hpp"
-#include "storage/sqlite_wal_buffer.hpp"
+#include "storage/sqlite/sqlite.hpp"
+#include "storage/sqlite/sqlite_inner.hpp"
+#include "storage/sqlite/sqlite_wal_buffer.hpp"
 
 #include <sqlite3.h>
 

@@ -1,4 +1,4 @@
-#include "storage/sqlite_wal_buffer.hpp"
+#include "storage/sqlite/sqlite_wal_buffer.hpp"
 
 #include "messages/basics/assert.hpp"
 #include "messages/scheduling/run_progress.hpp"

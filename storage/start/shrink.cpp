@@ -1,8 +1,8 @@
 #include "storage/start/shrink.hpp"
 
+#include "storage/chat/history/retention/eraser.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
-#include "storage/retention/eraser.hpp"
 #include "storage/schema/page_size.hpp"
 #include "storage/schema/schema.hpp"
 #include "storage/start/data_folder.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/options.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/start/start_report.hpp"
 
 #include <cstdint>

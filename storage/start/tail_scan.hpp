@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/snapshots/unused_reps.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/start/start_report.hpp"
 
 #include <map>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/log/queries/catch_up_queries.hpp"
+#include "messages/chat/conversations/catch_up_queries.hpp"
 
 #include <atomic>
 #include <cstddef>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/raft/raft.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/state/keyed_tables.hpp"
 
 #include <array>

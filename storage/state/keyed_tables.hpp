@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/tables/rows.hpp"
+#include "storage/chat/history/revision_rows.hpp"
 #include "storage/error.hpp"
-#include "storage/state/formats/revision_rows.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -2,7 +2,7 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/state/changed_channels.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/head.hpp"
 #include "storage/state/formats/rows.hpp"

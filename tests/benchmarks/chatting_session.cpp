@@ -1,6 +1,6 @@
 #include "tests/benchmarks/chatting_session.hpp"
 
-#include "apps/bench/network/chat_mix.hpp"
+#include "apps/bench/network/chat/chat_mix.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/wire/codec.hpp"
 

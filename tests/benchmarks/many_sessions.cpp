@@ -1,7 +1,7 @@
 #include "tests/benchmarks/many_sessions.hpp"
 
 #include "actors/basics/steady_ms.hpp"
-#include "actors/gateway/connection_gate.hpp"
+#include "actors/gateway/logins/connection_gate.hpp"
 #include "actors/inspection/sweeper/sweeper.hpp"
 #include "actors/sessions/presence/member_sessions.hpp"
 #include "apps/bench/network/conductor.hpp"

@@ -1,8 +1,8 @@
 #include "tests/benchmarks/product_pools.hpp"
 
 #include "apps/bench/network/accounts.hpp"
-#include "apps/bench/network/chat_accounts.hpp"
-#include "apps/bench/network/chat_mix.hpp"
+#include "apps/bench/network/chat/chat_accounts.hpp"
+#include "apps/bench/network/chat/chat_mix.hpp"
 #include "apps/bench/network/idle.hpp"
 #include "apps/node/node.hpp"
 #include "configs/src/logging/logging.hpp"

@@ -1,11 +1,11 @@
 #include "tests/benchmarks/push_pool.hpp"
 
-#include "actors/pools/channel/subscriber_set.hpp"
+#include "actors/pools/channel/members/subscriber_set.hpp"
 #include "actors/pools/pusher/pusher_pool.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "apps/bench/results/shared_histogram.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
 #include "tests/benchmarks/bare_node.hpp"

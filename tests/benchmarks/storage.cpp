@@ -1,6 +1,6 @@
 #include "tests/benchmarks/storage.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "storage/log/log_store.hpp"
 
 #include <array>

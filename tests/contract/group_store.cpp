@@ -1,6 +1,6 @@
 #include "tests/contract/group_store.hpp"
 
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/start/first_rows.hpp"
 #include "tests/support/edit_options.hpp"
 

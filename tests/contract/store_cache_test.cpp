@@ -1,5 +1,5 @@
-#include "messages/users/erasure_job.hpp"
-#include "storage/sqlite.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/contract/same_state.hpp"
 
 namespace jindou::test {

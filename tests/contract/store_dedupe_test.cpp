@@ -1,5 +1,5 @@
 #include "messages/basics/hash.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/contract/same_state.hpp"
 
 namespace jindou::test {

@@ -1,5 +1,5 @@
 #include "messages/tables/feature_rows.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/contract/same_state.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "actors/http/api/client/client_credentials.hpp"
+#include "actors/http/api/guards/user_rule.hpp"
 #include "actors/http/api/json/json_member.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/user_rule.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "tests/fuzz/target.hpp"
 

@@ -1,8 +1,8 @@
+#include "actors/chat/files/transfers/byte_range.hpp"
+#include "actors/chat/files/transfers/transfer_address.hpp"
 #include "actors/http/server/query.hpp"
-#include "actors/http/server/transfers/byte_range.hpp"
-#include "actors/http/server/transfers/transfer_address.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
 #include "tests/fuzz/target.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-#include "actors/http/api/messages/history_page.hpp"
-#include "actors/http/api/messages/wanted_messages.hpp"
+#include "actors/chat/history/api/history_page.hpp"
+#include "actors/chat/history/api/wanted_messages.hpp"
 #include "actors/http/api/node/connection_list.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"

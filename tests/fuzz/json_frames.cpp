@@ -1,6 +1,6 @@
 #include "messages/wire/codec.hpp"
-#include "messages/wire/json_text.hpp"
-#include "messages/wire/jsonrpc.hpp"
+#include "messages/wire/json/json_text.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
 #include "tests/fuzz/golden.hpp"
 
 #include <nlohmann/json.hpp>

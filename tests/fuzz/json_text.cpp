@@ -1,4 +1,4 @@
-#include "messages/wire/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
 #include "tests/fuzz/golden.hpp"
 
 #include <nlohmann/json.hpp>

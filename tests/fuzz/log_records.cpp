@@ -1,6 +1,6 @@
 #include "tests/fuzz/log_records.hpp"
 
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 #include "tests/support/managed_files.hpp"
 
 #include <algorithm>

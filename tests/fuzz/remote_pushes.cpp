@@ -1,5 +1,5 @@
-#include "actors/pools/channel/push_codec.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/pools/channel/delivery/push_codec.hpp"
+#include "messages/catalog/command.hpp"
 #include "tests/fuzz/target.hpp"
 
 #include <algorithm>

@@ -1,11 +1,11 @@
-#include "actors/http/api/catch_up/sync_cursor.hpp"
-#include "actors/http/api/edits/update_feed.hpp"
+#include "actors/chat/conversations/api/catch_up/sync_cursor.hpp"
+#include "actors/chat/history/api/edits/update_feed.hpp"
+#include "actors/chat/search/api/user_search.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/search/user_search.hpp"
-#include "messages/search/search_payload.hpp"
-#include "messages/search/search_text.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "messages/users/user_export.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/search/search_text.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "messages/chat/users/user_export.hpp"
 #include "tests/fuzz/target.hpp"
 
 #include <algorithm>

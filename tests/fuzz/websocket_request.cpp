@@ -1,4 +1,4 @@
-#include "actors/basics/net/websocket_handshake.hpp"
+#include "actors/basics/net/websocket/websocket_handshake.hpp"
 #include "tests/fuzz/target.hpp"
 
 // The HTTP request with which a WebSocket begins.

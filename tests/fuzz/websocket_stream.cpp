@@ -1,4 +1,4 @@
-#include "actors/basics/net/websocket_framing.hpp"
+#include "actors/basics/net/websocket/websocket_framing.hpp"
 #include "tests/fuzz/golden.hpp"
 
 #include <algorithm>

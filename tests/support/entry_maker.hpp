@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/raft/feature_level.hpp"
 

@@ -3,7 +3,7 @@
 #include "messages/actors.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/little_endian.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/raft/cluster.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/users/user_removal.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
 
 #include <array>
 #include <cstdint>

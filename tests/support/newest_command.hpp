@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/little_endian.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 
 #include <cstdint>

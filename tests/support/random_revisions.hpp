@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/log/state/revision.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/threads/quote_rules.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/threads/quote_rules.hpp"
 #include "tests/support/twin_driver.hpp"
 
 #include <optional>

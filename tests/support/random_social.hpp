@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 #include "tests/support/managed_files.hpp"
 #include "tests/support/twin_driver.hpp"
 

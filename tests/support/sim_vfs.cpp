@@ -1,6 +1,6 @@
 #include "tests/support/sim_vfs.hpp"
 
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <sqlite3.h>
 

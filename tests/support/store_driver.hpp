@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/schema/columns.hpp"
 #include "tests/support/edit_options.hpp"

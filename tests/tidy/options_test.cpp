@@ -65,12 +65,12 @@ std::string readers() {
     if (ends_with(x.path, "pp")
         && (starts_with(x.path, "apps/node/") || starts_with(x.path, "actors/")
             || starts_with(x.path, "storage/")
-            || x.path == "messages/files/file_status.cpp"
+            || x.path == "messages/chat/files/file_status.cpp"
             || x.path == "messages/log/state/duplicate_window.cpp"
-            || x.path == "messages/log/state/retention.cpp"
+            || x.path == "messages/chat/history/retention.cpp"
             || x.path == "messages/policy/send_rights.cpp"
-            || x.path == "messages/users/exempt_users.hpp"
-            || x.path == "messages/users/tenants.cpp"
+            || x.path == "messages/chat/users/exempt_users.hpp"
+            || x.path == "messages/policy/tenants.cpp"
             || starts_with(x.path, "cluster/")))
       all += x.text;
   return all;

@@ -26,53 +26,51 @@ const std::map<std::string, names> may_include{
 
 /// The layers of `actors`, from the lowest. A file belongs to the longest of
 /// these folders that contains it, and includes nothing from a later layer.
-/// actors/README.md shows the same order.
-const std::vector<std::string> actor_layers{
-  "actors/basics/",
-  "actors/basics/json/",
-  "actors/basics/text/",
-  "actors/basics/moderation/",
-  "actors/basics/rate_limits/",
-  "actors/basics/net/",
-  "actors/basics/http_client/",
-  "actors/basics/recording/",
-  "actors/basics/control_state/",
-  "actors/sessions/rules/",
-  "actors/sessions/jwt/",
-  "actors/sessions/",
-  "actors/sessions/presence/",
-  "actors/pools/",
-  "actors/pools/pusher/",
-  "actors/pools/channel/",
-  "actors/pools/user/",
-  "actors/node_api/",
-  "actors/services/",
-  "actors/services/supervision/",
-  "actors/services/repairs/",
-  "actors/services/file_sweeper/",
-  "actors/services/notices/",
-  "actors/services/marks/",
-  "actors/services/watching/",
-  "actors/services/log_feeds/",
-  "actors/services/push_notifications/",
-  "actors/services/expiry/",
-  "actors/http/server/",
-  "actors/http/api/",
-  "actors/http/webhooks/",
-  "actors/services/reminders/",
-  "actors/inspection/",
-  "actors/services/alerts/",
-  "actors/services/admin_actions/",
-  "actors/gateway/",
+/// `*` is any subject. actors/README.md shows the same order.
+const std::vector<std::vector<std::string>> actor_layers{
+  {"actors/basics/"},
+  {"actors/basics/json/"},
+  {"actors/basics/text/"},
+  {"actors/basics/moderation/"},
+  {"actors/basics/rate_limits/"},
+  {"actors/basics/net/"},
+  {"actors/basics/http_client/"},
+  {"actors/basics/recording/"},
+  {"actors/basics/control_state/"},
+  {"actors/buckets/"},
+  {"actors/sessions/rules/"},
+  {"actors/sessions/jwt/"},
+  {"actors/sessions/"},
+  {"actors/sessions/presence/"},
+  {"actors/pools/"},
+  {"actors/pools/pusher/"},
+  {"actors/pools/channel/"},
+  {"actors/pools/user/"},
+  {"actors/node_api/", "actors/chat/*/"},
+  {"actors/services/"},
+  {"actors/services/supervision/"},
+  {"actors/services/repairs/"},
+  {"actors/services/notices/"},
+  {"actors/services/log_feeds/"},
+  {"actors/chat/*/service/"},
+  {"actors/http/server/", "actors/chat/files/transfers/"},
+  {"actors/http/api/", "actors/chat/*/api/"},
+  {"actors/http/webhooks/"},
+  {"actors/chat/reminders/service/"},
+  {"actors/inspection/", "actors/chat/*/inspection/"},
+  {"actors/services/alerts/"},
+  {"actors/services/admin_actions/"},
+  {"actors/gateway/"},
 };
 
 /// Which libraries, by the first part of `<library/header>`?
 const std::map<std::string, names> may_use{
   {"messages", {"caf"}},
   {"messages/tls", {"openssl"}},
-  {"messages/basics", {"caf", "utf8proc.h"}},
-  {"messages/reactions", {"utf8proc.h"}},
-  {"messages/search", {"utf8proc.h"}},
+  {"messages/basics", {"caf"}},
+  {"messages/text", {"utf8proc.h"}},
+  {"messages/chat/reactions", {"utf8proc.h"}},
+  {"messages/chat/search", {"utf8proc.h"}},
   {"messages/system", {"openssl", "boost"}},
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},
@@ -85,6 +83,8 @@ const std::map<std::string, names> may_use{
   {"actors/basics/moderation", {"utf8proc.h"}},
   {"actors/basics/text", {"utf8proc.h"}},
   {"actors/basics/http_client", {"spdlog", "boost", "openssl", "curl"}},
+  {"actors/buckets", {"spdlog", "openssl"}},
+  {"actors/chat", {"spdlog", "boost", "openssl", "nlohmann"}},
   {"actors/http", {"spdlog", "boost", "openssl", "prometheus"}},
   {"actors/http/api/client/openapi", {"nlohmann"}}, // edits a whole document
   {"actors", {"caf", "spdlog", "boost", "openssl", "nlohmann", "prometheus"}},
@@ -97,26 +97,26 @@ const names libraries{"caf",       "openssl",   "nlohmann",   "spdlog",
 
 /// Decisions without actor, clock, socket or disk: std and messages only.
 const names pure_files{
-  "actors/pools/channel/listener_set",
-  "actors/pools/channel/subscriber_set",
+  "actors/pools/channel/delivery/listener_set",
+  "actors/pools/channel/members/subscriber_set",
   "actors/basics/net/address_list",
   "actors/gateway/bulk_line",
   "actors/gateway/inbox",
   "actors/gateway/json_inbox",
-  "actors/gateway/login_admission",
+  "actors/gateway/logins/login_admission",
   "actors/sessions/rules/login_rules",
   "actors/sessions/outbox",
   "actors/basics/net/proxy_header",
   "actors/sessions/unacked",
-  "actors/basics/net/websocket_framing",
-  "actors/basics/net/websocket_handshake",
+  "actors/basics/net/websocket/websocket_framing",
+  "actors/basics/net/websocket/websocket_handshake",
   "actors/http/api/json/json_body",
   "actors/http/server/query",
-  "actors/http/api/channels/channel_requests",
-  "actors/http/api/messages/command_requests",
-  "actors/http/api/messages/due_commands",
-  "actors/http/api/messages/send_requests",
-  "actors/http/api/users/user_requests",
+  "actors/chat/groups/api/channel_requests",
+  "actors/chat/history/api/command_requests",
+  "actors/chat/history/api/due_commands",
+  "actors/chat/history/api/send_requests",
+  "actors/chat/users/api/user_requests",
   "actors/sessions/presence/presence_feed",
   "actors/sessions/presence/presence_state",
   "actors/sessions/presence/presence_update",
@@ -127,10 +127,10 @@ const names pure_files{
   "actors/sessions/rules/device_policy",
   "actors/pools/user/subscriptions",
   "actors/pools/waiting_line",
-  "actors/services/watching/last_seen_memory",
-  "actors/services/watching/online_tracker",
-  "actors/services/watching/watch_command",
-  "actors/services/watching/watch_table",
+  "actors/chat/presence/service/last_seen_memory",
+  "actors/chat/presence/service/online_tracker",
+  "actors/chat/presence/service/watch_command",
+  "actors/chat/presence/service/watch_table",
   "cluster/flush_queue",
   "cluster/host",
   "cluster/raft/core",
@@ -152,7 +152,7 @@ const names pure_files{
 /// What a pure file may use all the same: functions without state.
 const std::map<std::string, names> pure_may_use{
   {"actors/basics/net/address_list", {"boost"}}, // reads addresses
-  {"actors/basics/net/websocket_handshake",
+  {"actors/basics/net/websocket/websocket_handshake",
    {"boost", "openssl"}}, // HTTP, SHA-1
   {"actors/sessions/rules/device_policy",
    {"openssl"}}, // compares in constant time
@@ -232,10 +232,13 @@ std::size_t layer_of(const std::string& path) {
   auto res = actor_layers.size();
   std::size_t longest = 0;
   for (std::size_t i = 0; i < actor_layers.size(); ++i)
-    if (starts_with(path, actor_layers[i])
-        && actor_layers[i].size() > longest) {
-      longest = actor_layers[i].size();
-      res = i;
+    for (auto folder : actor_layers[i]) {
+      if (const auto star = folder.find('*'); star != std::string::npos)
+        folder.replace(star, 1, subject_of(path));
+      if (starts_with(path, folder) && folder.size() >= longest) {
+        longest = folder.size();
+        res = i;
+      }
     }
   return res;
 }
@@ -245,9 +248,9 @@ std::string layer_fault(const std::string& path, const std::string& wanted) {
   const auto other = layer_of(wanted);
   if (std::max(own, other) == actor_layers.size())
     return "a file of actors must be in one of its layers";
-  return other <= own
-           ? ""
-           : actor_layers[own] + " must not include " + actor_layers[other];
+  return other <= own ? ""
+                      : actor_layers[own][0] + " must not include "
+                          + actor_layers[other][0];
 }
 
 /// Says why `path` must not include "wanted", or "".
@@ -335,21 +338,24 @@ TEST(rooms_test, finds_an_include_from_a_higher_layer_of_actors) {
     return layer_fault("actors/" + from + "/x.cpp", "actors/" + to + "/y.hpp");
   };
   EXPECT_NE(fault("sessions/jwt", "node_api"), "");
-  EXPECT_NE(fault("pools/user", "services/marks"), "");
+  EXPECT_NE(fault("pools/user", "chat/marks/service"), "");
   EXPECT_NE(fault("pools", "pools/user"), "");
-  EXPECT_NE(fault("services/push_notifications/providers", "http/webhooks"),
-            "");
+  EXPECT_NE(fault("chat/push/service/providers", "http/webhooks"), "");
+  EXPECT_NE(fault("chat/files", "chat/files/api"), "");
+  EXPECT_NE(fault("chat/polls/api", "chat/reminders/service"), "");
   EXPECT_NE(fault("new_one", "basics"), "");
-  EXPECT_EQ(fault("http/api/push", "services/push_notifications"), "");
+  EXPECT_EQ(fault("chat/push/api", "chat/push/service"), "");
+  EXPECT_EQ(fault("chat/reminders/service", "http/webhooks"), "");
 }
 
-TEST(rooms_test, keeps_actors_in_eight_folders) {
+TEST(rooms_test, keeps_actors_in_ten_folders) {
   names entries;
   for (auto& x : cpp_sources())
     if (first_part(x.path) == "actors")
       entries.insert(first_part(x.path.substr(x.path.find('/') + 1)));
-  EXPECT_EQ(entries, (names{"basics", "gateway", "http", "inspection",
-                            "node_api", "pools", "services", "sessions"}));
+  EXPECT_EQ(entries,
+            (names{"basics", "buckets", "chat", "gateway", "http", "inspection",
+                   "node_api", "pools", "services", "sessions"}));
 }
 
 TEST(rooms_test, allows_what_the_table_allows) {

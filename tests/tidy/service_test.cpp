@@ -17,8 +17,8 @@ std::string setting(const std::string& name) {
 }
 
 TEST(service_test, found_no_address_of_the_machine) {
-  ASSERT_TRUE(
-    contains(text_of("apps/node/start/told_address.cpp"), "getifaddrs("));
+  ASSERT_TRUE(contains(text_of("apps/node/start/banner/told_address.cpp"),
+                       "getifaddrs("));
   auto families = setting("RestrictAddressFamilies");
   EXPECT_TRUE(contains(families, "AF_INET "));
   EXPECT_TRUE(contains(families, "AF_NETLINK")) << "glibc asks the kernel so";

@@ -29,7 +29,7 @@ const std::vector<size_exception> function_exceptions{
   {"actors/services/service_table.hpp", "one table has a row for each service"},
   {"messages/basics/errc.cpp",
    "one switch names all errors; -Wswitch completes it"},
-  {"messages/log/commands/command_traits.hpp",
+  {"messages/catalog/command_traits.hpp",
    "one table has a row for each command"},
   {"messages/pools/event.cpp",
    "one switch names all events; -Wswitch completes it"},

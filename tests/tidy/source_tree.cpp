@@ -126,6 +126,14 @@ std::string without_comment(const std::string& line) {
   return line;
 }
 
+std::string subject_of(const std::string& path) {
+  const auto rest = path.substr(path.find('/') + 1);
+  const std::string chat = "chat/";
+  return starts_with(rest, chat)
+           ? rest.substr(chat.size(), rest.find('/', chat.size()) - chat.size())
+           : "";
+}
+
 bool starts_with(std::string_view text, std::string_view begin) {
   return text.substr(0, begin.size()) == begin;
 }

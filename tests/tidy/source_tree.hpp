@@ -36,6 +36,10 @@ std::string finding(const std::string& path, std::size_t line,
 /// Cuts a `//` comment off; a `//` inside a text stays.
 std::string without_comment(const std::string& line);
 
+/// Returns "polls" for a file below `storage/chat/polls`, and "" for a file of
+/// no subject.
+std::string subject_of(const std::string& path);
+
 bool starts_with(std::string_view text, std::string_view begin);
 bool ends_with(std::string_view text, std::string_view end);
 bool contains(std::string_view text, std::string_view part);

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/bytes.hpp"
-#include "messages/basics/hex.hpp"
+#include "messages/text/hex.hpp"
 
 #include <nlohmann/json.hpp>
 

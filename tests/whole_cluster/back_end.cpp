@@ -1,6 +1,6 @@
 #include "tests/whole_cluster/back_end.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

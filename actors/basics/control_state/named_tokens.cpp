@@ -1,6 +1,6 @@
 #include "actors/basics/control_state/named_tokens.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <openssl/sha.h>
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "messages/basics/manager_token_prefix.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/raft/cache_validity.hpp"
-#include "messages/users/manager_token_prefix.hpp"
 
 #include <map>
 #include <memory>

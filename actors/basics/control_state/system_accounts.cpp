@@ -1,6 +1,6 @@
 #include "actors/basics/control_state/system_accounts.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <mutex>
 

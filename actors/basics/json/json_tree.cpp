@@ -1,6 +1,6 @@
 #include "actors/basics/json/json_tree.hpp"
 
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #include "actors/basics/moderation/back_end_types.hpp"
 
 #include "actors/basics/moderation/lenient_types.hpp"
-#include "messages/threads/card.hpp"
-#include "messages/users/group_line_type.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
+#include "messages/chat/threads/card.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 namespace jindou::moderation {

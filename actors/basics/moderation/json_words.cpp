@@ -1,6 +1,6 @@
 #include "actors/basics/moderation/json_words.hpp"
 
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "actors/basics/moderation/lenient_types.hpp"
 
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <algorithm>

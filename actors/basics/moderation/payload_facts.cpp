@@ -1,8 +1,8 @@
 #include "actors/basics/moderation/payload_facts.hpp"
 
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <utility>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "actors/basics/moderation/payload_reading.hpp"
 
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <array>

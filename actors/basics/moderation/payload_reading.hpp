@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/basics/moderation/payload_facts.hpp"
-#include "messages/reactions/mentions.hpp"
-#include "messages/threads/reply_claim.hpp"
+#include "messages/chat/conversations/mentions.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <optional>

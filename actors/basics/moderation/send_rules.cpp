@@ -3,8 +3,8 @@
 #include "actors/basics/moderation/payload_facts.hpp"
 #include "actors/basics/moderation/shown_markdown.hpp"
 #include "actors/basics/moderation/word_list.hpp"
+#include "messages/chat/threads/quotes.hpp"
 #include "messages/policy/number_ranges.hpp"
-#include "messages/threads/quotes.hpp"
 
 namespace jindou::moderation {
 

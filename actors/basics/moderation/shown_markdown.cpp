@@ -1,7 +1,7 @@
 #include "actors/basics/moderation/shown_markdown.hpp"
 
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,6 +1,6 @@
 #include "actors/basics/moderation/word_forms.hpp"
 
-#include "messages/search/text_folder.hpp"
+#include "messages/chat/search/text_folder.hpp"
 
 #include <algorithm>
 #include <cstdint>

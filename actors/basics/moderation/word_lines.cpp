@@ -2,8 +2,8 @@
 
 #include "actors/basics/moderation/json_words.hpp"
 #include "actors/basics/moderation/word_forms.hpp"
-#include "messages/basics/text_encoding.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/text/text_encoding.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <optional>

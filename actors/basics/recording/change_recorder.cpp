@@ -1,7 +1,7 @@
 #include "actors/basics/recording/change_recorder.hpp"
 
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 #include "messages/peers/member_list.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "actors/basics/recording/upload_history.hpp"
 
 #include "actors/basics/recording/user_history.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 namespace jindou::actors {
 

@@ -3,9 +3,9 @@
 #include "actors/basics/recording/history_pool.hpp"
 #include "actors/basics/recording/upload_history.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/limits.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/erasure_job.hpp"
 
 #include <algorithm>
 #include <chrono>

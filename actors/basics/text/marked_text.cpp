@@ -1,7 +1,7 @@
 #include "actors/basics/text/marked_text.hpp"
 
-#include "messages/basics/code_points.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/text/code_points.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <utf8proc.h>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/push_facts.hpp"
+#include "messages/chat/push/push_facts.hpp"
 
 #include <cstddef>
 #include <cstdint>

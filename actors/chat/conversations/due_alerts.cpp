@@ -1,8 +1,8 @@
-#include "actors/node_api/attention/due_alerts.hpp"
+#include "actors/chat/conversations/due_alerts.hpp"
 
-#include "actors/node_api/attention/unread.hpp"
+#include "actors/chat/conversations/unread.hpp"
 #include "actors/node_api/reads.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <utility>

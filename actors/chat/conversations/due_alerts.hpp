@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/tables/alert_tables.hpp"
+#include "messages/chat/conversations/alert_tables.hpp"
 
 #include <string>
 #include <vector>

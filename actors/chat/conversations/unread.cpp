@@ -1,4 +1,4 @@
-#include "actors/node_api/attention/unread.hpp"
+#include "actors/chat/conversations/unread.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
-#include "actors/node_api/files/deletion_pause.hpp"
+#include "actors/chat/files/deletion_pause.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/state/content_epoch.hpp"
 #include "messages/system/numbers.hpp"
 

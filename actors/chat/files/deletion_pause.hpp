@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 
 #include <cstdint>
 

@@ -1,6 +1,6 @@
-#include "actors/node_api/files/erased_files.hpp"
+#include "actors/chat/files/erased_files.hpp"
 
-#include "actors/node_api/files/hold_writes.hpp"
+#include "actors/chat/files/hold_writes.hpp"
 
 #include <algorithm>
 #include <functional>

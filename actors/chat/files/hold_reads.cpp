@@ -1,4 +1,4 @@
-#include "actors/node_api/files/hold_reads.hpp"
+#include "actors/chat/files/hold_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
 

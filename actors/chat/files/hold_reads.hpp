@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/files/file_queries.hpp"
+#include "messages/chat/files/file_queries.hpp"
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/node_api/files/hold_writes.hpp"
+#include "actors/chat/files/hold_writes.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "actors/node_api/files/hold_writes.hpp"
+#include "actors/chat/files/hold_writes.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/cache_validity.hpp"
 

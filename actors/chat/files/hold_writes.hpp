@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/node_api/files/hold_reads.hpp"
-#include "messages/files/file_commands.hpp"
+#include "actors/chat/files/hold_reads.hpp"
+#include "messages/chat/files/file_commands.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,9 +1,9 @@
-#include "actors/node_api/files/upload_holds.hpp"
+#include "actors/chat/files/upload_holds.hpp"
 
+#include "actors/chat/files/hold_reads.hpp"
 #include "actors/node_api/access/policy_reads.hpp"
-#include "actors/node_api/files/hold_reads.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <utility>
 

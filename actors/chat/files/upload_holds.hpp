@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/files/uploader.hpp"
+#include "messages/chat/files/uploader.hpp"
 #include "messages/options.hpp"
 
 #include <string>

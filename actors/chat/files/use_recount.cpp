@@ -1,9 +1,9 @@
-#include "actors/node_api/files/use_recount.hpp"
+#include "actors/chat/files/use_recount.hpp"
 
 #include "actors/node_api/reads.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
 
 #include <algorithm>
 #include <utility>

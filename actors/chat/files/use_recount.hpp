@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/node_api/files/hold_reads.hpp"
+#include "actors/chat/files/hold_reads.hpp"
 #include "messages/log/queries/browse.hpp"
 
 #include <deque>

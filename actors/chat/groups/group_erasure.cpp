@@ -1,9 +1,9 @@
-#include "actors/node_api/erasure/group_erasure.hpp"
+#include "actors/chat/groups/group_erasure.hpp"
 
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/tables/erased_group_row.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/groups/tables/erased_group_row.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 
 #include <cstddef>
 #include <optional>

@@ -1,7 +1,7 @@
-#include "actors/node_api/groups/label_reads.hpp"
+#include "actors/chat/groups/label_reads.hpp"
 
 #include "actors/node_api/reads.hpp"
-#include "messages/users/labels.hpp"
+#include "messages/chat/groups/labels.hpp"
 
 #include <algorithm>
 #include <utility>

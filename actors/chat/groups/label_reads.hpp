@@ -8,7 +8,8 @@
 #include <string>
 #include <vector>
 
-/// Reads the labels of groups, as label lists (`messages/users/labels.hpp`).
+/// Reads the labels of groups, as label lists
+/// (`messages/chat/groups/labels.hpp`).
 namespace jindou::actors {
 
 /// Returns the label lists in the order of `channels`. It reads nothing for a

@@ -1,4 +1,4 @@
-#include "actors/node_api/groups/notes.hpp"
+#include "actors/chat/groups/notes.hpp"
 
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/tables/staff_row.hpp"
+#include "messages/chat/groups/tables/staff_row.hpp"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
-#include "actors/node_api/groups/sanctions.hpp"
+#include "actors/chat/groups/sanctions.hpp"
 
-#include "messages/log/queries/fetch_sanctions.hpp"
+#include "messages/chat/groups/fetch_sanctions.hpp"
 
 #include <algorithm>
 #include <span>

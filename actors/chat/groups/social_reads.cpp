@@ -1,4 +1,4 @@
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 
 #include <algorithm>
 #include <span>

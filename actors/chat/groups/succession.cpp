@@ -1,8 +1,8 @@
-#include "actors/node_api/groups/succession.hpp"
+#include "actors/chat/groups/succession.hpp"
 
-#include "actors/node_api/groups/social_reads.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/users/succession.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/groups/succession.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "messages/pools/history.hpp"
 
 #include <optional>

@@ -1,4 +1,4 @@
-#include "actors/node_api/history/message_search.hpp"
+#include "actors/chat/history/message_search.hpp"
 
 #include "actors/node_api/reads.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/node_api/history/message_query.hpp"
+#include "actors/chat/history/message_query.hpp"
 #include "actors/node_api/node_call.hpp"
 
 #include <functional>

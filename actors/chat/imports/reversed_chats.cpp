@@ -1,14 +1,14 @@
-#include "actors/node_api/history/reversed_chats.hpp"
+#include "actors/chat/imports/reversed_chats.hpp"
 
-#include "actors/node_api/attention/unread.hpp"
+#include "actors/chat/conversations/unread.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/state/imported.hpp"
-#include "messages/log/state/revision.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "messages/chat/imports/imported.hpp"
+#include "messages/chat/threads/quotes.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/threads/quotes.hpp"
-#include "messages/threads/reply_claim.hpp"
 
 #include <algorithm>
 #include <string>

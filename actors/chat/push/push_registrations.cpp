@@ -1,8 +1,8 @@
-#include "actors/node_api/attention/push_registrations.hpp"
+#include "actors/chat/push/push_registrations.hpp"
 
-#include "messages/basics/hex.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/tables/push_tables.hpp"
+#include "messages/chat/push/push_tables.hpp"
 
 #include <cstdint>
 #include <string>

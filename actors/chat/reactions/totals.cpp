@@ -1,8 +1,8 @@
-#include "actors/node_api/history/totals.hpp"
+#include "actors/chat/reactions/totals.hpp"
 
-#include "messages/polls/poll.hpp"
-#include "messages/reactions/reaction_totals.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/chat/polls/poll.hpp"
+#include "messages/chat/reactions/reaction_totals.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <utility>
 

@@ -1,11 +1,11 @@
-#include "actors/node_api/reports/message_removal.hpp"
+#include "actors/chat/reports/message_removal.hpp"
 
-#include "actors/node_api/files/hold_writes.hpp"
-#include "actors/node_api/history/quote_removal.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/state/revision.hpp"
+#include "actors/chat/files/hold_writes.hpp"
+#include "actors/chat/threads/quote_removal.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "messages/chat/history/revision.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <bit>

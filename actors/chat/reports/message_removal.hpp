@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/node_api/files/hold_reads.hpp"
+#include "actors/chat/files/hold_reads.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "messages/log/commands/revision_commands.hpp"
+#include "messages/chat/history/revision_commands.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <cstddef>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/chat/reports/report.hpp"
+#include "actors/chat/reports/report_selection.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "actors/node_api/reports/report.hpp"
-#include "actors/node_api/reports/report_selection.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/feature_level.hpp"

@@ -1,13 +1,13 @@
-#include "actors/node_api/reports/report_reads.hpp"
+#include "actors/chat/reports/report_reads.hpp"
 
 #include "actors/basics/log.hpp"
-#include "actors/node_api/files/hold_reads.hpp"
-#include "actors/node_api/reports/report_queue.hpp"
-#include "actors/node_api/reports/report_rows.hpp"
-#include "actors/node_api/reports/report_search.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/files/file_keys.hpp"
+#include "actors/chat/files/hold_reads.hpp"
+#include "actors/chat/reports/report_queue.hpp"
+#include "actors/chat/reports/report_rows.hpp"
+#include "actors/chat/reports/report_search.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,8 +1,8 @@
-#include "actors/node_api/reports/report_rows.hpp"
+#include "actors/chat/reports/report_rows.hpp"
 
-#include "messages/basics/hex.hpp"
-#include "messages/files/payload_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/node_api/reports/report.hpp"
-#include "messages/log/commands/report_commands.hpp"
-#include "messages/log/queries/report_queries.hpp"
+#include "actors/chat/reports/report.hpp"
+#include "messages/chat/reports/report_commands.hpp"
+#include "messages/chat/reports/report_queries.hpp"
 
 #include <optional>
 #include <string>

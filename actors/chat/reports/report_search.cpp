@@ -1,6 +1,6 @@
-#include "actors/node_api/reports/report_search.hpp"
+#include "actors/chat/reports/report_search.hpp"
 
-#include "actors/node_api/reports/report_queue.hpp"
+#include "actors/chat/reports/report_queue.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,11 +1,11 @@
-#include "actors/node_api/reports/user_purge.hpp"
+#include "actors/chat/reports/user_purge.hpp"
 
-#include "actors/node_api/files/hold_writes.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/files/hold_writes.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/reports/message_removal.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/node_api/reports/message_removal.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 

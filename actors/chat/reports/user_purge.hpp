@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/reports/report.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "actors/node_api/reports/report.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <cstddef>

@@ -1,10 +1,10 @@
-#include "actors/node_api/history/presses.hpp"
+#include "actors/chat/threads/presses.hpp"
 
-#include "actors/node_api/history/message_search.hpp"
-#include "messages/log/queries/access_queries.hpp"
+#include "actors/chat/history/message_search.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
+#include "messages/policy/access_queries.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/threads/reply_claim.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
+#include "messages/chat/threads/card_state.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/threads/card_state.hpp"
 
 #include <cstdint>
 #include <optional>

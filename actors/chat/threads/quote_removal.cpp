@@ -1,10 +1,10 @@
-#include "actors/node_api/history/quote_removal.hpp"
+#include "actors/chat/threads/quote_removal.hpp"
 
 #include "actors/node_api/reads.hpp"
-#include "messages/basics/number_list.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/threads/quotes.hpp"
 #include "messages/raft/cache_validity.hpp"
-#include "messages/threads/quotes.hpp"
+#include "messages/text/number_list.hpp"
 
 #include <string>
 #include <utility>

@@ -1,10 +1,10 @@
-#include "actors/node_api/erasure/erasure.hpp"
+#include "actors/chat/users/erasure.hpp"
 
-#include "actors/node_api/access/kept_bans.hpp"
+#include "actors/chat/users/kept_bans.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/chat/users/kept_ban.hpp"
+#include "messages/chat/users/revocation.hpp"
 #include "messages/policy/sanctions.hpp"
-#include "messages/users/kept_ban.hpp"
-#include "messages/users/revocation.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,7 +1,7 @@
-#include "actors/node_api/access/kept_bans.hpp"
+#include "actors/chat/users/kept_bans.hpp"
 
 #include "actors/node_api/writes.hpp"
-#include "messages/users/kept_ban.hpp"
+#include "messages/chat/users/kept_ban.hpp"
 
 #include <utility>
 #include <vector>

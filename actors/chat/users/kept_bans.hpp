@@ -5,7 +5,8 @@
 #include <cstdint>
 #include <string>
 
-/// Reads and lifts the bans of erased users (`messages/users/kept_ban.hpp`).
+/// Reads and lifts the bans of erased users
+/// (`messages/chat/users/kept_ban.hpp`).
 namespace jindou::actors {
 
 /// Returns those of `flags` that are kept.

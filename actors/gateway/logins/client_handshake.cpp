@@ -1,9 +1,9 @@
-#include "actors/gateway/client_handshake.hpp"
+#include "actors/gateway/logins/client_handshake.hpp"
 
 #include "actors/basics/net/forwarded_client.hpp"
 #include "actors/basics/net/proxy_header.hpp"
-#include "actors/basics/net/upgraded_socket.hpp"
-#include "actors/basics/net/websocket_handshake.hpp"
+#include "actors/basics/net/websocket/upgraded_socket.hpp"
+#include "actors/basics/net/websocket/websocket_handshake.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/gateway/connection_gate.hpp"
+#include "actors/gateway/logins/connection_gate.hpp"
 
 #include <algorithm>
 #include <utility>

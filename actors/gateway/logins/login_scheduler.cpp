@@ -1,4 +1,4 @@
-#include "actors/gateway/login_scheduler.hpp"
+#include "actors/gateway/logins/login_scheduler.hpp"
 
 #include "actors/basics/steady_ms.hpp"
 #include "actors/gateway/client_session.hpp"

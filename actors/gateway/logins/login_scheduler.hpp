@@ -2,7 +2,7 @@
 
 #include "actors/basics/net/socket_poller.hpp"
 #include "actors/gateway/gateway_options.hpp"
-#include "actors/gateway/login_admission.hpp"
+#include "actors/gateway/logins/login_admission.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,16 +1,16 @@
 #pragma once
 
 #include "actors/basics/synchronized.hpp"
+#include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/history/api/synced_commands.hpp"
 #include "actors/http/api/api_error.hpp"
 #include "actors/http/api/caller.hpp"
 #include "actors/http/api/http_options.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/messages/synced_commands.hpp"
 #include "actors/http/server/http_service.hpp"
 #include "actors/node_api/access/policy_reads.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "messages/reactions/reaction_queries.hpp"
+#include "messages/chat/reactions/reaction_queries.hpp"
 
 #include <map>
 #include <memory>

@@ -10,8 +10,8 @@
 #include "actors/pools/user/veto.hpp"
 #include "actors/sessions/presence/online_users.hpp"
 #include "messages/basics/reply.hpp"
-#include "messages/files/file_page.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_page.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/raft/feature_level.hpp"
 

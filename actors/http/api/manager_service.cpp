@@ -4,17 +4,17 @@
 #include "actors/http/api/manager_service.hpp"
 
 #include "actors/basics/log.hpp"
+#include "actors/chat/imports/api/move_gate.hpp"
 #include "actors/http/api/absent_routes.hpp"
 #include "actors/http/api/console/console_service.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/demo/demo_service.hpp"
-#include "actors/http/api/import/move_gate.hpp"
-#include "actors/http/api/login_uid_rule.hpp"
+#include "actors/http/api/guards/login_uid_rule.hpp"
+#include "actors/http/api/guards/tokenless_guard.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/tokenless_guard.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/sessions/stored_token.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <exception>
 #include <memory>

@@ -2,11 +2,11 @@
 
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/groups/labels.hpp"
 #include "messages/limits.hpp"
+#include "messages/policy/guests.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/guests.hpp"
-#include "messages/users/labels.hpp"
-#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/http/api/guards/user_rule.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "actors/http/api/user_rule.hpp"
 
 #include <optional>
 #include <span>

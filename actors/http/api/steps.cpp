@@ -2,7 +2,7 @@
 
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/side_thread.hpp"
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
 
 #include <memory>
 

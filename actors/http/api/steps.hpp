@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/policy_check.hpp"
+#include "actors/http/api/guards/policy_check.hpp"
 #include "actors/http/api/route.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <cstddef>
 #include <functional>

@@ -4,11 +4,11 @@
 #include "actors/basics/net/parser_input.hpp"
 #include "actors/basics/net/request_start.hpp"
 #include "actors/basics/net/tls_stream.hpp"
-#include "actors/http/server/public_paths.hpp"
-#include "actors/http/server/public_port.hpp"
+#include "actors/chat/files/transfers/file_transfer.hpp"
+#include "actors/http/server/public/public_paths.hpp"
+#include "actors/http/server/public/public_port.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/http/server/request_head.hpp"
-#include "actors/http/server/transfers/file_transfer.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <boost/asio/redirect_error.hpp>

@@ -2,12 +2,12 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/basics/steady_ms.hpp"
+#include "actors/chat/files/transfers/transfer_rules.hpp"
 #include "actors/http/server/http_connection.hpp"
 #include "actors/http/server/send_buffer.hpp"
-#include "actors/http/server/transfers/transfer_rules.hpp"
 #include "messages/basics/origins.hpp"
-#include "messages/basics/visible_text.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>

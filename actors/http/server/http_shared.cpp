@@ -3,7 +3,7 @@
 #include "actors/basics/log.hpp"
 #include "actors/basics/net/forwarded_client.hpp"
 #include "actors/basics/steady_ms.hpp"
-#include "actors/http/server/public_paths.hpp"
+#include "actors/http/server/public/public_paths.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 

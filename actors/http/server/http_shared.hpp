@@ -5,12 +5,12 @@
 #include "actors/basics/net/asio_gate.hpp"
 #include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/basics/synchronized.hpp"
+#include "actors/chat/files/transfers/transfer_service.hpp"
 #include "actors/http/server/arrival_clock.hpp"
 #include "actors/http/server/connection_places.hpp"
 #include "actors/http/server/http_listener.hpp"
 #include "actors/http/server/http_service.hpp"
-#include "actors/http/server/proxy_check.hpp"
-#include "actors/http/server/transfers/transfer_service.hpp"
+#include "actors/http/server/public/proxy_check.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 

@@ -1,6 +1,6 @@
 #include "actors/http/server/query.hpp"
 
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 

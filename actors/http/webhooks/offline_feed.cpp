@@ -1,10 +1,10 @@
 #include "actors/http/webhooks/offline_feed.hpp"
 
-#include "actors/http/api/json/message_json.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/webhooks/offline_body.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
-#include "messages/log/state/sent_id.hpp"
+#include "messages/chat/history/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "actors/http/webhooks/verdicts.hpp"
 
-#include "messages/basics/hex.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/base64.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <array>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "actors/inspection/alerts/alert_feed.hpp"
 
 #include "actors/inspection/alerts/advice.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

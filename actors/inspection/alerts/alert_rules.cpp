@@ -1,7 +1,7 @@
 #include "actors/inspection/alerts/alert_rules.hpp"
 
 #include "actors/inspection/alerts/alert_table.hpp"
-#include "actors/inspection/alerts/clock_offsets.hpp"
+#include "actors/inspection/alerts/cluster/clock_offsets.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/inspection/alerts/cluster_figures.hpp"
-#include "actors/inspection/alerts/member_trend.hpp"
+#include "actors/inspection/alerts/cluster/cluster_figures.hpp"
+#include "actors/inspection/alerts/cluster/member_trend.hpp"
 #include "actors/inspection/alerts/trend.hpp"
 
 #include <array>

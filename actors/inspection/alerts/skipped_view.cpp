@@ -1,7 +1,7 @@
 #include "actors/inspection/alerts/skipped_view.hpp"
 
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -1,17 +1,17 @@
 #include "actors/inspection/commands/inquiry.hpp"
 
 #include "actors/basics/recording/hold.hpp"
+#include "actors/chat/history/message_search.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/stored/receiver_reads.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/trace_queries/why_table.hpp"
-#include "actors/node_api/history/message_search.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/pools/channel/channel_options.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/read_rule.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,11 +1,11 @@
 #include "actors/inspection/history/action_list.hpp"
 
+#include "actors/chat/reports/inspection/report_tables.hpp"
+#include "actors/chat/reports/report_rows.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/stored/report_tables.hpp"
-#include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/erasure_job.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,7 +1,7 @@
 // The `backups` command. It shows what the backup service has last seen on the
 // disk, so it never waits for the disk.
 
-#include "actors/inspection/alerts/cluster_copy.hpp"
+#include "actors/inspection/alerts/cluster/cluster_copy.hpp"
 #include "actors/inspection/figures.hpp"
 #include "actors/inspection/history/dated_page.hpp"
 #include "actors/inspection/history/history_commands.hpp"

@@ -2,7 +2,7 @@
 // to the members and merges their responses.
 
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/cluster_commands.hpp"
+#include "actors/inspection/commands/cluster/cluster_commands.hpp"
 #include "actors/inspection/port/merged_actor.hpp"
 #include "actors/inspection/port/merged_tap.hpp"
 #include "actors/inspection/port/merged_why.hpp"

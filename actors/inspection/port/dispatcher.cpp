@@ -3,8 +3,8 @@
 #include "actors/basics/log.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/history/action_list.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/erasure_job.hpp"
 
 #include <openssl/crypto.h>
 

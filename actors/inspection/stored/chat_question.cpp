@@ -1,4 +1,4 @@
-#include "actors/inspection/social/chat_question.hpp"
+#include "actors/inspection/stored/chat_question.hpp"
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/queries/presence_queries.hpp"
-#include "messages/marks/receipt.hpp"
+#include "messages/chat/marks/receipt.hpp"
+#include "messages/chat/presence/presence_queries.hpp"
 
 #include <string_view>
 

@@ -3,8 +3,8 @@
 #include "actors/node_api/name_before.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 
-#include "actors/inspection/commands/member_commands.hpp"
-#include "messages/basics/hex.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
+#include "messages/text/hex.hpp"
 
 #include <utility>
 

@@ -1,11 +1,11 @@
 #include "actors/pools/channel/change_router.hpp"
 
 #include "actors/basics/steady_ms.hpp"
-#include "actors/pools/channel/revisions/revision_events.hpp"
+#include "actors/pools/channel/delivery/revision_events.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/changes/apply_observer.hpp"
-#include "messages/log/commands/command.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <utility>

@@ -2,10 +2,10 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/basics/recording/hold.hpp"
-#include "actors/pools/channel/channel_pace.hpp"
-#include "actors/pools/channel/unopened.hpp"
+#include "actors/pools/channel/intake/channel_pace.hpp"
+#include "actors/pools/channel/members/unopened.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 
 #include <caf/send.hpp>
 

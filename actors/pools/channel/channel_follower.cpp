@@ -1,15 +1,15 @@
 #include "actors/pools/channel/channel_follower.hpp"
 
-#include "actors/pools/channel/event_push.hpp"
-#include "actors/pools/channel/push_items.hpp"
-#include "actors/pools/channel/revisions/revision_events.hpp"
+#include "actors/pools/channel/delivery/event_push.hpp"
+#include "actors/pools/channel/delivery/push_items.hpp"
+#include "actors/pools/channel/delivery/revision_events.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/history/sent_id.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/state/sent_id.hpp"
 #include "messages/policy/attention.hpp"
-#include "messages/users/audience.hpp"
+#include "messages/policy/audience.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "actors/pools/channel/channel_lists.hpp"
 #include "actors/pools/channel/channel_options.hpp"
-#include "actors/pools/channel/fan_out.hpp"
-#include "actors/pools/channel/sender_names.hpp"
+#include "actors/pools/channel/delivery/fan_out.hpp"
+#include "actors/pools/channel/delivery/sender_names.hpp"
+#include "actors/pools/channel/members/channel_lists.hpp"
 #include "actors/pools/channel/view_reader.hpp"
 #include "actors/pools/waiting_line.hpp"
 

@@ -1,8 +1,8 @@
 #include "actors/pools/channel/channel_names.hpp"
 
 #include "actors/pools/channel/channel.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/users/audience.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/policy/audience.hpp"
 
 #include <caf/send.hpp>
 

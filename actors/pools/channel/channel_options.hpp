@@ -3,7 +3,7 @@
 #include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/basics/recording/traces.hpp"
 #include "actors/pools/by_group.hpp"
-#include "actors/pools/channel/subscriber_set.hpp"
+#include "actors/pools/channel/members/subscriber_set.hpp"
 #include "actors/pools/handler_chain.hpp"
 #include "actors/pools/timed_event.hpp"
 #include "messages/actors.hpp"

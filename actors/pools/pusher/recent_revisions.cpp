@@ -1,6 +1,6 @@
 #include "actors/pools/pusher/recent_revisions.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 
 #include "actors/sessions/frame_encoder.hpp"
 #include "actors/sessions/recv_memory.hpp"
-#include "messages/threads/card_digests.hpp"
+#include "messages/chat/threads/card_digests.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -3,7 +3,7 @@
 #include "actors/pools/pusher/presence.hpp"
 #include "actors/sessions/frame_encoder.hpp"
 #include "actors/sessions/recv_memory.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <array>

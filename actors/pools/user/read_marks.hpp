@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 #include "messages/pools/session.hpp"
 
 #include <algorithm>

@@ -10,10 +10,10 @@
 #include "actors/sessions/presence/member_sessions.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 #include <caf/send.hpp>
 

@@ -2,9 +2,9 @@
 
 #include "actors/basics/recording/hold.hpp"
 #include "actors/pools/resident.hpp"
-#include "actors/pools/user/device_sessions.hpp"
 #include "actors/pools/user/event_queue.hpp"
-#include "actors/pools/user/login.hpp"
+#include "actors/pools/user/logins/device_sessions.hpp"
+#include "actors/pools/user/logins/login.hpp"
 #include "actors/pools/user/sending.hpp"
 #include "actors/pools/user/subscriptions.hpp"
 #include "actors/pools/user/user_options.hpp"

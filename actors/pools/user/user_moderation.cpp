@@ -5,9 +5,9 @@
 #include "actors/basics/rate_limits/declared_rate.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/sessions/rules/device_policy.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
+#include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/exempt_users.hpp"
 
 #include <caf/send.hpp>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/pools/user/login.hpp"
+#include "actors/pools/user/logins/login.hpp"
 #include "actors/pools/user/sending.hpp"
 #include "actors/pools/user/user_options.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/pools/user/login.hpp"
+#include "actors/pools/user/logins/login.hpp"
 #include "actors/pools/user/sending.hpp"
 
 /// Records rejected logins and SENDs in the user history.

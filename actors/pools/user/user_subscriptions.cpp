@@ -5,7 +5,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 #include <caf/send.hpp>
 

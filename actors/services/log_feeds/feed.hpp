@@ -5,7 +5,7 @@
 #include "actors/node_api/node_call.hpp"
 #include "actors/services/log_feeds/hook.hpp"
 #include "actors/services/supervision/settling.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 

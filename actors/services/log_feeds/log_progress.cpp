@@ -1,7 +1,7 @@
 #include "actors/services/log_feeds/log_progress.hpp"
 
-#include "messages/basics/number_list.hpp"
 #include "messages/log/state/reported_position.hpp"
+#include "messages/text/number_list.hpp"
 
 #include <algorithm>
 

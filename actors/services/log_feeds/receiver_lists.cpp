@@ -1,9 +1,9 @@
 #include "actors/services/log_feeds/receiver_lists.hpp"
 
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/memory_gate.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #include "actors/services/notices/notice_message.hpp"
 
-#include "messages/polls/poll.hpp"
-#include "messages/reactions/emoji.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/chat/polls/poll.hpp"
+#include "messages/chat/reactions/emoji.hpp"
+#include "messages/wire/json/json_text.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <string_view>

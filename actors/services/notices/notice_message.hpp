@@ -1,9 +1,9 @@
 #pragma once
 
+#include "messages/chat/polls/poll_tables.hpp"
+#include "messages/chat/reactions/reaction_tables.hpp"
 #include "messages/log/changes/chat_change.hpp"
-#include "messages/polls/poll_tables.hpp"
 #include "messages/pools/push.hpp"
-#include "messages/tables/reaction_tables.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,14 +1,14 @@
 #include "actors/services/notices/notice_sender.hpp"
 
+#include "actors/chat/conversations/unread.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "actors/node_api/access/read_access.hpp"
-#include "actors/node_api/attention/unread.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/name_before.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/services/notices/notice_message.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/audience.hpp"
+#include "messages/policy/audience.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -3,7 +3,7 @@
 #include "actors/services/notices/crowd_events.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>

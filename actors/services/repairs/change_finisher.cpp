@@ -1,11 +1,11 @@
 #include "actors/services/repairs/change_finisher.hpp"
 
 #include "actors/basics/log.hpp"
-#include "actors/node_api/history/reversed_chats.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/chat/imports/reversed_chats.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/raft/cache_validity.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <chrono>
 #include <string>

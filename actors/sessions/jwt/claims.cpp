@@ -2,9 +2,9 @@
 
 #include "actors/basics/net/trimmed.hpp"
 #include "actors/sessions/rules/login_rules.hpp"
+#include "messages/chat/users/revocation.hpp"
+#include "messages/policy/guests.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/guests.hpp"
-#include "messages/users/revocation.hpp"
 
 #include <algorithm>
 #include <utility>

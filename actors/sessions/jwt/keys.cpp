@@ -4,9 +4,9 @@
 #include "actors/basics/json/json_tree.hpp"
 #include "actors/sessions/jwt/pem.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/basics/secret_text.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/files.hpp"
+#include "messages/text/secret_text.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/ec.h>

@@ -1,7 +1,7 @@
 #include "actors/sessions/jwt/own_claims.hpp"
 
 #include "actors/sessions/jwt/claims.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 #include "actors/sessions/jwt/profile_claims.hpp"
 
+#include "messages/chat/groups/social_rules.hpp"
+#include "messages/chat/users/revocation.hpp"
+#include "messages/policy/guests.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/guests.hpp"
-#include "messages/users/revocation.hpp"
-#include "messages/users/social_rules.hpp"
 
 #include <utility>
 

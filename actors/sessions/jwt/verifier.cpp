@@ -2,10 +2,10 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/sessions/jwt/explanation.hpp"
+#include "messages/chat/users/revocation.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/rate_limits.hpp"
-#include "messages/users/revocation.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>

@@ -4,8 +4,8 @@
 #include "actors/sessions/presence/kick_rules.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/chat/users/logout.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/logout.hpp"
 
 #include <optional>
 #include <utility>

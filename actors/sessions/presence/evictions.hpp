@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/raft/cache_validity.hpp"
 

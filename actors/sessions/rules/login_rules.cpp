@@ -3,7 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/limits.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 #include <string_view>
 

@@ -1,6 +1,6 @@
 #include "apps/bench/network/web_frames.hpp"
 
-#include "actors/basics/net/websocket_framing.hpp"
+#include "actors/basics/net/websocket/websocket_framing.hpp"
 
 namespace jindou::bench {
 

@@ -3,7 +3,7 @@
 #include "apps/move/file/import_tally.hpp"
 #include "apps/move/file/staged_items.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <functional>
 #include <vector>

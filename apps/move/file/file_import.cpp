@@ -2,7 +2,7 @@
 
 #include "apps/exit_code.hpp"
 #include "apps/move/file/merge/chat_writer.hpp"
-#include "apps/move/file/merge/message_writer.hpp"
+#include "apps/move/file/merge/messages/message_writer.hpp"
 #include "apps/move/file/merge/reader_writer.hpp"
 #include "apps/move/file/merge/user_writer.hpp"
 #include "apps/move/file/stream_format.hpp"

@@ -1,6 +1,6 @@
 #include "apps/move/file/import_tally.hpp"
 
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

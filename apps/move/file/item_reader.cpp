@@ -3,8 +3,8 @@
 #include "apps/move/file/item_fields.hpp"
 #include "apps/move/file/other_formats.hpp"
 #include "apps/move/file/stream_export.hpp"
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>

@@ -1,12 +1,12 @@
 #include "apps/move/file/stream_content.hpp"
 
-#include "messages/basics/visible_text.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/state/imported.hpp"
-#include "messages/reactions/emoji.hpp"
-#include "messages/tables/reaction_tables.hpp"
-#include "messages/tables/social_tables.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/imports/imported.hpp"
+#include "messages/chat/reactions/emoji.hpp"
+#include "messages/chat/reactions/reaction_tables.hpp"
+#include "messages/text/visible_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <utility>

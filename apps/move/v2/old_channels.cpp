@@ -1,6 +1,6 @@
 #include "apps/move/v2/old_details.hpp"
 #include "apps/move/v2/old_tables.hpp"
-#include "messages/basics/percent_encoding.hpp"
+#include "messages/text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>

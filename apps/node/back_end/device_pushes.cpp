@@ -1,9 +1,9 @@
 #include "apps/node/back_end/device_pushes.hpp"
 
 #include "actors/basics/steady_ms.hpp"
-#include "actors/inspection/alerts/push_alerts.hpp"
+#include "actors/chat/push/inspection/push_alerts.hpp"
+#include "actors/chat/push/service/push_service.hpp"
 #include "actors/pools/channel/change_router.hpp"
-#include "actors/services/push_notifications/push_service.hpp"
 #include "actors/services/supervision/service_host.hpp"
 #include "configs/src/node_config.hpp"
 #include "messages/scheduling/parallel_parts.hpp"

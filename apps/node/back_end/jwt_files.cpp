@@ -1,8 +1,8 @@
 #include "apps/node/back_end/jwt_files.hpp"
 
 #include "configs/src/input/strict_load.hpp"
-#include "messages/basics/secret_text.hpp"
 #include "messages/system/files.hpp"
+#include "messages/text/secret_text.hpp"
 
 #include <filesystem>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "apps/node/back_end/push_providers.hpp"
 
-#include "actors/services/push_notifications/providers/provider_settings.hpp"
-#include "actors/services/push_notifications/request_limits.hpp"
+#include "actors/chat/push/service/limits/request_limits.hpp"
+#include "actors/chat/push/service/providers/provider_settings.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "configs/src/command_line.hpp"
 #include "configs/src/input/strict_load.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/push_sender.hpp"
+#include "actors/chat/push/service/providers/push_sender.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/options.hpp"

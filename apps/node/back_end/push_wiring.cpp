@@ -1,8 +1,8 @@
 #include "apps/node/back_end/push_wiring.hpp"
 
+#include "actors/chat/push/service/providers/signing_key.hpp"
+#include "actors/chat/push/service/push_setup.hpp"
 #include "actors/http/webhooks/client/destinations.hpp"
-#include "actors/services/push_notifications/providers/signing_key.hpp"
-#include "actors/services/push_notifications/push_setup.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/system/files.hpp"

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "apps/node/start/secret_file.hpp"
+#include "messages/chat/push/push_tables.hpp"
 #include "messages/options.hpp"
 #include "messages/peers/member_profile.hpp"
-#include "messages/tables/push_tables.hpp"
 
 #include <memory>
 #include <string>

@@ -1,7 +1,7 @@
 #include "apps/node/back_end/reminder_wiring.hpp"
 
+#include "actors/chat/reminders/service/reminder_service.hpp"
 #include "actors/pools/channel/change_router.hpp"
-#include "actors/services/reminders/reminder_service.hpp"
 #include "actors/services/supervision/service_host.hpp"
 
 namespace jindou::app {

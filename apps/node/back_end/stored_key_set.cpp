@@ -2,7 +2,7 @@
 
 #include "apps/node/start/secret_file.hpp"
 #include "configs/src/input/strict_load.hpp"
-#include "messages/basics/hex.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <spdlog/spdlog.h>

@@ -1,8 +1,8 @@
 #include "apps/node/back_end/token_wiring.hpp"
 
 #include "apps/node/start/start_deadline.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/catalog/look_up.hpp"
 
 #include <caf/send.hpp>
 #include <spdlog/spdlog.h>

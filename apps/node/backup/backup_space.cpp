@@ -2,9 +2,9 @@
 
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/start/store_fault.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "storage/backup/base/backup_contents.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 
 #include <spdlog/spdlog.h>
 

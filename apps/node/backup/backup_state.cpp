@@ -1,7 +1,7 @@
 #include "apps/node/backup/backup_state.hpp"
 
 #include "messages/system/time.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <chrono>
 

@@ -1,13 +1,13 @@
 // Connects the service of the backups to the store and the cluster.
 
-#include "actors/inspection/alerts/cluster_copy.hpp"
+#include "actors/inspection/alerts/cluster/cluster_copy.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
 #include "apps/node/backup/erasure_check.hpp"
 #include "apps/node/backup/log/log_service.hpp"
+#include "apps/node/backup/offsite/offsite_wiring.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
-#include "apps/node/files/file_wiring.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/offsite/offsite_wiring.hpp"
+#include "apps/node/wiring/files/file_wiring.hpp"
 #include "apps/node/wiring/service_store.hpp"
 #include "storage/start/copied_directory.hpp"
 

@@ -1,6 +1,6 @@
 #include "apps/node/backup/erasure_check.hpp"
 
-#include "storage/retention/erasure_horizon.hpp"
+#include "storage/chat/history/retention/erasure_horizon.hpp"
 
 #include <utility>
 

@@ -4,7 +4,7 @@
 #include "apps/node/backup/backup_state.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "messages/system/time.hpp"
-#include "storage/backup/base/file_check.hpp"
+#include "storage/backup/base/folders/file_check.hpp"
 
 #include <spdlog/spdlog.h>
 

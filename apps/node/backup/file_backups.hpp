@@ -1,11 +1,11 @@
 #pragma once
 
 #include "apps/node/backup/unsaved_files.hpp"
-#include "apps/node/files/upload_notes.hpp"
-#include "messages/files/file_status.hpp"
+#include "apps/node/wiring/files/upload_notes.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/options.hpp"
 #include "storage/backup/base/backup_series.hpp"
-#include "storage/backup/base/file_backup.hpp"
+#include "storage/backup/base/folders/file_backup.hpp"
 
 #include <atomic>
 #include <cstdint>

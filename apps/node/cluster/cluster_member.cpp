@@ -1,6 +1,6 @@
 #include "apps/node/cluster/cluster_member.hpp"
 
-#include "actors/inspection/alerts/cluster_copy.hpp"
+#include "actors/inspection/alerts/cluster/cluster_copy.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/cluster/peer_tls.hpp"
 #include "apps/node/start/start_deadline.hpp"

@@ -6,8 +6,8 @@
 #include "configs/src/input/strict_load.hpp"
 #include "configs/src/parsers/address.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/basics/secret_text.hpp"
 #include "messages/system/files.hpp"
+#include "messages/text/secret_text.hpp"
 
 #include <algorithm>
 #include <filesystem>

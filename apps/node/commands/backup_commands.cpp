@@ -8,8 +8,8 @@
 #include "apps/node/start/store_fault.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
 #include "storage/start/shrink.hpp"
 
 #include <chrono>

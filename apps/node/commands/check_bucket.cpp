@@ -1,11 +1,11 @@
 #include "apps/node/commands/check_bucket.hpp"
 
-#include "actors/http/api/files/bucket_check.hpp"
-#include "apps/node/files/bucket_client.hpp"
+#include "actors/chat/files/api/bucket_check.hpp"
+#include "apps/node/wiring/files/bucket_client.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/system/crypto.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <array>
 #include <chrono>

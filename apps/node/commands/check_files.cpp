@@ -1,16 +1,16 @@
 #include "apps/node/commands/check_files.hpp"
 
 #include "apps/node/commands/restore_files.hpp"
-#include "apps/node/files/file_lookup.hpp"
 #include "apps/node/start/store_fault.hpp"
+#include "apps/node/wiring/files/file_lookup.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/scheduling/thread_names.hpp"
-#include "storage/backup/base/awaited_uploads.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "messages/text/visible_text.hpp"
+#include "storage/backup/base/folders/awaited_uploads.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
+#include "storage/chat/files/file_reads.hpp"
 #include "storage/offline/offline_store.hpp"
-#include "storage/state/reads/file_reads.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

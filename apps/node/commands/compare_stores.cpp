@@ -1,10 +1,10 @@
 #include "apps/node/commands/compare_stores.hpp"
 
+#include "apps/node/backup/restore/source_survey.hpp"
 #include "apps/node/commands/command_output.hpp"
-#include "apps/node/restore/source_survey.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/restore/held_store.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -2,8 +2,8 @@
 
 #include "apps/node/start/store_fault.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/restore/file_restore.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -2,9 +2,9 @@
 
 #include "actors/basics/http_client/blocking_client.hpp"
 #include "actors/basics/steady_ms.hpp"
-#include "actors/inspection/alerts/cluster_copy.hpp"
+#include "actors/chat/files/inspection/file_alerts.hpp"
+#include "actors/inspection/alerts/cluster/cluster_copy.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
-#include "actors/inspection/alerts/file_alerts.hpp"
 #include "actors/inspection/alerts/hang_alerts.hpp"
 #include "actors/inspection/alerts/offsite_alerts.hpp"
 #include "actors/inspection/alerts/service_alerts.hpp"

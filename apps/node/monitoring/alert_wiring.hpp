@@ -6,7 +6,7 @@
 #include "apps/node/backup/backup_status.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "configs/src/config_error.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 
 #include <functional>
 #include <memory>

@@ -1,7 +1,7 @@
 #include "apps/node/monitoring/cluster_gauges.hpp"
 
-#include "actors/inspection/alerts/clock_offsets.hpp"
-#include "actors/inspection/alerts/cluster_figures.hpp"
+#include "actors/inspection/alerts/cluster/clock_offsets.hpp"
+#include "actors/inspection/alerts/cluster/cluster_figures.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "configs/src/table/cluster_wide.hpp"

@@ -1,9 +1,9 @@
 #include "apps/node/monitoring/erasure_monitoring.hpp"
 
 #include "actors/basics/steady_ms.hpp"
-#include "actors/inspection/alerts/erasure_alerts.hpp"
-#include "apps/node/users/erasure_options.hpp"
+#include "actors/chat/users/inspection/erasure_alerts.hpp"
 #include "apps/node/wiring/node_core.hpp"
+#include "apps/node/wiring/users/erasure_options.hpp"
 
 #include <algorithm>
 #include <chrono>

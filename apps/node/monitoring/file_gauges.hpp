@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <memory>

@@ -1,15 +1,15 @@
 // Sets up the inspection port for `jindou-shell`: the parts of the node that
 // shell commands can inspect, and the secrets that grant access.
 
-#include "actors/http/api/files/file_addresses.hpp"
+#include "actors/chat/files/api/file_addresses.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
 #include "actors/http/api/node/connection_list.hpp"
-#include "actors/http/server/transfers/disk_files.hpp"
 #include "apps/node/back_end/push_wiring.hpp"
-#include "apps/node/files/file_listing.hpp"
-#include "apps/node/files/file_lookup.hpp"
-#include "apps/node/files/file_remover.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/search/search_service.hpp"
+#include "apps/node/wiring/files/file_listing.hpp"
+#include "apps/node/wiring/files/file_lookup.hpp"
+#include "apps/node/wiring/files/file_remover.hpp"
+#include "apps/node/wiring/search/search_service.hpp"
 #include "configs/src/table/option_table.hpp"
 #include "configs/src/table/value.hpp"
 #include "storage/store_health.hpp"

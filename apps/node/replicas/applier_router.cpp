@@ -1,6 +1,6 @@
 #include "apps/node/replicas/applier_router.hpp"
 
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "messages/scheduling/parallel_parts.hpp"
 
 #include <caf/send.hpp>

@@ -1,8 +1,8 @@
 #include "apps/node/start/secret_file.hpp"
 
-#include "messages/basics/secret_text.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/files.hpp"
+#include "messages/text/secret_text.hpp"
 
 #include <cerrno>
 #include <filesystem>

@@ -4,7 +4,7 @@
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/sudden_end.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <cstdio>
 #include <filesystem>

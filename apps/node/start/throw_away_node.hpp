@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/start/banner.hpp"
+#include "apps/node/start/banner/banner.hpp"
 #include "apps/node/start/temporary_folder.hpp"
 #include "configs/src/defaults/throw_away.hpp"
 

@@ -1,9 +1,9 @@
 #include "apps/node/wiring/background_tasks.hpp"
 
 #include "actors/services/repairs/change_finisher.hpp"
-#include "apps/node/files/file_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/start_deadline.hpp"
+#include "apps/node/wiring/files/file_wiring.hpp"
 #include "apps/node/wiring/service_store.hpp"
 #include "configs/src/command_line.hpp"
 

@@ -1,9 +1,9 @@
 #include "apps/node/wiring/channel_links.hpp"
 
-#include "actors/pools/channel/push_relay.hpp"
+#include "actors/pools/channel/delivery/push_relay.hpp"
 #include "actors/sessions/close_texts.hpp"
 #include "apps/node/start/start_deadline.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 
 #include <caf/send.hpp>
 #include <spdlog/spdlog.h>

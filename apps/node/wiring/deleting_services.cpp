@@ -1,13 +1,13 @@
 // The part of `node_core` that adds the services which delete data.
 
-#include "actors/services/file_sweeper/file_sweeper.hpp"
+#include "actors/chat/files/service/file_sweeper.hpp"
 #include "actors/services/supervision/service_host.hpp"
 #include "apps/node/back_end/push_wiring.hpp"
-#include "apps/node/retention/retention_runner.hpp"
 #include "apps/node/sudden_end.hpp"
-#include "apps/node/users/user_eraser.hpp"
 #include "apps/node/wiring/node_core.hpp"
+#include "apps/node/wiring/retention/retention_runner.hpp"
 #include "apps/node/wiring/service_store.hpp"
+#include "apps/node/wiring/users/user_eraser.hpp"
 
 #include <utility>
 

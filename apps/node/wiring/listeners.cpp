@@ -1,13 +1,13 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
-#include "actors/basics/net/upgraded_socket.hpp"
-#include "actors/http/api/files/file_addresses.hpp"
+#include "actors/basics/net/websocket/upgraded_socket.hpp"
+#include "actors/chat/files/api/file_addresses.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
-#include "apps/node/files/disk_wiring.hpp"
-#include "apps/node/files/file_wiring.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/start/told_address.hpp"
-#include "apps/node/users/erasure_options.hpp"
+#include "apps/node/start/banner/told_address.hpp"
+#include "apps/node/wiring/files/disk_wiring.hpp"
+#include "apps/node/wiring/files/file_wiring.hpp"
+#include "apps/node/wiring/users/erasure_options.hpp"
 #include "messages/scheduling/scheduler.hpp"
 #include "storage/store_health.hpp"
 

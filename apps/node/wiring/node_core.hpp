@@ -11,7 +11,7 @@
 #include "apps/node/cluster/member_presence.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "cluster/link/transport_port.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "storage/backup/log/entry_queue.hpp"

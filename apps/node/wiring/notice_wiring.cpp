@@ -1,9 +1,9 @@
 #include "apps/node/wiring/notice_wiring.hpp"
 
-#include "actors/http/api/marks/mark_requests.hpp"
-#include "actors/services/marks/mark_inlet.hpp"
+#include "actors/chat/marks/api/mark_requests.hpp"
+#include "actors/chat/marks/service/mark_inlet.hpp"
+#include "actors/chat/presence/service/watch_service.hpp"
 #include "actors/services/notices/notice_service.hpp"
-#include "actors/services/watching/watch_service.hpp"
 #include "apps/node/node_impl.hpp"
 
 #include <algorithm>

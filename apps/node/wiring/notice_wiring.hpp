@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/chat/presence/service/watch_inlet.hpp"
 #include "actors/pools/channel/channel_options.hpp"
 #include "actors/pools/user/user_options.hpp"
 #include "actors/services/notices/notice_service.hpp"
-#include "actors/services/watching/watch_inlet.hpp"
 
 #include <memory>
 

@@ -2,7 +2,7 @@
 
 #include "actors/node_api/node_port.hpp"
 #include "apps/node/replicas/applier_router.hpp"
-#include "apps/node/retention/age_clock.hpp"
+#include "apps/node/wiring/retention/age_clock.hpp"
 #include "messages/actors.hpp"
 
 #include <caf/actor_system.hpp>

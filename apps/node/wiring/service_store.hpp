@@ -2,7 +2,7 @@
 
 #include "apps/node/start/store_fault.hpp"
 #include "messages/basics/result.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <memory>
 #include <string>

@@ -1,11 +1,11 @@
 #pragma once
 
 #include "actors/services/supervision/service_handle.hpp"
-#include "apps/node/search/message_scans.hpp"
-#include "apps/node/search/search_service.hpp"
-#include "apps/node/users/user_exporter.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/replica_port.hpp"
+#include "apps/node/wiring/search/message_scans.hpp"
+#include "apps/node/wiring/search/search_service.hpp"
+#include "apps/node/wiring/users/user_exporter.hpp"
 
 #include <memory>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "cluster/slot_table.hpp"
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/raft/feature_level.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 #include "cluster/given_ids.hpp"
 #include "messages/basics/little_endian.hpp"
 #include "messages/basics/mutant.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "configs/src/parsers/public_url.hpp"
 #include "configs/src/table/value.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -2,7 +2,7 @@
 
 #include "configs/src/parsers/scalar.hpp"
 #include "configs/src/table/value.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <cctype>

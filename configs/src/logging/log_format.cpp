@@ -1,7 +1,7 @@
 #include "configs/src/logging/log_format.hpp"
 
-#include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <spdlog/common.h>
 #include <spdlog/details/log_msg.h>

@@ -2,8 +2,8 @@
 
 #include "configs/src/parsers/address.hpp"
 #include "messages/basics/bucket_url.hpp"
-#include "messages/basics/text_encoding.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -1,7 +1,7 @@
 #include "configs/src/parsers/scalar.hpp"
 
-#include "messages/basics/text_encoding.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <array>

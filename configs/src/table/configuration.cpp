@@ -1,7 +1,7 @@
 #include "configs/src/table/configuration.hpp"
 
 #include "configs/src/table/value.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 namespace jindou::configs {
 

@@ -2,7 +2,7 @@
 
 #include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/translation.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <utility>
 

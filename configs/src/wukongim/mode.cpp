@@ -5,8 +5,8 @@
 #include "configs/src/parsers/scalar.hpp"
 #include "configs/src/wukongim/plugins.hpp"
 #include "configs/src/wukongim/values.hpp"
-#include "messages/basics/text_encoding.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/text_encoding.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -2,7 +2,7 @@
 
 #include "configs/src/input/ini_reader.hpp"
 #include "configs/src/parsers/scalar.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <yaml-cpp/yaml.h>

@@ -4,8 +4,8 @@
 #include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/table.hpp"
 #include "configs/src/wukongim/values.hpp"
-#include "messages/basics/text_encoding.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <utility>

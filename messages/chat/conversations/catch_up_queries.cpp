@@ -1,4 +1,4 @@
-#include "messages/log/queries/catch_up_queries.hpp"
+#include "messages/chat/conversations/catch_up_queries.hpp"
 
 #include "messages/basics/channel_id.hpp"
 

@@ -2,8 +2,8 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/history/revision.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/log/state/revision.hpp"
 #include "messages/pools/views.hpp"
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "messages/marks/inbox_marks.hpp"
+#include "messages/chat/conversations/inbox_marks.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/commands/inbox_commands.hpp"
-#include "messages/tables/inbox_mark_row.hpp"
+#include "messages/chat/conversations/inbox_commands.hpp"
+#include "messages/chat/conversations/inbox_mark_row.hpp"
 
 /// How the stored marks change. `policy::attention_of` reads them. Pure.
 namespace jindou {

@@ -1,8 +1,8 @@
-#include "messages/reactions/mentions.hpp"
+#include "messages/chat/conversations/mentions.hpp"
 
-#include "messages/basics/has_bytes.hpp"
 #include "messages/limits.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/text/has_bytes.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <cstdint>

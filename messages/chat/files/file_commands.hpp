@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/files/file_tables.hpp"
+#include "messages/chat/files/file_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,8 +1,8 @@
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/hex.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/hex.hpp"
+#include "messages/text/text_encoding.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>

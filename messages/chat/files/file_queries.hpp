@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/reply.hpp"
-#include "messages/files/file_tables.hpp"
+#include "messages/chat/files/file_tables.hpp"
 #include "messages/log/queries/data_owner.hpp"
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,6 +1,6 @@
-#include "messages/files/file_tables.hpp"
+#include "messages/chat/files/file_tables.hpp"
 
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 namespace jindou::keyed {
 

@@ -1,4 +1,4 @@
-#include "messages/files/hold_merge.hpp"
+#include "messages/chat/files/hold_merge.hpp"
 
 #include <algorithm>
 #include <iterator>

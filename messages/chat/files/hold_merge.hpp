@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/files/file_queries.hpp"
+#include "messages/chat/files/file_queries.hpp"
 
 #include <cstddef>
 #include <cstdint>

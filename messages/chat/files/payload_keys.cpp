@@ -1,8 +1,8 @@
-#include "messages/files/payload_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
 
-#include "messages/basics/has_bytes.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/has_bytes.hpp"
 
 #include <algorithm>
 #include <set>

@@ -2,8 +2,8 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
-#include "messages/tables/social_tables.hpp"
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -18,7 +18,7 @@ struct group_state {
   /// The facts without a user.
   member_facts facts = {};
   keyed::profile_row profile = {};
-  /// A label list; see `messages/users/labels.hpp`.
+  /// A label list; see `messages/chat/groups/labels.hpp`.
   std::string labels = {};
   /// One page of the members, and those that the query names.
   std::vector<std::string> members = {};

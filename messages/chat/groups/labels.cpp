@@ -1,7 +1,7 @@
-#include "messages/users/labels.hpp"
+#include "messages/chat/groups/labels.hpp"
 
-#include "messages/basics/visible_text.hpp"
-#include "messages/tables/group_labels_row.hpp"
+#include "messages/chat/groups/tables/group_labels_row.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <algorithm>
 #include <array>

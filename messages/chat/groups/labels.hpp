@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <cstddef>
 #include <string>

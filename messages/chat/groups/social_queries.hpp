@@ -2,10 +2,10 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
-#include "messages/log/state/revision.hpp"
+#include "messages/chat/groups/social_rules.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/history/revision.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/tables/social_tables.hpp"
-#include "messages/users/social_rules.hpp"
 
 #include <cstddef>
 #include <string>

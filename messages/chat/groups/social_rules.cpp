@@ -1,9 +1,9 @@
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 
 #include "messages/basics/hash.hpp"
-#include "messages/basics/hex.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/users/audience.hpp"
+#include "messages/policy/audience.hpp"
+#include "messages/text/hex.hpp"
+#include "messages/text/visible_text.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>

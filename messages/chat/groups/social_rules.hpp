@@ -1,11 +1,11 @@
 #pragma once
 
 #include "messages/basics/errc.hpp"
-#include "messages/log/commands/sanction_commands.hpp"
-#include "messages/log/commands/social_commands.hpp"
+#include "messages/chat/groups/commands/sanction_commands.hpp"
+#include "messages/chat/groups/commands/social_commands.hpp"
+#include "messages/chat/groups/tables/group_tables.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/policy/sanctions.hpp"
-#include "messages/tables/group_tables.hpp"
-#include "messages/tables/social_tables.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
-#include "messages/users/succession.hpp"
+#include "messages/chat/groups/succession.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 namespace jindou {
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/chat/groups/social_queries.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/log/queries/social_queries.hpp"
 #include "messages/pools/views.hpp"
 
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/log/commands/revision_commands.hpp"
+#include "messages/chat/history/revision_commands.hpp"
 #include "messages/pools/views.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/tables/declaration.hpp"

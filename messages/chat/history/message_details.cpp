@@ -1,8 +1,8 @@
-#include "messages/threads/message_details.hpp"
+#include "messages/chat/history/message_details.hpp"
 
-#include "messages/basics/has_bytes.hpp"
-#include "messages/search/search_payload.hpp"
-#include "messages/users/group_line_type.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/text/has_bytes.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/chat/threads/reply_claim.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/threads/reply_claim.hpp"
 
 #include <cstdint>
 

@@ -1,4 +1,4 @@
-#include "messages/log/state/retention.hpp"
+#include "messages/chat/history/retention.hpp"
 
 #include "messages/basics/little_endian.hpp"
 #include "messages/options.hpp"

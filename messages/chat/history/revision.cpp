@@ -1,8 +1,8 @@
-#include "messages/log/state/revision.hpp"
+#include "messages/chat/history/revision.hpp"
 
 #include "messages/basics/little_endian.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/threads/message_details.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/history/message_details.hpp"
 #include "messages/wire/frame.hpp"
 #include "messages/wire/sha256.hpp"
 

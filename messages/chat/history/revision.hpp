@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
-#include "messages/log/commands/revision_commands.hpp"
+#include "messages/chat/history/revision_commands.hpp"
 #include "messages/pools/views.hpp"
 
 #include <cstdint>

@@ -2,8 +2,8 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
-#include "messages/tables/invite_tables.hpp"
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
+#include "messages/chat/invites/invite_tables.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/tables/invite_tables.hpp"
+#include "messages/chat/invites/invite_tables.hpp"
 
 #include <string>
 

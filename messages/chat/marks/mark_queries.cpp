@@ -1,4 +1,4 @@
-#include "messages/marks/mark_queries.hpp"
+#include "messages/chat/marks/mark_queries.hpp"
 
 namespace jindou {
 

@@ -3,8 +3,8 @@
 #include "messages/basics/errc.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/marks/receipt.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/marks/receipt.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/basics/reply.hpp"
+#include "messages/chat/polls/poll_tables.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/polls/poll_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

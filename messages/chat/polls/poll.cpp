@@ -1,11 +1,11 @@
-#include "messages/polls/poll.hpp"
+#include "messages/chat/polls/poll.hpp"
 
-#include "messages/basics/has_bytes.hpp"
+#include "messages/chat/threads/card.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/threads/card.hpp"
+#include "messages/text/has_bytes.hpp"
 #include "messages/wire/frame.hpp"
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <bit>
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/chat/polls/poll_tables.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/polls/poll_tables.hpp"
 
 #include <cstdint>
 #include <optional>

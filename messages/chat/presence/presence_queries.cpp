@@ -1,4 +1,4 @@
-#include "messages/log/queries/presence_queries.hpp"
+#include "messages/chat/presence/presence_queries.hpp"
 
 namespace jindou {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/push_tables.hpp"
+#include "messages/chat/push/push_tables.hpp"
 
 #include <cstdint>
 #include <string>

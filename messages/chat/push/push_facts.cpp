@@ -1,4 +1,4 @@
-#include "messages/log/queries/push_facts.hpp"
+#include "messages/chat/push/push_facts.hpp"
 
 namespace jindou {
 

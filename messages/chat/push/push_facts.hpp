@@ -2,8 +2,8 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/push/push_tables.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/tables/push_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/reply.hpp"
-#include "messages/log/commands/push_commands.hpp"
+#include "messages/chat/push/push_commands.hpp"
 #include "messages/log/queries/data_owner.hpp"
 
 #include <cstddef>

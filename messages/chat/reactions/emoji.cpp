@@ -1,6 +1,6 @@
-#include "messages/reactions/emoji.hpp"
+#include "messages/chat/reactions/emoji.hpp"
 
-#include "messages/basics/code_points.hpp"
+#include "messages/text/code_points.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -2,9 +2,9 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/polls/poll_tables.hpp"
+#include "messages/chat/reactions/reaction_tables.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/polls/poll_tables.hpp"
-#include "messages/tables/reaction_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

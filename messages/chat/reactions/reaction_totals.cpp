@@ -1,7 +1,7 @@
-#include "messages/reactions/reaction_totals.hpp"
+#include "messages/chat/reactions/reaction_totals.hpp"
 
-#include "messages/reactions/emoji.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/chat/reactions/emoji.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <functional>

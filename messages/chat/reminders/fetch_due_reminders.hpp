@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/basics/reply.hpp"
+#include "messages/chat/reminders/reminder_tables.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/reminders/reminder_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

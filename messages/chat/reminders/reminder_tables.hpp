@@ -14,7 +14,7 @@
 namespace jindou::keyed {
 
 /// A chat that waits for a reminder, or that has had one within the last day.
-/// actors/services/reminders/README.md explains the life of a row.
+/// actors/chat/reminders/service/README.md explains the life of a row.
 struct reminder_row {
   static constexpr std::size_t waiting_bytes_max = 512;
   static constexpr std::size_t request_id_bytes = 32;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/reminders/reminder_tables.hpp"
+#include "messages/chat/reminders/reminder_tables.hpp"
 
 #include <cstddef>
 #include <vector>

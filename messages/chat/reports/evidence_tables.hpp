@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/report_tables.hpp"
+#include "messages/chat/reports/report_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

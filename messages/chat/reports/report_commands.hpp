@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/evidence_tables.hpp"
+#include "messages/chat/reports/evidence_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

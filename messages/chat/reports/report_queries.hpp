@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/basics/reply.hpp"
+#include "messages/chat/reports/evidence_tables.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/tables/evidence_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

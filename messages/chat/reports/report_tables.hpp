@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/basics/report.hpp"
+#include "messages/chat/reports/report.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/tables/declaration.hpp"
 

@@ -1,4 +1,4 @@
-#include "messages/search/accents.hpp"
+#include "messages/chat/search/accents.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
-#include "messages/search/search_payload.hpp"
+#include "messages/chat/search/search_payload.hpp"
 
-#include "messages/search/search_text.hpp"
+#include "messages/chat/search/search_text.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/wire/frame.hpp"
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/chat/streams/message_event.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/log/state/message_event.hpp"
 
 #include <cstdint>
 #include <functional>

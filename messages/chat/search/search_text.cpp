@@ -1,8 +1,8 @@
-#include "messages/search/search_text.hpp"
+#include "messages/chat/search/search_text.hpp"
 
-#include "messages/search/text_folder.hpp"
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/chat/search/text_folder.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <cstring>

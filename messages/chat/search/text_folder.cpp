@@ -1,8 +1,8 @@
-#include "messages/search/text_folder.hpp"
+#include "messages/chat/search/text_folder.hpp"
 
-#include "messages/search/accents.hpp"
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/chat/search/accents.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "messages/log/state/stream_result.hpp"
+#include "messages/chat/streams/stream_result.hpp"
 
 #include <algorithm>
 

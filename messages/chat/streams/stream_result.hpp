@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/state/message_event.hpp"
+#include "messages/chat/streams/message_event.hpp"
 
 #include <span>
 

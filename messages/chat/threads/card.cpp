@@ -1,7 +1,7 @@
-#include "messages/threads/card.hpp"
+#include "messages/chat/threads/card.hpp"
 
-#include "messages/basics/has_bytes.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/text/has_bytes.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,9 +1,9 @@
-#include "messages/threads/card_digests.hpp"
+#include "messages/chat/threads/card_digests.hpp"
 
 #include "messages/basics/hash.hpp"
-#include "messages/threads/card.hpp"
-#include "messages/threads/reply_claim.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/chat/threads/card.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <cstddef>
 #include <map>

@@ -1,4 +1,4 @@
-#include "messages/threads/card_state.hpp"
+#include "messages/chat/threads/card_state.hpp"
 
 #include "messages/system/numbers.hpp"
 

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/chat/threads/card_digests.hpp"
+#include "messages/chat/threads/card_tables.hpp"
+#include "messages/chat/threads/thread_tables.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/threads/card_digests.hpp"
-#include "messages/threads/card_tables.hpp"
-#include "messages/threads/thread_tables.hpp"
 
 #include <cstdint>
 #include <optional>

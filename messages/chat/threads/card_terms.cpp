@@ -1,8 +1,8 @@
-#include "messages/threads/card_terms.hpp"
+#include "messages/chat/threads/card_terms.hpp"
 
-#include "messages/basics/has_bytes.hpp"
-#include "messages/threads/reply_claim.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
+#include "messages/text/has_bytes.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <array>

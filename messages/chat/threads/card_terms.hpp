@@ -1,8 +1,8 @@
 #pragma once
 
+#include "messages/chat/threads/card_state.hpp"
+#include "messages/chat/threads/card_tables.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/threads/card_state.hpp"
-#include "messages/threads/card_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,10 +1,10 @@
-#include "messages/threads/quotes.hpp"
+#include "messages/chat/threads/quotes.hpp"
 
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/threads/reply_claim.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <functional>

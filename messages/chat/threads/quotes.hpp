@@ -2,10 +2,10 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/chat/threads/quote_commands.hpp"
+#include "messages/chat/threads/quote_tables.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/log/commands/quote_commands.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/threads/quote_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,11 +1,11 @@
-#include "messages/threads/reply_claim.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 
-#include "messages/basics/has_bytes.hpp"
 #include "messages/basics/little_endian.hpp"
+#include "messages/chat/threads/card.hpp"
+#include "messages/chat/threads/card_digests.hpp"
 #include "messages/limits.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/threads/card.hpp"
-#include "messages/threads/card_digests.hpp"
+#include "messages/text/has_bytes.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <system_error>

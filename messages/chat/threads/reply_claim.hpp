@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,10 +1,10 @@
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/hex.hpp"
 #include "messages/basics/little_endian.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 
 #include <cstdint>
 #include <functional>

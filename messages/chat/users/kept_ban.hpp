@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/channel_flags.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "messages/users/logout.hpp"
+#include "messages/chat/users/logout.hpp"
 
 #include <set>
 #include <string_view>

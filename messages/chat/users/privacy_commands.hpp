@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/log/commands/social_commands.hpp"
+#include "messages/chat/groups/commands/social_commands.hpp"
 
 #include <cstdint>
 #include <string>

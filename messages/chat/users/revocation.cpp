@@ -1,7 +1,7 @@
-#include "messages/users/revocation.hpp"
+#include "messages/chat/users/revocation.hpp"
 
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/erasure_job.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
-#include "messages/users/user_export.hpp"
+#include "messages/chat/users/user_export.hpp"
 
-#include "messages/basics/hex.hpp"
 #include "messages/basics/little_endian.hpp"
+#include "messages/text/hex.hpp"
 
 namespace jindou {
 

@@ -2,9 +2,9 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/streams/message_event.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/log/state/message_event.hpp"
 #include "messages/pools/views.hpp"
 #include "messages/tables/rows.hpp"
 

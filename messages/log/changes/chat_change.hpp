@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/marks/receipt.hpp"
+#include "messages/chat/marks/receipt.hpp"
 
 #include <compare>
 #include <cstdint>

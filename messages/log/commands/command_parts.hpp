@@ -5,7 +5,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/press_verdict.hpp"
 #include "messages/basics/result.hpp"
-#include "messages/log/state/message_event.hpp"
+#include "messages/chat/streams/message_event.hpp"
 
 #include <cstdint>
 #include <string_view>

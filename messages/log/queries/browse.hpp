@@ -3,10 +3,10 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/history/retention.hpp"
+#include "messages/chat/users/user_export.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/log/state/retention.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/users/user_export.hpp"
 
 #include <array>
 #include <cstddef>

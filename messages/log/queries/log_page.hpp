@@ -2,9 +2,9 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/conversations/alert_tables.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/tables/alert_tables.hpp"
 
 #include <cstdint>
 #include <memory>

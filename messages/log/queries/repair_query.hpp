@@ -2,9 +2,9 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/conversations/alert_tables.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/queries/data_owner.hpp"
-#include "messages/tables/alert_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

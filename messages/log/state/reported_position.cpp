@@ -1,6 +1,6 @@
 #include "messages/log/state/reported_position.hpp"
 
-#include "messages/basics/number_list.hpp"
+#include "messages/text/number_list.hpp"
 
 #include <algorithm>
 

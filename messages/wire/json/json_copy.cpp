@@ -1,6 +1,6 @@
-#include "messages/wire/json_copy.hpp"
+#include "messages/wire/json/json_copy.hpp"
 
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 namespace jindou::wire {
 

@@ -1,4 +1,4 @@
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include "messages/wire/base64.hpp"
 

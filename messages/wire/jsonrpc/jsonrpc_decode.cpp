@@ -1,10 +1,10 @@
-#include "messages/basics/hex.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_text.hpp"
-#include "messages/wire/jsonrpc.hpp"
-#include "messages/wire/jsonrpc_fields.hpp"
-#include "messages/wire/jsonrpc_params.hpp"
+#include "messages/text/hex.hpp"
+#include "messages/wire/json/json_text.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/jsonrpc_fields.hpp"
+#include "messages/wire/jsonrpc/jsonrpc_params.hpp"
 #include "messages/wire/update_events.hpp"
 
 #include <utility>

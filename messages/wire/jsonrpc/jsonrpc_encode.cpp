@@ -1,6 +1,6 @@
-#include "messages/wire/json_text.hpp"
-#include "messages/wire/jsonrpc.hpp"
-#include "messages/wire/jsonrpc_fields.hpp"
+#include "messages/wire/json/json_text.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/jsonrpc_fields.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <string>

@@ -1,8 +1,8 @@
-#include "messages/wire/jsonrpc_fields.hpp"
+#include "messages/wire/jsonrpc/jsonrpc_fields.hpp"
 
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_copy.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_copy.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <utility>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "messages/wire/jsonrpc_params.hpp"
+#include "messages/wire/jsonrpc/jsonrpc_params.hpp"
 
 #include "messages/limits.hpp"
 #include "messages/wire/base64.hpp"

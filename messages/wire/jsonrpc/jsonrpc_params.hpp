@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/wire/jsonrpc.hpp"
-#include "messages/wire/jsonrpc_fields.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/jsonrpc_fields.hpp"
 
 #include <concepts>
 #include <cstdint>

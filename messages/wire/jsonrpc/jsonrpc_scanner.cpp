@@ -1,4 +1,4 @@
-#include "messages/wire/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@ import { base64, payload, some } from '../large-store/messages.mjs';
 
 /** @typedef {import('./calls.mjs').Call} Call */
 
-/** The one-to-one chats of the load, as in apps/bench/network/chat_mix.cpp. */
+/** The one-to-one chats of the load, as in apps/bench/network/chat/chat_mix.cpp. */
 const distances = [13, 37, -13, -37];
 
 export class Population {

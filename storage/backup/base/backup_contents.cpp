@@ -1,6 +1,6 @@
 #include "storage/backup/base/backup_contents.hpp"
 
-#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
 
 #include <algorithm>
 #include <filesystem>

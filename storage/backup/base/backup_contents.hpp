@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/base/live_holds.hpp"
+#include "storage/backup/base/folders/live_holds.hpp"
 #include "storage/backup/base/spare_backups.hpp"
 
 #include <span>

@@ -1,7 +1,7 @@
 #include "storage/backup/base/backup_series.hpp"
 
 #include "messages/system/time.hpp"
-#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/start_rows.hpp"
 

@@ -1,9 +1,9 @@
 #include "storage/backup/base/copy_identity.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/users/revocation.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/state/content_epoch.hpp"
-#include "messages/users/revocation.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/start/first_rows.hpp"
 

@@ -1,6 +1,6 @@
 #include "storage/backup/log/arrived_files.hpp"
 
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/plain_file.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "storage/backup/log/log_format.hpp"
 
 #include "messages/basics/assert.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/limits.hpp"
 #include "storage/varint.hpp"
 

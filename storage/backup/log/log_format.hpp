@@ -3,7 +3,7 @@
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/log/entries/record.hpp"
-#include "storage/backup/log/history_facts.hpp"
+#include "storage/backup/log/history/history_facts.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>

@@ -1,9 +1,9 @@
 #include "storage/backup/log/log_keeper.hpp"
 
-#include "messages/log/commands/command.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "messages/catalog/command.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/log/entry_order.hpp"
-#include "storage/backup/log/history_tip.hpp"
+#include "storage/backup/log/history/history_tip.hpp"
 #include "storage/log.hpp"
 
 #include <algorithm>

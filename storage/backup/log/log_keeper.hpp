@@ -2,8 +2,8 @@
 
 #include "storage/backup/log/arrived_files.hpp"
 #include "storage/backup/log/entry_queue.hpp"
-#include "storage/backup/log/history_note.hpp"
-#include "storage/backup/log/history_writer.hpp"
+#include "storage/backup/log/history/history_note.hpp"
+#include "storage/backup/log/history/history_writer.hpp"
 #include "storage/backup/log/stored_entries.hpp"
 
 #include <cstdint>

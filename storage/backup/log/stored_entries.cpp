@@ -1,6 +1,6 @@
 #include "storage/backup/log/stored_entries.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "storage/backup/log/entry_order.hpp"
 #include "storage/backup/log/entry_queue.hpp"
 #include "storage/schema/replica_rows.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/backup/log/log_format.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <vector>
 

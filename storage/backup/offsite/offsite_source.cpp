@@ -10,7 +10,7 @@
 #include "storage/backup/offsite/format/settings.hpp"
 #include "storage/backup/offsite/format/span_facts.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"
-#include "storage/backup/restore/found_spans.hpp"
+#include "storage/backup/restore/sources/found_spans.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/backup/offsite/format/archive.hpp"
-#include "storage/backup/restore/backup_source.hpp"
+#include "storage/backup/restore/sources/backup_source.hpp"
 
 #include <memory>
 #include <string>

@@ -1,6 +1,6 @@
 #include "storage/backup/restore/file_restore.hpp"
 
-#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/store_start.hpp"
 

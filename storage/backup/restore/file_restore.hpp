@@ -1,8 +1,8 @@
 #pragma once
 
 #include "storage/backup/base/copy_manifest.hpp"
-#include "storage/backup/base/file_list.hpp"
-#include "storage/backup/base/live_holds.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
+#include "storage/backup/base/folders/live_holds.hpp"
 #include "storage/backup/base/saved_copies.hpp"
 #include "storage/error.hpp"
 

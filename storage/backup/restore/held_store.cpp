@@ -1,7 +1,7 @@
 #include "storage/backup/restore/held_store.hpp"
 
 #include "messages/basics/hash.hpp"
-#include "storage/backup/log/history_note.hpp"
+#include "storage/backup/log/history/history_note.hpp"
 
 namespace jindou::storage {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/restore/source_comparison.hpp"
+#include "storage/backup/restore/sources/source_comparison.hpp"
 #include "storage/offline/store_ranking.hpp"
 
 #include <string>

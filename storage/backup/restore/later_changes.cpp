@@ -1,7 +1,7 @@
 #include "storage/backup/restore/later_changes.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
 
 #include <algorithm>
 #include <utility>

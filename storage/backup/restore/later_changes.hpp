@@ -2,7 +2,7 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "storage/backup/restore/revoked_rights.hpp"
 
 #include <array>

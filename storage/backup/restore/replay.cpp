@@ -1,7 +1,7 @@
 #include "storage/backup/restore/replay.hpp"
 
-#include "storage/backup/base/file_folder.hpp"
-#include "storage/backup/log/history_reader.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
+#include "storage/backup/log/history/history_reader.hpp"
 #include "storage/backup/restore/group_spool.hpp"
 #include "storage/backup/restore/replayed_store.hpp"
 

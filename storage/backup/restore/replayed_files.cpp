@@ -1,9 +1,9 @@
 #include "storage/backup/restore/replayed_files.hpp"
 
-#include "messages/files/file_keys.hpp"
-#include "messages/log/commands/command.hpp"
-#include "storage/backup/base/file_list.hpp"
-#include "storage/backup/log/history_reader.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
+#include "storage/backup/log/history/history_reader.hpp"
 
 #include <optional>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/base/folders/awaited_uploads.hpp"
 #include "storage/backup/restore/file_restore.hpp"
 #include "storage/backup/restore/replay.hpp"
 

@@ -1,6 +1,6 @@
 #include "storage/backup/restore/restore.hpp"
 
-#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/base/folders/awaited_uploads.hpp"
 #include "storage/backup/base/secret_copies.hpp"
 #include "storage/backup/restore/replayed_files.hpp"
 #include "storage/log/row_writer.hpp"

@@ -1,7 +1,7 @@
 #include "storage/backup/restore/restore_report.hpp"
 
-#include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/backup/restore/restore.hpp"
-#include "storage/backup/restore/span_choice.hpp"
+#include "storage/backup/restore/sources/span_choice.hpp"
 
 #include <string>
 

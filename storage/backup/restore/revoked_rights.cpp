@@ -1,12 +1,12 @@
 #include "storage/backup/restore/revoked_rights.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/basics/manager_token_prefix.hpp"
+#include "messages/catalog/command_traits.hpp"
+#include "messages/chat/groups/group_rule_names.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "messages/users/group_rule_names.hpp"
-#include "messages/users/manager_token_prefix.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

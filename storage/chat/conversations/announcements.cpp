@@ -1,4 +1,4 @@
-#include "storage/state/rules/social/announcements.hpp"
+#include "storage/chat/conversations/announcements.hpp"
 
 #include <algorithm>
 #include <utility>

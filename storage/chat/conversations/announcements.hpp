@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/chat/conversations/alert_tables.hpp"
 #include "messages/log/entries/record.hpp"
-#include "messages/tables/alert_tables.hpp"
 #include "storage/state/state.hpp"
 
 #include <string>

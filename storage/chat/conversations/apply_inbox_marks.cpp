@@ -1,7 +1,7 @@
-#include "storage/state/rules/unread/apply_inbox_marks.hpp"
+#include "storage/chat/conversations/apply_inbox_marks.hpp"
 
-#include "messages/marks/inbox_marks.hpp"
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/conversations/inbox_marks.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 
 namespace jindou::storage {
 

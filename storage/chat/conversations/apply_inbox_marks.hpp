@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/inbox_mark_row.hpp"
+#include "messages/chat/conversations/inbox_mark_row.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {

@@ -1,7 +1,7 @@
-#include "storage/state/applier/queries/badge_pages.hpp"
+#include "storage/chat/conversations/badge_pages.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "storage/state/applier/queries/listed_chats.hpp"
+#include "storage/chat/conversations/listed_chats.hpp"
 #include "storage/state/reads/state_views.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/log/queries/push_facts.hpp"
+#include "messages/chat/push/push_facts.hpp"
+#include "storage/chat/conversations/unread_reads.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 #include "storage/state/changed_channels.hpp"
-#include "storage/state/reads/unread_reads.hpp"
 
 namespace jindou::storage {
 

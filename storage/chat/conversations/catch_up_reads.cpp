@@ -1,14 +1,14 @@
-#include "storage/state/reads/catch_up_reads.hpp"
+#include "storage/chat/conversations/catch_up_reads.hpp"
 
-#include "messages/log/state/stream_result.hpp"
+#include "messages/chat/streams/stream_result.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/chat/conversations/change_marks.hpp"
+#include "storage/chat/groups/rules/apply_group_erasure.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/pins/apply_pins.hpp"
+#include "storage/chat/reactions/reaction_reads.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/formats/stream_holders.hpp"
-#include "storage/state/reads/reaction_reads.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/rules/change_marks.hpp"
-#include "storage/state/rules/history/apply_pins.hpp"
-#include "storage/state/rules/social/apply_group_erasure.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/catch_up_queries.hpp"
+#include "messages/chat/conversations/catch_up_queries.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>

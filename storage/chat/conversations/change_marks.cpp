@@ -1,11 +1,11 @@
-#include "storage/state/rules/change_marks.hpp"
+#include "storage/chat/conversations/change_marks.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/chat/conversations/inbox_mark_row.hpp"
+#include "messages/chat/marks/receipt_tables.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/tables/inbox_mark_row.hpp"
-#include "messages/tables/receipt_tables.hpp"
-#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>

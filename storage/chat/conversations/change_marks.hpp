@@ -1,8 +1,8 @@
 #pragma once
 
+#include "messages/chat/conversations/catch_up_tables.hpp"
 #include "messages/log/changes/chat_change.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/tables/catch_up_tables.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "storage/state/reads/chat_candidates.hpp"
+#include "storage/chat/conversations/chat_candidates.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "storage/state/reads/state_views.hpp"

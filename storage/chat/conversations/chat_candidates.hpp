@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/chat/conversations/catch_up_queries.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/queries/catch_up_queries.hpp"
 #include "storage/state/changed_channels.hpp"
 #include "storage/state/state.hpp"
 

@@ -1,6 +1,6 @@
-#include "storage/state/applier/queries/listed_chats.hpp"
+#include "storage/chat/conversations/listed_chats.hpp"
 
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 
 namespace jindou::storage {
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/log/queries/fetch_listed_chats.hpp"
+#include "messages/chat/conversations/fetch_listed_chats.hpp"
+#include "storage/chat/conversations/unread_reads.hpp"
 #include "storage/state/applier/served_replicas.hpp"
-#include "storage/state/reads/unread_reads.hpp"
 
 #include <string>
 #include <vector>

@@ -1,12 +1,12 @@
-#include "storage/state/reads/unread_reads.hpp"
+#include "storage/chat/conversations/unread_reads.hpp"
 
-#include "messages/threads/card_digests.hpp"
+#include "messages/chat/threads/card_digests.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
+#include "storage/chat/imports/imported_reads.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/own_messages.hpp"
-#include "storage/state/reads/imported_reads.hpp"
-#include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/policy/attention.hpp"
-#include "storage/state/reads/message_lifetimes.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>

@@ -1,9 +1,9 @@
-#include "storage/state/rules/files/apply_files.hpp"
+#include "storage/chat/files/apply_files.hpp"
 
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "storage/chat/history/revision_rows.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/formats/revision_rows.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>

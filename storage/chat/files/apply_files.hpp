@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/chat/files/file_holds.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {

@@ -1,8 +1,8 @@
-#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/chat/files/file_holds.hpp"
 
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "storage/chat/history/message_rows.hpp"
 
 #include <algorithm>
 #include <utility>

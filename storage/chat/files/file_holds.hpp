@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/files/file_tables.hpp"
+#include "messages/chat/files/file_tables.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/state/state.hpp"
 

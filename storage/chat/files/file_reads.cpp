@@ -1,7 +1,7 @@
-#include "storage/state/reads/file_reads.hpp"
+#include "storage/chat/files/file_reads.hpp"
 
-#include "messages/tables/last_seen_row.hpp"
-#include "messages/tables/upload_row.hpp"
+#include "messages/chat/files/upload_row.hpp"
+#include "messages/chat/presence/last_seen_row.hpp"
 
 #include <algorithm>
 #include <utility>

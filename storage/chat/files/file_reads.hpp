@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/files/file_queries.hpp"
+#include "messages/chat/files/file_queries.hpp"
 #include "storage/state/state.hpp"
 
 #include <string>

@@ -1,11 +1,11 @@
-#include "storage/state/reads/group_reads.hpp"
+#include "storage/chat/groups/group_reads.hpp"
 
 #include "messages/basics/notes_id.hpp"
-#include "messages/tables/alert_tables.hpp"
-#include "messages/tables/group_version_row.hpp"
-#include "messages/tables/staff_row.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "messages/chat/conversations/alert_tables.hpp"
+#include "messages/chat/groups/tables/group_version_row.hpp"
+#include "messages/chat/groups/tables/staff_row.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>

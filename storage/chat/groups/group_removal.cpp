@@ -1,10 +1,10 @@
-#include "storage/users/group_removal.hpp"
+#include "storage/chat/groups/group_removal.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/users/removal_step.hpp"
-#include "storage/users/user_scan.hpp"
+#include "storage/chat/users/scans/removal_step.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 
 #include <cstdint>
 #include <map>

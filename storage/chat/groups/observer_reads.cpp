@@ -1,7 +1,7 @@
-#include "storage/state/reads/observer_reads.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
 
-#include "messages/tables/alert_tables.hpp"
-#include "storage/state/reads/mark_reads.hpp"
+#include "messages/chat/conversations/alert_tables.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "messages/chat/groups/tables/observer_row.hpp"
 #include "messages/policy/attention.hpp"
-#include "messages/tables/observer_row.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "storage/state/state.hpp"
 
 #include <optional>

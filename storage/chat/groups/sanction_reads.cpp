@@ -1,14 +1,14 @@
-#include "storage/state/reads/sanction_reads.hpp"
+#include "storage/chat/groups/sanction_reads.hpp"
 
-#include "messages/log/commands/group_commands.hpp"
+#include "messages/chat/groups/commands/group_commands.hpp"
+#include "messages/chat/groups/tables/barred_row.hpp"
+#include "messages/chat/groups/tables/sanction_tables.hpp"
+#include "messages/chat/history/command_tables.hpp"
+#include "messages/chat/reports/evidence_tables.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/tables/barred_row.hpp"
-#include "messages/tables/command_tables.hpp"
-#include "messages/tables/evidence_tables.hpp"
-#include "messages/tables/sanction_tables.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>

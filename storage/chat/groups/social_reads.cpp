@@ -1,16 +1,16 @@
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/group_labels_row.hpp"
-#include "messages/tables/inbox_mark_row.hpp"
-#include "messages/tables/join_row.hpp"
-#include "messages/tables/last_seen_row.hpp"
-#include "messages/tables/observer_row.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/sanction_reads.hpp"
+#include "messages/chat/conversations/inbox_mark_row.hpp"
+#include "messages/chat/groups/tables/group_labels_row.hpp"
+#include "messages/chat/groups/tables/join_row.hpp"
+#include "messages/chat/groups/tables/observer_row.hpp"
+#include "messages/chat/presence/last_seen_row.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/rules/apply_group_erasure.hpp"
+#include "storage/chat/groups/sanction_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/reads/table_reads.hpp"
-#include "storage/state/rules/social/apply_group_erasure.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/social_queries.hpp"
+#include "messages/chat/groups/social_queries.hpp"
 #include "storage/state/state.hpp"
 
 #include <string_view>

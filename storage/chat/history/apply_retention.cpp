@@ -1,9 +1,9 @@
-#include "storage/state/rules/history/apply_retention.hpp"
+#include "storage/chat/history/apply_retention.hpp"
 
 #include "messages/raft/feature_level.hpp"
+#include "storage/chat/history/apply_revisions.hpp"
+#include "storage/chat/history/message_rows.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/rules/history/apply_revisions.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
 
 #include <algorithm>
 

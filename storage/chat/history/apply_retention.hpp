@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/state/retention.hpp"
+#include "messages/chat/history/retention.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {

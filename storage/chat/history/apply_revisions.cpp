@@ -1,15 +1,15 @@
-#include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/chat/history/apply_revisions.hpp"
 
-#include "messages/tables/change_author_row.hpp"
+#include "messages/chat/history/change_author_row.hpp"
+#include "storage/chat/files/file_holds.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
+#include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/pins/apply_pins.hpp"
+#include "storage/chat/reactions/apply_reactions.hpp"
+#include "storage/chat/threads/card_rules.hpp"
+#include "storage/chat/threads/quote_rules.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/state/rules/files/file_holds.hpp"
-#include "storage/state/rules/history/apply_pins.hpp"
-#include "storage/state/rules/history/apply_reactions.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
-#include "storage/state/threads/card_rules.hpp"
-#include "storage/state/threads/quote_rules.hpp"
 
 #include <string>
 #include <utility>

@@ -1,7 +1,7 @@
-#include "storage/state/reads/message_lifetimes.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
 
-#include "storage/sqlite_cached_reads.hpp"
-#include "storage/state/reads/revision_reads.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/sqlite/sqlite_cached_reads.hpp"
 
 #include <algorithm>
 #include <functional>

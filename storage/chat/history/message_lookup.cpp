@@ -1,13 +1,13 @@
-#include "storage/state/reads/message_lookup.hpp"
+#include "storage/chat/history/message_lookup.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/chat/threads/card_digests.hpp"
 #include "messages/raft/feature_level.hpp"
-#include "messages/threads/card_digests.hpp"
+#include "storage/chat/history/apply_retention.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/formats/stream_holders.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/rules/history/apply_retention.hpp"
 
 #include <algorithm>
 #include <bitset>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "storage/state/replica_store.hpp"
 
 #include <string>

@@ -1,9 +1,9 @@
-#include "storage/state/rules/history/message_rows.hpp"
+#include "storage/chat/history/message_rows.hpp"
 
 #include "messages/basics/assert.hpp"
 #include "messages/raft/feature_level.hpp"
+#include "storage/chat/threads/quote_rules.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/threads/quote_rules.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/catalog/feature_tables.hpp"
 #include "messages/log/entries/record.hpp"
-#include "messages/tables/feature_tables.hpp"
 #include "storage/state/state.hpp"
 
 #include <span>

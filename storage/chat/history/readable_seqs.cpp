@@ -1,4 +1,4 @@
-#include "storage/state/reads/readable_seqs.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
 
 #include "messages/limits.hpp"
 #include "storage/state/formats/line_runs.hpp"

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "storage/chat/history/message_lifetimes.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/own_messages.hpp"
-#include "storage/state/reads/message_lifetimes.hpp"
 
 #include <cstdint>
 

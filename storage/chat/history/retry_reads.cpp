@@ -1,10 +1,10 @@
-#include "storage/state/reads/retry_reads.hpp"
+#include "storage/chat/history/retry_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/read_rule.hpp"
-#include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/reads/message_lookup.hpp"
-#include "storage/state/reads/observer_reads.hpp"
+#include "messages/policy/read_rule.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/history/message_lookup.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 
 namespace jindou::storage {
 

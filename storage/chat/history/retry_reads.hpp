@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/queries/look_up.hpp"
-#include "storage/state/reads/message_lifetimes.hpp"
+#include "messages/catalog/look_up.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
 #include "storage/state/state.hpp"
 
 namespace jindou::storage {

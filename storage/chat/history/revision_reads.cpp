@@ -1,6 +1,6 @@
-#include "storage/state/reads/revision_reads.hpp"
+#include "storage/chat/history/revision_reads.hpp"
 
-#include "messages/tables/change_author_row.hpp"
+#include "messages/chat/history/change_author_row.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 
 #include <algorithm>

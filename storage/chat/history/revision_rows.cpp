@@ -1,4 +1,4 @@
-#include "storage/state/formats/revision_rows.hpp"
+#include "storage/chat/history/revision_rows.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/state/revision.hpp"
+#include "messages/chat/history/revision.hpp"
 #include "storage/schema/tables.hpp"
 
 #include <cstdint>

@@ -1,16 +1,16 @@
-#include "storage/state/rules/history/apply_imported.hpp"
+#include "storage/chat/imports/apply_imported.hpp"
 
 #include "messages/basics/channel_flags.hpp"
+#include "storage/chat/files/file_holds.hpp"
+#include "storage/chat/groups/rules/apply_notes.hpp"
+#include "storage/chat/history/apply_retention.hpp"
+#include "storage/chat/history/apply_revisions.hpp"
+#include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/threads/thread_rules.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/own_messages.hpp"
-#include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/files/file_holds.hpp"
-#include "storage/state/rules/history/apply_retention.hpp"
-#include "storage/state/rules/history/apply_revisions.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
-#include "storage/state/rules/social/apply_notes.hpp"
-#include "storage/state/threads/thread_rules.hpp"
 
 #include <algorithm>
 

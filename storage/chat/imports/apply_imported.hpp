@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/commands/import_commands.hpp"
+#include "messages/chat/imports/import_commands.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {

@@ -1,8 +1,8 @@
-#include "storage/state/reads/imported_reads.hpp"
+#include "storage/chat/imports/imported_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/number_list.hpp"
-#include "messages/tables/imported_reading_row.hpp"
+#include "messages/chat/imports/imported_reading_row.hpp"
+#include "messages/text/number_list.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/invite_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/rules/apply_joins.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/invites/invite_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
-#include "storage/state/rules/social/apply_joins.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
-#include "storage/state/reads/invite_reads.hpp"
+#include "storage/chat/invites/invite_reads.hpp"
 
-#include "storage/state/reads/sanction_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/sanction_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 
 #include <utility>
 

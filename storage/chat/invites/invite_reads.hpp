@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/fetch_invites.hpp"
+#include "messages/chat/invites/fetch_invites.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>

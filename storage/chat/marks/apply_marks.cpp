@@ -1,9 +1,9 @@
-#include "storage/state/rules/unread/apply_marks.hpp"
+#include "storage/chat/marks/apply_marks.hpp"
 
+#include "messages/chat/marks/receipt_tables.hpp"
 #include "messages/raft/feature_level.hpp"
-#include "messages/tables/receipt_tables.hpp"
-#include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/rules/history/apply_retention.hpp"
+#include "storage/chat/history/apply_retention.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,14 +1,14 @@
-#include "storage/state/reads/mark_reads.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/join_row.hpp"
-#include "messages/tables/observer_row.hpp"
-#include "messages/tables/receipt_tables.hpp"
-#include "messages/tables/social_tables.hpp"
-#include "messages/users/read_rule.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/reads/unread_reads.hpp"
+#include "messages/chat/groups/tables/join_row.hpp"
+#include "messages/chat/groups/tables/observer_row.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/marks/receipt_tables.hpp"
+#include "messages/policy/read_rule.hpp"
+#include "storage/chat/conversations/unread_reads.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/history/revision_reads.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/marks/mark_queries.hpp"
+#include "messages/chat/marks/mark_queries.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
-#include "storage/state/applier/queries/marked_chats.hpp"
+#include "storage/chat/marks/marked_chats.hpp"
 
-#include "messages/tables/privacy_tables.hpp"
-#include "storage/state/reads/mark_reads.hpp"
+#include "messages/chat/users/privacy_tables.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
-#include "storage/state/rules/history/apply_pins.hpp"
+#include "storage/chat/pins/apply_pins.hpp"
 
+#include "storage/chat/groups/rules/channel_status.hpp"
+#include "storage/chat/history/message_rows.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/pin_tables.hpp"
+#include "messages/chat/pins/pin_tables.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {

@@ -1,12 +1,12 @@
-#include "storage/state/polls/poll_rules.hpp"
+#include "storage/chat/polls/poll_rules.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/state/revision.hpp"
-#include "messages/polls/poll.hpp"
-#include "messages/users/read_rule.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/state/rules/history/apply_reactions.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "messages/chat/polls/poll.hpp"
+#include "messages/policy/read_rule.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
+#include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/reactions/apply_reactions.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/polls/fetch_polls.hpp"
+#include "messages/chat/polls/fetch_polls.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {

@@ -1,11 +1,11 @@
-#include "storage/state/applier/queries/presence_reads.hpp"
+#include "storage/chat/presence/presence_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/last_seen_row.hpp"
-#include "messages/tables/social_tables.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/presence/last_seen_row.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 #include "storage/state/formats/rows.hpp"
-#include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <string>

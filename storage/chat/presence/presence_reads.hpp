@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/presence_queries.hpp"
+#include "messages/chat/presence/presence_queries.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 
 #include <vector>

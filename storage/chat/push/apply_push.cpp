@@ -1,7 +1,7 @@
-#include "storage/state/rules/unread/apply_push.hpp"
+#include "storage/chat/push/apply_push.hpp"
 
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/chat/history/apply_revisions.hpp"
 
 #include <algorithm>
 

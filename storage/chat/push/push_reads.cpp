@@ -1,7 +1,7 @@
-#include "storage/state/reads/push_reads.hpp"
+#include "storage/chat/push/push_reads.hpp"
 
-#include "messages/tables/last_seen_row.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/presence/last_seen_row.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/reads/table_reads.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/log/queries/push_queries.hpp"
-#include "messages/reminders/fetch_due_reminders.hpp"
-#include "messages/reminders/fetch_reminder_page.hpp"
+#include "messages/chat/push/push_queries.hpp"
+#include "messages/chat/reminders/fetch_due_reminders.hpp"
+#include "messages/chat/reminders/fetch_reminder_page.hpp"
 #include "storage/state/state.hpp"
 
 #include <string>

@@ -1,14 +1,14 @@
-#include "storage/state/applier/queries/push_views.hpp"
+#include "storage/chat/push/push_views.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/push_tables.hpp"
-#include "messages/tables/reaction_tables.hpp"
-#include "storage/state/applier/queries/listed_chats.hpp"
+#include "messages/chat/push/push_tables.hpp"
+#include "messages/chat/reactions/reaction_tables.hpp"
+#include "storage/chat/conversations/listed_chats.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/push/push_reads.hpp"
 #include "storage/state/formats/own_messages.hpp"
 #include "storage/state/formats/rows.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/push_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/log/queries/push_facts.hpp"
+#include "messages/chat/push/push_facts.hpp"
+#include "storage/chat/conversations/unread_reads.hpp"
 #include "storage/state/applier/served_replicas.hpp"
-#include "storage/state/reads/unread_reads.hpp"
 
 #include <vector>
 

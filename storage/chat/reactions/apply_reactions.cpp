@@ -1,12 +1,12 @@
-#include "storage/state/rules/history/apply_reactions.hpp"
+#include "storage/chat/reactions/apply_reactions.hpp"
 
-#include "messages/reactions/mentions.hpp"
-#include "messages/users/read_rule.hpp"
-#include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/reads/reaction_reads.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
-#include "storage/state/rules/history/reaction_tally.hpp"
+#include "messages/chat/conversations/mentions.hpp"
+#include "messages/policy/read_rule.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
+#include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
+#include "storage/chat/reactions/reaction_reads.hpp"
+#include "storage/chat/reactions/reaction_tally.hpp"
 
 #include <utility>
 #include <vector>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/reaction_tables.hpp"
+#include "messages/chat/reactions/reaction_tables.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 #include <optional>

@@ -1,11 +1,11 @@
-#include "storage/state/applier/reaction_news.hpp"
+#include "storage/chat/reactions/reaction_news.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/reactions/reaction_reads.hpp"
 #include "storage/state/applier/queries/reader_ranges.hpp"
 #include "storage/state/formats/rows.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>

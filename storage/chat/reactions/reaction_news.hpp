@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/reactions/reaction_queries.hpp"
+#include "messages/chat/reactions/reaction_queries.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
 #include "storage/state/applier/served_replicas.hpp"
-#include "storage/state/reads/message_lifetimes.hpp"
 
 namespace jindou::storage {
 

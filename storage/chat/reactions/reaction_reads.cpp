@@ -1,9 +1,9 @@
-#include "storage/state/reads/reaction_reads.hpp"
+#include "storage/chat/reactions/reaction_reads.hpp"
 
-#include "messages/reactions/reaction_totals.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/rules/history/reaction_tally.hpp"
+#include "messages/chat/reactions/reaction_totals.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/reactions/reaction_tally.hpp"
 
 #include <algorithm>
 #include <functional>

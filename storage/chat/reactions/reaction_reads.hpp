@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/reactions/reaction_queries.hpp"
-#include "storage/state/reads/message_lifetimes.hpp"
+#include "messages/chat/reactions/reaction_queries.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
 #include "storage/state/state.hpp"
 
 #include <vector>

@@ -1,6 +1,6 @@
-#include "storage/state/rules/history/reaction_tally.hpp"
+#include "storage/chat/reactions/reaction_tally.hpp"
 
-#include "storage/state/reads/reaction_reads.hpp"
+#include "storage/chat/reactions/reaction_reads.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/reactions/reaction_queries.hpp"
+#include "messages/chat/reactions/reaction_queries.hpp"
 #include "storage/state/state.hpp"
 
 #include <string>

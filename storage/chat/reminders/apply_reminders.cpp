@@ -1,8 +1,8 @@
-#include "storage/state/rules/unread/apply_reminders.hpp"
+#include "storage/chat/reminders/apply_reminders.hpp"
 
 #include "messages/tables/feature_rows.hpp"
+#include "storage/chat/marks/apply_marks.hpp"
 #include "storage/state/reads/table_reads.hpp"
-#include "storage/state/rules/unread/apply_marks.hpp"
 
 namespace jindou::storage {
 

@@ -1,10 +1,10 @@
-#include "storage/state/rules/social/apply_reports.hpp"
+#include "storage/chat/reports/apply_reports.hpp"
 
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/state/revision.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "messages/chat/history/revision.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/rules/files/file_holds.hpp"
-#include "storage/state/rules/social/report_evidence.hpp"
+#include "storage/chat/files/file_holds.hpp"
+#include "storage/chat/reports/report_evidence.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
-#include "storage/state/rules/social/report_evidence.hpp"
+#include "storage/chat/reports/report_evidence.hpp"
 
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "storage/users/user_rows.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "storage/chat/users/scans/user_rows.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/commands/report_commands.hpp"
-#include "storage/state/rules/files/file_holds.hpp"
+#include "messages/chat/reports/report_commands.hpp"
+#include "storage/chat/files/file_holds.hpp"
 
 #include <cstdint>
 #include <map>

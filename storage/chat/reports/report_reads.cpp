@@ -1,4 +1,4 @@
-#include "storage/state/reads/report_reads.hpp"
+#include "storage/chat/reports/report_reads.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/report_queries.hpp"
+#include "messages/chat/reports/report_queries.hpp"
 #include "storage/state/state.hpp"
 
 #include <optional>

@@ -1,4 +1,4 @@
-#include "storage/search/index_file.hpp"
+#include "storage/chat/search/index_file.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/state/revision.hpp"
-#include "storage/sqlite.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <cstddef>
 #include <cstdint>

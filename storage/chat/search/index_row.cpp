@@ -1,8 +1,8 @@
-#include "storage/search/index_row.hpp"
+#include "storage/chat/search/index_row.hpp"
 
 #include "messages/basics/hash.hpp"
-#include "messages/search/search_payload.hpp"
-#include "messages/search/search_text.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/search/search_text.hpp"
 
 #include <algorithm>
 

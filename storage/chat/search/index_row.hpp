@@ -12,8 +12,8 @@
 
 namespace jindou::storage {
 
-/// The version of the index's tables and of the rules in `messages/search`. An
-/// index of another version is rebuilt.
+/// The version of the index's tables and of the rules in
+/// `messages/chat/search`. An index of another version is rebuilt.
 constexpr int index_format = 3;
 
 /// The `type` of a payload that has none.

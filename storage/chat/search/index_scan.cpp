@@ -1,6 +1,6 @@
-#include "storage/search/index_scan.hpp"
+#include "storage/chat/search/index_scan.hpp"
 
-#include "storage/search/index_tables.hpp"
+#include "storage/chat/search/index_tables.hpp"
 
 #include <algorithm>
 #include <utility>

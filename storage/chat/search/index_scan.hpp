@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/search/search_port.hpp"
-#include "storage/search/index_file.hpp"
-#include "storage/search/index_row.hpp"
+#include "messages/chat/search/search_port.hpp"
+#include "storage/chat/search/index_file.hpp"
+#include "storage/chat/search/index_row.hpp"
 
 #include <compare>
 #include <cstdint>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "messages/log/queries/log_page.hpp"
-#include "messages/log/queries/look_up.hpp"
 #include "messages/raft/raft.hpp"
-#include "storage/search/index_task.hpp"
+#include "storage/chat/search/index_task.hpp"
 
 #include <cstdint>
 #include <span>

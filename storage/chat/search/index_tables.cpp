@@ -1,4 +1,4 @@
-#include "storage/search/index_tables.hpp"
+#include "storage/chat/search/index_tables.hpp"
 
 #include <utility>
 

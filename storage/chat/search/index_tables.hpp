@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/search/index_file.hpp"
-#include "storage/search/index_row.hpp"
+#include "storage/chat/search/index_file.hpp"
+#include "storage/chat/search/index_row.hpp"
 
 #include <cstddef>
 #include <cstdint>

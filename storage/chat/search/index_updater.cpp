@@ -1,9 +1,9 @@
-#include "storage/search/index_updater.hpp"
+#include "storage/chat/search/index_updater.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/search/search_payload.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/search/search_payload.hpp"
 #include "storage/log.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/search/index_source.hpp"
-#include "storage/search/index_tables.hpp"
+#include "storage/chat/search/index_source.hpp"
+#include "storage/chat/search/index_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

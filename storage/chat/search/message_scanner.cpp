@@ -1,4 +1,4 @@
-#include "storage/search/message_scanner.hpp"
+#include "storage/chat/search/message_scanner.hpp"
 
 #include "messages/basics/id_generator.hpp"
 #include "messages/log/commands/command_parts.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/search/message_scan.hpp"
-#include "storage/sqlite.hpp"
+#include "messages/chat/search/message_scan.hpp"
+#include "storage/sqlite/sqlite.hpp"
 
 #include <functional>
 

@@ -1,7 +1,7 @@
-#include "storage/search/search_index.hpp"
+#include "storage/chat/search/search_index.hpp"
 
+#include "messages/chat/search/text_folder.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/search/text_folder.hpp"
 #include "storage/log.hpp"
 
 #include <algorithm>

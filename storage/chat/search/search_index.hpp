@@ -1,9 +1,9 @@
 #pragma once
 
+#include "messages/chat/search/search_port.hpp"
 #include "messages/metrics/metrics.hpp"
-#include "messages/search/search_port.hpp"
-#include "storage/search/index_scan.hpp"
-#include "storage/search/index_updater.hpp"
+#include "storage/chat/search/index_scan.hpp"
+#include "storage/chat/search/index_updater.hpp"
 #include "storage/store_health.hpp"
 
 #include <cstddef>

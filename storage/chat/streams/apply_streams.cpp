@@ -1,9 +1,9 @@
 #include "messages/raft/feature_level.hpp"
+#include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/streams/finished_streams.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/history/finished_streams.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,10 +1,10 @@
-#include "storage/state/rules/history/finished_streams.hpp"
+#include "storage/chat/streams/finished_streams.hpp"
 
-#include "messages/log/state/revision.hpp"
-#include "messages/log/state/stream_result.hpp"
-#include "storage/state/formats/stream_holders.hpp"
-#include "storage/state/rules/change_marks.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "messages/chat/streams/stream_result.hpp"
+#include "storage/chat/conversations/change_marks.hpp"
+#include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
 
 namespace jindou::storage {
 

@@ -1,9 +1,9 @@
-#include "storage/state/formats/stream_holders.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
 
 #include "messages/basics/little_endian.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/wire/sha256.hpp"
-#include "storage/state/formats/stream_origins.hpp"
+#include "storage/chat/streams/stream_origins.hpp"
 
 #include <algorithm>
 #include <cstdint>

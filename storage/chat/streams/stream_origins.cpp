@@ -1,4 +1,4 @@
-#include "storage/state/formats/stream_origins.hpp"
+#include "storage/chat/streams/stream_origins.hpp"
 
 #include "messages/basics/little_endian.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/retention/stream_owner.hpp"
+#include "storage/chat/streams/stream_owner.hpp"
 
 #include "messages/basics/hash.hpp"
 

@@ -1,15 +1,15 @@
-#include "storage/state/threads/card_rules.hpp"
+#include "storage/chat/threads/card_rules.hpp"
 
-#include "messages/threads/card.hpp"
-#include "messages/threads/card_state.hpp"
-#include "messages/threads/card_terms.hpp"
-#include "messages/threads/reply_claim.hpp"
+#include "messages/chat/threads/card.hpp"
+#include "messages/chat/threads/card_state.hpp"
+#include "messages/chat/threads/card_terms.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
+#include "storage/chat/threads/card_terms_rules.hpp"
+#include "storage/chat/threads/thread_reads.hpp"
 #include "storage/state/formats/line_runs.hpp"
-#include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/threads/card_terms_rules.hpp"
-#include "storage/state/threads/thread_reads.hpp"
 
 #include <algorithm>
 #include <optional>

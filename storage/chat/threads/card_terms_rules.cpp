@@ -1,7 +1,7 @@
-#include "storage/state/threads/card_terms_rules.hpp"
+#include "storage/chat/threads/card_terms_rules.hpp"
 
-#include "messages/threads/card_terms.hpp"
-#include "storage/state/reads/revision_reads.hpp"
+#include "messages/chat/threads/card_terms.hpp"
+#include "storage/chat/history/revision_reads.hpp"
 
 #include <utility>
 

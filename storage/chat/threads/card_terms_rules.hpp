@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/threads/card_state.hpp"
-#include "storage/state/threads/card_rules.hpp"
+#include "messages/chat/threads/card_state.hpp"
+#include "storage/chat/threads/card_rules.hpp"
 
 #include <optional>
 

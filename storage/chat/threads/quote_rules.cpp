@@ -1,13 +1,13 @@
-#include "storage/state/threads/quote_rules.hpp"
+#include "storage/chat/threads/quote_rules.hpp"
 
-#include "messages/basics/number_list.hpp"
-#include "messages/log/queries/look_up.hpp"
-#include "messages/threads/reply_claim.hpp"
+#include "messages/catalog/look_up.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
+#include "messages/text/number_list.hpp"
+#include "storage/chat/files/file_holds.hpp"
+#include "storage/chat/history/apply_retention.hpp"
+#include "storage/chat/history/apply_revisions.hpp"
+#include "storage/chat/pins/apply_pins.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/rules/files/file_holds.hpp"
-#include "storage/state/rules/history/apply_pins.hpp"
-#include "storage/state/rules/history/apply_retention.hpp"
-#include "storage/state/rules/history/apply_revisions.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/threads/fetch_stale_quotes.hpp"
-#include "messages/threads/quotes.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
+#include "messages/chat/threads/fetch_stale_quotes.hpp"
+#include "messages/chat/threads/quotes.hpp"
+#include "storage/chat/history/message_rows.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 /// Finds the quotes of messages that are gone, and removes them. Below feature

@@ -1,8 +1,8 @@
-#include "messages/threads/thread_tables.hpp"
+#include "messages/chat/threads/thread_tables.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/threads/card_rules.hpp"
+#include "storage/chat/threads/thread_reads.hpp"
 #include "storage/state/formats/line_runs.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/threads/card_rules.hpp"
-#include "storage/state/threads/thread_reads.hpp"
 
 #include <algorithm>
 #include <optional>

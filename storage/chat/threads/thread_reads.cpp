@@ -1,9 +1,9 @@
-#include "storage/state/threads/thread_reads.hpp"
+#include "storage/chat/threads/thread_reads.hpp"
 
-#include "messages/threads/card_tables.hpp"
-#include "messages/threads/thread_tables.hpp"
+#include "messages/chat/threads/card_tables.hpp"
+#include "messages/chat/threads/thread_tables.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
 #include "storage/state/formats/feature_mark.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,10 +1,10 @@
-#include "storage/state/threads/thread_rules.hpp"
+#include "storage/chat/threads/thread_rules.hpp"
 
+#include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/threads/card_rules.hpp"
+#include "storage/chat/threads/thread_reads.hpp"
 #include "storage/state/formats/feature_mark.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
-#include "storage/state/threads/card_rules.hpp"
-#include "storage/state/threads/thread_reads.hpp"
 
 namespace jindou::storage {
 

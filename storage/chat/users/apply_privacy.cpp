@@ -1,7 +1,7 @@
 #include "messages/tables/feature_rows.hpp"
+#include "storage/chat/groups/rules/apply_social.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/social/apply_social.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,11 +1,11 @@
-#include "messages/tables/back_end_extra_row.hpp"
+#include "messages/chat/users/back_end_extra_row.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/files/file_holds.hpp"
+#include "storage/chat/groups/rules/apply_social.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/history/apply_revisions.hpp"
 #include "storage/state/rules/apply_tables.hpp"
-#include "storage/state/rules/files/file_holds.hpp"
-#include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/pending_changes.hpp"
-#include "storage/state/rules/social/apply_social.hpp"
 
 // Applies the commands for profiles, labels and conversation settings.
 // `table_rules` writes their rows, and so erases a text that they replace.

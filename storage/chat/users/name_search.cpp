@@ -1,6 +1,6 @@
-#include "storage/state/reads/name_search.hpp"
+#include "storage/chat/users/name_search.hpp"
 
-#include "messages/search/search_text.hpp"
+#include "messages/chat/search/search_text.hpp"
 
 #include <iterator>
 #include <utility>

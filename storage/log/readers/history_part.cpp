@@ -1,4 +1,4 @@
-#include "storage/log/history_part.hpp"
+#include "storage/log/readers/history_part.hpp"
 
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/entries/record.hpp"

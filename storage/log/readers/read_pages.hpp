@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/sqlite_cached_reads.hpp"
+#include "storage/sqlite/sqlite_cached_reads.hpp"
 #include "storage/state/applier/query_progress.hpp"
 
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "storage/log/reader.hpp"
+#include "storage/log/readers/reader.hpp"
 
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/raft/raft_host.hpp"

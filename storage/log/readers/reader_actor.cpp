@@ -1,13 +1,13 @@
-#include "storage/log/reader_actor.hpp"
+#include "storage/log/readers/reader_actor.hpp"
 
 #include "messages/basics/assert.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/log.hpp"
-#include "storage/log/history_part.hpp"
 #include "storage/log/page_rows.hpp"
-#include "storage/read_entries.hpp"
-#include "storage/read_pages.hpp"
+#include "storage/log/readers/history_part.hpp"
+#include "storage/log/readers/read_entries.hpp"
+#include "storage/log/readers/read_pages.hpp"
 #include "storage/state/state.hpp"
 
 #include <caf/send.hpp>

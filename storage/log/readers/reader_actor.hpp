@@ -3,7 +3,7 @@
 #include "messages/actors.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/metrics/metrics.hpp"
-#include "storage/log/reader.hpp"
+#include "storage/log/readers/reader.hpp"
 #include "storage/start/damage_list.hpp"
 
 #include <caf/stateful_actor.hpp>

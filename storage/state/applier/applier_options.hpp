@@ -5,7 +5,7 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/cache_validity.hpp"
-#include "storage/sqlite_cached_reads.hpp"
+#include "storage/sqlite/sqlite_cached_reads.hpp"
 #include "storage/start/store_start.hpp"
 #include "storage/state/state_connection.hpp"
 #include "storage/store_health.hpp"

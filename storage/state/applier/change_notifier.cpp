@@ -1,8 +1,8 @@
 #include "storage/state/applier/change_notifier.hpp"
 
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
 #include "messages/log/entries/record.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>

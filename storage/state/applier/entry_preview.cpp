@@ -1,7 +1,7 @@
 #include "storage/state/applier/entry_preview.hpp"
 
-#include "messages/log/commands/command_traits.hpp"
-#include "storage/state/reads/group_reads.hpp"
+#include "messages/catalog/command_traits.hpp"
+#include "storage/chat/groups/group_reads.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/read_pages.hpp"
+#include "storage/log/readers/read_pages.hpp"
 #include "storage/state/applier/background_delay.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 

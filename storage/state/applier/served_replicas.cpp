@@ -3,9 +3,9 @@
 #include "messages/basics/assert.hpp"
 #include "messages/scheduling/parallel_parts.hpp"
 #include "messages/scheduling/run_progress.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
 #include "storage/log.hpp"
 #include "storage/state/applier/applier_team.hpp"
-#include "storage/state/reads/message_lifetimes.hpp"
 
 #include <chrono>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/reaction_tables.hpp"
+#include "messages/chat/reactions/reaction_tables.hpp"
 #include "storage/state/state.hpp"
 
 /// A channel gets its `reaction_state_row` also with its first reply, and a

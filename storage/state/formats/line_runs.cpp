@@ -1,6 +1,6 @@
 #include "storage/state/formats/line_runs.hpp"
 
-#include "messages/users/group_line_type.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/feature_mark.hpp"
 

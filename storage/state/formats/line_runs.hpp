@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/line_run_row.hpp"
+#include "messages/chat/conversations/line_run_row.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 #include "storage/state/formats/own_messages.hpp"
 
-#include "messages/basics/number_list.hpp"
-#include "messages/tables/kept_unread_row.hpp"
-#include "messages/threads/card_digests.hpp"
+#include "messages/chat/conversations/kept_unread_row.hpp"
+#include "messages/chat/threads/card_digests.hpp"
+#include "messages/text/number_list.hpp"
 
 #include <algorithm>
 #include <string>

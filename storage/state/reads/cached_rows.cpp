@@ -1,4 +1,4 @@
-#include "messages/tables/feature_tables.hpp"
+#include "messages/catalog/feature_tables.hpp"
 #include "storage/state/reads/state_views.hpp"
 
 #include <utility>

@@ -1,5 +1,5 @@
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/reads/table_reads.hpp"
 

@@ -1,8 +1,8 @@
 #include "storage/state/reads/log_paging.hpp"
 
-#include "messages/tables/observer_row.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
-#include "storage/state/threads/thread_reads.hpp"
+#include "messages/chat/groups/tables/observer_row.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
+#include "storage/chat/threads/thread_reads.hpp"
 
 #include <algorithm>
 #include <optional>

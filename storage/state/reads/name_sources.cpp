@@ -1,7 +1,7 @@
 #include "storage/state/reads/name_sources.hpp"
 
-#include "messages/tables/last_seen_row.hpp"
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/presence/last_seen_row.hpp"
 
 namespace jindou::storage {
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "storage/chat/users/name_search.hpp"
 #include "storage/state/reads/first_names.hpp"
-#include "storage/state/reads/name_search.hpp"
 #include "storage/state/state.hpp"
 
 /// Scans the tables of a replica for the keys of a list.

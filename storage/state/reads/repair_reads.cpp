@@ -2,14 +2,14 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/groups/tables/group_tables.hpp"
+#include "messages/chat/groups/tables/staff_row.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/tables/group_tables.hpp"
-#include "messages/tables/staff_row.hpp"
-#include "messages/users/read_rule.hpp"
-#include "storage/state/reads/imported_reads.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/rules/change_marks.hpp"
+#include "storage/chat/conversations/change_marks.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/imports/imported_reads.hpp"
 #include "storage/state/rules/pending_changes.hpp"
 
 #include <algorithm>

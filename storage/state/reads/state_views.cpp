@@ -1,16 +1,16 @@
 #include "storage/state/reads/state_views.hpp"
 
+#include "messages/chat/users/revocation.hpp"
 #include "messages/policy/attention.hpp"
-#include "messages/users/revocation.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/sanction_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/imports/imported_reads.hpp"
+#include "storage/chat/reactions/reaction_reads.hpp"
+#include "storage/chat/threads/thread_reads.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/reads/imported_reads.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/reaction_reads.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
-#include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/reads/sanction_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
-#include "storage/state/threads/thread_reads.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/actors.hpp"
-#include "messages/log/queries/look_up.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/catalog/look_up.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "storage/state/replica_store.hpp"
 
 #include <string>

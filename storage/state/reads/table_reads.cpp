@@ -1,6 +1,6 @@
 #include "storage/state/reads/table_reads.hpp"
 
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 
 #include <utility>
 

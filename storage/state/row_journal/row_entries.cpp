@@ -1,9 +1,9 @@
 #include "storage/state/row_journal/row_entries.hpp"
 
 #include "messages/basics/little_endian.hpp"
+#include "messages/chat/conversations/catch_up_tables.hpp"
+#include "messages/chat/marks/receipt_tables.hpp"
 #include "messages/log/entries/record.hpp"
-#include "messages/tables/catch_up_tables.hpp"
-#include "messages/tables/receipt_tables.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/state.hpp"
 #include "storage/varint.hpp"

@@ -3,12 +3,12 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
+#include "storage/chat/conversations/apply_inbox_marks.hpp"
+#include "storage/chat/groups/rules/apply_observers.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
+#include "storage/chat/groups/rules/join_positions.hpp"
+#include "storage/chat/groups/rules/membership_periods.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/state/rules/social/apply_observers.hpp"
-#include "storage/state/rules/social/join_positions.hpp"
-#include "storage/state/rules/social/membership_periods.hpp"
-#include "storage/state/rules/unread/apply_inbox_marks.hpp"
 
 #include <algorithm>
 #include <utility>

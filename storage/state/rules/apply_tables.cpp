@@ -1,15 +1,15 @@
 #include "storage/state/rules/apply_tables.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/chat/groups/tables/staff_row.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/tables/staff_row.hpp"
-#include "storage/state/polls/poll_rules.hpp"
-#include "storage/state/rules/files/file_holds.hpp"
-#include "storage/state/rules/history/apply_pins.hpp"
-#include "storage/state/rules/history/apply_revisions.hpp"
-#include "storage/state/rules/history/message_rows.hpp"
-#include "storage/state/rules/social/apply_group_put.hpp"
-#include "storage/state/rules/social/report_evidence.hpp"
+#include "storage/chat/files/file_holds.hpp"
+#include "storage/chat/groups/rules/apply_group_put.hpp"
+#include "storage/chat/history/apply_revisions.hpp"
+#include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/pins/apply_pins.hpp"
+#include "storage/chat/polls/poll_rules.hpp"
+#include "storage/chat/reports/report_evidence.hpp"
 
 #include <algorithm>
 #include <utility>

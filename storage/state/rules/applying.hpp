@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
-#include "storage/state/rules/change_marks.hpp"
+#include "messages/catalog/command.hpp"
+#include "storage/chat/conversations/change_marks.hpp"
 #include "storage/state/rules/pending_changes.hpp"
 #include "storage/state/state.hpp"
 

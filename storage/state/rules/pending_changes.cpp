@@ -1,11 +1,11 @@
 #include "storage/state/rules/pending_changes.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/group_tables.hpp"
-#include "messages/tables/sanction_tables.hpp"
-#include "messages/tables/social_tables.hpp"
-#include "messages/tables/staff_row.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/groups/tables/group_tables.hpp"
+#include "messages/chat/groups/tables/sanction_tables.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/groups/tables/staff_row.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <vector>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/tables/pending_change_row.hpp"
 #include "storage/state/state.hpp"
 
@@ -10,7 +10,8 @@
 namespace jindou::storage {
 
 /// Writes the `pending_change_row`s of the entry that is being applied. The
-/// rows follow the second steps in `actors/pools/channel/list_effects.cpp`.
+/// rows follow the second steps in
+/// `actors/pools/channel/members/list_effects.cpp`.
 ///
 /// Below feature level 4, the functions do nothing. They find no channel, so a
 /// pointer to one stays valid.

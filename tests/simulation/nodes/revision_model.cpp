@@ -1,6 +1,6 @@
 #include "tests/simulation/nodes/revision_model.hpp"
 
-#include "messages/log/state/retention.hpp"
+#include "messages/chat/history/retention.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "tests/simulation/report.hpp"
 

@@ -1,4 +1,4 @@
-#include "apps/node/start/banner.hpp"
+#include "apps/node/start/banner/banner.hpp"
 
 #include <gtest/gtest.h>
 

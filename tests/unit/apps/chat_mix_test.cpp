@@ -1,4 +1,4 @@
-#include "apps/bench/network/chat_mix.hpp"
+#include "apps/bench/network/chat/chat_mix.hpp"
 
 #include <gtest/gtest.h>
 

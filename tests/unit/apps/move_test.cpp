@@ -3,8 +3,8 @@
 #include "apps/move/storable.hpp"
 #include "apps/move/v2/log_entries.hpp"
 #include "apps/move/v2/state_file.hpp"
+#include "messages/chat/imports/imported.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/log/state/imported.hpp"
 #include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "apps/node/offsite/offsite_options.hpp"
+#include "apps/node/backup/offsite/offsite_options.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "apps/node/start/public_banner.hpp"
+#include "apps/node/start/banner/public_banner.hpp"
 
 #include <gtest/gtest.h>
 

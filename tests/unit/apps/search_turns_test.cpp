@@ -1,4 +1,4 @@
-#include "apps/node/search/search_turns.hpp"
+#include "apps/node/wiring/search/search_turns.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "apps/node/start/start_advice.hpp"
+#include "apps/node/start/banner/start_advice.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
+#include "apps/node/start/banner/told_address.hpp"
 #include "apps/node/start/open_files.hpp"
-#include "apps/node/start/told_address.hpp"
 
 #include <gtest/gtest.h>
 

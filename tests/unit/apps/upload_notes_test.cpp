@@ -1,5 +1,5 @@
-#include "apps/node/files/bucket_uploads.hpp"
-#include "apps/node/files/upload_notes.hpp"
+#include "apps/node/wiring/files/bucket_uploads.hpp"
+#include "apps/node/wiring/files/upload_notes.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

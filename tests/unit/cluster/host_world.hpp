@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/host.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "tests/support/newest_command.hpp"
 #include "tests/unit/cluster/core_world.hpp"
 

@@ -1,6 +1,6 @@
 #include "tests/unit/cluster/member_world.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/raft/membership.hpp"
 #include "messages/raft/target_level.hpp"
 #include "messages/scheduling/parallel_parts.hpp"

@@ -1,4 +1,4 @@
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "tests/unit/cluster/member_world.hpp"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
-#include "messages/basics/hex.hpp"
 #include "messages/basics/little_endian.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/text/hex.hpp"
 #include "tests/support/former_record.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
 #include "messages/raft/target_level.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "messages/reactions/emoji.hpp"
+#include "messages/chat/reactions/emoji.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "messages/users/erasure_job.hpp"
-#include "messages/users/user_export.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "messages/chat/users/user_export.hpp"
 
 #include <gtest/gtest.h>
 

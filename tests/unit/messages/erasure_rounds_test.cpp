@@ -1,4 +1,4 @@
-#include "messages/users/erasure_rounds.hpp"
+#include "messages/chat/users/erasure_rounds.hpp"
 
 #include <gtest/gtest.h>
 

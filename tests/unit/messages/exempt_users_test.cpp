@@ -1,4 +1,4 @@
-#include "messages/users/exempt_users.hpp"
+#include "messages/chat/users/exempt_users.hpp"
 
 #include <gtest/gtest.h>
 

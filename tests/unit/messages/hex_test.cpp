@@ -1,4 +1,4 @@
-#include "messages/basics/hex.hpp"
+#include "messages/text/hex.hpp"
 
 #include <gtest/gtest.h>
 

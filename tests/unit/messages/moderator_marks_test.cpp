@@ -1,4 +1,4 @@
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <gtest/gtest.h>
 

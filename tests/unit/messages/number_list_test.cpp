@@ -1,4 +1,4 @@
-#include "messages/basics/number_list.hpp"
+#include "messages/text/number_list.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
 
 #include <gtest/gtest.h>
 

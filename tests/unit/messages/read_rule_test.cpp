@@ -1,5 +1,5 @@
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <gtest/gtest.h>
 

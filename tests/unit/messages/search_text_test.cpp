@@ -1,5 +1,5 @@
-#include "messages/search/search_payload.hpp"
-#include "messages/search/search_text.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/search/search_text.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "messages/basics/hex.hpp"
-#include "messages/basics/secret_text.hpp"
+#include "messages/text/hex.hpp"
+#include "messages/text/secret_text.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/sha256.hpp"
 

@@ -1,5 +1,5 @@
-#include "messages/log/commands/command.hpp"
-#include "messages/users/succession.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/groups/succession.hpp"
 
 #include <gtest/gtest.h>
 

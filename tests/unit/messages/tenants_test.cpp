@@ -1,5 +1,5 @@
 #include "messages/options.hpp"
-#include "messages/users/tenants.hpp"
+#include "messages/policy/tenants.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "apps/node/retention/age_clock.hpp"
+#include "apps/node/wiring/retention/age_clock.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 #include "messages/basics/channel_id.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temp_folder.hpp"

@@ -2,7 +2,7 @@
 
 #include "actors/node_api/repair_pass.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/tables/feature_tables.hpp"
+#include "messages/catalog/feature_tables.hpp"
 #include "tests/support/call_runner.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 #include "tests/unit/node/two_step_port.hpp"

@@ -2,7 +2,7 @@
 
 #include "actors/node_api/node_port.hpp"
 #include "messages/raft/cache_validity.hpp"
-#include "storage/state/reads/file_reads.hpp"
+#include "storage/chat/files/file_reads.hpp"
 #include "tests/unit/storage/member_store.hpp"
 
 #include <gtest/gtest.h>

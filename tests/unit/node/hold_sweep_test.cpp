@@ -1,9 +1,9 @@
 // Tests the steps of the sweeper and of an erasure, across Raft groups.
 
-#include "actors/node_api/files/deletion_pause.hpp"
-#include "actors/node_api/files/erased_files.hpp"
-#include "actors/node_api/files/hold_sweep.hpp"
-#include "actors/node_api/files/upload_holds.hpp"
+#include "actors/chat/files/deletion_pause.hpp"
+#include "actors/chat/files/erased_files.hpp"
+#include "actors/chat/files/hold_sweep.hpp"
+#include "actors/chat/files/upload_holds.hpp"
 #include "tests/support/call_runner.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/managed_files.hpp"

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/providers/provider_settings.hpp"
+#include "actors/chat/push/service/providers/provider_settings.hpp"
 #include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "configs/src/table/cluster_wide.hpp"

@@ -1,4 +1,4 @@
-#include "actors/node_api/attention/push_registrations.hpp"
+#include "actors/chat/push/push_registrations.hpp"
 #include "tests/support/call_runner.hpp"
 #include "tests/unit/node/two_step_port.hpp"
 

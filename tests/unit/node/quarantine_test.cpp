@@ -1,11 +1,11 @@
 #include "actors/pools/channel/channel_directory.hpp"
-#include "actors/pools/channel/distribution.hpp"
+#include "actors/pools/channel/intake/distribution.hpp"
 #include "actors/pools/user/user_directory.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "configs/src/node_config.hpp"
 #include "messages/basics/type_ids.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/unit/node/whole_node.hpp"
 
 #include <stdexcept>

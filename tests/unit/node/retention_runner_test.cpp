@@ -1,4 +1,4 @@
-#include "apps/node/retention/retention_runner.hpp"
+#include "apps/node/wiring/retention/retention_runner.hpp"
 
 #include <gtest/gtest.h>
 

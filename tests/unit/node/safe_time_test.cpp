@@ -1,5 +1,5 @@
+#include "apps/node/backup/offsite/running_chain.hpp"
 #include "apps/node/backup/safe_time.hpp"
-#include "apps/node/offsite/running_chain.hpp"
 #include "tests/unit/storage/backup/offsite/offsite_machine.hpp"
 
 #include <gtest/gtest.h>

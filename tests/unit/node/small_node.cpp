@@ -3,7 +3,7 @@
 #include "cluster/slot_table.hpp"
 #include "messages/scheduling/parallel_parts.hpp"
 #include "storage/log/log_writer.hpp"
-#include "storage/log/reader_actor.hpp"
+#include "storage/log/readers/reader_actor.hpp"
 #include "storage/state/applier/applier.hpp"
 #include "storage/state/applier/applier_team.hpp"
 #include "tests/support/edit_options.hpp"

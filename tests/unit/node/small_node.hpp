@@ -2,7 +2,7 @@
 
 #include "cluster/raft_host.hpp"
 #include "messages/actors.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/pools/history.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/start/store_start.hpp"

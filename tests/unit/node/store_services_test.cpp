@@ -2,8 +2,8 @@
 
 #include "actors/services/supervision/service_host.hpp"
 #include "apps/node/repair/repairer.hpp"
-#include "apps/node/search/message_scans.hpp"
-#include "apps/node/search/search_service.hpp"
+#include "apps/node/wiring/search/message_scans.hpp"
+#include "apps/node/wiring/search/search_service.hpp"
 #include "storage/repair/repair_record.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/caught_lines.hpp"

@@ -1,14 +1,14 @@
 #pragma once
 
 #include "actors/node_api/node_port.hpp"
-#include "actors/pools/channel/list_change.hpp"
+#include "actors/pools/channel/members/list_change.hpp"
 #include "messages/actors.hpp"
-#include "storage/state/reads/group_reads.hpp"
-#include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/reads/push_reads.hpp"
+#include "storage/chat/groups/group_reads.hpp"
+#include "storage/chat/groups/sanction_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
+#include "storage/chat/push/push_reads.hpp"
 #include "storage/state/reads/repair_reads.hpp"
-#include "storage/state/reads/sanction_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "tests/unit/storage/member_store.hpp"
 

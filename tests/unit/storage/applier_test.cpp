@@ -1,6 +1,6 @@
 #include "messages/basics/hash.hpp"
 #include "messages/metrics/counter.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
 namespace jindou::test {

@@ -1,5 +1,5 @@
 #include "messages/raft/raft_host.hpp"
-#include "storage/log/reader.hpp"
+#include "storage/log/readers/reader.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "tests/unit/storage/member_store.hpp"
 

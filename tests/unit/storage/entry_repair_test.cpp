@@ -1,4 +1,4 @@
-#include "storage/log/reader.hpp"
+#include "storage/log/readers/reader.hpp"
 #include "storage/repair/entry_repair.hpp"
 #include "tests/unit/storage/member_store.hpp"
 

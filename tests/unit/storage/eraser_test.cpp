@@ -1,5 +1,5 @@
+#include "storage/chat/history/retention/eraser.hpp"
 #include "storage/log/row_writer.hpp"
-#include "storage/retention/eraser.hpp"
 #include "storage/start/shrink.hpp"
 #include "storage/state/formats/erasure_row.hpp"
 #include "tests/unit/storage/member_store.hpp"

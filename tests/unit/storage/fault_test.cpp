@@ -1,5 +1,5 @@
 #include "storage/plain_file.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/start/data_folder.hpp"
 #include "tests/support/temp_folder.hpp"
 

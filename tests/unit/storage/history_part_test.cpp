@@ -1,4 +1,4 @@
-#include "storage/log/history_part.hpp"
+#include "storage/log/readers/history_part.hpp"
 #include "tests/support/entry_maker.hpp"
 
 #include <gtest/gtest.h>

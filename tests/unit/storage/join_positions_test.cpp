@@ -1,4 +1,4 @@
-#include "messages/tables/join_row.hpp"
+#include "messages/chat/groups/tables/join_row.hpp"
 #include "storage/state/rules/apply.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/memory_tables.hpp"

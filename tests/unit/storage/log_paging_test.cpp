@@ -1,7 +1,7 @@
+#include "messages/chat/groups/tables/observer_row.hpp"
+#include "messages/chat/history/revision.hpp"
 #include "messages/log/queries/log_page.hpp"
-#include "messages/log/state/revision.hpp"
-#include "messages/tables/observer_row.hpp"
-#include "storage/log/reader_actor.hpp"
+#include "storage/log/readers/reader_actor.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
 namespace jindou::test {

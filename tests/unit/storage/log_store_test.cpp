@@ -1,6 +1,6 @@
 #include "messages/limits.hpp"
 #include "storage/log/log_store.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/store_driver.hpp"

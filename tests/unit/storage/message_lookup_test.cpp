@@ -1,4 +1,4 @@
-#include "storage/state/reads/message_lookup.hpp"
+#include "storage/chat/history/message_lookup.hpp"
 #include "tests/support/twin_driver.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "storage/state/reads/message_lookup.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
+#include "storage/chat/history/message_lookup.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/rules/apply.hpp"
 #include "tests/support/entry_maker.hpp"

@@ -1,5 +1,5 @@
 #include "messages/metrics/counter.hpp"
-#include "storage/log/reader_actor.hpp"
+#include "storage/log/readers/reader_actor.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/fake_memory.hpp"
 #include "tests/support/store_driver.hpp"

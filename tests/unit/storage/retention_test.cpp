@@ -1,6 +1,6 @@
 #include "messages/raft/feature_level.hpp"
+#include "storage/chat/history/message_lookup.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
-#include "storage/state/reads/message_lookup.hpp"
 #include "tests/unit/storage/retention_world.hpp"
 
 #include <gtest/gtest.h>

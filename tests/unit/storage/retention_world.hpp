@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/wire/frame.hpp"
-#include "storage/retention/eraser.hpp"
-#include "storage/retention/group_retention.hpp"
+#include "storage/chat/history/retention/eraser.hpp"
+#include "storage/chat/history/retention/group_retention.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "tests/support/memory_tables.hpp"
 #include "tests/support/sim_vfs.hpp"

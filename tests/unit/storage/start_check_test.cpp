@@ -1,6 +1,6 @@
-#include "messages/basics/hex.hpp"
 #include "messages/raft/membership.hpp"
-#include "storage/sqlite.hpp"
+#include "messages/text/hex.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
 

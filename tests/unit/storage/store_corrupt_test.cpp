@@ -1,6 +1,6 @@
 #include "storage/backup/restore/restore.hpp"
 #include "storage/schema/page_size.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,9 +1,9 @@
 #include "messages/basics/little_endian.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/wire/frame.hpp"
-#include "storage/state/formats/stream_origins.hpp"
-#include "storage/state/reads/message_lifetimes.hpp"
-#include "storage/state/reads/message_lookup.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
+#include "storage/chat/history/message_lookup.hpp"
+#include "storage/chat/streams/stream_origins.hpp"
 #include "tests/unit/storage/member_store.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "messages/tables/pin_tables.hpp"
+#include "messages/chat/pins/pin_tables.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

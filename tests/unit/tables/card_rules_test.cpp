@@ -1,9 +1,9 @@
-#include "messages/tables/feature_tables.hpp"
-#include "messages/threads/card_state.hpp"
-#include "messages/threads/card_terms.hpp"
-#include "messages/threads/message_details.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
-#include "storage/state/threads/card_rules.hpp"
+#include "messages/catalog/feature_tables.hpp"
+#include "messages/chat/history/message_details.hpp"
+#include "messages/chat/threads/card_state.hpp"
+#include "messages/chat/threads/card_terms.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
+#include "storage/chat/threads/card_rules.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <optional>

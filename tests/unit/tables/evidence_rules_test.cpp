@@ -1,7 +1,7 @@
-#include "messages/users/erasure_job.hpp"
-#include "messages/users/social_rules.hpp"
-#include "storage/state/reads/report_reads.hpp"
-#include "storage/users/user_removal.hpp"
+#include "messages/chat/groups/social_rules.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "storage/chat/reports/report_reads.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 #include "tests/support/managed_files.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 

@@ -1,6 +1,6 @@
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/file_reads.hpp"
-#include "storage/users/user_records.hpp"
+#include "storage/chat/files/file_reads.hpp"
+#include "storage/chat/users/scans/user_records.hpp"
 #include "tests/support/managed_files.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 

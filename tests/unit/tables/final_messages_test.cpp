@@ -1,4 +1,4 @@
-#include "messages/tables/change_author_row.hpp"
+#include "messages/chat/history/change_author_row.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <optional>

@@ -1,6 +1,6 @@
 #include "messages/options.hpp"
 #include "messages/policy/rights.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "tests/support/known_facts.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 

@@ -1,5 +1,5 @@
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

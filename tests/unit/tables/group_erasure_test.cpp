@@ -1,12 +1,12 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "storage/chat/conversations/catch_up_reads.hpp"
+#include "storage/chat/groups/group_removal.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/applier/queries/stored_ids.hpp"
-#include "storage/state/reads/catch_up_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
-#include "storage/users/group_removal.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <set>

@@ -1,6 +1,6 @@
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/invite_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/invites/invite_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

@@ -1,7 +1,7 @@
+#include "messages/chat/groups/labels.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/labels.hpp"
-#include "storage/state/reads/catch_up_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/conversations/catch_up_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

@@ -1,4 +1,4 @@
-#include "storage/state/reads/readable_seqs.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <array>

@@ -1,5 +1,5 @@
-#include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/rules/unread/apply_marks.hpp"
+#include "storage/chat/marks/apply_marks.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

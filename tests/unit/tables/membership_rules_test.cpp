@@ -1,5 +1,5 @@
-#include "messages/tables/command_tables.hpp"
-#include "storage/state/reads/retry_reads.hpp"
+#include "messages/chat/history/command_tables.hpp"
+#include "storage/chat/history/retry_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

@@ -1,4 +1,4 @@
-#include "storage/state/rules/history/message_rows.hpp"
+#include "storage/chat/history/message_rows.hpp"
 #include "tests/support/managed_files.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"

@@ -1,8 +1,8 @@
 #include "messages/basics/hash.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/catch_up_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/conversations/catch_up_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 

@@ -1,7 +1,7 @@
 #include "messages/options.hpp"
 #include "messages/policy/rights.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "tests/support/known_facts.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 

@@ -1,6 +1,6 @@
-#include "messages/tables/kept_unread_row.hpp"
+#include "messages/chat/conversations/kept_unread_row.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
 #include "storage/state/formats/own_messages.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
-#include "messages/polls/poll.hpp"
-#include "messages/reactions/reaction_totals.hpp"
-#include "storage/state/polls/poll_rules.hpp"
-#include "storage/state/reads/reaction_reads.hpp"
-#include "storage/users/user_removal.hpp"
+#include "messages/chat/polls/poll.hpp"
+#include "messages/chat/reactions/reaction_totals.hpp"
+#include "storage/chat/polls/poll_rules.hpp"
+#include "storage/chat/reactions/reaction_reads.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 #include "tests/support/seed.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 

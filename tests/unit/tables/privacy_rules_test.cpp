@@ -1,4 +1,4 @@
-#include "messages/tables/privacy_tables.hpp"
+#include "messages/chat/users/privacy_tables.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <cstdint>

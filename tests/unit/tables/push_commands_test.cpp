@@ -1,5 +1,5 @@
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/push_reads.hpp"
+#include "storage/chat/push/push_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <cstdint>

@@ -1,5 +1,5 @@
+#include "storage/chat/threads/quote_rules.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
-#include "storage/state/threads/quote_rules.hpp"
 #include "tests/support/seed.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 

@@ -1,7 +1,7 @@
-#include "messages/reactions/mentions.hpp"
-#include "storage/state/reads/catch_up_reads.hpp"
-#include "storage/state/reads/reaction_reads.hpp"
-#include "storage/users/user_removal.hpp"
+#include "messages/chat/conversations/mentions.hpp"
+#include "storage/chat/conversations/catch_up_reads.hpp"
+#include "storage/chat/reactions/reaction_reads.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 #include "tests/support/found_places.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 

@@ -1,8 +1,8 @@
+#include "messages/chat/presence/last_seen_row.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "messages/chat/users/logout.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/tables/last_seen_row.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "messages/users/logout.hpp"
-#include "storage/state/reads/push_reads.hpp"
+#include "storage/chat/push/push_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

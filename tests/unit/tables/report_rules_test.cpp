@@ -1,5 +1,5 @@
+#include "messages/chat/reports/report_tables.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/tables/report_tables.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <cstdint>

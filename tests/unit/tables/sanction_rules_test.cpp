@@ -1,8 +1,8 @@
 #include "messages/policy/sanctions.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/invite_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
-#include "storage/users/user_removal.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/invites/invite_reads.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

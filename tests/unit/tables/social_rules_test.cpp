@@ -1,6 +1,6 @@
-#include "messages/users/social_rules.hpp"
-#include "storage/state/reads/social_reads.hpp"
-#include "storage/users/user_removal.hpp"
+#include "messages/chat/groups/social_rules.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 #include "tests/support/found_places.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 

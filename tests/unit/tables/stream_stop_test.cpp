@@ -1,6 +1,6 @@
 #include "messages/basics/little_endian.hpp"
 #include "messages/wire/frame.hpp"
-#include "storage/state/formats/stream_holders.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <string>

@@ -1,5 +1,5 @@
-#include "storage/state/reads/message_lifetimes.hpp"
-#include "storage/state/reads/message_lookup.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
+#include "storage/chat/history/message_lookup.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "messages/tables/table_checks.hpp"
-#include "storage/users/user_records.hpp"
-#include "storage/users/user_removal.hpp"
+#include "storage/chat/users/scans/user_records.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 #include "tests/support/found_places.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 #include "tests/unit/storage/snapshots/snapshot_store.hpp"

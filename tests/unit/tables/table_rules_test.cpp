@@ -1,4 +1,4 @@
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "tests/contract/same_state.hpp"

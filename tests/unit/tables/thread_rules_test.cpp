@@ -1,6 +1,6 @@
-#include "messages/tables/feature_tables.hpp"
-#include "messages/threads/reply_claim.hpp"
-#include "storage/state/threads/thread_reads.hpp"
+#include "messages/catalog/feature_tables.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
+#include "storage/chat/threads/thread_reads.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <numeric>

@@ -1,4 +1,4 @@
-#include "messages/tables/upload_row.hpp"
+#include "messages/chat/files/upload_row.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <cstdint>

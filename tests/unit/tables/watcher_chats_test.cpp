@@ -1,4 +1,4 @@
-#include "storage/state/rules/social/watcher_chats.hpp"
+#include "storage/chat/groups/rules/watcher_chats.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

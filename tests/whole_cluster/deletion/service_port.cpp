@@ -1,7 +1,7 @@
 #include "tests/whole_cluster/deletion/service_port.hpp"
 
 #include "actors/pools/proposals.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <stdexcept>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/files/service/file_deletion.hpp"
 #include "actors/node_api/node_port.hpp"
-#include "actors/services/file_sweeper/file_deletion.hpp"
 #include "tests/whole_cluster/deletion/surroundings.hpp"
 #include "tests/whole_cluster/timeline.hpp"
 

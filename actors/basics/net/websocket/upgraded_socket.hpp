@@ -2,7 +2,7 @@
 
 #include "actors/basics/net/descriptor.hpp"
 #include "actors/basics/net/tls_stream.hpp"
-#include "actors/basics/net/websocket_handshake.hpp"
+#include "actors/basics/net/websocket/websocket_handshake.hpp"
 #include "messages/basics/bytes.hpp"
 
 #include <boost/asio/ip/tcp.hpp>

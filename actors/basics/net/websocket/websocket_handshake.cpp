@@ -1,4 +1,4 @@
-#include "actors/basics/net/websocket_handshake.hpp"
+#include "actors/basics/net/websocket/websocket_handshake.hpp"
 
 #include "actors/basics/net/request_start.hpp"
 #include "messages/system/numbers.hpp"

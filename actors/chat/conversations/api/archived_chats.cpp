@@ -1,9 +1,9 @@
-#include "actors/http/api/conversations/archived_chats.hpp"
+#include "actors/chat/conversations/api/archived_chats.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "messages/chat/conversations/line_run_row.hpp"
+#include "messages/chat/threads/card_digests.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/tables/line_run_row.hpp"
-#include "messages/threads/card_digests.hpp"
 
 #include <algorithm>
 #include <cstddef>

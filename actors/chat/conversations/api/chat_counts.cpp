@@ -1,14 +1,14 @@
-#include "actors/http/api/conversations/chat_counts.hpp"
+#include "actors/chat/conversations/api/chat_counts.hpp"
 
-#include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
+#include "actors/chat/groups/label_reads.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/node_api/groups/label_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/chat/groups/labels.hpp"
 #include "messages/policy/attention.hpp"
-#include "messages/users/labels.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "actors/http/api/conversations/chat_filter.hpp"
+#include "actors/chat/conversations/api/chat_filter.hpp"
 
 namespace jindou::actors::http {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/api/conversations/conversation_list.hpp"
-#include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
+#include "actors/chat/conversations/api/newest_conversations.hpp"
 #include "actors/http/api/http_call.hpp"
 
 #include <string>

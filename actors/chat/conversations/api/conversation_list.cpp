@@ -1,13 +1,13 @@
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
 
-#include "actors/http/api/catch_up/sync_cursor.hpp"
+#include "actors/chat/conversations/api/catch_up/sync_cursor.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/groups/notes_json.hpp"
 #include "messages/limits.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/notes_json.hpp"
 
 #include <algorithm>
 #include <optional>

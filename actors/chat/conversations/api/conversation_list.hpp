@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/chat/conversations/unread.hpp"
+#include "actors/chat/history/api/brief_form.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/messages/brief_form.hpp"
-#include "actors/node_api/attention/unread.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/pools/history.hpp"
 #include "messages/pools/views.hpp"

@@ -1,17 +1,17 @@
-#include "actors/http/api/conversations/conversation_rows.hpp"
+#include "actors/chat/conversations/api/conversation_rows.hpp"
 
-#include "actors/http/api/conversations/large_conversation.hpp"
-#include "actors/http/api/conversations/short_recents.hpp"
+#include "actors/chat/conversations/api/large_conversation.hpp"
+#include "actors/chat/conversations/api/short_recents.hpp"
+#include "actors/chat/conversations/unread.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/history/api/message_details.hpp"
+#include "actors/chat/reactions/api/shown_reactions.hpp"
+#include "actors/http/api/guards/login_uid_rule.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/login_uid_rule.hpp"
-#include "actors/http/api/messages/message_details.hpp"
-#include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/node_api/access/read_access.hpp"
-#include "actors/node_api/attention/unread.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/reads.hpp"
-#include "messages/users/labels.hpp"
+#include "messages/chat/groups/labels.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,7 @@
-#include "actors/http/api/social/inbox_marks_change.hpp"
+#include "actors/chat/conversations/api/inbox_marks_change.hpp"
 
-#include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/conversations/archived_chats.hpp"
+#include "actors/chat/conversations/api/archived_chats.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/tables/feature_rows.hpp"
 

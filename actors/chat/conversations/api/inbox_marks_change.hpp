@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/groups/api/social/social_requests.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "actors/http/api/social/social_requests.hpp"
 
 #include <optional>
 

@@ -1,4 +1,4 @@
-#include "actors/http/api/conversations/large_conversation.hpp"
+#include "actors/chat/conversations/api/large_conversation.hpp"
 
 #include "actors/http/api/render_aside.hpp"
 

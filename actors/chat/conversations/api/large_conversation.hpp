@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
 #include "actors/http/api/http_call.hpp"
 
 #include <span>

@@ -1,4 +1,4 @@
-#include "actors/http/api/conversations/misnamed_chats.hpp"
+#include "actors/chat/conversations/api/misnamed_chats.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/reads.hpp"

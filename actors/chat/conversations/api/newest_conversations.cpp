@@ -1,6 +1,6 @@
-#include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/chat/conversations/api/newest_conversations.hpp"
 
-#include "actors/node_api/attention/unread.hpp"
+#include "actors/chat/conversations/unread.hpp"
 
 #include <algorithm>
 #include <iterator>

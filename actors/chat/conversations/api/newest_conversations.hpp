@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
 #include "messages/policy/attention.hpp"
 #include "messages/pools/views.hpp"
 

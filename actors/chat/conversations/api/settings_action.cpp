@@ -1,9 +1,9 @@
+#include "actors/chat/conversations/api/inbox_marks_change.hpp"
+#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/inbox_marks_change.hpp"
-#include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/access/read_access.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 

@@ -1,6 +1,6 @@
-#include "actors/http/api/conversations/short_recents.hpp"
+#include "actors/chat/conversations/api/short_recents.hpp"
 
-#include "actors/http/api/messages/brief_form.hpp"
+#include "actors/chat/history/api/brief_form.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <memory>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/json/message_json.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "messages/pools/views.hpp"
 
 #include <cstddef>

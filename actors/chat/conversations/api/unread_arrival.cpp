@@ -1,7 +1,7 @@
-#include "actors/http/api/social/unread_arrival.hpp"
+#include "actors/chat/conversations/api/unread_arrival.hpp"
 
-#include "actors/node_api/attention/due_alerts.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/conversations/due_alerts.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/options.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/steps.hpp"
-#include "messages/log/commands/observer_commands.hpp"
+#include "messages/chat/groups/commands/observer_commands.hpp"
 
 /// Makes a group unread for the users to whom a command will announce it. Call
 /// it before the command. A conversation gives no access, and a retry finds the

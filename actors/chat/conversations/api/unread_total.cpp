@@ -1,13 +1,13 @@
-#include "actors/http/api/conversations/unread_total.hpp"
+#include "actors/chat/conversations/api/unread_total.hpp"
 
-#include "actors/http/api/conversations/conversation_endpoints.hpp"
+#include "actors/chat/conversations/api/conversation_endpoints.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/chat/groups/labels.hpp"
+#include "messages/chat/groups/notes_json.hpp"
 #include "messages/policy/attention.hpp"
-#include "messages/users/labels.hpp"
-#include "messages/users/notes_json.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,7 +1,7 @@
-#include "actors/inspection/stored/user_conversations.hpp"
+#include "actors/chat/conversations/inspection/user_conversations.hpp"
 
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"

@@ -1,12 +1,12 @@
-#include "actors/http/api/files/bucket_check.hpp"
+#include "actors/chat/files/api/bucket_check.hpp"
 
-#include "actors/http/api/files/bucket_deletion.hpp"
-#include "actors/http/api/files/bucket_warnings.hpp"
+#include "actors/chat/files/api/bucket_deletion.hpp"
+#include "actors/chat/files/api/bucket_warnings.hpp"
 #include "messages/basics/bucket_url.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/origins.hpp"
-#include "messages/basics/text_encoding.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <utility>

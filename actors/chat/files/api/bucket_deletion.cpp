@@ -1,6 +1,6 @@
-#include "actors/http/api/files/bucket_deletion.hpp"
+#include "actors/chat/files/api/bucket_deletion.hpp"
 
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <algorithm>
 #include <utility>

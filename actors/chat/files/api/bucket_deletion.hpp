@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/files/s3_client.hpp"
+#include "actors/buckets/s3_client.hpp"
 #include "messages/basics/result.hpp"
-#include "messages/files/file_page.hpp"
+#include "messages/chat/files/file_page.hpp"
 #include "messages/options.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "actors/http/api/files/bucket_warnings.hpp"
+#include "actors/chat/files/api/bucket_warnings.hpp"
 
-#include "actors/http/api/files/store_kind.hpp"
+#include "actors/buckets/store_kind.hpp"
 #include "messages/basics/bucket_url.hpp"
 
 #include <optional>

@@ -1,6 +1,6 @@
-#include "actors/http/api/files/call_addresses.hpp"
+#include "actors/chat/files/api/call_addresses.hpp"
 
-#include "actors/http/server/transfers/disk_files.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/files/file_addresses.hpp"
+#include "actors/chat/files/api/file_addresses.hpp"
 #include "actors/http/api/http_call.hpp"
 
 #include <cstdint>

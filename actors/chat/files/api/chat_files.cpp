@@ -1,7 +1,7 @@
-#include "actors/http/api/files/chat_files.hpp"
+#include "actors/chat/files/api/chat_files.hpp"
 
-#include "actors/node_api/files/hold_reads.hpp"
-#include "messages/files/file_keys.hpp"
+#include "actors/chat/files/hold_reads.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <utility>

@@ -1,7 +1,7 @@
-#include "actors/http/api/files/file_addresses.hpp"
+#include "actors/chat/files/api/file_addresses.hpp"
 
-#include "messages/basics/text_encoding.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
+#include "messages/text/text_encoding.hpp"
 
 namespace jindou::actors::http {
 

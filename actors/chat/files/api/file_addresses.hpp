@@ -1,8 +1,9 @@
 #pragma once
 
-#include "actors/http/api/files/store_kind.hpp"
-#include "actors/http/api/files/url_signer.hpp"
-#include "actors/http/server/transfers/transfer_address.hpp"
+#include "actors/buckets/bucket_exchange.hpp"
+#include "actors/buckets/store_kind.hpp"
+#include "actors/buckets/url_signer.hpp"
+#include "actors/chat/files/transfers/transfer_address.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -17,8 +18,6 @@
 namespace jindou::actors::http {
 
 constexpr std::chrono::seconds upload_url_life{600};
-
-using header_list = std::vector<std::pair<std::string, std::string>>;
 
 struct signed_upload {
   std::string url;

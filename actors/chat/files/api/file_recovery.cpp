@@ -1,9 +1,9 @@
-#include "actors/http/api/files/file_recovery.hpp"
+#include "actors/chat/files/api/file_recovery.hpp"
 
-#include "actors/node_api/files/hold_reads.hpp"
+#include "actors/chat/files/hold_reads.hpp"
 #include "actors/node_api/side_thread.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <algorithm>
 #include <utility>

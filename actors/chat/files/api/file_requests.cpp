@@ -1,10 +1,10 @@
-#include "actors/http/api/files/file_requests.hpp"
+#include "actors/chat/files/api/file_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/limits.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,9 +1,9 @@
-#include "actors/http/api/files/logo_links.hpp"
+#include "actors/chat/files/api/logo_links.hpp"
 
-#include "actors/http/api/files/call_addresses.hpp"
-#include "actors/node_api/files/hold_writes.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
-#include "messages/files/file_keys.hpp"
+#include "actors/chat/files/api/call_addresses.hpp"
+#include "actors/chat/files/hold_writes.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <utility>
 

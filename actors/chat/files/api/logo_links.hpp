@@ -2,7 +2,7 @@
 
 #include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 
 #include <cstdint>
 #include <map>

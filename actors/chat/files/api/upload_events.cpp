@@ -1,4 +1,4 @@
-#include "actors/http/api/files/upload_events.hpp"
+#include "actors/chat/files/api/upload_events.hpp"
 
 #include "actors/basics/recording/user_history.hpp"
 #include "actors/http/api/request_fields.hpp"

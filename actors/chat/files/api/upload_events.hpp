@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/files/file_requests.hpp"
+#include "actors/chat/files/api/file_requests.hpp"
 #include "actors/http/api/http_call.hpp"
 
 namespace jindou::actors::http {

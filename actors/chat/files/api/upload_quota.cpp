@@ -1,14 +1,14 @@
-#include "actors/http/api/files/upload_quota.hpp"
+#include "actors/chat/files/api/upload_quota.hpp"
 
+#include "actors/chat/files/api/file_addresses.hpp"
+#include "actors/chat/files/hold_writes.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
+#include "actors/chat/files/transfers/transfer_rules.hpp"
+#include "actors/chat/groups/api/social/social_actions.hpp"
 #include "actors/http/api/daily_limit.hpp"
-#include "actors/http/api/files/file_addresses.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/http/server/transfers/disk_files.hpp"
-#include "actors/http/server/transfers/transfer_rules.hpp"
-#include "actors/node_api/files/hold_writes.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/exempt_users.hpp"
 
 #include <array>
 #include <chrono>

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/chat/files/api/file_requests.hpp"
 #include "actors/http/api/api_error.hpp"
-#include "actors/http/api/files/file_requests.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "messages/files/file_tables.hpp"
+#include "messages/chat/files/file_tables.hpp"
 
 #include <cstdint>
 #include <string>

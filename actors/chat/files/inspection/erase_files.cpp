@@ -1,17 +1,17 @@
 // The command `files erase`. It is the only place where a listing leads to a
 // deletion, so it works only for the prefix of a user who is erased.
 
+#include "actors/chat/files/deletion_pause.hpp"
+#include "actors/chat/files/hold_reads.hpp"
+#include "actors/chat/files/inspection/file_commands.hpp"
+#include "actors/chat/files/inspection/file_tables.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
-#include "actors/inspection/files/file_commands.hpp"
-#include "actors/inspection/files/file_tables.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/node_api/files/deletion_pause.hpp"
-#include "actors/node_api/files/hold_reads.hpp"
 #include "actors/node_api/side_thread.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/erasure_job.hpp"
 
 #include <algorithm>
 #include <set>

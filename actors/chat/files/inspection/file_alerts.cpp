@@ -1,4 +1,4 @@
-#include "actors/inspection/alerts/file_alerts.hpp"
+#include "actors/chat/files/inspection/file_alerts.hpp"
 
 #include "actors/inspection/alerts/alert_table.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/inspection/alerts/alert_rules.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 
 #include <vector>
 

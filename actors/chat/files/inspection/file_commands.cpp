@@ -1,13 +1,13 @@
-#include "actors/inspection/files/file_commands.hpp"
+#include "actors/chat/files/inspection/file_commands.hpp"
 
-#include "actors/inspection/files/file_tables.hpp"
-#include "actors/inspection/files/top_uploaders.hpp"
+#include "actors/chat/files/deletion_pause.hpp"
+#include "actors/chat/files/hold_reads.hpp"
+#include "actors/chat/files/inspection/file_tables.hpp"
+#include "actors/chat/files/inspection/top_uploaders.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
-#include "actors/node_api/files/deletion_pause.hpp"
-#include "actors/node_api/files/hold_reads.hpp"
 #include "actors/node_api/side_thread.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <functional>

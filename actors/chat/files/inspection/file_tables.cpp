@@ -1,9 +1,9 @@
-#include "actors/inspection/files/file_tables.hpp"
+#include "actors/chat/files/inspection/file_tables.hpp"
 
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,11 +2,11 @@
 
 #include "actors/inspection/table.hpp"
 #include "messages/basics/result.hpp"
-#include "messages/files/file_page.hpp"
-#include "messages/files/file_status.hpp"
-#include "messages/files/hold_merge.hpp"
+#include "messages/chat/files/file_page.hpp"
+#include "messages/chat/files/file_status.hpp"
+#include "messages/chat/files/hold_merge.hpp"
+#include "messages/chat/files/upload_row.hpp"
 #include "messages/options.hpp"
-#include "messages/tables/upload_row.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
-#include "actors/inspection/files/space_ranking.hpp"
+#include "actors/chat/files/inspection/space_ranking.hpp"
 
 #include "messages/basics/ids.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <algorithm>
 #include <functional>

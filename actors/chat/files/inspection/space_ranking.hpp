@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/inspection/table.hpp"
-#include "messages/files/hold_merge.hpp"
+#include "messages/chat/files/hold_merge.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "actors/inspection/files/top_uploaders.hpp"
+#include "actors/chat/files/inspection/top_uploaders.hpp"
 
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "messages/system/numbers.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/inspection/files/space_ranking.hpp"
+#include "actors/chat/files/inspection/space_ranking.hpp"
 #include "actors/inspection/shell_call.hpp"
 
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "actors/services/file_sweeper/file_deletion.hpp"
+#include "actors/chat/files/service/file_deletion.hpp"
 
 #include "messages/metrics/counter.hpp"
 

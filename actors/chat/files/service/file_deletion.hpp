@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/node_api/files/hold_sweep.hpp"
-#include "messages/files/file_status.hpp"
+#include "actors/chat/files/hold_sweep.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/feature_level.hpp"

@@ -1,6 +1,6 @@
-#include "actors/services/file_sweeper/file_sweeper.hpp"
+#include "actors/chat/files/service/file_sweeper.hpp"
 
-#include "actors/node_api/files/deletion_pause.hpp"
+#include "actors/chat/files/deletion_pause.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/node_api/files/hold_sweep.hpp"
-#include "actors/node_api/files/use_recount.hpp"
-#include "actors/services/file_sweeper/file_deletion.hpp"
+#include "actors/chat/files/hold_sweep.hpp"
+#include "actors/chat/files/service/file_deletion.hpp"
+#include "actors/chat/files/use_recount.hpp"
 #include "actors/services/supervision/service.hpp"
 
 #include <chrono>

@@ -1,7 +1,7 @@
-#include "actors/http/server/transfers/byte_range.hpp"
+#include "actors/chat/files/transfers/byte_range.hpp"
 
-#include "messages/basics/text_encoding.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "actors/http/server/transfers/disk_files.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
 
 #include <algorithm>
 #include <sys/statvfs.h>

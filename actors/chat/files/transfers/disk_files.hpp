@@ -1,11 +1,11 @@
 #pragma once
 
 #include "actors/basics/net/loop_gate.hpp"
-#include "actors/http/server/transfers/transfer_rules.hpp"
-#include "actors/http/server/transfers/unfinished_uploads.hpp"
+#include "actors/chat/files/transfers/transfer_rules.hpp"
+#include "actors/chat/files/transfers/unfinished_uploads.hpp"
 #include "messages/basics/result.hpp"
-#include "messages/files/file_status.hpp"
-#include "messages/files/uploader.hpp"
+#include "messages/chat/files/file_status.hpp"
+#include "messages/chat/files/uploader.hpp"
 #include "messages/options.hpp"
 
 #include <atomic>

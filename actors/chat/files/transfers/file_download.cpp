@@ -1,7 +1,7 @@
 // How a `file_transfer` sends a file.
 
+#include "actors/chat/files/transfers/file_transfer.hpp"
 #include "actors/http/server/send_buffer.hpp"
-#include "actors/http/server/transfers/file_transfer.hpp"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/use_awaitable.hpp>

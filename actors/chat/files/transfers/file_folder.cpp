@@ -1,4 +1,4 @@
-#include "actors/http/server/transfers/file_folder.hpp"
+#include "actors/chat/files/transfers/file_folder.hpp"
 
 #include "messages/system/files.hpp"
 

@@ -1,13 +1,13 @@
 // What uploads and downloads have in common: the address, the limits and the
 // rejections.
 
-#include "actors/http/server/transfers/file_transfer.hpp"
+#include "actors/chat/files/transfers/file_transfer.hpp"
 
 #include "actors/basics/net/address_list.hpp"
 #include "actors/basics/recording/upload_history.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "messages/basics/origins.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

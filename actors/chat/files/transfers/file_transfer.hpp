@@ -1,10 +1,10 @@
 #pragma once
 
+#include "actors/chat/files/transfers/byte_range.hpp"
+#include "actors/chat/files/transfers/file_folder.hpp"
+#include "actors/chat/files/transfers/transfer_address.hpp"
+#include "actors/chat/files/transfers/transfer_service.hpp"
 #include "actors/http/server/http_connection.hpp"
-#include "actors/http/server/transfers/byte_range.hpp"
-#include "actors/http/server/transfers/file_folder.hpp"
-#include "actors/http/server/transfers/transfer_address.hpp"
-#include "actors/http/server/transfers/transfer_service.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <cstddef>

@@ -1,6 +1,6 @@
 // How a `file_transfer` receives a file.
 
-#include "actors/http/server/transfers/file_transfer.hpp"
+#include "actors/chat/files/transfers/file_transfer.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,4 +1,4 @@
-#include "actors/http/server/transfers/running_upload.hpp"
+#include "actors/chat/files/transfers/running_upload.hpp"
 
 #include <utility>
 

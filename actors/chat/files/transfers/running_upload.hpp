@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/basics/synchronized.hpp"
-#include "actors/http/server/transfers/disk_files.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
 
 #include <cstdint>
 #include <map>

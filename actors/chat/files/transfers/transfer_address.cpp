@@ -1,11 +1,11 @@
-#include "actors/http/server/transfers/transfer_address.hpp"
+#include "actors/chat/files/transfers/transfer_address.hpp"
 
 #include "actors/http/server/query.hpp"
-#include "messages/basics/hex.hpp"
-#include "messages/basics/percent_encoding.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/hex.hpp"
+#include "messages/text/percent_encoding.hpp"
 
 #include <openssl/crypto.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
-#include "messages/files/uploader.hpp"
+#include "messages/chat/files/uploader.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "actors/http/server/transfers/transfer_rules.hpp"
+#include "actors/chat/files/transfers/transfer_rules.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "actors/http/server/transfers/transfer_service.hpp"
+#include "actors/chat/files/transfers/transfer_service.hpp"
 
 #include "actors/basics/log.hpp"
 #include "actors/basics/rate_limits/declared_rate.hpp"

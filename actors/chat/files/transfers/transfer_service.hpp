@@ -4,9 +4,9 @@
 #include "actors/basics/net/loop_gate.hpp"
 #include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/basics/synchronized.hpp"
-#include "actors/http/server/transfers/disk_files.hpp"
-#include "actors/http/server/transfers/running_upload.hpp"
-#include "actors/http/server/transfers/transfer_rules.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
+#include "actors/chat/files/transfers/running_upload.hpp"
+#include "actors/chat/files/transfers/transfer_rules.hpp"
 
 #include <boost/asio/thread_pool.hpp>
 

@@ -1,4 +1,4 @@
-#include "actors/http/server/transfers/unfinished_uploads.hpp"
+#include "actors/chat/files/transfers/unfinished_uploads.hpp"
 
 #include <algorithm>
 #include <iterator>

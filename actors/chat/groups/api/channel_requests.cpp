@@ -1,4 +1,4 @@
-#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/chat/groups/api/channel_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"

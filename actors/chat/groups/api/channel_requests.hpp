@@ -2,7 +2,7 @@
 
 #include "actors/http/api/json/json_body.hpp"
 #include "messages/basics/ids.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/pools/channel.hpp"
 
 #include <string>

@@ -1,7 +1,7 @@
+#include "actors/chat/groups/group_erasure.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/node_api/erasure/group_erasure.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <string>

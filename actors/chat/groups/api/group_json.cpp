@@ -1,10 +1,10 @@
-#include "actors/http/api/groups/group_json.hpp"
+#include "actors/chat/groups/api/group_json.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/users/group_rule_names.hpp"
-#include "messages/users/labels.hpp"
+#include "messages/chat/groups/group_rule_names.hpp"
+#include "messages/chat/groups/labels.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/fetch_group.hpp"
+#include "messages/chat/groups/fetch_group.hpp"
 #include "messages/options.hpp"
 
 #include <cstdint>

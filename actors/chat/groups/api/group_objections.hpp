@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/groups/api/group_request.hpp"
 #include "actors/http/api/api_error.hpp"
-#include "actors/http/api/groups/group_request.hpp"
 
 #include <optional>
 

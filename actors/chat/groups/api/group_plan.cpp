@@ -1,13 +1,13 @@
-#include "actors/http/api/groups/group_plan.hpp"
+#include "actors/chat/groups/api/group_plan.hpp"
 
-#include "actors/http/api/groups/group_objections.hpp"
+#include "actors/chat/groups/api/group_objections.hpp"
+#include "actors/chat/groups/api/social/social_requests.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
-#include "actors/http/api/social/social_requests.hpp"
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/groups/group_rule_names.hpp"
 #include "messages/limits.hpp"
-#include "messages/users/group_rule_names.hpp"
 
 #include <algorithm>
 #include <iterator>

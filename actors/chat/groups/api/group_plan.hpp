@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/chat/groups/api/group_request.hpp"
 #include "actors/http/api/api_error.hpp"
-#include "actors/http/api/groups/group_request.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/queries/fetch_group.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/groups/fetch_group.hpp"
 
 #include <cstddef>
 #include <string>

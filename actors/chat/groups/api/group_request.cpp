@@ -1,12 +1,12 @@
-#include "actors/http/api/groups/group_request.hpp"
+#include "actors/chat/groups/api/group_request.hpp"
 
+#include "actors/chat/groups/api/social/social_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/social/social_requests.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/groups/group_rule_names.hpp"
+#include "messages/chat/groups/tables/group_labels_row.hpp"
 #include "messages/options.hpp"
-#include "messages/tables/group_labels_row.hpp"
-#include "messages/users/group_rule_names.hpp"
-#include "messages/users/tenants.hpp"
+#include "messages/policy/tenants.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/queries/fetch_group.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/groups/fetch_group.hpp"
 
 #include <cstdint>
 #include <optional>

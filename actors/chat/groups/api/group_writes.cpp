@@ -1,14 +1,14 @@
-#include "actors/http/api/groups/group_writes.hpp"
+#include "actors/chat/groups/api/group_writes.hpp"
 
-#include "actors/http/api/social/line_writes.hpp"
-#include "actors/http/api/social/unread_arrival.hpp"
-#include "actors/node_api/attention/due_alerts.hpp"
-#include "actors/node_api/groups/notes.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/conversations/api/unread_arrival.hpp"
+#include "actors/chat/conversations/due_alerts.hpp"
+#include "actors/chat/groups/api/social/line_writes.hpp"
+#include "actors/chat/groups/notes.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "actors/node_api/writes.hpp"
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
+#include "messages/chat/groups/tables/group_version_row.hpp"
 #include "messages/options.hpp"
-#include "messages/tables/group_version_row.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/groups/group_plan.hpp"
+#include "actors/chat/groups/api/group_plan.hpp"
 #include "actors/http/api/http_call.hpp"
 
 #include <optional>

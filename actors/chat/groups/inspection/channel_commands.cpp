@@ -1,7 +1,7 @@
+#include "actors/chat/groups/inspection/social_facts.hpp"
+#include "actors/chat/groups/inspection/social_lists.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
-#include "actors/inspection/social/social_facts.hpp"
-#include "actors/inspection/social/social_lists.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 

@@ -1,15 +1,15 @@
-#include "actors/inspection/social/social_facts.hpp"
+#include "actors/chat/groups/inspection/social_facts.hpp"
 
+#include "actors/chat/groups/label_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/presence/service/presence_store.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/node_api/groups/label_reads.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
-#include "actors/services/watching/presence_store.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/users/group_rule_names.hpp"
-#include "messages/users/revocation.hpp"
+#include "messages/chat/groups/group_rule_names.hpp"
+#include "messages/chat/users/revocation.hpp"
 
 #include <array>
 #include <utility>

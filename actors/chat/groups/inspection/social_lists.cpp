@@ -1,11 +1,11 @@
-#include "actors/inspection/social/social_lists.hpp"
+#include "actors/chat/groups/inspection/social_lists.hpp"
 
+#include "actors/chat/groups/inspection/social_facts.hpp"
+#include "actors/chat/groups/notes.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
-#include "actors/inspection/social/social_facts.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/node_api/groups/notes.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/notes_id.hpp"
 

@@ -1,7 +1,7 @@
-#include "actors/http/api/messages/brief_form.hpp"
+#include "actors/chat/history/api/brief_form.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/search/search_payload.hpp"
+#include "messages/chat/search/search_payload.hpp"
 
 #include <algorithm>
 #include <utility>

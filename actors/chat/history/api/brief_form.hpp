@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/tables/reaction_tables.hpp"
+#include "messages/chat/reactions/reaction_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

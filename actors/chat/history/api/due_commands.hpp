@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/chat/history/command_tables.hpp"
 #include "messages/pools/history.hpp"
-#include "messages/tables/command_tables.hpp"
 
 #include <cstdint>
 #include <vector>

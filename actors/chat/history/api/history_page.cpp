@@ -1,7 +1,7 @@
-#include "actors/http/api/messages/history_page.hpp"
+#include "actors/chat/history/api/history_page.hpp"
 
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"

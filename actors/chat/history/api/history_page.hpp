@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/chat/history/api/brief_form.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/messages/brief_form.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/pools/history.hpp"

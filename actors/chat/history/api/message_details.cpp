@@ -1,14 +1,14 @@
-#include "actors/http/api/messages/message_details.hpp"
+#include "actors/chat/history/api/message_details.hpp"
 
-#include "actors/http/api/conversations/short_recents.hpp"
-#include "actors/http/api/polls/shown_polls.hpp"
-#include "actors/http/api/reactions/shown_reactions.hpp"
+#include "actors/chat/conversations/api/short_recents.hpp"
+#include "actors/chat/groups/sanctions.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/polls/api/shown_polls.hpp"
+#include "actors/chat/reactions/api/shown_reactions.hpp"
+#include "actors/chat/streams/api/stream_calls.hpp"
+#include "actors/chat/threads/api/shown_presses.hpp"
+#include "actors/chat/threads/api/shown_threads.hpp"
 #include "actors/http/api/render_aside.hpp"
-#include "actors/http/api/streams/stream_calls.hpp"
-#include "actors/http/api/threads/shown_presses.hpp"
-#include "actors/http/api/threads/shown_threads.hpp"
-#include "actors/node_api/groups/sanctions.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 
 #include <algorithm>
 #include <functional>

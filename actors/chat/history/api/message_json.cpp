@@ -1,8 +1,8 @@
-#include "actors/http/api/json/message_json.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/notes_json.hpp"
+#include "messages/chat/groups/notes_json.hpp"
 
 namespace jindou::actors::http {
 

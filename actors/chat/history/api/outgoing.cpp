@@ -1,4 +1,4 @@
-#include "actors/http/api/messages/outgoing.hpp"
+#include "actors/chat/history/api/outgoing.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"

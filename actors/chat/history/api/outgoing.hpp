@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/messages/send_requests.hpp"
+#include "actors/chat/history/api/send_requests.hpp"
 #include "messages/pools/channel.hpp"
 
 #include <string>

@@ -1,10 +1,10 @@
-#include "actors/http/api/conversations/misnamed_chats.hpp"
+#include "actors/chat/conversations/api/misnamed_chats.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/state/retention.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/history/retention.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

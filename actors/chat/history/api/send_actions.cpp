@@ -1,16 +1,16 @@
-#include "actors/http/api/messages/send_actions.hpp"
+#include "actors/chat/history/api/send_actions.hpp"
 
+#include "actors/chat/history/api/outgoing.hpp"
+#include "actors/chat/history/message_search.hpp"
+#include "actors/chat/polls/api/poll_checks.hpp"
+#include "actors/chat/streams/api/event_owner.hpp"
+#include "actors/chat/threads/api/card_checks.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
-#include "actors/http/api/messages/outgoing.hpp"
-#include "actors/http/api/polls/poll_checks.hpp"
-#include "actors/http/api/streams/event_owner.hpp"
-#include "actors/http/api/threads/card_checks.hpp"
-#include "actors/node_api/history/message_search.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/threads/quotes.hpp"
 #include "messages/raft/cache_validity.hpp"
-#include "messages/threads/quotes.hpp"
 
 #include <algorithm>
 #include <optional>

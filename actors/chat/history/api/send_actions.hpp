@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/messages/send_requests.hpp"
+#include "actors/chat/history/api/send_requests.hpp"
 #include "actors/http/api/steps.hpp"
 
 namespace jindou::actors::http {

@@ -1,7 +1,7 @@
-#include "actors/http/api/messages/synced_marks.hpp"
+#include "actors/chat/history/api/synced_marks.hpp"
 
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"

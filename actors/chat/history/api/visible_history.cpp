@@ -1,11 +1,11 @@
-#include "actors/http/api/client/visible_history.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 
-#include "actors/http/api/login_uid_rule.hpp"
+#include "actors/chat/history/message_search.hpp"
+#include "actors/http/api/guards/login_uid_rule.hpp"
 #include "actors/node_api/access/read_access.hpp"
-#include "actors/node_api/history/message_search.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
 #include "messages/policy/attention.hpp"
-#include "messages/users/group_line_type.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 #include <algorithm>
 #include <utility>

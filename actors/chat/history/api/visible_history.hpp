@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/chat/history/message_query.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "actors/node_api/history/message_query.hpp"
-#include "messages/tables/command_tables.hpp"
+#include "messages/chat/history/command_tables.hpp"
 
 #include <cstdint>
 #include <span>

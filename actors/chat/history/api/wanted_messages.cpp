@@ -1,6 +1,6 @@
-#include "actors/http/api/messages/wanted_messages.hpp"
+#include "actors/chat/history/api/wanted_messages.hpp"
 
-#include "actors/http/api/messages/history_page.hpp"
+#include "actors/chat/history/api/history_page.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"

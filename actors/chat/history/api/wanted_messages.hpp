@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/chat/history/api/brief_form.hpp"
+#include "actors/chat/history/message_query.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/http/api/messages/brief_form.hpp"
-#include "actors/node_api/history/message_query.hpp"
 
 #include <optional>
 #include <string>

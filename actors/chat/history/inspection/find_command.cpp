@@ -1,12 +1,12 @@
+#include "actors/chat/history/inspection/find_sent.hpp"
+#include "actors/chat/history/inspection/found_rows.hpp"
+#include "actors/chat/history/inspection/message_commands.hpp"
+#include "actors/chat/history/inspection/message_tables.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/figures.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/inspection/stored_messages/find_sent.hpp"
-#include "actors/inspection/stored_messages/found_rows.hpp"
-#include "actors/inspection/stored_messages/message_commands.hpp"
-#include "actors/inspection/stored_messages/message_tables.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
-#include "messages/log/state/expiry.hpp"
+#include "messages/chat/history/expiry.hpp"
 #include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -1,9 +1,9 @@
-#include "actors/inspection/stored_messages/find_sent.hpp"
+#include "actors/chat/history/inspection/find_sent.hpp"
 
+#include "actors/chat/history/inspection/found_rows.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/inspection/stored_messages/found_rows.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"

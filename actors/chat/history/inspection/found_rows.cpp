@@ -1,4 +1,4 @@
-#include "actors/inspection/stored_messages/found_rows.hpp"
+#include "actors/chat/history/inspection/found_rows.hpp"
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/port/merged_table.hpp"

@@ -1,12 +1,12 @@
-#include "actors/inspection/stored_messages/message_tables.hpp"
+#include "actors/chat/history/inspection/message_tables.hpp"
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/frame.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <chrono>

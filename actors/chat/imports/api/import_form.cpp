@@ -1,4 +1,4 @@
-#include "actors/http/api/import/import_form.hpp"
+#include "actors/chat/imports/api/import_form.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"

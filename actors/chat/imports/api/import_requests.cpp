@@ -1,12 +1,12 @@
-#include "actors/http/api/import/import_requests.hpp"
+#include "actors/chat/imports/api/import_requests.hpp"
 
 #include "actors/http/api/json/sorted_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/imports/imported.hpp"
+#include "messages/chat/pins/pin_tables.hpp"
+#include "messages/chat/threads/quotes.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/state/imported.hpp"
-#include "messages/tables/pin_tables.hpp"
-#include "messages/threads/quotes.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

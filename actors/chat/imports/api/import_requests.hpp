@@ -1,9 +1,9 @@
 #pragma once
 
-#include "actors/http/api/import/imported_messages.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/chat/imports/api/imported_messages.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/imports/imported_reading_row.hpp"
 #include "messages/pools/history.hpp"
-#include "messages/tables/imported_reading_row.hpp"
 
 #include <vector>
 

@@ -1,12 +1,12 @@
-#include "actors/http/api/import/imported_messages.hpp"
+#include "actors/chat/imports/api/imported_messages.hpp"
 
-#include "actors/http/api/reactions/reaction_requests.hpp"
+#include "actors/chat/reactions/api/reaction_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/state/imported.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "messages/chat/imports/imported.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/threads/reply_claim.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/import/import_form.hpp"
+#include "actors/chat/imports/api/import_form.hpp"
 #include "actors/node_api/proposal_list.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
-#include "actors/http/api/import/imported_state.hpp"
+#include "actors/chat/imports/api/imported_state.hpp"
 
-#include "actors/http/api/import/import_form.hpp"
+#include "actors/chat/imports/api/import_form.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/limits.hpp"

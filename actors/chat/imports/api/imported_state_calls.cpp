@@ -1,4 +1,4 @@
-#include "actors/http/api/import/imported_state_calls.hpp"
+#include "actors/chat/imports/api/imported_state_calls.hpp"
 
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/json/json_text.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/imports/api/imported_state.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "actors/http/api/import/imported_state.hpp"
 
 #include <string>
 

@@ -1,5 +1,5 @@
 #include "actors/basics/control_state/move_state.hpp"
-#include "actors/http/api/import/move_gate.hpp"
+#include "actors/chat/imports/api/move_gate.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"

@@ -1,12 +1,12 @@
-#include "actors/http/api/files/logo_links.hpp"
-#include "actors/http/api/groups/invite_makers.hpp"
-#include "actors/http/api/groups/invite_rules.hpp"
+#include "actors/chat/files/api/logo_links.hpp"
+#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/invites/api/invite_makers.hpp"
+#include "actors/chat/invites/api/invite_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
+#include "messages/policy/tenants.hpp"
 #include "messages/system/crypto.hpp"
-#include "messages/users/tenants.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "actors/http/api/groups/invite_makers.hpp"
+#include "actors/chat/invites/api/invite_makers.hpp"
 
 #include "actors/node_api/access/policy_reads.hpp"
 #include "messages/tables/feature_rows.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/http_call.hpp"
-#include "messages/log/queries/fetch_invites.hpp"
+#include "messages/chat/invites/fetch_invites.hpp"
 
 #include <cstdint>
 #include <string>

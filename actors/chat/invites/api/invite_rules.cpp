@@ -1,10 +1,10 @@
-#include "actors/http/api/groups/invite_rules.hpp"
+#include "actors/chat/invites/api/invite_rules.hpp"
 
 #include "actors/basics/json/base64url.hpp"
+#include "actors/chat/groups/api/social/social_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/social/social_requests.hpp"
 #include "messages/options.hpp"
-#include "messages/users/tenants.hpp"
+#include "messages/policy/tenants.hpp"
 
 #include <openssl/crypto.h>
 

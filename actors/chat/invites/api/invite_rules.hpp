@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/log/commands/invite_commands.hpp"
-#include "messages/log/queries/fetch_invites.hpp"
+#include "messages/chat/invites/fetch_invites.hpp"
+#include "messages/chat/invites/invite_commands.hpp"
 
 #include <cstdint>
 #include <string>

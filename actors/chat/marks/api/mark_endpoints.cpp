@@ -1,13 +1,13 @@
+#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/marks/api/mark_requests.hpp"
+#include "actors/chat/marks/service/mark_steps.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/marks/mark_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
-#include "actors/services/marks/mark_steps.hpp"
 #include "actors/services/notices/notice_message.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <memory>

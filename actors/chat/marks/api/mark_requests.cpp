@@ -1,4 +1,4 @@
-#include "actors/http/api/marks/mark_requests.hpp"
+#include "actors/chat/marks/api/mark_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"

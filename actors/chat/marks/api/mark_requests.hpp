@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/marks/service/mark_effects.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/services/marks/mark_effects.hpp"
 
 #include <cstddef>
 #include <string>

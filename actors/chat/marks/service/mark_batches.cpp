@@ -1,4 +1,4 @@
-#include "actors/services/marks/mark_batches.hpp"
+#include "actors/chat/marks/service/mark_batches.hpp"
 
 #include <algorithm>
 #include <cmath>

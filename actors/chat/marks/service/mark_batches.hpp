@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
-#include "messages/marks/marks_put.hpp"
+#include "messages/chat/marks/marks_put.hpp"
 #include "messages/raft/write_deadline.hpp"
 
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "actors/services/marks/mark_effects.hpp"
+#include "actors/chat/marks/service/mark_effects.hpp"
 
 #include <algorithm>
 #include <cstdint>

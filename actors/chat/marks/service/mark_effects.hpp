@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/pools/user/mark_port.hpp"
-#include "messages/marks/mark_queries.hpp"
-#include "messages/marks/marks_put.hpp"
+#include "messages/chat/marks/mark_queries.hpp"
+#include "messages/chat/marks/marks_put.hpp"
 
 #include <optional>
 #include <span>

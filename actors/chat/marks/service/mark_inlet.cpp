@@ -1,4 +1,4 @@
-#include "actors/services/marks/mark_inlet.hpp"
+#include "actors/chat/marks/service/mark_inlet.hpp"
 
 #include "actors/basics/rate_limits/declared_rate.hpp"
 #include "actors/basics/steady_ms.hpp"

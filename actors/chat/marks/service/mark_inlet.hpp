@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/basics/rate_limits/rate_limit.hpp"
+#include "actors/chat/marks/service/mark_service.hpp"
 #include "actors/pools/user/mark_port.hpp"
-#include "actors/services/marks/mark_service.hpp"
 #include "actors/services/supervision/service_handle.hpp"
 
 #include <cstddef>

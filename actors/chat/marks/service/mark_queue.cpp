@@ -1,6 +1,6 @@
-#include "actors/services/marks/mark_queue.hpp"
+#include "actors/chat/marks/service/mark_queue.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <utility>

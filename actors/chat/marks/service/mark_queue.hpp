@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/marks/service/mark_batches.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "actors/services/marks/mark_batches.hpp"
 
 #include <chrono>
 #include <map>

@@ -1,6 +1,6 @@
-#include "actors/services/marks/mark_service.hpp"
+#include "actors/chat/marks/service/mark_service.hpp"
 
-#include "actors/services/marks/mark_steps.hpp"
+#include "actors/chat/marks/service/mark_steps.hpp"
 
 #include <algorithm>
 #include <string>

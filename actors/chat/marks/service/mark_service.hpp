@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/marks/mark_effects.hpp"
-#include "actors/services/marks/mark_queue.hpp"
+#include "actors/chat/marks/service/mark_effects.hpp"
+#include "actors/chat/marks/service/mark_queue.hpp"
 #include "actors/services/node_load.hpp"
 #include "actors/services/notices/expected_changes.hpp"
 #include "actors/services/supervision/service.hpp"

@@ -1,4 +1,4 @@
-#include "actors/services/marks/mark_steps.hpp"
+#include "actors/chat/marks/service/mark_steps.hpp"
 
 #include "messages/metrics/counter.hpp"
 

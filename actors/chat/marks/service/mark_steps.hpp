@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/marks/mark_effects.hpp"
-#include "actors/services/marks/mark_queue.hpp"
+#include "actors/chat/marks/service/mark_effects.hpp"
+#include "actors/chat/marks/service/mark_queue.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <span>

@@ -1,7 +1,7 @@
-#include "actors/http/api/pins/back_end_pins.hpp"
+#include "actors/chat/pins/api/back_end_pins.hpp"
 
+#include "messages/chat/pins/pin_tables.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/tables/pin_tables.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,15 +1,15 @@
-#include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/messages/message_details.hpp"
-#include "actors/http/api/pins/back_end_pins.hpp"
-#include "actors/http/api/pins/pin_requests.hpp"
+#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/history/api/message_details.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/pins/api/back_end_pins.hpp"
+#include "actors/chat/pins/api/pin_requests.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 #include <functional>

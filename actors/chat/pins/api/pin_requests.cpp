@@ -1,4 +1,4 @@
-#include "actors/http/api/pins/pin_requests.hpp"
+#include "actors/chat/pins/api/pin_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"

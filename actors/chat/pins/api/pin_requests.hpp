@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/chat/history/api/brief_form.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/http/api/messages/brief_form.hpp"
-#include "messages/log/commands/inbox_commands.hpp"
+#include "messages/chat/conversations/inbox_commands.hpp"
 
 #include <string>
 

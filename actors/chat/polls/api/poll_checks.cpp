@@ -1,8 +1,8 @@
-#include "actors/http/api/polls/poll_checks.hpp"
+#include "actors/chat/polls/api/poll_checks.hpp"
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/basics/has_bytes.hpp"
-#include "messages/polls/poll.hpp"
+#include "messages/chat/polls/poll.hpp"
+#include "messages/text/has_bytes.hpp"
 
 #include <cstdint>
 #include <string>

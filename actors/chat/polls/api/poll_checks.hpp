@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/history/api/send_requests.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "actors/http/api/messages/send_requests.hpp"
 
 namespace jindou::actors::http {
 

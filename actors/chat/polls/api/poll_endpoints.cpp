@@ -1,8 +1,8 @@
-#include "actors/http/api/polls/shown_polls.hpp"
-#include "actors/http/api/reactions/feedback_calls.hpp"
+#include "actors/chat/polls/api/shown_polls.hpp"
+#include "actors/chat/reactions/api/feedback_calls.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "messages/polls/poll.hpp"
+#include "messages/chat/polls/poll.hpp"
 
 #include <string>
 #include <utility>

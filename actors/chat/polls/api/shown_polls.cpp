@@ -1,7 +1,7 @@
-#include "actors/http/api/polls/shown_polls.hpp"
+#include "actors/chat/polls/api/shown_polls.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/polls/poll.hpp"
+#include "messages/chat/polls/poll.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <optional>

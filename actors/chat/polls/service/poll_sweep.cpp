@@ -1,7 +1,7 @@
-#include "actors/services/expiry/poll_sweep.hpp"
+#include "actors/chat/polls/service/poll_sweep.hpp"
 
-#include "messages/log/commands/command.hpp"
-#include "messages/polls/poll.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/polls/poll.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <vector>

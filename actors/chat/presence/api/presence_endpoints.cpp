@@ -1,10 +1,10 @@
 // POST /user/presence: the state that watchers get, for the back end.
 
+#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/presence/service/presence_store.hpp"
+#include "actors/chat/presence/service/watch_inlet.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/services/watching/presence_store.hpp"
-#include "actors/services/watching/watch_inlet.hpp"
 
 #include <chrono>
 #include <string>

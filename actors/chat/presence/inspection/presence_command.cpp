@@ -1,12 +1,12 @@
-#include "actors/inspection/social/chat_question.hpp"
-#include "actors/inspection/social/chat_states.hpp"
-#include "actors/inspection/social/social_commands.hpp"
-#include "actors/inspection/social/social_facts.hpp"
+#include "actors/chat/groups/inspection/social_facts.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/presence/service/presence_store.hpp"
+#include "actors/inspection/stored/chat_question.hpp"
+#include "actors/inspection/stored/chat_states.hpp"
+#include "actors/inspection/stored/social_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
-#include "actors/services/watching/presence_store.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <utility>
 

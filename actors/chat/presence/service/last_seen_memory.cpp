@@ -1,4 +1,4 @@
-#include "actors/services/watching/last_seen_memory.hpp"
+#include "actors/chat/presence/service/last_seen_memory.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/last_seen_row.hpp"
+#include "messages/chat/presence/last_seen_row.hpp"
 
 #include <cstddef>
 #include <cstdint>

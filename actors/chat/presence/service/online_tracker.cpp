@@ -1,4 +1,4 @@
-#include "actors/services/watching/online_tracker.hpp"
+#include "actors/chat/presence/service/online_tracker.hpp"
 
 #include <algorithm>
 #include <variant>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/watching/user_presence.hpp"
+#include "actors/chat/presence/service/user_presence.hpp"
 #include "actors/sessions/presence/presence_update.hpp"
 #include "actors/sessions/presence/session_key.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/services/watching/last_seen_memory.hpp"
-#include "actors/services/watching/online_tracker.hpp"
-#include "actors/services/watching/watch_table.hpp"
+#include "actors/chat/presence/service/last_seen_memory.hpp"
+#include "actors/chat/presence/service/online_tracker.hpp"
+#include "actors/chat/presence/service/watch_table.hpp"
 #include "messages/log/changes/chat_change.hpp"
 
 #include <cstddef>

@@ -1,7 +1,7 @@
-#include "actors/services/watching/presence_store.hpp"
+#include "actors/chat/presence/service/presence_store.hpp"
 
-#include "actors/services/watching/user_presence.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/chat/presence/service/user_presence.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
-#include "messages/log/queries/presence_queries.hpp"
-#include "messages/tables/last_seen_row.hpp"
+#include "messages/chat/presence/last_seen_row.hpp"
+#include "messages/chat/presence/presence_queries.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "actors/services/watching/user_presence.hpp"
+#include "actors/chat/presence/service/user_presence.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/sessions/presence/online_users.hpp"
-#include "messages/log/queries/presence_queries.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/chat/presence/presence_queries.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <cstdint>
 #include <span>

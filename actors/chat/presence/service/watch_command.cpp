@@ -1,9 +1,9 @@
-#include "actors/services/watching/watch_command.hpp"
+#include "actors/chat/presence/service/watch_command.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <algorithm>

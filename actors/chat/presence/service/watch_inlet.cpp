@@ -1,4 +1,4 @@
-#include "actors/services/watching/watch_inlet.hpp"
+#include "actors/chat/presence/service/watch_inlet.hpp"
 
 #include "actors/basics/rate_limits/declared_rate.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/basics/rate_limits/rate_limit.hpp"
-#include "actors/services/watching/presence_model.hpp"
-#include "actors/services/watching/watch_shares.hpp"
+#include "actors/chat/presence/service/presence_model.hpp"
+#include "actors/chat/presence/service/watch_shares.hpp"
 #include "actors/sessions/presence/presence_update.hpp"
 #include "messages/basics/reply.hpp"
 

@@ -1,8 +1,8 @@
-#include "actors/services/watching/watch_service.hpp"
+#include "actors/chat/presence/service/watch_service.hpp"
 
 #include "actors/basics/steady_ms.hpp"
+#include "actors/chat/presence/service/presence_store.hpp"
 #include "actors/services/notices/notice_message.hpp"
-#include "actors/services/watching/presence_store.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>

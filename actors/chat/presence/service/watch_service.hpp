@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/chat/presence/service/presence_model.hpp"
+#include "actors/chat/presence/service/watch_inlet.hpp"
 #include "actors/services/notices/notice_sender.hpp"
 #include "actors/services/supervision/service_host.hpp"
-#include "actors/services/watching/presence_model.hpp"
-#include "actors/services/watching/watch_inlet.hpp"
 #include "messages/options.hpp"
 
 #include <memory>

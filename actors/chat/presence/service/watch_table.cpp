@@ -1,4 +1,4 @@
-#include "actors/services/watching/watch_table.hpp"
+#include "actors/chat/presence/service/watch_table.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/watching/user_presence.hpp"
-#include "actors/services/watching/watch_command.hpp"
+#include "actors/chat/presence/service/user_presence.hpp"
+#include "actors/chat/presence/service/watch_command.hpp"
 #include "actors/sessions/presence/session_key.hpp"
 
 #include <cstddef>

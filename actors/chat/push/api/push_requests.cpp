@@ -1,12 +1,12 @@
-#include "actors/http/api/push/push_requests.hpp"
+#include "actors/chat/push/api/push_requests.hpp"
 
 #include "actors/basics/json/base64url.hpp"
+#include "actors/chat/push/push_registrations.hpp"
+#include "actors/chat/push/service/providers/endpoint_rules.hpp"
+#include "actors/chat/push/service/providers/signing_key.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/node_api/attention/push_registrations.hpp"
-#include "actors/services/push_notifications/providers/endpoint_rules.hpp"
-#include "actors/services/push_notifications/providers/signing_key.hpp"
-#include "messages/basics/text_encoding.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/text/text_encoding.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <utility>

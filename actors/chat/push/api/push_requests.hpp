@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/tables/push_tables.hpp"
+#include "messages/chat/push/push_tables.hpp"
 
 #include <string>
 

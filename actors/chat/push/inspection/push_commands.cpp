@@ -1,14 +1,14 @@
-#include "actors/inspection/user_events/push_commands.hpp"
+#include "actors/chat/push/inspection/push_commands.hpp"
 
+#include "actors/chat/push/inspection/push_story.hpp"
+#include "actors/chat/push/inspection/stored_causes.hpp"
+#include "actors/chat/push/push_registrations.hpp"
+#include "actors/chat/push/service/push_setup.hpp"
+#include "actors/chat/reminders/inspection/reminder_story.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
-#include "actors/inspection/user_events/push_story.hpp"
-#include "actors/inspection/user_events/reminder_story.hpp"
-#include "actors/inspection/user_events/stored_causes.hpp"
-#include "actors/node_api/attention/push_registrations.hpp"
-#include "actors/services/push_notifications/push_setup.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

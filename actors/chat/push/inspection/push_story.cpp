@@ -1,4 +1,4 @@
-#include "actors/inspection/user_events/push_story.hpp"
+#include "actors/chat/push/inspection/push_story.hpp"
 
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/request.hpp"

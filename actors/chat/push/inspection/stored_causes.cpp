@@ -1,15 +1,15 @@
-#include "actors/inspection/user_events/stored_causes.hpp"
+#include "actors/chat/push/inspection/stored_causes.hpp"
 
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/push/service/push_rules.hpp"
+#include "actors/chat/push/service/receivers/reply_receivers.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/access/policy_reads.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
-#include "actors/services/push_notifications/reply_receivers.hpp"
+#include "messages/chat/conversations/alert_tables.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/tables/alert_tables.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
-#include "actors/inspection/stored/user_pushes.hpp"
+#include "actors/chat/push/inspection/user_pushes.hpp"
 
 #include "actors/basics/http_client/url.hpp"
+#include "actors/chat/push/push_registrations.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/node_api/attention/push_registrations.hpp"
 
 #include <algorithm>
 #include <utility>

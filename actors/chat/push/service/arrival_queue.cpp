@@ -1,6 +1,6 @@
-#include "actors/services/push_notifications/arrival_queue.hpp"
+#include "actors/chat/push/service/arrival_queue.hpp"
 
-#include "actors/services/push_notifications/chat_pacer.hpp"
+#include "actors/chat/push/service/limits/chat_pacer.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
-#include "actors/services/push_notifications/push_attempts.hpp"
+#include "actors/chat/push/service/push_attempts.hpp"
 
+#include "actors/chat/push/service/providers/push_devices.hpp"
+#include "actors/chat/push/service/providers/response_table.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
-#include "actors/services/push_notifications/providers/push_devices.hpp"
-#include "actors/services/push_notifications/providers/response_table.hpp"
 
 #include <algorithm>
 #include <utility>

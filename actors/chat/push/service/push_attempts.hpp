@@ -1,11 +1,11 @@
 #pragma once
 
 #include "actors/basics/recording/push_test.hpp"
-#include "actors/services/push_notifications/device_limits.hpp"
-#include "actors/services/push_notifications/push_check.hpp"
-#include "actors/services/push_notifications/request_limits.hpp"
-#include "actors/services/push_notifications/retry_queue.hpp"
-#include "actors/services/push_notifications/updates/shown_pushes.hpp"
+#include "actors/chat/push/service/limits/device_limits.hpp"
+#include "actors/chat/push/service/limits/request_limits.hpp"
+#include "actors/chat/push/service/limits/retry_queue.hpp"
+#include "actors/chat/push/service/push_check.hpp"
+#include "actors/chat/push/service/updates/shown_pushes.hpp"
 
 #include <random>
 #include <set>

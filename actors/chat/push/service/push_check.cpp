@@ -1,12 +1,12 @@
-#include "actors/services/push_notifications/push_check.hpp"
+#include "actors/chat/push/service/push_check.hpp"
 
-#include "actors/node_api/attention/badge_walk.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/conversations/badge_walk.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/push/service/providers/push_devices.hpp"
+#include "actors/chat/push/service/updates/update_rules.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/services/push_notifications/providers/push_devices.hpp"
-#include "actors/services/push_notifications/updates/update_rules.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/search/search_payload.hpp"
+#include "messages/chat/search/search_payload.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/node_api/attention/push_registrations.hpp"
-#include "actors/services/push_notifications/push_services.hpp"
+#include "actors/chat/push/push_registrations.hpp"
+#include "actors/chat/push/service/push_services.hpp"
 
 namespace jindou::actors::device_push {
 

@@ -1,14 +1,14 @@
-#include "actors/services/push_notifications/push_content.hpp"
+#include "actors/chat/push/service/push_content.hpp"
 
 #include "actors/basics/json/json_tree.hpp"
 #include "actors/basics/text/plain_text.hpp"
-#include "actors/services/push_notifications/providers/push_bodies.hpp"
+#include "actors/chat/push/service/providers/push_bodies.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/hex.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/log/state/stream_result.hpp"
-#include "messages/search/search_payload.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/streams/stream_result.hpp"
+#include "messages/policy/read_rule.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 namespace jindou::actors::device_push {

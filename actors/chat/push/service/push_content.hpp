@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/push_job.hpp"
-#include "actors/services/push_notifications/push_work.hpp"
-#include "messages/log/state/message_event.hpp"
+#include "actors/chat/push/service/providers/push_job.hpp"
+#include "actors/chat/push/service/push_work.hpp"
+#include "messages/chat/streams/message_event.hpp"
 
 #include <span>
 

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/push_feed.hpp"
+#include "actors/chat/push/service/push_feed.hpp"
 
 #include "messages/memory_gate.hpp"
 

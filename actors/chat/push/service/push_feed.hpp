@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_attempts.hpp"
-#include "actors/services/push_notifications/push_intake.hpp"
-#include "actors/services/push_notifications/recent_reads.hpp"
+#include "actors/chat/push/service/push_attempts.hpp"
+#include "actors/chat/push/service/push_intake.hpp"
+#include "actors/chat/push/service/receivers/recent_reads.hpp"
 
 #include <list>
 

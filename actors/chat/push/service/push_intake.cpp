@@ -1,12 +1,12 @@
-#include "actors/services/push_notifications/push_intake.hpp"
+#include "actors/chat/push/service/push_intake.hpp"
 
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/push/service/push_check.hpp"
+#include "actors/chat/push/service/receivers/announcements.hpp"
+#include "actors/chat/push/service/receivers/reply_receivers.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/services/push_notifications/announcements.hpp"
-#include "actors/services/push_notifications/push_check.hpp"
-#include "actors/services/push_notifications/reply_receivers.hpp"
-#include "messages/search/search_payload.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>

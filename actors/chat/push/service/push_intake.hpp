@@ -1,15 +1,15 @@
 #pragma once
 
+#include "actors/chat/push/service/arrival_queue.hpp"
+#include "actors/chat/push/service/limits/chat_pacer.hpp"
+#include "actors/chat/push/service/push_services.hpp"
+#include "actors/chat/push/service/receivers/large_mentions.hpp"
+#include "actors/chat/push/service/receivers/member_lists.hpp"
+#include "actors/chat/push/service/receivers/recent_reads.hpp"
+#include "actors/chat/push/service/updates/change_inbox.hpp"
+#include "actors/chat/push/service/waiting_streams.hpp"
 #include "actors/services/log_feeds/log_follower.hpp"
 #include "actors/services/log_feeds/receiver_lists.hpp"
-#include "actors/services/push_notifications/arrival_queue.hpp"
-#include "actors/services/push_notifications/chat_pacer.hpp"
-#include "actors/services/push_notifications/large_mentions.hpp"
-#include "actors/services/push_notifications/member_lists.hpp"
-#include "actors/services/push_notifications/push_services.hpp"
-#include "actors/services/push_notifications/recent_reads.hpp"
-#include "actors/services/push_notifications/updates/change_inbox.hpp"
-#include "actors/services/push_notifications/waiting_streams.hpp"
 
 namespace jindou::actors::device_push {
 

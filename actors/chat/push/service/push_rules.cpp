@@ -1,11 +1,11 @@
-#include "actors/services/push_notifications/push_rules.hpp"
+#include "actors/chat/push/service/push_rules.hpp"
 
-#include "actors/node_api/attention/badge_walk.hpp"
-#include "actors/services/push_notifications/push_mentions.hpp"
+#include "actors/chat/conversations/badge_walk.hpp"
+#include "actors/chat/push/service/receivers/push_mentions.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/search/search_payload.hpp"
-#include "messages/users/group_line_type.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_work.hpp"
-#include "messages/log/queries/push_facts.hpp"
+#include "actors/chat/push/service/push_work.hpp"
+#include "messages/chat/push/push_facts.hpp"
 #include "messages/pools/views.hpp"
 
 #include <optional>

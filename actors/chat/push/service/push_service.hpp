@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/push/service/push_feed.hpp"
 #include "actors/services/log_feeds/feed_service.hpp"
-#include "actors/services/push_notifications/push_feed.hpp"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
-#include "actors/services/push_notifications/push_services.hpp"
+#include "actors/chat/push/service/push_services.hpp"
 
-#include "actors/services/push_notifications/push_content.hpp"
+#include "actors/chat/push/service/push_content.hpp"
 
 namespace jindou::actors::device_push {
 

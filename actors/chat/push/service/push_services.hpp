@@ -1,12 +1,12 @@
 #pragma once
 
 #include "actors/basics/recording/user_history.hpp"
-#include "actors/node_api/attention/badge_walk.hpp"
+#include "actors/chat/conversations/badge_walk.hpp"
+#include "actors/chat/push/service/providers/push_job.hpp"
+#include "actors/chat/push/service/push_rules.hpp"
+#include "actors/chat/push/service/push_stats.hpp"
+#include "actors/chat/push/service/updates/change_inbox.hpp"
 #include "actors/services/log_feeds/feed.hpp"
-#include "actors/services/push_notifications/providers/push_job.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
-#include "actors/services/push_notifications/push_stats.hpp"
-#include "actors/services/push_notifications/updates/change_inbox.hpp"
 
 namespace jindou::actors::device_push {
 

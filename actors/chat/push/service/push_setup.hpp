@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/endpoint_rules.hpp"
-#include "messages/tables/push_tables.hpp"
+#include "actors/chat/push/service/providers/endpoint_rules.hpp"
+#include "messages/chat/push/push_tables.hpp"
 
 #include <array>
 #include <string>

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/push_stats.hpp"
+#include "actors/chat/push/service/push_stats.hpp"
 
 namespace jindou::actors::device_push {
 

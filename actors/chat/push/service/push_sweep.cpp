@@ -1,7 +1,7 @@
-#include "actors/services/expiry/push_sweep.hpp"
+#include "actors/chat/push/service/push_sweep.hpp"
 
-#include "actors/services/push_notifications/push_setup.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/chat/push/service/push_setup.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/raft/cache_validity.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
-#include "messages/log/queries/push_queries.hpp"
+#include "messages/chat/push/push_queries.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <cstdint>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/tables/alert_tables.hpp"
-#include "messages/tables/push_tables.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/conversations/alert_tables.hpp"
+#include "messages/chat/push/push_tables.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <array>

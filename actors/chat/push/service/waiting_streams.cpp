@@ -1,7 +1,7 @@
-#include "actors/services/push_notifications/waiting_streams.hpp"
+#include "actors/chat/push/service/waiting_streams.hpp"
 
-#include "messages/log/state/stream_result.hpp"
-#include "messages/search/search_payload.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/streams/stream_result.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_rules.hpp"
-#include "messages/log/state/message_event.hpp"
+#include "actors/chat/push/service/push_rules.hpp"
+#include "messages/chat/streams/message_event.hpp"
 
 #include <map>
 

@@ -1,6 +1,6 @@
-#include "actors/http/api/reactions/feedback_calls.hpp"
+#include "actors/chat/reactions/api/feedback_calls.hpp"
 
-#include "actors/http/api/client/visible_history.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/request_fields.hpp"
 
 namespace jindou::actors::http {

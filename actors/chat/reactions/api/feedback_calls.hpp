@@ -1,11 +1,11 @@
 #pragma once
 
-#include "actors/http/api/blocks/blocked_users.hpp"
-#include "actors/http/api/client/visible_history.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/reactions/api/reaction_requests.hpp"
+#include "actors/chat/users/api/blocks/blocked_users.hpp"
+#include "actors/http/api/guards/user_rule.hpp"
 #include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/reactions/reaction_requests.hpp"
-#include "actors/http/api/user_rule.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <cstddef>

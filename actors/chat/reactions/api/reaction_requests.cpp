@@ -1,10 +1,10 @@
-#include "actors/http/api/reactions/reaction_requests.hpp"
+#include "actors/chat/reactions/api/reaction_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/reactions/emoji.hpp"
-#include "messages/tables/reaction_tables.hpp"
+#include "messages/chat/reactions/emoji.hpp"
+#include "messages/chat/reactions/reaction_tables.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/reactions/reaction_commands.hpp"
+#include "messages/chat/reactions/reaction_commands.hpp"
 
 #include <cstddef>
 #include <cstdint>

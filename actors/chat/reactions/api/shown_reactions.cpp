@@ -1,9 +1,9 @@
-#include "actors/http/api/reactions/shown_reactions.hpp"
+#include "actors/chat/reactions/api/shown_reactions.hpp"
 
-#include "actors/http/api/blocks/blocked_users.hpp"
-#include "actors/node_api/attention/unread.hpp"
+#include "actors/chat/conversations/unread.hpp"
+#include "actors/chat/users/api/blocks/blocked_users.hpp"
 #include "actors/services/notices/notice_message.hpp"
-#include "messages/reactions/reaction_totals.hpp"
+#include "messages/chat/reactions/reaction_totals.hpp"
 
 #include <algorithm>
 #include <cstddef>

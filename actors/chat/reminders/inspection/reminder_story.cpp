@@ -1,11 +1,11 @@
-#include "actors/inspection/user_events/reminder_story.hpp"
+#include "actors/chat/reminders/inspection/reminder_story.hpp"
 
+#include "actors/chat/push/inspection/push_story.hpp"
+#include "actors/chat/push/inspection/stored_causes.hpp"
+#include "actors/chat/reminders/service/reminder_services.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
-#include "actors/inspection/user_events/push_story.hpp"
-#include "actors/inspection/user_events/stored_causes.hpp"
-#include "actors/services/reminders/reminder_services.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/tables/feature_rows.hpp"
 

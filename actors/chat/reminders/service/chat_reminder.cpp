@@ -1,9 +1,9 @@
-#include "actors/services/reminders/chat_reminder.hpp"
+#include "actors/chat/reminders/service/chat_reminder.hpp"
 
-#include "actors/services/push_notifications/push_content.hpp"
+#include "actors/chat/push/service/push_content.hpp"
 #include "actors/sessions/rules/login_rules.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/number_list.hpp"
+#include "messages/text/number_list.hpp"
 
 #include <algorithm>
 #include <utility>

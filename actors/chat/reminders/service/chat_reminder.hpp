@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/reminders/unread_chat.hpp"
-#include "messages/reminders/reminder_tables.hpp"
+#include "actors/chat/reminders/service/unread_chat.hpp"
+#include "messages/chat/reminders/reminder_tables.hpp"
 
 #include <optional>
 

@@ -1,7 +1,7 @@
-#include "actors/services/reminders/coming_reminders.hpp"
+#include "actors/chat/reminders/service/coming_reminders.hpp"
 
-#include "actors/services/reminders/reminder_reads.hpp"
-#include "messages/reminders/fetch_reminder_page.hpp"
+#include "actors/chat/reminders/service/rows/reminder_reads.hpp"
+#include "messages/chat/reminders/fetch_reminder_page.hpp"
 
 #include <ranges>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/reminders/reminder_services.hpp"
+#include "actors/chat/reminders/service/reminder_services.hpp"
 
 #include <cstdint>
 #include <string>

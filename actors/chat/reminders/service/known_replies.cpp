@@ -1,6 +1,6 @@
-#include "actors/services/reminders/known_replies.hpp"
+#include "actors/chat/reminders/service/known_replies.hpp"
 
-#include "actors/services/push_notifications/reply_receivers.hpp"
+#include "actors/chat/push/service/receivers/reply_receivers.hpp"
 
 #include <cstddef>
 #include <cstdlib>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/chat/push/service/push_rules.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
-#include "messages/threads/thread_queries.hpp"
+#include "messages/chat/threads/thread_queries.hpp"
 
 #include <cstdint>
 #include <map>

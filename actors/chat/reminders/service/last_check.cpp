@@ -1,7 +1,7 @@
-#include "actors/services/reminders/last_check.hpp"
+#include "actors/chat/reminders/service/last_check.hpp"
 
 #include "actors/node_api/reads.hpp"
-#include "messages/search/search_payload.hpp"
+#include "messages/chat/search/search_payload.hpp"
 
 #include <algorithm>
 #include <utility>

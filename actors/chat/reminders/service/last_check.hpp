@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/reminders/service/reminder_body.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "actors/services/reminders/reminder_body.hpp"
 
 namespace jindou::actors::reminders {
 

@@ -1,10 +1,10 @@
-#include "actors/services/reminders/reminder_body.hpp"
+#include "actors/chat/reminders/service/reminder_body.hpp"
 
-#include "actors/services/push_notifications/push_content.hpp"
+#include "actors/chat/push/service/push_content.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/labels.hpp"
-#include "messages/users/notes_json.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/chat/groups/labels.hpp"
+#include "messages/chat/groups/notes_json.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/reminders/unread_chat.hpp"
+#include "actors/chat/reminders/service/unread_chat.hpp"
 
 namespace jindou::actors::reminders {
 

@@ -1,8 +1,8 @@
-#include "actors/services/reminders/reminder_feed.hpp"
+#include "actors/chat/reminders/service/reminder_feed.hpp"
 
+#include "actors/chat/reminders/service/coming_reminders.hpp"
+#include "actors/chat/reminders/service/user_reminders.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
-#include "actors/services/reminders/coming_reminders.hpp"
-#include "actors/services/reminders/user_reminders.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>

@@ -1,11 +1,11 @@
 #pragma once
 
+#include "actors/chat/reminders/service/due_queue.hpp"
+#include "actors/chat/reminders/service/reminder_intake.hpp"
+#include "actors/chat/reminders/service/reminder_task.hpp"
+#include "actors/chat/reminders/service/rows/row_sweep.hpp"
 #include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/shared_lag.hpp"
-#include "actors/services/reminders/due_queue.hpp"
-#include "actors/services/reminders/reminder_intake.hpp"
-#include "actors/services/reminders/reminder_task.hpp"
-#include "actors/services/reminders/row_sweep.hpp"
 
 #include <map>
 #include <set>

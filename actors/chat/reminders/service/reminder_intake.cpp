@@ -1,6 +1,6 @@
-#include "actors/services/reminders/reminder_intake.hpp"
+#include "actors/chat/reminders/service/reminder_intake.hpp"
 
-#include "actors/services/reminders/coming_reminders.hpp"
+#include "actors/chat/reminders/service/coming_reminders.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/feature_rows.hpp"
 

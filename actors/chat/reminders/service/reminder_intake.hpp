@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_intake.hpp"
-#include "actors/services/reminders/reminder_services.hpp"
+#include "actors/chat/push/service/push_intake.hpp"
+#include "actors/chat/reminders/service/reminder_services.hpp"
 
 namespace jindou::actors::reminders {
 

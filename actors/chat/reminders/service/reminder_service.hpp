@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/chat/reminders/service/reminder_feed.hpp"
+#include "actors/chat/reminders/service/rows/reminder_eraser.hpp"
 #include "actors/http/webhooks/hook_health.hpp"
 #include "actors/services/log_feeds/feed_service.hpp"
-#include "actors/services/reminders/reminder_eraser.hpp"
-#include "actors/services/reminders/reminder_feed.hpp"
 
 #include <utility>
 

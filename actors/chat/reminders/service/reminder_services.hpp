@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_services.hpp"
-#include "actors/services/reminders/chat_reminder.hpp"
-#include "actors/services/reminders/known_replies.hpp"
+#include "actors/chat/push/service/push_services.hpp"
+#include "actors/chat/reminders/service/chat_reminder.hpp"
+#include "actors/chat/reminders/service/known_replies.hpp"
 
 #include <atomic>
 #include <memory>

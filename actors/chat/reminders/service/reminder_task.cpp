@@ -1,8 +1,8 @@
-#include "actors/services/reminders/reminder_task.hpp"
+#include "actors/chat/reminders/service/reminder_task.hpp"
 
-#include "actors/services/reminders/last_check.hpp"
-#include "actors/services/reminders/reminder_reads.hpp"
-#include "actors/services/reminders/user_reminders.hpp"
+#include "actors/chat/reminders/service/last_check.hpp"
+#include "actors/chat/reminders/service/rows/reminder_reads.hpp"
+#include "actors/chat/reminders/service/user_reminders.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 

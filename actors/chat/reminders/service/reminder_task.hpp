@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/services/reminders/reminder_services.hpp"
-#include "actors/services/reminders/request_window.hpp"
-#include "actors/services/reminders/suspects.hpp"
+#include "actors/chat/reminders/service/reminder_services.hpp"
+#include "actors/chat/reminders/service/request_window.hpp"
+#include "actors/chat/reminders/service/suspects.hpp"
 
 namespace jindou::actors::reminders {
 

@@ -1,8 +1,8 @@
-#include "actors/services/reminders/suspects.hpp"
+#include "actors/chat/reminders/service/suspects.hpp"
 
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_content.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
+#include "actors/chat/push/service/push_content.hpp"
+#include "actors/chat/push/service/push_rules.hpp"
 
 #include <cstddef>
 #include <cstdint>

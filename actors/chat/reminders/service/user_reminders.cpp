@@ -1,6 +1,6 @@
-#include "actors/services/reminders/user_reminders.hpp"
+#include "actors/chat/reminders/service/user_reminders.hpp"
 
-#include "messages/basics/hex.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>

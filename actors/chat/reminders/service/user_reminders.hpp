@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/reminders/chat_reminder.hpp"
-#include "messages/reminders/reminders_put.hpp"
+#include "actors/chat/reminders/service/chat_reminder.hpp"
+#include "messages/chat/reminders/reminders_put.hpp"
 
 namespace jindou::actors::reminders {
 

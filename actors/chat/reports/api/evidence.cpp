@@ -1,10 +1,10 @@
-#include "actors/http/api/reports/evidence.hpp"
+#include "actors/chat/reports/api/evidence.hpp"
 
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/node_api/reports/report_rows.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "messages/search/search_payload.hpp"
+#include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/reports/report_rows.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "messages/chat/search/search_payload.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/node_api/reports/report.hpp"
+#include "actors/chat/reports/report.hpp"
 #include "messages/pools/views.hpp"
 
 #include <cstddef>

@@ -1,13 +1,13 @@
-#include "actors/http/api/reports/evidence_reads.hpp"
+#include "actors/chat/reports/api/evidence_reads.hpp"
 
-#include "actors/http/api/files/chat_files.hpp"
-#include "actors/http/api/reports/evidence.hpp"
-#include "actors/node_api/files/hold_writes.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
-#include "actors/node_api/history/message_search.hpp"
-#include "actors/node_api/reports/report_rows.hpp"
+#include "actors/chat/files/api/chat_files.hpp"
+#include "actors/chat/files/hold_writes.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/history/message_search.hpp"
+#include "actors/chat/reports/api/evidence.hpp"
+#include "actors/chat/reports/report_rows.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>

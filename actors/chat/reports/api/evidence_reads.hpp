@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/api/reports/reporter_view.hpp"
-#include "actors/node_api/reports/report.hpp"
+#include "actors/chat/reports/api/reporter_view.hpp"
+#include "actors/chat/reports/report.hpp"
 
 /// Collects the evidence of a new filing.
 namespace jindou::actors::http {

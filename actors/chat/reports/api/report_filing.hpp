@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/reports/report.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "actors/node_api/reports/report.hpp"
 
 #include <string>
 

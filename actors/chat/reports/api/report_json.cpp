@@ -1,8 +1,8 @@
-#include "actors/http/api/reports/report_json.hpp"
+#include "actors/chat/reports/api/report_json.hpp"
 
+#include "actors/chat/reports/report_rows.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/node_api/reports/report_rows.hpp"
-#include "messages/users/notes_json.hpp"
+#include "messages/chat/groups/notes_json.hpp"
 
 #include <set>
 #include <utility>

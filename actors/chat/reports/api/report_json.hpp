@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/node_api/reports/report_queue.hpp"
+#include "actors/chat/reports/report_queue.hpp"
 
 #include <functional>
 #include <string>

@@ -1,10 +1,10 @@
-#include "actors/http/api/reports/reporter_view.hpp"
+#include "actors/chat/reports/api/reporter_view.hpp"
 
-#include "actors/http/api/client/visible_history.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>

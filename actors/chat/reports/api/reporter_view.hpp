@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/http_call.hpp"
-#include "messages/tables/command_tables.hpp"
+#include "messages/chat/history/command_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

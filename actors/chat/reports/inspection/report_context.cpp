@@ -1,6 +1,6 @@
-#include "actors/inspection/stored/report_context.hpp"
+#include "actors/chat/reports/inspection/report_context.hpp"
 
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "actors/node_api/reads.hpp"
 
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/reports/inspection/report_tables.hpp"
 #include "actors/inspection/shell_call.hpp"
-#include "actors/inspection/stored/report_tables.hpp"
 
 #include <vector>
 

@@ -1,8 +1,8 @@
-#include "actors/inspection/stored/report_tables.hpp"
+#include "actors/chat/reports/inspection/report_tables.hpp"
 
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/chat/history/inspection/message_tables.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/inspection/stored_messages/message_tables.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <algorithm>

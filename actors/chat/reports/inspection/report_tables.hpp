@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/basics/recording/admin_action.hpp"
+#include "actors/chat/reports/report_queue.hpp"
 #include "actors/inspection/table.hpp"
-#include "actors/node_api/reports/report_queue.hpp"
 
 #include <cstdint>
 #include <functional>

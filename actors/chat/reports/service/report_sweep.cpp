@@ -1,6 +1,6 @@
-#include "actors/services/expiry/report_sweep.hpp"
+#include "actors/chat/reports/service/report_sweep.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/raft/cache_validity.hpp"
 

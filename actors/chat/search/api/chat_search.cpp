@@ -1,12 +1,12 @@
-#include "actors/http/api/search/chat_search.hpp"
+#include "actors/chat/search/api/chat_search.hpp"
 
+#include "actors/chat/search/api/user_search.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/search/user_search.hpp"
-#include "messages/basics/hex.hpp"
-#include "messages/search/search_text.hpp"
-#include "messages/users/labels.hpp"
-#include "messages/users/notes_json.hpp"
+#include "messages/chat/groups/labels.hpp"
+#include "messages/chat/groups/notes_json.hpp"
+#include "messages/chat/search/search_text.hpp"
+#include "messages/text/hex.hpp"
 
 #include <cstdint>
 

@@ -1,12 +1,12 @@
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
+#include "actors/chat/conversations/unread.hpp"
+#include "actors/chat/groups/label_reads.hpp"
+#include "actors/chat/search/api/chat_search.hpp"
+#include "actors/chat/users/api/hidden_profiles.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/search/chat_search.hpp"
-#include "actors/http/api/social/hidden_profiles.hpp"
 #include "actors/node_api/access/read_access.hpp"
-#include "actors/node_api/attention/unread.hpp"
-#include "actors/node_api/groups/label_reads.hpp"
 #include "actors/node_api/reads.hpp"
-#include "messages/users/labels.hpp"
+#include "messages/chat/groups/labels.hpp"
 
 #include <utility>
 

@@ -1,11 +1,11 @@
-#include "actors/http/api/search/user_search.hpp"
+#include "actors/chat/search/api/user_search.hpp"
 
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/search/search_text.hpp"
-#include "messages/users/notes_json.hpp"
+#include "messages/chat/groups/notes_json.hpp"
+#include "messages/chat/search/search_text.hpp"
 
 #include <algorithm>
 #include <utility>

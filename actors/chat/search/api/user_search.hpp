@@ -1,10 +1,10 @@
 #pragma once
 
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/http/api/json/message_json.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/search/search_port.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/search/search_payload.hpp"
-#include "messages/search/search_port.hpp"
 
 #include <cstddef>
 #include <optional>

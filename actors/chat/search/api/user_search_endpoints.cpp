@@ -1,12 +1,12 @@
-#include "actors/http/api/client/visible_history.hpp"
+#include "actors/chat/groups/label_reads.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/search/api/user_search.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/search/user_search.hpp"
 #include "actors/node_api/access/read_access.hpp"
-#include "actors/node_api/groups/label_reads.hpp"
 #include "actors/node_api/reads.hpp"
-#include "messages/users/labels.hpp"
+#include "messages/chat/groups/labels.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,8 +1,8 @@
+#include "actors/chat/streams/api/event_owner.hpp"
+#include "actors/chat/streams/api/stream_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/streams/event_owner.hpp"
-#include "actors/http/api/streams/stream_json.hpp"
 #include "actors/node_api/writes.hpp"
 
 // The endpoints for the stream events of messages. Every event, including a

@@ -1,9 +1,9 @@
-#include "actors/http/api/streams/event_owner.hpp"
+#include "actors/chat/streams/api/event_owner.hpp"
 
+#include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/history/message_search.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/node_api/history/message_search.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/http_call.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/catalog/look_up.hpp"
 
 #include <string>
 

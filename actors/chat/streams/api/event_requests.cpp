@@ -1,11 +1,11 @@
-#include "actors/http/api/streams/event_requests.hpp"
+#include "actors/chat/streams/api/event_requests.hpp"
 
 #include "actors/basics/net/trimmed.hpp"
 #include "actors/http/api/json/json_member.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/text_encoding.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,11 +1,11 @@
-#include "actors/http/api/client/visible_history.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/state/sent_id.hpp"
-#include "messages/log/state/stream_result.hpp"
+#include "messages/chat/history/sent_id.hpp"
+#include "messages/chat/streams/stream_result.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>

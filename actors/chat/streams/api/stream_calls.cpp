@@ -1,8 +1,8 @@
-#include "actors/http/api/streams/stream_calls.hpp"
+#include "actors/chat/streams/api/stream_calls.hpp"
 
+#include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/streams/api/stream_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/streams/stream_json.hpp"
 
 #include <algorithm>
 #include <functional>

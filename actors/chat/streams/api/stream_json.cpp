@@ -1,4 +1,4 @@
-#include "actors/http/api/streams/stream_json.hpp"
+#include "actors/chat/streams/api/stream_json.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
 

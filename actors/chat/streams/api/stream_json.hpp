@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/api/streams/event_requests.hpp"
-#include "messages/log/state/message_event.hpp"
+#include "actors/chat/streams/api/event_requests.hpp"
+#include "messages/chat/streams/message_event.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,9 +1,9 @@
-#include "actors/inspection/stored_messages/stream_facts.hpp"
+#include "actors/chat/streams/inspection/stream_facts.hpp"
 
+#include "actors/chat/history/inspection/message_tables.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/inspection/stored_messages/message_tables.hpp"
-#include "messages/log/state/stream_result.hpp"
-#include "messages/search/search_payload.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/streams/stream_result.hpp"
 
 #include <algorithm>
 #include <cstdint>

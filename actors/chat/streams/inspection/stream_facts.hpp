@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/inspection/table.hpp"
-#include "messages/log/state/message_event.hpp"
+#include "messages/chat/streams/message_event.hpp"
 
 #include <cstddef>
 #include <vector>

@@ -1,7 +1,7 @@
-#include "actors/http/api/threads/card_checks.hpp"
+#include "actors/chat/threads/api/card_checks.hpp"
 
-#include "messages/threads/card.hpp"
-#include "messages/threads/card_terms.hpp"
+#include "messages/chat/threads/card.hpp"
+#include "messages/chat/threads/card_terms.hpp"
 
 namespace jindou::actors::http {
 

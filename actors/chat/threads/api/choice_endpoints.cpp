@@ -1,10 +1,10 @@
+#include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/threads/presses.hpp"
 #include "actors/http/api/content_epoch.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/node_api/history/presses.hpp"
-#include "messages/threads/card.hpp"
-#include "messages/threads/reply_claim.hpp"
+#include "messages/chat/threads/card.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,7 +1,7 @@
-#include "actors/http/api/threads/shown_presses.hpp"
+#include "actors/chat/threads/api/shown_presses.hpp"
 
+#include "messages/chat/threads/card_terms.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/threads/card_terms.hpp"
 
 #include <algorithm>
 #include <cstddef>

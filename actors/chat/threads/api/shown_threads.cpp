@@ -1,11 +1,11 @@
-#include "actors/http/api/threads/shown_threads.hpp"
+#include "actors/chat/threads/api/shown_threads.hpp"
 
+#include "messages/chat/conversations/line_run_row.hpp"
+#include "messages/chat/threads/card.hpp"
+#include "messages/chat/threads/card_digests.hpp"
+#include "messages/chat/threads/card_state.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/tables/line_run_row.hpp"
-#include "messages/threads/card.hpp"
-#include "messages/threads/card_digests.hpp"
-#include "messages/threads/card_state.hpp"
-#include "messages/threads/reply_claim.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "actors/http/api/json/message_json.hpp"
 
 #include <span>
 

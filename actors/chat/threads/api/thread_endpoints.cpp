@@ -1,9 +1,9 @@
-#include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/messages/message_details.hpp"
+#include "actors/chat/history/api/message_details.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/history/message_search.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/node_api/history/message_search.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <functional>

@@ -1,11 +1,11 @@
+#include "actors/chat/files/erased_files.hpp"
+#include "actors/chat/users/api/token_revocation.hpp"
+#include "actors/chat/users/erasure.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/users/token_revocation.hpp"
-#include "actors/node_api/erasure/erasure.hpp"
-#include "actors/node_api/files/erased_files.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>

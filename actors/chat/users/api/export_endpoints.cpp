@@ -1,8 +1,8 @@
-#include "actors/http/api/json/export_json.hpp"
+#include "actors/chat/users/api/export_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/limits.hpp"
-#include "messages/users/erasure_job.hpp"
 
 #include <utility>
 

@@ -1,9 +1,9 @@
-#include "actors/http/api/json/export_json.hpp"
+#include "actors/chat/users/api/export_json.hpp"
 
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/streams/stream_json.hpp"
+#include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/streams/api/stream_json.hpp"
+#include "messages/chat/groups/labels.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/labels.hpp"
 
 #include <array>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/users/user_export.hpp"
+#include "messages/chat/users/user_export.hpp"
 
 #include <string>
 #include <string_view>

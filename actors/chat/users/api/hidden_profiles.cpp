@@ -1,9 +1,9 @@
-#include "actors/http/api/social/hidden_profiles.hpp"
+#include "actors/chat/users/api/hidden_profiles.hpp"
 
-#include "actors/http/api/social/profile_rules.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
-#include "actors/services/watching/presence_store.hpp"
-#include "messages/users/tenants.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/presence/service/presence_store.hpp"
+#include "actors/chat/users/api/profile_rules.hpp"
+#include "messages/policy/tenants.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/http_call.hpp"
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 
 #include <vector>
 

@@ -1,8 +1,8 @@
-#include "actors/http/api/social/profile_rules.hpp"
+#include "actors/chat/users/api/profile_rules.hpp"
 
 #include "actors/http/api/json/sorted_json.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/policy/read_rule.hpp"
 
 namespace jindou::actors::http {
 

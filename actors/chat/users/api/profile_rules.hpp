@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/http/api/api_error.hpp"
-#include "messages/log/commands/social_commands.hpp"
-#include "messages/log/queries/presence_queries.hpp"
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/groups/commands/social_commands.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/presence/presence_queries.hpp"
 
 #include <optional>
 

@@ -1,5 +1,5 @@
 #include "actors/basics/control_state/system_accounts.hpp"
-#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/chat/groups/api/channel_requests.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"

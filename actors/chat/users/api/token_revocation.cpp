@@ -1,6 +1,6 @@
-#include "actors/http/api/users/token_revocation.hpp"
+#include "actors/chat/users/api/token_revocation.hpp"
 
-#include "actors/node_api/erasure/erasure.hpp"
+#include "actors/chat/users/erasure.hpp"
 
 namespace jindou::actors::http {
 

@@ -1,4 +1,4 @@
-#include "actors/http/api/users/user_requests.hpp"
+#include "actors/chat/users/api/user_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"

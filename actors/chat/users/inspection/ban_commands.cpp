@@ -1,13 +1,13 @@
+#include "actors/chat/users/kept_bans.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/shell_call.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
-#include "actors/node_api/access/kept_bans.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 
 #include <array>
 #include <utility>

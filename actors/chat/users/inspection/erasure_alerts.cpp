@@ -1,4 +1,4 @@
-#include "actors/inspection/alerts/erasure_alerts.hpp"
+#include "actors/chat/users/inspection/erasure_alerts.hpp"
 
 #include "actors/inspection/alerts/alert_table.hpp"
 

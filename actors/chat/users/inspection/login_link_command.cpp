@@ -1,15 +1,15 @@
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/users/erasure.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/node_api/erasure/erasure.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/sessions/jwt/own_claims.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
 #include "actors/sessions/rules/device_policy.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/percent_encoding.hpp"
 #include "messages/limits.hpp"
+#include "messages/text/percent_encoding.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,7 +1,7 @@
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/social/social_commands.hpp"
+#include "actors/inspection/stored/social_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "messages/search/search_text.hpp"
+#include "messages/chat/search/search_text.hpp"
 
 #include <chrono>
 #include <utility>

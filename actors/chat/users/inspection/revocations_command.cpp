@@ -1,6 +1,6 @@
 #include "actors/inspection/shell_call.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
-#include "messages/users/revocation.hpp"
+#include "messages/chat/users/revocation.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,13 +1,13 @@
+#include "actors/chat/conversations/inspection/user_conversations.hpp"
+#include "actors/chat/files/inspection/file_commands.hpp"
+#include "actors/chat/groups/inspection/social_facts.hpp"
+#include "actors/chat/groups/inspection/social_lists.hpp"
+#include "actors/chat/push/inspection/user_pushes.hpp"
+#include "actors/chat/users/kept_bans.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
-#include "actors/inspection/files/file_commands.hpp"
-#include "actors/inspection/social/social_facts.hpp"
-#include "actors/inspection/social/social_lists.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/inspection/stored/user_conversations.hpp"
-#include "actors/inspection/stored/user_pushes.hpp"
-#include "actors/node_api/access/kept_bans.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
-#include "actors/services/expiry/revocation_sweep.hpp"
+#include "actors/chat/users/service/revocation_sweep.hpp"
 
+#include "messages/chat/users/revocation.hpp"
 #include "messages/raft/cache_validity.hpp"
-#include "messages/users/revocation.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -5,7 +5,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <utility>
 

@@ -7,8 +7,8 @@
 #include "actors/sessions/jwt/explanation.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "actors/sessions/stored_token.hpp"
-#include "messages/users/exempt_users.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/chat/users/exempt_users.hpp"
+#include "messages/policy/guests.hpp"
 
 #include <utility>
 

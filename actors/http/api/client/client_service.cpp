@@ -5,20 +5,20 @@
 #include "actors/basics/rate_limits/declared_rate.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "actors/basics/synchronized.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/client/call_budget.hpp"
 #include "actors/http/api/client/client_login.hpp"
 #include "actors/http/api/client/public_files.hpp"
 #include "actors/http/api/client/rejected_calls.hpp"
 #include "actors/http/api/client/sync_window.hpp"
-#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/demo/demo_page.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/browser_request.hpp"
 #include "actors/sessions/session_table.hpp"
+#include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/exempt_users.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 #include <algorithm>
 #include <exception>

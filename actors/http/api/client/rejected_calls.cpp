@@ -5,7 +5,7 @@
 #include "actors/sessions/jwt/claims.hpp"
 #include "actors/sessions/jwt/token.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 #include "actors/http/api/client/request_login.hpp"
 
 #include "actors/sessions/jwt/profile_claims.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <utility>

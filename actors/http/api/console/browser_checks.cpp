@@ -3,7 +3,7 @@
 #include "actors/basics/net/address_list.hpp"
 #include "actors/basics/net/trimmed.hpp"
 #include "actors/http/api/json/json_member.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <boost/asio/ip/address.hpp>
 

@@ -3,7 +3,7 @@
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/server/public_paths.hpp"
+#include "actors/http/server/public/public_paths.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/sessions/jwt/own_claims.hpp"
 #include "actors/sessions/jwt/verifier.hpp"

@@ -1,13 +1,13 @@
-#include "actors/http/api/content_rules.hpp"
+#include "actors/http/api/guards/content_rules.hpp"
 
 #include "actors/basics/moderation/back_end_types.hpp"
 #include "actors/basics/moderation/payload_facts.hpp"
 #include "actors/basics/moderation/send_rules.hpp"
-#include "actors/http/api/policy_check.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/http/api/guards/policy_check.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <utility>

@@ -1,4 +1,4 @@
-#include "actors/http/api/user_rule.hpp"
+#include "actors/http/api/guards/user_rule.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"

@@ -1,11 +1,11 @@
 #include "actors/http/api/json/json_body.hpp"
 
 #include "actors/http/api/json/json_member.hpp"
-#include "messages/basics/text_encoding.hpp"
 #include "messages/limits.hpp"
 #include "messages/system/numbers.hpp"
+#include "messages/text/text_encoding.hpp"
 #include "messages/wire/base64.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <utility>
 

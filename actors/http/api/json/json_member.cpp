@@ -1,7 +1,7 @@
 #include "actors/http/api/json/json_member.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <string>
 #include <string_view>

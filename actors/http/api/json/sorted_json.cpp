@@ -1,7 +1,7 @@
 #include "actors/http/api/json/sorted_json.hpp"
 
 #include "actors/basics/json/json_tree.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,11 +1,11 @@
 #include "actors/basics/moderation/back_end_types.hpp"
 #include "actors/basics/moderation/send_rules.hpp"
-#include "actors/http/api/groups/invite_rules.hpp"
+#include "actors/chat/invites/api/invite_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
+#include "messages/chat/threads/card.hpp"
 #include "messages/policy/number_ranges.hpp"
-#include "messages/threads/card.hpp"
-#include "messages/users/group_line_type.hpp"
 
 #include <chrono>
 #include <cstdint>

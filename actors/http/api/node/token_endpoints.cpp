@@ -1,6 +1,6 @@
 #include "actors/basics/control_state/named_tokens.hpp"
+#include "actors/chat/history/api/outgoing.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/messages/outgoing.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/http/server/proxy_check.hpp"
+#include "actors/http/server/public/proxy_check.hpp"
 
 #include <string>
 #include <utility>

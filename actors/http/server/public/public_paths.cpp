@@ -1,7 +1,7 @@
-#include "actors/http/server/public_paths.hpp"
+#include "actors/http/server/public/public_paths.hpp"
 
-#include "actors/http/server/transfers/transfer_address.hpp"
-#include "messages/files/file_keys.hpp"
+#include "actors/chat/files/transfers/transfer_address.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 namespace jindou::actors::http {
 

@@ -1,10 +1,10 @@
-#include "actors/http/server/public_port.hpp"
+#include "actors/http/server/public/public_port.hpp"
 
 #include "actors/basics/log.hpp"
 #include "actors/basics/net/public_addresses.hpp"
-#include "actors/basics/net/upgraded_socket.hpp"
+#include "actors/basics/net/websocket/upgraded_socket.hpp"
 #include "actors/basics/steady_ms.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <fcntl.h>
 #include <utility>

@@ -1,13 +1,13 @@
 #include "actors/http/webhooks/changes/change_events.hpp"
 
+#include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/reports/api/report_json.hpp"
+#include "actors/chat/reports/report_rows.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/reports/report_json.hpp"
-#include "actors/node_api/reports/report_rows.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/polls/poll.hpp"
-#include "messages/tables/change_author_row.hpp"
-#include "messages/users/notes_json.hpp"
+#include "messages/chat/groups/notes_json.hpp"
+#include "messages/chat/history/change_author_row.hpp"
+#include "messages/chat/polls/poll.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

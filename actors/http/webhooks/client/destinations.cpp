@@ -2,8 +2,8 @@
 
 #include "actors/basics/http_client/grpc_call.hpp"
 #include "actors/basics/net/trimmed.hpp"
-#include "messages/basics/hex.hpp"
 #include "messages/system/crypto.hpp"
+#include "messages/text/hex.hpp"
 
 #include <openssl/evp.h>
 

@@ -1,6 +1,6 @@
 #include "actors/http/webhooks/notify/channel_probe.hpp"
 
-#include "actors/http/api/json/message_json.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/webhooks/notify/skipped_list.hpp"
 
 #include <algorithm>

@@ -1,11 +1,11 @@
 // Sends the open page of `msg.notify` and handles the responses.
 
 #include "actors/basics/log.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/webhooks/notify/notify_feed.hpp"
-#include "messages/basics/visible_text.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <algorithm>
 #include <map>

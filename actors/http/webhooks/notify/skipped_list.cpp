@@ -1,12 +1,12 @@
 #include "actors/http/webhooks/notify/skipped_list.hpp"
 
 #include "actors/basics/log.hpp"
-#include "actors/http/api/json/message_json.hpp"
+#include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/threads/presses.hpp"
 #include "actors/http/webhooks/client/destinations.hpp"
-#include "actors/node_api/history/presses.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
-#include "messages/basics/number_list.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/text/number_list.hpp"
 
 #include <algorithm>
 #include <set>

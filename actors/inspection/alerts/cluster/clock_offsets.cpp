@@ -1,4 +1,4 @@
-#include "actors/inspection/alerts/clock_offsets.hpp"
+#include "actors/inspection/alerts/cluster/clock_offsets.hpp"
 
 #include <cstdlib>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/inspection/alerts/upgrade_state.hpp"
+#include "actors/inspection/alerts/cluster/upgrade_state.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 
 #include <cstdint>

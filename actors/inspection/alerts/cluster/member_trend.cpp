@@ -1,4 +1,4 @@
-#include "actors/inspection/alerts/member_trend.hpp"
+#include "actors/inspection/alerts/cluster/member_trend.hpp"
 
 #include <algorithm>
 #include <utility>

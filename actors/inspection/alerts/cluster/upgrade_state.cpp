@@ -1,4 +1,4 @@
-#include "actors/inspection/alerts/upgrade_state.hpp"
+#include "actors/inspection/alerts/cluster/upgrade_state.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

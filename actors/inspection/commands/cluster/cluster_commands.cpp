@@ -1,6 +1,6 @@
-#include "actors/inspection/commands/cluster_commands.hpp"
+#include "actors/inspection/commands/cluster/cluster_commands.hpp"
 
-#include "actors/inspection/alerts/cluster_figures.hpp"
+#include "actors/inspection/alerts/cluster/cluster_figures.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // Waits for a change of the member list on behalf of a shell command.
 
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,8 +1,8 @@
 // The command `member`, which lists and changes the members of a cluster.
 
-#include "actors/inspection/alerts/member_trend.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
-#include "messages/files/file_status.hpp"
+#include "actors/inspection/alerts/cluster/member_trend.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "messages/system/numbers.hpp"
 

@@ -1,7 +1,7 @@
 // The commands `upgrade status` and `upgrade finalize`.
 
-#include "actors/inspection/alerts/upgrade_state.hpp"
-#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/alerts/cluster/upgrade_state.hpp"
+#include "actors/inspection/commands/cluster/member_commands.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
-#include "actors/pools/channel/event_push.hpp"
+#include "actors/pools/channel/delivery/event_push.hpp"
 
-#include "messages/log/commands/command.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 namespace jindou::actors {
 

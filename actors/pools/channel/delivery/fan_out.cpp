@@ -1,4 +1,4 @@
-#include "actors/pools/channel/fan_out.hpp"
+#include "actors/pools/channel/delivery/fan_out.hpp"
 
 #include "actors/pools/pusher/lost_push.hpp"
 #include "actors/pools/pusher/presence.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/pools/channel/channel_lists.hpp"
 #include "actors/pools/channel/channel_options.hpp"
+#include "actors/pools/channel/members/channel_lists.hpp"
 #include "messages/pools/push.hpp"
 
 #include <atomic>

@@ -1,4 +1,4 @@
-#include "actors/pools/channel/listener_set.hpp"
+#include "actors/pools/channel/delivery/listener_set.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/pools/channel/round_queue.hpp"
-#include "actors/pools/channel/subscriber_set.hpp"
+#include "actors/pools/channel/delivery/round_queue.hpp"
+#include "actors/pools/channel/members/subscriber_set.hpp"
 #include "messages/basics/errc.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/pools/push.hpp"

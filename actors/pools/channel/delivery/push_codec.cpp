@@ -1,6 +1,6 @@
-#include "actors/pools/channel/push_codec.hpp"
+#include "actors/pools/channel/delivery/push_codec.hpp"
 
-#include "actors/pools/channel/push_items.hpp"
+#include "actors/pools/channel/delivery/push_items.hpp"
 #include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"
 

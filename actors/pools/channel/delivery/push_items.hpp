@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/chat/threads/quotes.hpp"
 #include "messages/pools/push.hpp"
-#include "messages/threads/quotes.hpp"
 
 #include <cstdint>
 #include <memory>

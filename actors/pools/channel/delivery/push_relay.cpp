@@ -1,8 +1,8 @@
-#include "actors/pools/channel/push_relay.hpp"
+#include "actors/pools/channel/delivery/push_relay.hpp"
 
-#include "actors/pools/channel/channel_lists.hpp"
-#include "actors/pools/channel/push_codec.hpp"
-#include "actors/pools/channel/sender_order.hpp"
+#include "actors/pools/channel/delivery/push_codec.hpp"
+#include "actors/pools/channel/intake/sender_order.hpp"
+#include "actors/pools/channel/members/channel_lists.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"

@@ -1,10 +1,10 @@
-#include "actors/pools/channel/revisions/revision_events.hpp"
+#include "actors/pools/channel/delivery/revision_events.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/commands/command_traits.hpp"
-#include "messages/threads/quotes.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/catalog/command_traits.hpp"
+#include "messages/chat/threads/quotes.hpp"
+#include "messages/wire/json/json_text.hpp"
 #include "messages/wire/update_events.hpp"
 
 #include <string>

@@ -1,4 +1,4 @@
-#include "actors/pools/channel/round_queue.hpp"
+#include "actors/pools/channel/delivery/round_queue.hpp"
 
 #include "messages/limits.hpp"
 

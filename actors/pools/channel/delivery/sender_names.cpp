@@ -1,6 +1,6 @@
-#include "actors/pools/channel/sender_names.hpp"
+#include "actors/pools/channel/delivery/sender_names.hpp"
 
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <utility>

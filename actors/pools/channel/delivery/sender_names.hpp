@@ -2,7 +2,7 @@
 
 #include "actors/basics/salted_hash.hpp"
 #include "actors/pools/channel/channel_options.hpp"
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 
 #include <atomic>
 #include <cstddef>

@@ -4,14 +4,14 @@
 #include "actors/basics/log.hpp"
 #include "actors/basics/moderation/payload_facts.hpp"
 #include "actors/pools/channel/channel.hpp"
-#include "actors/pools/channel/channel_pace.hpp"
+#include "actors/pools/channel/intake/channel_pace.hpp"
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/policy.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/policy/send_rights.hpp"
-#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>

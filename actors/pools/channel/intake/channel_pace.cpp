@@ -1,10 +1,10 @@
-#include "actors/pools/channel/channel_pace.hpp"
+#include "actors/pools/channel/intake/channel_pace.hpp"
 
 #include "actors/basics/salted_hash.hpp"
 #include "actors/pools/channel/channel.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/audience.hpp"
+#include "messages/policy/audience.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/pools/channel/distribution.hpp"
-#include "actors/pools/channel/slow_mode.hpp"
+#include "actors/pools/channel/intake/distribution.hpp"
+#include "actors/pools/channel/intake/slow_mode.hpp"
 
 namespace jindou::actors {
 

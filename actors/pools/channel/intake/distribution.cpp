@@ -1,14 +1,14 @@
-#include "actors/pools/channel/distribution.hpp"
+#include "actors/pools/channel/intake/distribution.hpp"
 
 #include "actors/basics/moderation/payload_reading.hpp"
 #include "actors/pools/channel/channel_options.hpp"
-#include "actors/pools/channel/push_items.hpp"
+#include "actors/pools/channel/delivery/push_items.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/state/sent_id.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/files/payload_keys.hpp"
+#include "messages/chat/history/message_details.hpp"
+#include "messages/chat/history/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/threads/message_details.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <algorithm>

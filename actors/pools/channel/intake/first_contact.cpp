@@ -1,10 +1,10 @@
 // The step of the Distribute chain that applies `rates.new-contacts-per-day`.
 
 #include "actors/pools/channel/channel.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/policy.hpp"
-#include "messages/users/exempt_users.hpp"
 
 #include <vector>
 

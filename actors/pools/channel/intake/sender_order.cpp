@@ -1,4 +1,4 @@
-#include "actors/pools/channel/sender_order.hpp"
+#include "actors/pools/channel/intake/sender_order.hpp"
 
 #include "messages/basics/hash.hpp"
 

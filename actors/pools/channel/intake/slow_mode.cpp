@@ -1,4 +1,4 @@
-#include "actors/pools/channel/slow_mode.hpp"
+#include "actors/pools/channel/intake/slow_mode.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -1,14 +1,14 @@
-#include "actors/pools/channel/channel_lists.hpp"
+#include "actors/pools/channel/members/channel_lists.hpp"
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/groups/tables/barred_row.hpp"
+#include "messages/chat/groups/tables/sanction_tables.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "messages/policy/audience.hpp"
 #include "messages/policy/policy.hpp"
-#include "messages/tables/barred_row.hpp"
-#include "messages/tables/sanction_tables.hpp"
-#include "messages/users/audience.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 #include "messages/wire/update_events.hpp"
 
 #include <spdlog/fmt/fmt.h>

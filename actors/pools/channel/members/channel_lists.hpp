@@ -1,13 +1,13 @@
 #pragma once
 
-#include "actors/pools/channel/listener_set.hpp"
-#include "actors/pools/channel/subscriber_set.hpp"
-#include "messages/log/commands/group_commands.hpp"
+#include "actors/pools/channel/delivery/listener_set.hpp"
+#include "actors/pools/channel/members/subscriber_set.hpp"
+#include "messages/chat/groups/commands/group_commands.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 #include "messages/options.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/users/read_rule.hpp"
-#include "messages/users/social_rules.hpp"
 
 #include <cstdint>
 #include <memory>

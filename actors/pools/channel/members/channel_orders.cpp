@@ -2,8 +2,8 @@
 
 #include "actors/basics/steady_ms.hpp"
 #include "actors/pools/channel/channel.hpp"
-#include "actors/pools/channel/list_effects.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/pools/channel/members/list_effects.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <memory>
 #include <utility>

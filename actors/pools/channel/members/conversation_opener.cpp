@@ -1,7 +1,7 @@
-#include "actors/pools/channel/conversation_opener.hpp"
+#include "actors/pools/channel/members/conversation_opener.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <algorithm>
 #include <iterator>

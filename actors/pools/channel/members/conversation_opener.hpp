@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/pools/by_group.hpp"
-#include "actors/pools/channel/subscriber_set.hpp"
+#include "actors/pools/channel/members/subscriber_set.hpp"
 #include "actors/pools/proposals.hpp"
 
 #include <string>

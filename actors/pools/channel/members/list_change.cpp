@@ -1,8 +1,8 @@
-#include "actors/pools/channel/list_change.hpp"
+#include "actors/pools/channel/members/list_change.hpp"
 
-#include "actors/pools/channel/list_effects.hpp"
+#include "actors/pools/channel/members/list_effects.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
-#include "actors/pools/channel/unopened.hpp"
+#include "actors/pools/channel/members/unopened.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <caf/send.hpp>
 

@@ -1,12 +1,12 @@
-#include "actors/pools/user/device_sessions.hpp"
+#include "actors/pools/user/logins/device_sessions.hpp"
 
 #include "actors/pools/pusher/recv_writer.hpp"
 #include "actors/pools/user/user_options.hpp"
 #include "actors/sessions/presence/kick_rules.hpp"
 #include "actors/sessions/rules/device_policy.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/log/queries/look_up.hpp"
-#include "messages/log/state/sent_id.hpp"
+#include "messages/catalog/look_up.hpp"
+#include "messages/chat/history/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>

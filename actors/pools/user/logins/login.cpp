@@ -1,4 +1,4 @@
-#include "actors/pools/user/login.hpp"
+#include "actors/pools/user/logins/login.hpp"
 
 #include "actors/pools/user/user_rejections.hpp"
 #include "actors/sessions/frame_encoder.hpp"
@@ -6,7 +6,7 @@
 #include "actors/sessions/rules/login_rules.hpp"
 #include "actors/sessions/stored_token.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 namespace jindou::actors {
 

@@ -8,9 +8,9 @@
 #include "actors/sessions/presence/member_sessions.hpp"
 #include "actors/sessions/rules/login_rules.hpp"
 #include "actors/sessions/session_table.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 namespace jindou::actors {
 

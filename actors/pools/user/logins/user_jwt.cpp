@@ -1,9 +1,9 @@
-#include "actors/pools/user/user_jwt.hpp"
+#include "actors/pools/user/logins/user_jwt.hpp"
 
 #include "actors/pools/user/user.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
 #include "actors/sessions/session_table.hpp"
-#include "messages/users/guests.hpp"
+#include "messages/policy/guests.hpp"
 
 #include <caf/send.hpp>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/pools/user/login.hpp"
+#include "actors/pools/user/logins/login.hpp"
 
 namespace jindou::actors {
 

@@ -1,10 +1,10 @@
-#include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/chat/chat.hpp"
 
-#include "apps/bench/network/chat_accounts.hpp"
-#include "apps/bench/network/chat_features.hpp"
-#include "apps/bench/network/chat_mix.hpp"
-#include "apps/bench/network/chat_reads.hpp"
-#include "apps/bench/network/chat_usage.hpp"
+#include "apps/bench/network/chat/chat_accounts.hpp"
+#include "apps/bench/network/chat/chat_features.hpp"
+#include "apps/bench/network/chat/chat_mix.hpp"
+#include "apps/bench/network/chat/chat_reads.hpp"
+#include "apps/bench/network/chat/chat_usage.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "apps/bench/network/idle.hpp"
 

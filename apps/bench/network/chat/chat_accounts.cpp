@@ -1,6 +1,6 @@
-#include "apps/bench/network/chat_accounts.hpp"
+#include "apps/bench/network/chat/chat_accounts.hpp"
 
-#include "apps/bench/network/chat_features.hpp"
+#include "apps/bench/network/chat/chat_features.hpp"
 #include "apps/bench/network/crowd.hpp"
 
 namespace jindou::bench {

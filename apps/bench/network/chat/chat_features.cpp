@@ -1,6 +1,6 @@
-#include "apps/bench/network/chat_features.hpp"
+#include "apps/bench/network/chat/chat_features.hpp"
 
-#include "apps/bench/network/chat_mix.hpp"
+#include "apps/bench/network/chat/chat_mix.hpp"
 #include "apps/bench/network/idle.hpp"
 #include "apps/bench/network/web_format.hpp"
 #include "messages/basics/channel_id.hpp"

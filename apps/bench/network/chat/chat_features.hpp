@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/chat/chat.hpp"
 #include "apps/bench/network/client_pace.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "messages/wire/frame.hpp"

@@ -1,4 +1,4 @@
-#include "apps/bench/network/chat_reads.hpp"
+#include "apps/bench/network/chat/chat_reads.hpp"
 
 #include "apps/bench/network/idle.hpp"
 #include "apps/cli/connection/im_connection.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/bench/network/chat.hpp"
-#include "apps/bench/network/chat_mix.hpp"
+#include "apps/bench/network/chat/chat.hpp"
+#include "apps/bench/network/chat/chat_mix.hpp"
 
 #include <deque>
 #include <functional>

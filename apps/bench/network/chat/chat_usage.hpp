@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/chat/chat.hpp"
 #include "apps/bench/network/idle.hpp"
 #include "apps/bench/results/process_io.hpp"
 

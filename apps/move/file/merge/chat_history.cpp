@@ -1,8 +1,8 @@
 #include "apps/move/file/merge/chat_history.hpp"
 
 #include "apps/move/file/stream_content.hpp"
-#include "messages/tables/pin_tables.hpp"
-#include "messages/threads/quotes.hpp"
+#include "messages/chat/pins/pin_tables.hpp"
+#include "messages/chat/threads/quotes.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "apps/move/file/merge/import_run.hpp"
-#include "apps/move/file/merge/message_form.hpp"
+#include "apps/move/file/merge/messages/message_form.hpp"
 
 #include <set>
 

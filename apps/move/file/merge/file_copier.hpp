@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/endpoint_rules.hpp"
+#include "actors/chat/push/service/providers/endpoint_rules.hpp"
 #include "apps/move/file/merge/file_transfer.hpp"
 #include "apps/move/file/merge/node_link.hpp"
 

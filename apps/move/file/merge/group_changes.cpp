@@ -1,6 +1,6 @@
 #include "apps/move/file/merge/group_changes.hpp"
 
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 
 #include <map>
 

@@ -1,8 +1,8 @@
 #include "apps/move/file/merge/profile_writer.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/tables/social_tables.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 
 #include <deque>
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/start/store_fault.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -2,7 +2,7 @@
 
 #include "apps/node/backup/log/log_inlet.hpp"
 #include "apps/node/backup/log/log_space.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "storage/backup/log/arrived_files.hpp"
 
 #include <memory>

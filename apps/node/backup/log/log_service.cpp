@@ -1,6 +1,6 @@
 #include "apps/node/backup/log/log_service.hpp"
 
-#include "actors/node_api/files/deletion_pause.hpp"
+#include "actors/chat/files/deletion_pause.hpp"
 #include "apps/node/backup/log/file_stager.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "messages/basics/hash.hpp"

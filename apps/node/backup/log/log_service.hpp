@@ -5,7 +5,7 @@
 #include "apps/node/backup/log/log_inlet.hpp"
 #include "apps/node/backup/log/log_space.hpp"
 #include "apps/node/backup/safe_time.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "storage/backup/log/log_keeper.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
-#include "apps/node/offsite/bucket_store.hpp"
+#include "apps/node/backup/offsite/bucket_store.hpp"
 
-#include "actors/http/api/files/s3_client.hpp"
-#include "apps/node/files/bucket_client.hpp"
+#include "actors/buckets/s3_client.hpp"
+#include "apps/node/wiring/files/bucket_client.hpp"
 
 #include <algorithm>
 #include <chrono>

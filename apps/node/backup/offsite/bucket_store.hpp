@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/files/url_signer.hpp"
+#include "actors/buckets/url_signer.hpp"
 #include "storage/backup/offsite/stores/offsite_access.hpp"
 
 #include <memory>

@@ -1,8 +1,8 @@
-#include "apps/node/offsite/offsite_commands.hpp"
+#include "apps/node/backup/offsite/offsite_commands.hpp"
 
-#include "apps/node/offsite/offsite_options.hpp"
+#include "apps/node/backup/offsite/offsite_options.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/base/copy_manifest.hpp"
 #include "storage/backup/offsite/upload/removal.hpp"
 #include "storage/plain_file.hpp"

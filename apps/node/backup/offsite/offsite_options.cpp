@@ -1,6 +1,6 @@
-#include "apps/node/offsite/offsite_options.hpp"
+#include "apps/node/backup/offsite/offsite_options.hpp"
 
-#include "apps/node/offsite/bucket_store.hpp"
+#include "apps/node/backup/offsite/bucket_store.hpp"
 #include "messages/basics/bucket_url.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"
 

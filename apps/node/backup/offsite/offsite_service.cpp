@@ -1,6 +1,6 @@
-#include "apps/node/offsite/offsite_service.hpp"
+#include "apps/node/backup/offsite/offsite_service.hpp"
 
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/system/time.hpp"
 
 #include <spdlog/spdlog.h>

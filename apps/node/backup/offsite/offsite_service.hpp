@@ -2,9 +2,9 @@
 
 #include "actors/services/supervision/service.hpp"
 #include "apps/node/backup/backup_status.hpp"
+#include "apps/node/backup/offsite/running_chain.hpp"
 #include "apps/node/backup/safe_time.hpp"
-#include "apps/node/offsite/running_chain.hpp"
-#include "apps/node/retention/age_clock.hpp"
+#include "apps/node/wiring/retention/age_clock.hpp"
 #include "storage/backup/offsite/format/settings.hpp"
 #include "storage/backup/offsite/upload/chain_start.hpp"
 

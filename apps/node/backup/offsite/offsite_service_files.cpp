@@ -1,6 +1,6 @@
 // How the `offsite_service` uploads the files that the log names.
 
-#include "apps/node/offsite/offsite_service.hpp"
+#include "apps/node/backup/offsite/offsite_service.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,6 +1,6 @@
 // How the `offsite_service` watches its store, and what it reports.
 
-#include "apps/node/offsite/offsite_service.hpp"
+#include "apps/node/backup/offsite/offsite_service.hpp"
 #include "messages/system/time.hpp"
 
 #include <spdlog/spdlog.h>

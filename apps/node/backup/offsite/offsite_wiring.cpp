@@ -1,11 +1,11 @@
 // Connects the service of the off-site copy to the node.
 
-#include "apps/node/offsite/offsite_wiring.hpp"
+#include "apps/node/backup/offsite/offsite_wiring.hpp"
 
 #include "actors/inspection/alerts/alert_table.hpp"
+#include "apps/node/backup/offsite/offsite_options.hpp"
+#include "apps/node/backup/offsite/offsite_service.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
-#include "apps/node/offsite/offsite_options.hpp"
-#include "apps/node/offsite/offsite_service.hpp"
 #include "configs/src/command_line.hpp"
 
 #include <utility>

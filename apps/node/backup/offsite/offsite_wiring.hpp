@@ -2,8 +2,8 @@
 
 #include "actors/services/supervision/service_host.hpp"
 #include "apps/node/backup/backup_status.hpp"
-#include "apps/node/retention/age_clock.hpp"
 #include "apps/node/start/start_error.hpp"
+#include "apps/node/wiring/retention/age_clock.hpp"
 #include "configs/src/config_error.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/options.hpp"

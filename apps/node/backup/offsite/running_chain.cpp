@@ -1,4 +1,4 @@
-#include "apps/node/offsite/running_chain.hpp"
+#include "apps/node/backup/offsite/running_chain.hpp"
 
 #include "messages/system/time.hpp"
 

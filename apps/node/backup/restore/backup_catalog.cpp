@@ -1,9 +1,9 @@
-#include "apps/node/restore/backup_catalog.hpp"
+#include "apps/node/backup/restore/backup_catalog.hpp"
 
+#include "apps/node/backup/restore/open_source.hpp"
 #include "apps/node/commands/command_output.hpp"
-#include "apps/node/restore/open_source.hpp"
 #include "apps/node/start/store_fault.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 
 #include <chrono>
 #include <cstdio>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "apps/node/restore/source_survey.hpp"
+#include "apps/node/backup/restore/source_survey.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "configs/src/options.hpp"
 #include "storage/backup/restore/restore.hpp"
-#include "storage/backup/restore/span_choice.hpp"
+#include "storage/backup/restore/sources/span_choice.hpp"
 
 #include <cstddef>
 #include <memory>

@@ -1,8 +1,8 @@
-#include "apps/node/restore/comparison_service.hpp"
+#include "apps/node/backup/restore/comparison_service.hpp"
 
 #include "actors/inspection/alerts/alert_table.hpp"
 #include "actors/services/supervision/service.hpp"
-#include "apps/node/restore/source_survey.hpp"
+#include "apps/node/backup/restore/source_survey.hpp"
 #include "messages/system/time.hpp"
 #include "storage/backup/offsite/errors.hpp"
 #include "storage/backup/restore/held_store.hpp"

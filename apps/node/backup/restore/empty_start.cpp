@@ -1,13 +1,13 @@
-#include "apps/node/restore/empty_start.hpp"
+#include "apps/node/backup/restore/empty_start.hpp"
 
-#include "apps/node/offsite/offsite_options.hpp"
-#include "apps/node/restore/source_survey.hpp"
+#include "apps/node/backup/offsite/offsite_options.hpp"
+#include "apps/node/backup/restore/source_survey.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/log/stored_entries.hpp"
 #include "storage/backup/offsite/format/archive.hpp"
-#include "storage/backup/restore/local_source.hpp"
+#include "storage/backup/restore/sources/local_source.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/start_rows.hpp"
 

@@ -1,9 +1,9 @@
-#include "apps/node/restore/identity_change.hpp"
+#include "apps/node/backup/restore/identity_change.hpp"
 
+#include "apps/node/backup/restore/backup_catalog.hpp"
 #include "apps/node/commands/command_output.hpp"
-#include "apps/node/restore/backup_catalog.hpp"
 #include "messages/peers/peer_address.hpp"
-#include "storage/backup/log/history_note.hpp"
+#include "storage/backup/log/history/history_note.hpp"
 
 #include <cstdint>
 #include <thread>

@@ -2,7 +2,7 @@
 
 #include "configs/src/options.hpp"
 #include "storage/backup/base/copy_identity.hpp"
-#include "storage/backup/log/history_facts.hpp"
+#include "storage/backup/log/history/history_facts.hpp"
 
 #include <chrono>
 #include <string>

@@ -1,9 +1,9 @@
-#include "apps/node/restore/keep_store.hpp"
+#include "apps/node/backup/restore/keep_store.hpp"
 
+#include "apps/node/backup/restore/backup_catalog.hpp"
+#include "apps/node/backup/restore/identity_change.hpp"
+#include "apps/node/backup/restore/undone_changes.hpp"
 #include "apps/node/commands/command_output.hpp"
-#include "apps/node/restore/backup_catalog.hpp"
-#include "apps/node/restore/identity_change.hpp"
-#include "apps/node/restore/undone_changes.hpp"
 #include "storage/backup/restore/held_store.hpp"
 
 #include <spdlog/spdlog.h>

@@ -1,8 +1,8 @@
-#include "apps/node/restore/list_backups.hpp"
+#include "apps/node/backup/restore/list_backups.hpp"
 
+#include "apps/node/backup/restore/backup_catalog.hpp"
+#include "apps/node/backup/restore/open_source.hpp"
 #include "apps/node/commands/command_output.hpp"
-#include "apps/node/restore/backup_catalog.hpp"
-#include "apps/node/restore/open_source.hpp"
 
 #include <optional>
 #include <utility>

@@ -1,9 +1,9 @@
-#include "apps/node/restore/older_store.hpp"
+#include "apps/node/backup/restore/older_store.hpp"
 
-#include "apps/node/restore/source_survey.hpp"
+#include "apps/node/backup/restore/source_survey.hpp"
 #include "configs/src/command_line.hpp"
-#include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/restore/held_store.hpp"
 #include "storage/start/data_folder.hpp"
 

@@ -1,9 +1,9 @@
-#include "apps/node/restore/open_source.hpp"
+#include "apps/node/backup/restore/open_source.hpp"
 
-#include "apps/node/offsite/offsite_options.hpp"
+#include "apps/node/backup/offsite/offsite_options.hpp"
 #include "configs/src/command_line.hpp"
 #include "storage/backup/offsite/offsite_source.hpp"
-#include "storage/backup/restore/local_source.hpp"
+#include "storage/backup/restore/sources/local_source.hpp"
 
 #include <utility>
 

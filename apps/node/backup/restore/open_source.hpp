@@ -2,7 +2,7 @@
 
 #include "apps/node/start/start_error.hpp"
 #include "configs/src/options.hpp"
-#include "storage/backup/restore/backup_source.hpp"
+#include "storage/backup/restore/sources/backup_source.hpp"
 
 #include <memory>
 #include <string>

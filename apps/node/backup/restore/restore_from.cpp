@@ -1,13 +1,13 @@
-#include "apps/node/restore/restore_from.hpp"
+#include "apps/node/backup/restore/restore_from.hpp"
 
+#include "apps/node/backup/restore/backup_catalog.hpp"
+#include "apps/node/backup/restore/identity_change.hpp"
 #include "apps/node/commands/command_output.hpp"
-#include "apps/node/restore/backup_catalog.hpp"
-#include "apps/node/restore/identity_change.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/restore/held_store.hpp"
-#include "storage/backup/restore/local_source.hpp"
 #include "storage/backup/restore/restore_report.hpp"
+#include "storage/backup/restore/sources/local_source.hpp"
 
 #include <spdlog/fmt/fmt.h>
 #include <spdlog/spdlog.h>

@@ -1,10 +1,10 @@
-#include "apps/node/restore/source_survey.hpp"
+#include "apps/node/backup/restore/source_survey.hpp"
 
+#include "apps/node/backup/offsite/offsite_options.hpp"
 #include "apps/node/commands/command_output.hpp"
-#include "apps/node/offsite/offsite_options.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/offsite/offsite_source.hpp"
-#include "storage/backup/restore/local_source.hpp"
+#include "storage/backup/restore/sources/local_source.hpp"
 
 #include <filesystem>
 #include <utility>

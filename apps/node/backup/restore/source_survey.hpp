@@ -2,7 +2,7 @@
 
 #include "messages/options.hpp"
 #include "storage/backup/offsite/stores/object_store.hpp"
-#include "storage/backup/restore/source_comparison.hpp"
+#include "storage/backup/restore/sources/source_comparison.hpp"
 
 #include <memory>
 #include <string>

@@ -1,7 +1,7 @@
-#include "apps/node/restore/undone_changes.hpp"
+#include "apps/node/backup/restore/undone_changes.hpp"
 
-#include "apps/node/restore/backup_catalog.hpp"
-#include "storage/backup/log/history_reader.hpp"
+#include "apps/node/backup/restore/backup_catalog.hpp"
+#include "storage/backup/log/history/history_reader.hpp"
 #include "storage/backup/restore/restore_report.hpp"
 #include "storage/offline/store_ranking.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "configs/src/options.hpp"
-#include "storage/backup/restore/source_comparison.hpp"
+#include "storage/backup/restore/sources/source_comparison.hpp"
 
 #include <string>
 

@@ -2,8 +2,8 @@
 
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/start/banner/public_banner.hpp"
 #include "apps/node/start/demo_secrets.hpp"
-#include "apps/node/start/public_banner.hpp"
 #include "configs/src/parsers/public_url.hpp"
 
 #include <cstdio>

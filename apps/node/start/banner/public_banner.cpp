@@ -1,8 +1,8 @@
-#include "apps/node/start/public_banner.hpp"
+#include "apps/node/start/banner/public_banner.hpp"
 
 #include "configs/src/parsers/address.hpp"
 #include "configs/src/parsers/public_url.hpp"
-#include "messages/files/file_status.hpp"
+#include "messages/chat/files/file_status.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

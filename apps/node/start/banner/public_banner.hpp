@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/start/banner.hpp"
+#include "apps/node/start/banner/banner.hpp"
 #include "messages/options.hpp"
 
 #include <string>

@@ -1,8 +1,8 @@
-#include "apps/node/start/start_advice.hpp"
+#include "apps/node/start/banner/start_advice.hpp"
 
 #include "actors/basics/http_client/url.hpp"
-#include "actors/http/api/files/bucket_warnings.hpp"
-#include "actors/services/push_notifications/providers/provider_settings.hpp"
+#include "actors/chat/files/api/bucket_warnings.hpp"
+#include "actors/chat/push/service/providers/provider_settings.hpp"
 #include "apps/node/back_end/jwt_files.hpp"
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/cluster/member_secrets.hpp"

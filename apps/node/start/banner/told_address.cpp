@@ -1,4 +1,4 @@
-#include "apps/node/start/told_address.hpp"
+#include "apps/node/start/banner/told_address.hpp"
 
 #include "configs/src/parsers/address.hpp"
 

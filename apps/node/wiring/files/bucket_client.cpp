@@ -1,6 +1,6 @@
-#include "apps/node/files/bucket_client.hpp"
+#include "apps/node/wiring/files/bucket_client.hpp"
 
-#include "messages/basics/text_encoding.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 #include <array>

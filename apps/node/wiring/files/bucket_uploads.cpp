@@ -1,6 +1,6 @@
-#include "apps/node/files/bucket_uploads.hpp"
+#include "apps/node/wiring/files/bucket_uploads.hpp"
 
-#include "messages/files/file_tables.hpp"
+#include "messages/chat/files/file_tables.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "apps/node/files/upload_notes.hpp"
+#include "apps/node/wiring/files/upload_notes.hpp"
 #include "messages/basics/result.hpp"
-#include "messages/files/file_page.hpp"
+#include "messages/chat/files/file_page.hpp"
 
 #include <chrono>
 #include <cstddef>

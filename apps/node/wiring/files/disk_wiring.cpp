@@ -1,7 +1,7 @@
-#include "apps/node/files/disk_wiring.hpp"
+#include "apps/node/wiring/files/disk_wiring.hpp"
 
-#include "actors/http/server/transfers/file_folder.hpp"
-#include "actors/node_api/files/upload_holds.hpp"
+#include "actors/chat/files/transfers/file_folder.hpp"
+#include "actors/chat/files/upload_holds.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/server/transfers/disk_files.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
 #include "actors/node_api/node_port.hpp"
 #include "apps/node/start/secret_file.hpp"
 

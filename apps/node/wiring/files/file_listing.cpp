@@ -1,10 +1,10 @@
-#include "apps/node/files/file_listing.hpp"
+#include "apps/node/wiring/files/file_listing.hpp"
 
-#include "actors/http/api/files/bucket_deletion.hpp"
-#include "apps/node/files/bucket_client.hpp"
-#include "apps/node/files/file_remover.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/file_status.hpp"
+#include "actors/chat/files/api/bucket_deletion.hpp"
+#include "apps/node/wiring/files/bucket_client.hpp"
+#include "apps/node/wiring/files/file_remover.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/file_status.hpp"
 
 #include <filesystem>
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
-#include "messages/files/file_page.hpp"
+#include "messages/chat/files/file_page.hpp"
 #include "messages/options.hpp"
 
 #include <cstdint>

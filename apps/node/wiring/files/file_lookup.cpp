@@ -1,12 +1,12 @@
-#include "apps/node/files/file_lookup.hpp"
+#include "apps/node/wiring/files/file_lookup.hpp"
 
-#include "actors/http/api/files/s3_client.hpp"
-#include "apps/node/files/bucket_client.hpp"
+#include "actors/buckets/s3_client.hpp"
 #include "apps/node/start/store_fault.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/file_status.hpp"
+#include "apps/node/wiring/files/bucket_client.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "messages/system/numbers.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 
 #include <optional>
 #include <string_view>

@@ -1,10 +1,10 @@
-#include "apps/node/files/file_remover.hpp"
+#include "apps/node/wiring/files/file_remover.hpp"
 
-#include "actors/http/api/files/bucket_deletion.hpp"
-#include "actors/http/server/transfers/file_folder.hpp"
-#include "apps/node/files/bucket_client.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/file_status.hpp"
+#include "actors/chat/files/api/bucket_deletion.hpp"
+#include "actors/chat/files/transfers/file_folder.hpp"
+#include "apps/node/wiring/files/bucket_client.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "messages/chat/files/file_status.hpp"
 #include "storage/plain_file.hpp"
 
 #include <spdlog/spdlog.h>

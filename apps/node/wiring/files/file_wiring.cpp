@@ -1,10 +1,10 @@
-#include "apps/node/files/file_wiring.hpp"
+#include "apps/node/wiring/files/file_wiring.hpp"
 
 #include "apps/node/backup/backup_space.hpp"
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/backup/log/log_inlet.hpp"
-#include "apps/node/files/file_lookup.hpp"
-#include "apps/node/files/file_remover.hpp"
+#include "apps/node/wiring/files/file_lookup.hpp"
+#include "apps/node/wiring/files/file_remover.hpp"
 
 #include <chrono>
 #include <functional>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "actors/http/server/transfers/disk_files.hpp"
+#include "actors/chat/files/service/file_deletion.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "actors/services/file_sweeper/file_deletion.hpp"
-#include "apps/node/files/bucket_uploads.hpp"
-#include "apps/node/files/upload_notes.hpp"
+#include "apps/node/wiring/files/bucket_uploads.hpp"
+#include "apps/node/wiring/files/upload_notes.hpp"
 #include "messages/options.hpp"
 
 #include <cstddef>

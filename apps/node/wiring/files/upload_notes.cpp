@@ -1,4 +1,4 @@
-#include "apps/node/files/upload_notes.hpp"
+#include "apps/node/wiring/files/upload_notes.hpp"
 
 #include "apps/node/start/store_fault.hpp"
 

@@ -1,4 +1,4 @@
-#include "apps/node/retention/age_clock.hpp"
+#include "apps/node/wiring/retention/age_clock.hpp"
 
 #include "cluster/member/cluster_time.hpp"
 #include "messages/log/entries/log_time.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/retention/jump_guard.hpp"
+#include "apps/node/wiring/retention/jump_guard.hpp"
 #include "cluster/host_options.hpp"
 #include "cluster/host_port.hpp"
 

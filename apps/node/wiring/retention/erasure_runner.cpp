@@ -1,7 +1,7 @@
-#include "apps/node/retention/erasure_runner.hpp"
+#include "apps/node/wiring/retention/erasure_runner.hpp"
 
 #include "messages/metrics/counter.hpp"
-#include "storage/retention/work_pace.hpp"
+#include "storage/chat/history/retention/work_pace.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
-#include "apps/node/retention/retention_options.hpp"
+#include "apps/node/wiring/retention/retention_options.hpp"
+#include "storage/chat/history/retention/eraser.hpp"
+#include "storage/chat/history/retention/erasure_horizon.hpp"
 #include "storage/cut_work.hpp"
-#include "storage/retention/eraser.hpp"
-#include "storage/retention/erasure_horizon.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "apps/node/retention/age_clock.hpp"
+#include "apps/node/wiring/retention/age_clock.hpp"
 #include "cluster/host_port.hpp"
+#include "messages/chat/push/push_tables.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "messages/tables/push_tables.hpp"
 #include "storage/backup/log/entry_queue.hpp"
+#include "storage/chat/history/retention/stored_history.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/error.hpp"
-#include "storage/retention/stored_history.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 

@@ -1,14 +1,14 @@
-#include "apps/node/retention/retention_runner.hpp"
+#include "apps/node/wiring/retention/retention_runner.hpp"
 
-#include "actors/node_api/history/quote_removal.hpp"
+#include "actors/chat/polls/service/poll_sweep.hpp"
+#include "actors/chat/reports/service/report_sweep.hpp"
+#include "actors/chat/threads/quote_removal.hpp"
+#include "actors/chat/users/service/revocation_sweep.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/services/expiry/poll_sweep.hpp"
-#include "actors/services/expiry/report_sweep.hpp"
-#include "actors/services/expiry/revocation_sweep.hpp"
-#include "apps/node/retention/erasure_runner.hpp"
-#include "messages/log/commands/command.hpp"
+#include "apps/node/wiring/retention/erasure_runner.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
-#include "storage/retention/work_pace.hpp"
+#include "storage/chat/history/retention/work_pace.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "actors/services/expiry/push_sweep.hpp"
+#include "actors/chat/push/service/push_sweep.hpp"
 #include "actors/services/supervision/service.hpp"
-#include "apps/node/retention/retention_options.hpp"
+#include "apps/node/wiring/retention/retention_options.hpp"
 #include "messages/raft/raft_snapshot.hpp"
-#include "storage/retention/group_retention.hpp"
+#include "storage/chat/history/retention/group_retention.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -26,7 +26,7 @@ raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
 /// Runs `storage::group_retention` for the groups that this node leads, and
 /// erases removed data. The options `retention.rate` and
 /// `retention.delete-rate` limit its speed. It also runs the sweeps of
-/// `actors/services/expiry`, and removes stale quotes.
+/// `actors/chat/push/service`, and removes stale quotes.
 class retention_runner final : public actors::service {
 public:
   retention_runner(actors::service_context& context, retention_options options);

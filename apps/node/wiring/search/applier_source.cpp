@@ -1,4 +1,4 @@
-#include "apps/node/search/applier_source.hpp"
+#include "apps/node/wiring/search/applier_source.hpp"
 
 #include <utility>
 

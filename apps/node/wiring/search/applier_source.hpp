@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
-#include "storage/search/index_source.hpp"
+#include "storage/chat/search/index_source.hpp"
 
 #include <optional>
 #include <utility>

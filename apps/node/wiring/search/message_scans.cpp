@@ -1,6 +1,6 @@
-#include "apps/node/search/message_scans.hpp"
+#include "apps/node/wiring/search/message_scans.hpp"
 
-#include "storage/search/message_scanner.hpp"
+#include "storage/chat/search/message_scanner.hpp"
 
 #include <chrono>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
-#include "messages/search/message_scan.hpp"
+#include "messages/chat/search/message_scan.hpp"
 
 #include <cstddef>
 #include <string>

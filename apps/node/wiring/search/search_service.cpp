@@ -1,7 +1,7 @@
-#include "apps/node/search/search_service.hpp"
+#include "apps/node/wiring/search/search_service.hpp"
 
+#include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/exempt_users.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
-#include "apps/node/search/applier_source.hpp"
-#include "apps/node/search/search_turns.hpp"
+#include "apps/node/wiring/search/applier_source.hpp"
+#include "apps/node/wiring/search/search_turns.hpp"
 #include "messages/options.hpp"
-#include "storage/search/search_index.hpp"
+#include "storage/chat/search/search_index.hpp"
 
 #include <atomic>
 #include <chrono>

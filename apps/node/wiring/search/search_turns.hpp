@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/basics/rate_limits/rate_limit.hpp"
+#include "messages/chat/search/search_port.hpp"
 #include "messages/rate_limits.hpp"
-#include "messages/search/search_port.hpp"
-#include "storage/search/search_index.hpp"
+#include "storage/chat/search/search_index.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,8 +1,8 @@
 // Adds the services that find messages, and the gauges of the search index.
 
 #include "apps/node/node_impl.hpp"
-#include "apps/node/search/search_service.hpp"
-#include "messages/search/search_payload.hpp"
+#include "apps/node/wiring/search/search_service.hpp"
+#include "messages/chat/search/search_payload.hpp"
 
 #include <algorithm>
 

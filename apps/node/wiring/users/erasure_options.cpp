@@ -1,4 +1,4 @@
-#include "apps/node/users/erasure_options.hpp"
+#include "apps/node/wiring/users/erasure_options.hpp"
 
 #include "apps/node/wiring/node_core.hpp"
 

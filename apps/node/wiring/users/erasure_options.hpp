@@ -7,9 +7,9 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/peers/member_list.hpp"
+#include "storage/chat/users/scans/removal_step.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 #include "storage/store_health.hpp"
-#include "storage/users/removal_step.hpp"
-#include "storage/users/user_scan.hpp"
 
 #include <chrono>
 #include <cstddef>

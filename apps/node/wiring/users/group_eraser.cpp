@@ -1,12 +1,12 @@
-#include "apps/node/users/group_eraser.hpp"
+#include "apps/node/wiring/users/group_eraser.hpp"
 
 #include "actors/basics/steady_ms.hpp"
-#include "actors/node_api/files/hold_writes.hpp"
-#include "apps/node/users/saved_state.hpp"
+#include "actors/chat/files/hold_writes.hpp"
 #include "apps/node/wiring/node_core.hpp"
+#include "apps/node/wiring/users/saved_state.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/raft/cache_validity.hpp"
-#include "storage/users/group_removal.hpp"
+#include "storage/chat/groups/group_removal.hpp"
 
 #include <spdlog/spdlog.h>
 

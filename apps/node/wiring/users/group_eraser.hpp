@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
-#include "apps/node/users/erasure_options.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "storage/users/removal_step.hpp"
+#include "apps/node/wiring/users/erasure_options.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "storage/chat/users/scans/removal_step.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "apps/node/users/job_failures.hpp"
+#include "apps/node/wiring/users/job_failures.hpp"
 
 #include "actors/basics/steady_ms.hpp"
 

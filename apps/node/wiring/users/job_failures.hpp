@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
-#include "apps/node/users/erasure_options.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "apps/node/wiring/users/erasure_options.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 
 #include <chrono>
 #include <map>

@@ -1,6 +1,6 @@
-#include "apps/node/users/job_steps.hpp"
+#include "apps/node/wiring/users/job_steps.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <algorithm>

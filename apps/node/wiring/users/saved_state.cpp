@@ -1,4 +1,4 @@
-#include "apps/node/users/saved_state.hpp"
+#include "apps/node/wiring/users/saved_state.hpp"
 
 #include <chrono>
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 #include "storage/store_health.hpp"
-#include "storage/users/user_scan.hpp"
 
 namespace jindou::app {
 

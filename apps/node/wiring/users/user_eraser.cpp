@@ -1,12 +1,12 @@
-#include "apps/node/users/user_eraser.hpp"
+#include "apps/node/wiring/users/user_eraser.hpp"
 
 #include "actors/basics/recording/upload_history.hpp"
-#include "actors/node_api/files/erased_files.hpp"
-#include "actors/node_api/files/hold_writes.hpp"
-#include "apps/node/users/job_steps.hpp"
-#include "apps/node/users/saved_state.hpp"
+#include "actors/chat/files/erased_files.hpp"
+#include "actors/chat/files/hold_writes.hpp"
 #include "apps/node/wiring/node_core.hpp"
-#include "messages/files/file_keys.hpp"
+#include "apps/node/wiring/users/job_steps.hpp"
+#include "apps/node/wiring/users/saved_state.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <spdlog/spdlog.h>

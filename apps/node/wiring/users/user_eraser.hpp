@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
-#include "apps/node/users/erasure_options.hpp"
-#include "apps/node/users/group_eraser.hpp"
-#include "apps/node/users/user_scanner.hpp"
+#include "apps/node/wiring/users/erasure_options.hpp"
+#include "apps/node/wiring/users/group_eraser.hpp"
+#include "apps/node/wiring/users/user_scanner.hpp"
 
 #include <chrono>
 #include <cstddef>

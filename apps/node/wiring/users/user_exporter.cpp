@@ -1,6 +1,6 @@
-#include "apps/node/users/user_exporter.hpp"
+#include "apps/node/wiring/users/user_exporter.hpp"
 
-#include "apps/node/users/saved_state.hpp"
+#include "apps/node/wiring/users/saved_state.hpp"
 
 #include <optional>
 #include <utility>

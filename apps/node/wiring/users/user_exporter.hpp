@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
+#include "messages/chat/users/user_export.hpp"
 #include "messages/options.hpp"
-#include "messages/users/user_export.hpp"
-#include "storage/users/user_records.hpp"
-#include "storage/users/user_scan.hpp"
+#include "storage/chat/users/scans/user_records.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 
 #include <chrono>
 #include <deque>

@@ -1,7 +1,7 @@
-#include "apps/node/users/user_scanner.hpp"
+#include "apps/node/wiring/users/user_scanner.hpp"
 
-#include "apps/node/users/job_steps.hpp"
-#include "apps/node/users/saved_state.hpp"
+#include "apps/node/wiring/users/job_steps.hpp"
+#include "apps/node/wiring/users/saved_state.hpp"
 
 #include <algorithm>
 #include <memory>

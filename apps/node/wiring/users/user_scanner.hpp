@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/users/user_walks.hpp"
-#include "storage/users/user_finder.hpp"
+#include "apps/node/wiring/users/user_walks.hpp"
+#include "storage/chat/users/scans/user_finder.hpp"
 
 #include <chrono>
 #include <map>

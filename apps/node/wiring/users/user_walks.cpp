@@ -1,8 +1,8 @@
-#include "apps/node/users/user_walks.hpp"
+#include "apps/node/wiring/users/user_walks.hpp"
 
-#include "actors/node_api/groups/succession.hpp"
-#include "actors/node_api/history/quote_removal.hpp"
-#include "apps/node/users/job_steps.hpp"
+#include "actors/chat/groups/succession.hpp"
+#include "actors/chat/threads/quote_removal.hpp"
+#include "apps/node/wiring/users/job_steps.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "apps/node/users/job_failures.hpp"
-#include "messages/users/erasure_rounds.hpp"
-#include "storage/users/user_removal.hpp"
+#include "apps/node/wiring/users/job_failures.hpp"
+#include "messages/chat/users/erasure_rounds.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 
 #include <chrono>
 #include <map>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/log/commands/social_commands.hpp"
-#include "messages/tables/group_tables.hpp"
+#include "messages/chat/groups/commands/social_commands.hpp"
+#include "messages/chat/groups/tables/group_tables.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -143,7 +143,7 @@ struct flags_put {
 /// Errors: `unsupported` unless the channel is a group that exists.
 struct labels_put {
   channel_key channel;
-  /// A label list; see `messages/users/labels.hpp`.
+  /// A label list; see `messages/chat/groups/labels.hpp`.
   std::string labels;
 
   static void fields(auto& x, auto& f) {

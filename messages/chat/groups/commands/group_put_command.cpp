@@ -1,6 +1,6 @@
-#include "messages/log/commands/group_put_command.hpp"
+#include "messages/chat/groups/commands/group_put_command.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <utility>
 

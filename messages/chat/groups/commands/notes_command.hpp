@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/tables/staff_row.hpp"
+#include "messages/chat/groups/tables/staff_row.hpp"
 
 #include <cstddef>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
-#include "messages/tables/observer_row.hpp"
+#include "messages/chat/groups/tables/observer_row.hpp"
 
 #include <string>
 #include <vector>

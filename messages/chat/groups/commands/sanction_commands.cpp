@@ -1,6 +1,6 @@
-#include "messages/log/commands/sanction_commands.hpp"
+#include "messages/chat/groups/commands/sanction_commands.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <algorithm>
 

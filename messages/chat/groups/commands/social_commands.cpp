@@ -1,6 +1,6 @@
-#include "messages/log/commands/social_commands.hpp"
+#include "messages/chat/groups/commands/social_commands.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <algorithm>
 #include <utility>

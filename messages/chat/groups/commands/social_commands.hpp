@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/tables/social_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -18,7 +18,7 @@ struct group_labels_row {
   static constexpr std::size_t label_bytes_max = 64;
 
   channel_key channel;
-  /// A label list; see `messages/users/labels.hpp`.
+  /// A label list; see `messages/chat/groups/labels.hpp`.
   std::string labels;
 
   static constexpr declaration declared{

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/chat/invites/invite_tables.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/tables/declaration.hpp"
-#include "messages/tables/invite_tables.hpp"
 
 #include <cstdint>
 #include <string>

@@ -37,7 +37,7 @@ export const isFileKey = (x: unknown): x is string => typeof x === 'string' && k
 /** Only the key of a file that a browser may show has an extension. */
 const isInline = (key: string) => key.includes('.');
 
-/** The extensions are those of messages/files/file_keys.cpp. */
+/** The extensions are those of messages/chat/files/file_keys.cpp. */
 function mediaOf(key: string): Attachment['media'] {
   if (/\.(mp3|m4a|aac|ogg|opus|weba|wav|flac|amr|3ga)$/.test(key)) return 'audio';
   return /\.(mp4|webm|mov|ogv|mpg|mkv|3gp)$/.test(key) ? 'video' : undefined;

@@ -2,7 +2,7 @@
 
 const pairsIn = (text: string) => new Map(text.split(' ').map((x) => [x.charAt(0), x.slice(1)]));
 
-/** Each pair is a character and what it counts as. See messages/search/text_folder.cpp. */
+/** Each pair is a character and what it counts as. See messages/chat/search/text_folder.cpp. */
 const sameLetters = pairsIn(
   `ßss ςσ ıi ‘' ’' ʻ' ʼ' “" ”" ` +
     '\u0629\u0647 \u06d5\u0647 \u0649\u064a \u06cc\u064a \u0671\u0627 \u06a9\u0643',

@@ -1,8 +1,8 @@
-#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/base/folders/awaited_uploads.hpp"
 
 #include "messages/basics/hash.hpp"
 #include "messages/system/numbers.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/plain_file.hpp"
 
 #include <algorithm>

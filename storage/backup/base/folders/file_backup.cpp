@@ -1,6 +1,6 @@
-#include "storage/backup/base/file_backup.hpp"
+#include "storage/backup/base/folders/file_backup.hpp"
 
-#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
 
 #include <algorithm>
 #include <filesystem>

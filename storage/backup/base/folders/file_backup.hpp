@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/backup/base/copy_manifest.hpp"
-#include "storage/backup/base/live_holds.hpp"
+#include "storage/backup/base/folders/live_holds.hpp"
 #include "storage/backup/base/saved_copies.hpp"
 #include "storage/error.hpp"
 

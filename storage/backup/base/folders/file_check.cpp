@@ -1,4 +1,4 @@
-#include "storage/backup/base/file_check.hpp"
+#include "storage/backup/base/folders/file_check.hpp"
 
 #include "messages/log/entries/record.hpp"
 #include "storage/plain_file.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
 
 #include <cstdint>
 #include <functional>

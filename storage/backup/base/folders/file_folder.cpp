@@ -1,6 +1,6 @@
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/plain_file.hpp"
 

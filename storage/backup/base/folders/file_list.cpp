@@ -1,6 +1,6 @@
-#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
 
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/system/numbers.hpp"
 #include "storage/plain_file.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/backup/base/copy_manifest.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 
 #include <fstream>
 #include <functional>

@@ -1,8 +1,8 @@
-#include "storage/backup/base/live_holds.hpp"
+#include "storage/backup/base/folders/live_holds.hpp"
 
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
+#include "storage/chat/files/file_reads.hpp"
 #include "storage/offline/offline_store.hpp"
-#include "storage/state/reads/file_reads.hpp"
 
 #include <utility>
 #include <vector>

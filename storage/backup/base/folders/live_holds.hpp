@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/files/hold_merge.hpp"
+#include "messages/chat/files/hold_merge.hpp"
 #include "messages/log/state/duplicate_window.hpp"
-#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/base/folders/awaited_uploads.hpp"
 #include "storage/error.hpp"
 
 #include <memory>

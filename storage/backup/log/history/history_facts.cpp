@@ -1,4 +1,4 @@
-#include "storage/backup/log/history_facts.hpp"
+#include "storage/backup/log/history/history_facts.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "storage/backup/log/history_lock.hpp"
+#include "storage/backup/log/history/history_lock.hpp"
 
 #include "storage/plain_file.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/backup/log/history_note.hpp"
+#include "storage/backup/log/history/history_note.hpp"
 
 #include "storage/backup/log/log_folder.hpp"
 #include "storage/backup/log/segment_reader.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/log/history_facts.hpp"
+#include "storage/backup/log/history/history_facts.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "storage/backup/log/history_reader.hpp"
+#include "storage/backup/log/history/history_reader.hpp"
 
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "storage/backup/log/history_tip.hpp"
+#include "storage/backup/log/history/history_tip.hpp"
 
 #include "storage/backup/log/segment_reader.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/backup/log/history_writer.hpp"
+#include "storage/backup/log/history/history_writer.hpp"
 
 #include "messages/system/crypto.hpp"
 #include "storage/backup/log/segment_reader.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/log/history_lock.hpp"
+#include "storage/backup/log/history/history_lock.hpp"
 #include "storage/backup/log/log_folder.hpp"
 #include "storage/backup/log/log_format.hpp"
 #include "storage/plain_file.hpp"

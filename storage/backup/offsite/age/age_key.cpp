@@ -1,8 +1,8 @@
 #include "storage/backup/offsite/age/age_key.hpp"
 
-#include "messages/basics/text_encoding.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/files.hpp"
+#include "messages/text/text_encoding.hpp"
 #include "storage/backup/offsite/age/primitives.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "storage/backup/offsite/age/primitives.hpp"
 
 #include "messages/basics/assert.hpp"
-#include "messages/basics/hex.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <openssl/evp.h>

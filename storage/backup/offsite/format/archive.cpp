@@ -1,8 +1,8 @@
 #include "storage/backup/offsite/format/archive.hpp"
 
-#include "messages/basics/hex.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/time.hpp"
+#include "messages/text/hex.hpp"
 #include "storage/backup/offsite/age/primitives.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "storage/backup/offsite/format/base_transfer.hpp"
 
 #include "messages/log/entries/record.hpp"
-#include "storage/backup/base/awaited_uploads.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/awaited_uploads.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/offsite/age/primitives.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "storage/backup/offsite/format/file_downloads.hpp"
 
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/offsite/format/user_files.hpp"
 
 #include <algorithm>

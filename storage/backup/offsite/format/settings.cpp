@@ -1,6 +1,6 @@
 #include "storage/backup/offsite/format/settings.hpp"
 
-#include "messages/basics/percent_encoding.hpp"
+#include "messages/text/percent_encoding.hpp"
 #include "messages/wire/base64.hpp"
 #include "storage/backup/base/secret_copies.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"

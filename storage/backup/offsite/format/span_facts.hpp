@@ -2,7 +2,7 @@
 
 #include "storage/backup/offsite/format/archive.hpp"
 #include "storage/backup/offsite/plan/spans.hpp"
-#include "storage/backup/restore/backup_source.hpp"
+#include "storage/backup/restore/sources/backup_source.hpp"
 
 #include <map>
 #include <string>

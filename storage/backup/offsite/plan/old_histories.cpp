@@ -1,6 +1,6 @@
 #include "storage/backup/offsite/plan/old_histories.hpp"
 
-#include "storage/backup/restore/found_spans.hpp"
+#include "storage/backup/restore/sources/found_spans.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/log/history_note.hpp"
+#include "storage/backup/log/history/history_note.hpp"
 #include "storage/backup/offsite/plan/maintenance_plan.hpp"
 
 #include <chrono>

@@ -1,6 +1,6 @@
 // The object store in a folder, with one file for each object.
 
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/offsite/stores/folder_mount.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"
 #include "storage/backup/offsite/stores/offsite_access.hpp"

@@ -1,6 +1,6 @@
 #include "storage/backup/offsite/stores/local_files.hpp"
 
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 
 #include <cerrno>
 #include <span>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/base/file_folder.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/log/log_folder.hpp"
 #include "storage/backup/log/log_progress.hpp"
 #include "storage/backup/log/segment_reader.hpp"

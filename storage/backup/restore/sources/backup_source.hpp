@@ -2,7 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "storage/backup/base/copy_manifest.hpp"
-#include "storage/backup/log/history_facts.hpp"
+#include "storage/backup/log/history/history_facts.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>

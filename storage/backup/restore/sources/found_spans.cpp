@@ -1,4 +1,4 @@
-#include "storage/backup/restore/found_spans.hpp"
+#include "storage/backup/restore/sources/found_spans.hpp"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
-#include "storage/backup/restore/local_source.hpp"
+#include "storage/backup/restore/sources/local_source.hpp"
 
 #include "messages/basics/hash.hpp"
-#include "storage/backup/base/file_list.hpp"
+#include "storage/backup/base/folders/file_list.hpp"
 #include "storage/backup/log/segment_reader.hpp"
 #include "storage/backup/log/stored_entries.hpp"
-#include "storage/backup/restore/found_spans.hpp"
+#include "storage/backup/restore/sources/found_spans.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/start_rows.hpp"

@@ -2,7 +2,7 @@
 
 #include "storage/backup/log/log_folder.hpp"
 #include "storage/backup/offsite/plan/spans.hpp"
-#include "storage/backup/restore/backup_source.hpp"
+#include "storage/backup/restore/sources/backup_source.hpp"
 
 #include <cstdint>
 #include <map>

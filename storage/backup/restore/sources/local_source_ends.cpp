@@ -1,7 +1,7 @@
 // What a `local_source` can say without reading its whole log.
 
-#include "storage/backup/log/history_tip.hpp"
-#include "storage/backup/restore/local_source.hpp"
+#include "storage/backup/log/history/history_tip.hpp"
+#include "storage/backup/restore/sources/local_source.hpp"
 
 #include <algorithm>
 #include <filesystem>

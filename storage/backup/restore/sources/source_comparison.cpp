@@ -1,7 +1,7 @@
-#include "storage/backup/restore/source_comparison.hpp"
+#include "storage/backup/restore/sources/source_comparison.hpp"
 
-#include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/restore/descent.hpp"
 
 #include <spdlog/fmt/fmt.h>

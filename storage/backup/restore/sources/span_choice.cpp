@@ -1,7 +1,7 @@
-#include "storage/backup/restore/span_choice.hpp"
+#include "storage/backup/restore/sources/span_choice.hpp"
 
-#include "messages/basics/visible_text.hpp"
 #include "messages/system/time.hpp"
+#include "messages/text/visible_text.hpp"
 #include "storage/backup/restore/descent.hpp"
 
 #include <spdlog/fmt/fmt.h>

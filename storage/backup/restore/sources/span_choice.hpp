@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/backup/restore/backup_source.hpp"
+#include "storage/backup/restore/sources/backup_source.hpp"
 
 #include <cstdint>
 #include <optional>

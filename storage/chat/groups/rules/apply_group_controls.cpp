@@ -1,13 +1,13 @@
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "messages/policy/audience.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/audience.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/rules/apply_joins.hpp"
+#include "storage/chat/groups/rules/apply_social.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/pending_changes.hpp"
-#include "storage/state/rules/social/apply_joins.hpp"
-#include "storage/state/rules/social/apply_social.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,13 +1,13 @@
-#include "storage/state/rules/social/apply_group_erasure.hpp"
+#include "storage/chat/groups/rules/apply_group_erasure.hpp"
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/feature_tables.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/catalog/feature_tables.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "storage/chat/files/file_holds.hpp"
+#include "storage/chat/groups/rules/apply_group_put.hpp"
+#include "storage/chat/history/apply_retention.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/files/file_holds.hpp"
-#include "storage/state/rules/history/apply_retention.hpp"
-#include "storage/state/rules/social/apply_group_put.hpp"
 
 #include <utility>
 

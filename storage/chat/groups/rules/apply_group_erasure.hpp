@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/erased_group_row.hpp"
+#include "messages/chat/groups/tables/erased_group_row.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 #include <concepts>

@@ -1,13 +1,13 @@
-#include "storage/state/rules/social/apply_group_put.hpp"
+#include "storage/chat/groups/rules/apply_group_put.hpp"
 
-#include "messages/log/commands/command_traits.hpp"
-#include "messages/tables/group_version_row.hpp"
-#include "messages/tables/join_row.hpp"
-#include "storage/state/reads/group_reads.hpp"
-#include "storage/state/reads/observer_reads.hpp"
+#include "messages/catalog/command_traits.hpp"
+#include "messages/chat/groups/tables/group_version_row.hpp"
+#include "messages/chat/groups/tables/join_row.hpp"
+#include "storage/chat/conversations/announcements.hpp"
+#include "storage/chat/groups/group_reads.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/rules/apply_notes.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/social/announcements.hpp"
-#include "storage/state/rules/social/apply_notes.hpp"
 
 #include <algorithm>
 #include <array>

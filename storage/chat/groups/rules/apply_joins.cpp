@@ -1,9 +1,9 @@
-#include "storage/state/rules/social/apply_joins.hpp"
+#include "storage/chat/groups/rules/apply_joins.hpp"
 
-#include "messages/tables/sanction_tables.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "storage/state/reads/sanction_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "messages/chat/groups/tables/sanction_tables.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "storage/chat/groups/sanction_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <utility>

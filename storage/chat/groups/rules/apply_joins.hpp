@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/state/rules/social/apply_social.hpp"
+#include "storage/chat/groups/rules/apply_social.hpp"
 
 #include <string>
 #include <vector>

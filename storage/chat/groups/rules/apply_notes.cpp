@@ -1,19 +1,19 @@
-#include "storage/state/rules/social/apply_notes.hpp"
+#include "storage/chat/groups/rules/apply_notes.hpp"
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/social_rules.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/rules/apply_group_erasure.hpp"
+#include "storage/chat/groups/rules/apply_group_put.hpp"
+#include "storage/chat/groups/rules/membership_periods.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/pending_changes.hpp"
-#include "storage/state/rules/social/apply_group_erasure.hpp"
-#include "storage/state/rules/social/apply_group_put.hpp"
-#include "storage/state/rules/social/membership_periods.hpp"
 
 #include <algorithm>
 #include <concepts>

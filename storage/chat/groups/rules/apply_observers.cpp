@@ -1,14 +1,14 @@
-#include "storage/state/rules/social/apply_observers.hpp"
+#include "storage/chat/groups/rules/apply_observers.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/tables/join_row.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "messages/chat/groups/tables/join_row.hpp"
+#include "storage/chat/conversations/announcements.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/rules/apply_group_put.hpp"
+#include "storage/chat/groups/rules/membership_periods.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/social/announcements.hpp"
-#include "storage/state/rules/social/apply_group_put.hpp"
-#include "storage/state/rules/social/membership_periods.hpp"
 
 #include <set>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/alert_tables.hpp"
+#include "messages/chat/conversations/alert_tables.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 #include <span>

@@ -1,13 +1,13 @@
-#include "storage/state/rules/social/apply_sanctions.hpp"
+#include "storage/chat/groups/rules/apply_sanctions.hpp"
 
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "storage/state/reads/sanction_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/rules/apply_joins.hpp"
+#include "storage/chat/groups/rules/apply_notes.hpp"
+#include "storage/chat/groups/sanction_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/reads/table_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
-#include "storage/state/rules/social/apply_joins.hpp"
-#include "storage/state/rules/social/apply_notes.hpp"
 
 #include <algorithm>
 

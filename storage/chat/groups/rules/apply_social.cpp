@@ -1,13 +1,13 @@
-#include "storage/state/rules/social/apply_social.hpp"
+#include "storage/chat/groups/rules/apply_social.hpp"
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/log/commands/command_traits.hpp"
+#include "messages/catalog/command_traits.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/reads/observer_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/rules/apply_joins.hpp"
+#include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/social/apply_joins.hpp"
 
 #include <algorithm>
 #include <utility>

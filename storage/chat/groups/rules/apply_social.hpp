@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 #include <concepts>

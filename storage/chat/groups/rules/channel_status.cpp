@@ -1,8 +1,8 @@
-#include "storage/state/rules/channel_status.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
 
-#include "storage/state/rules/change_marks.hpp"
-#include "storage/state/rules/history/apply_pins.hpp"
-#include "storage/state/rules/social/apply_sanctions.hpp"
+#include "storage/chat/conversations/change_marks.hpp"
+#include "storage/chat/groups/rules/apply_sanctions.hpp"
+#include "storage/chat/pins/apply_pins.hpp"
 
 namespace jindou::storage {
 

@@ -1,6 +1,6 @@
-#include "storage/state/rules/social/join_positions.hpp"
+#include "storage/chat/groups/rules/join_positions.hpp"
 
-#include "messages/tables/join_row.hpp"
+#include "messages/chat/groups/tables/join_row.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
-#include "storage/state/rules/social/membership_periods.hpp"
+#include "storage/chat/groups/rules/membership_periods.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/invite_tables.hpp"
-#include "messages/tables/join_row.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/groups/tables/join_row.hpp"
+#include "messages/chat/invites/invite_tables.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
-#include "messages/tables/command_tables.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/history/command_tables.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>

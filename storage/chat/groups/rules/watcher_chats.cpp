@@ -1,9 +1,9 @@
-#include "storage/state/rules/social/watcher_chats.hpp"
+#include "storage/chat/groups/rules/watcher_chats.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/groups/tables/watcher_chat_row.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/tables/watcher_chat_row.hpp"
-#include "messages/users/audience.hpp"
+#include "messages/policy/audience.hpp"
 
 #include <string>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log/queries/fetch_watcher_chats.hpp"
+#include "messages/chat/groups/fetch_watcher_chats.hpp"
 #include "storage/state/state.hpp"
 
 #include <string_view>

@@ -1,6 +1,6 @@
-#include "storage/retention/channel_walks.hpp"
+#include "storage/chat/history/retention/channel_walks.hpp"
 
-#include "storage/retention/stream_owner.hpp"
+#include "storage/chat/streams/stream_owner.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
-#include "storage/retention/eraser.hpp"
+#include "storage/chat/history/retention/eraser.hpp"
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/log.hpp"
 #include "storage/log/quarantine_table.hpp"

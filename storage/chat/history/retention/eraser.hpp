@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/pools/quarantine.hpp"
-#include "storage/retention/orphan_scan.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/chat/history/retention/orphan_scan.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/start/damage_list.hpp"
 
 #include <bitset>

@@ -2,7 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/raft/raft.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "storage/store_health.hpp"
 
 #include <cstdint>

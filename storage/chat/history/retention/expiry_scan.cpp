@@ -1,6 +1,6 @@
-#include "storage/retention/expiry_scan.hpp"
+#include "storage/chat/history/retention/expiry_scan.hpp"
 
-#include "storage/retention/stream_owner.hpp"
+#include "storage/chat/streams/stream_owner.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/retention/retention_step.hpp"
+#include "storage/chat/history/retention/retention_step.hpp"
 
 #include <cstdint>
 #include <utility>

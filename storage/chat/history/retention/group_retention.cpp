@@ -1,4 +1,4 @@
-#include "storage/retention/group_retention.hpp"
+#include "storage/chat/history/retention/group_retention.hpp"
 
 #include <algorithm>
 

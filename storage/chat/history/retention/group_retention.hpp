@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/retention/channel_walks.hpp"
-#include "storage/retention/expiry_scan.hpp"
+#include "storage/chat/history/retention/channel_walks.hpp"
+#include "storage/chat/history/retention/expiry_scan.hpp"
 
 namespace jindou::storage {
 

@@ -1,4 +1,4 @@
-#include "storage/retention/orphan_scan.hpp"
+#include "storage/chat/history/retention/orphan_scan.hpp"
 
 #include "storage/log/log_scan.hpp"
 #include "storage/state/checkpoints/journal.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
-#include "storage/retention/seq_search.hpp"
+#include "messages/catalog/command.hpp"
+#include "storage/chat/history/retention/seq_search.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
-#include "storage/retention/stored_history.hpp"
+#include "messages/catalog/command.hpp"
+#include "storage/chat/history/retention/stored_history.hpp"
 
 #include <cstddef>
 #include <cstdint>

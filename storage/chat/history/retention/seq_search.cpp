@@ -1,4 +1,4 @@
-#include "storage/retention/seq_search.hpp"
+#include "storage/chat/history/retention/seq_search.hpp"
 
 #include <algorithm>
 #include <utility>

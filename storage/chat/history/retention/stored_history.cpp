@@ -1,15 +1,15 @@
-#include "storage/retention/stored_history.hpp"
+#include "storage/chat/history/retention/stored_history.hpp"
 
 #include "messages/raft/feature_level.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
+#include "storage/chat/streams/stream_origins.hpp"
 #include "storage/log/log_scan.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/first_lifetime.hpp"
-#include "storage/state/formats/stream_holders.hpp"
-#include "storage/state/formats/stream_origins.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "messages/chat/history/retention.hpp"
 #include "messages/log/state/reported_position.hpp"
-#include "messages/log/state/retention.hpp"
-#include "storage/retention/seq_search.hpp"
+#include "storage/chat/history/retention/seq_search.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/overlays/keyed_overlay.hpp"
 #include "storage/state/state_tables.hpp"

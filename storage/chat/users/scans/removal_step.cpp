@@ -1,8 +1,8 @@
-#include "storage/users/removal_step.hpp"
+#include "storage/chat/users/scans/removal_step.hpp"
 
-#include "messages/log/state/revision.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/erasure_job.hpp"
 
 #include <utility>
 

@@ -1,11 +1,11 @@
-#include "storage/users/user_finder.hpp"
+#include "storage/chat/users/scans/user_finder.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "messages/wire/json_text.hpp"
-#include "storage/users/removal_step.hpp"
-#include "storage/users/user_rows.hpp"
+#include "messages/wire/json/json_text.hpp"
+#include "storage/chat/users/scans/removal_step.hpp"
+#include "storage/chat/users/scans/user_rows.hpp"
 
 #include <array>
 #include <tuple>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/users/user_scan.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,12 +1,12 @@
-#include "storage/users/user_records.hpp"
+#include "storage/chat/users/scans/user_records.hpp"
 
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/wire/frame.hpp"
-#include "storage/state/formats/stream_holders.hpp"
-#include "storage/state/reads/social_reads.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/users/user_rows.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
+#include "storage/chat/users/scans/user_rows.hpp"
 
 #include <algorithm>
 

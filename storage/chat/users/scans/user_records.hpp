@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/log/state/expiry.hpp"
-#include "messages/users/user_export.hpp"
-#include "storage/users/user_scan.hpp"
+#include "messages/chat/history/expiry.hpp"
+#include "messages/chat/users/user_export.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,13 +1,13 @@
-#include "storage/users/user_removal.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/policy/sanctions.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/wire/json_text.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/users/user_rows.hpp"
+#include "messages/wire/json/json_text.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
+#include "storage/chat/users/scans/user_rows.hpp"
 
 #include <algorithm>
 

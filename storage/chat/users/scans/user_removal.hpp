@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "storage/users/removal_step.hpp"
-#include "storage/users/user_finder.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "storage/chat/users/scans/removal_step.hpp"
+#include "storage/chat/users/scans/user_finder.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
-#include "storage/users/user_rows.hpp"
+#include "storage/chat/users/scans/user_rows.hpp"
 
 #include "messages/tables/feature_rows.hpp"
-#include "storage/users/user_scan.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
-#include "storage/users/user_scan.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/wire/frame.hpp"
-#include "storage/retention/stream_owner.hpp"
-#include "storage/users/user_rows.hpp"
+#include "storage/chat/streams/stream_owner.hpp"
+#include "storage/chat/users/scans/user_rows.hpp"
 
 #include <algorithm>
 

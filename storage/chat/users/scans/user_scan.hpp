@@ -2,7 +2,7 @@
 
 #include "messages/pools/views.hpp"
 #include "messages/raft/feature_level.hpp"
-#include "storage/retention/stored_history.hpp"
+#include "storage/chat/history/retention/stored_history.hpp"
 
 #include <array>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // The part of `applier_reads` that finds the messages of a page of history.
 
 #include "messages/metrics/counter.hpp"
+#include "storage/chat/history/revision_reads.hpp"
 #include "storage/state/applier/queries/applier_reads.hpp"
-#include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

@@ -1,6 +1,6 @@
 // The part of `applier_reads` that finds entries in the log.
 
-#include "storage/read_entries.hpp"
+#include "storage/log/readers/read_entries.hpp"
 #include "storage/state/applier/queries/applier_reads.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/log_paging.hpp"

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
+#include "storage/chat/history/message_lifetimes.hpp"
 #include "storage/state/applier/applier_checkpoints.hpp"
 #include "storage/state/applier/query_runner.hpp"
-#include "storage/state/reads/message_lifetimes.hpp"
 
 #include <cstdint>
 #include <utility>

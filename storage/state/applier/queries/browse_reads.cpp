@@ -2,20 +2,20 @@
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/tables/last_seen_row.hpp"
-#include "messages/tables/social_tables.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/presence/last_seen_row.hpp"
+#include "messages/policy/read_rule.hpp"
+#include "storage/chat/conversations/unread_reads.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/history/apply_retention.hpp"
+#include "storage/chat/history/readable_seqs.hpp"
 #include "storage/state/applier/queries/stored_ids.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 #include "storage/state/reads/first_names.hpp"
 #include "storage/state/reads/name_sources.hpp"
-#include "storage/state/reads/readable_seqs.hpp"
-#include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
-#include "storage/state/reads/unread_reads.hpp"
 #include "storage/state/replica_store.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/state/rules/history/apply_retention.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,12 +1,12 @@
 #include "storage/state/applier/queries/group_news.hpp"
 
 #include "messages/raft/feature_level.hpp"
-#include "storage/state/reads/catch_up_reads.hpp"
+#include "storage/chat/conversations/catch_up_reads.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
+#include "storage/chat/groups/social_reads.hpp"
+#include "storage/chat/marks/mark_reads.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
-#include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/reads/observer_reads.hpp"
 #include "storage/state/reads/repair_reads.hpp"
-#include "storage/state/reads/social_reads.hpp"
 
 #include <numeric>
 #include <utility>

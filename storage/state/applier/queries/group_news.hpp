@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/log/queries/catch_up_queries.hpp"
-#include "messages/log/queries/fetch_labels.hpp"
+#include "messages/chat/conversations/catch_up_queries.hpp"
+#include "messages/chat/groups/fetch_labels.hpp"
 #include "messages/log/queries/repair_query.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 

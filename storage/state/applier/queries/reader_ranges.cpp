@@ -1,11 +1,11 @@
 #include "storage/state/applier/queries/reader_ranges.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/join_row.hpp"
-#include "messages/users/audience.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/groups/tables/join_row.hpp"
+#include "messages/policy/audience.hpp"
+#include "messages/policy/read_rule.hpp"
+#include "storage/chat/groups/observer_reads.hpp"
 #include "storage/state/formats/rows.hpp"
-#include "storage/state/reads/observer_reads.hpp"
 
 #include <optional>
 

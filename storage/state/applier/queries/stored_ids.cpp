@@ -2,11 +2,11 @@
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/tables/feature_tables.hpp"
+#include "messages/catalog/feature_tables.hpp"
+#include "storage/chat/groups/rules/apply_group_erasure.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 #include "storage/state/replica_store.hpp"
-#include "storage/state/rules/channel_status.hpp"
-#include "storage/state/rules/social/apply_group_erasure.hpp"
 
 #include <algorithm>
 #include <iterator>

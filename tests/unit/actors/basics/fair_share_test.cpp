@@ -1,6 +1,6 @@
+#include "actors/chat/presence/service/watch_shares.hpp"
 #include "actors/gateway/frame_share.hpp"
 #include "actors/http/api/client/call_budget.hpp"
-#include "actors/services/watching/watch_shares.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/basics/net/upgraded_socket.hpp"
+#include "actors/basics/net/websocket/upgraded_socket.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"

@@ -1,4 +1,4 @@
-#include "actors/basics/net/websocket_handshake.hpp"
+#include "actors/basics/net/websocket/websocket_handshake.hpp"
 #include "actors/gateway/client_input.hpp"
 #include "actors/gateway/send_window.hpp"
 #include "messages/rate_limits.hpp"

@@ -1,6 +1,6 @@
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
-#include "actors/basics/net/websocket_framing.hpp"
+#include "actors/basics/net/websocket/websocket_framing.hpp"
 #include "tests/support/edit_options.hpp"
 
 #include <arpa/inet.h>

@@ -1,4 +1,4 @@
-#include "actors/gateway/login_admission.hpp"
+#include "actors/gateway/logins/login_admission.hpp"
 
 #include <gtest/gtest.h>
 

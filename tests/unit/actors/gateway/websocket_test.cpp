@@ -1,4 +1,4 @@
-#include "actors/basics/net/websocket_handshake.hpp"
+#include "actors/basics/net/websocket/websocket_handshake.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"

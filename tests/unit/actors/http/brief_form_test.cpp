@@ -1,5 +1,5 @@
-#include "actors/http/api/messages/brief_form.hpp"
-#include "messages/reactions/reaction_totals.hpp"
+#include "actors/chat/history/api/brief_form.hpp"
+#include "messages/chat/reactions/reaction_totals.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // Which chats a keyword finds, and the cursor of that search.
 
-#include "actors/http/api/search/chat_search.hpp"
+#include "actors/chat/search/api/chat_search.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>

@@ -1,6 +1,6 @@
 // Commands that a user has missed: /message/sync and /message/syncack.
 
-#include "actors/http/api/messages/synced_commands.hpp"
+#include "actors/chat/history/api/synced_commands.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 

@@ -1,6 +1,6 @@
 // What a client is shown of its conversations by the rules of v2.
 
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <gtest/gtest.h>

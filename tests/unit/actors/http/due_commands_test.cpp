@@ -1,4 +1,4 @@
-#include "actors/http/api/messages/due_commands.hpp"
+#include "actors/chat/history/api/due_commands.hpp"
 
 #include <gtest/gtest.h>
 

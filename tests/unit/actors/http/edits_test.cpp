@@ -1,9 +1,9 @@
 // Tests the pure parts of editing and deleting, and what their endpoints do
 // before they read a message.
 
-#include "actors/http/api/edits/deletion_list.hpp"
-#include "actors/http/api/edits/edit_requests.hpp"
-#include "actors/http/api/edits/update_feed.hpp"
+#include "actors/chat/history/api/edits/deletion_list.hpp"
+#include "actors/chat/history/api/edits/edit_requests.hpp"
+#include "actors/chat/history/api/edits/update_feed.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"

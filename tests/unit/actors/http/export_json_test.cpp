@@ -1,4 +1,4 @@
-#include "actors/http/api/json/export_json.hpp"
+#include "actors/chat/users/api/export_json.hpp"
 
 #include <gtest/gtest.h>
 

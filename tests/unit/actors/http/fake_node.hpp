@@ -5,8 +5,8 @@
 #include "actors/node_api/node_port.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/actors.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/catalog/look_up.hpp"
 
 #include <gtest/gtest.h>
 

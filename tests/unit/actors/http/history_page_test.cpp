@@ -1,5 +1,5 @@
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/messages/history_page.hpp"
+#include "actors/chat/history/api/history_page.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 

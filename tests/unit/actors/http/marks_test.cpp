@@ -1,5 +1,5 @@
-#include "actors/http/api/marks/mark_requests.hpp"
-#include "actors/services/marks/mark_batches.hpp"
+#include "actors/chat/marks/api/mark_requests.hpp"
+#include "actors/chat/marks/service/mark_batches.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/chat/conversations/api/newest_conversations.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <gtest/gtest.h>

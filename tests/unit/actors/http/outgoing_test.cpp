@@ -1,4 +1,4 @@
-#include "actors/http/api/messages/outgoing.hpp"
+#include "actors/chat/history/api/outgoing.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <gtest/gtest.h>

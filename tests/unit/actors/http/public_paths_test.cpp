@@ -1,5 +1,5 @@
 #include "actors/http/api/routes.hpp"
-#include "actors/http/server/public_paths.hpp"
+#include "actors/http/server/public/public_paths.hpp"
 
 #include <gtest/gtest.h>
 

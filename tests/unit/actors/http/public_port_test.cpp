@@ -1,4 +1,4 @@
-#include "actors/basics/net/upgraded_socket.hpp"
+#include "actors/basics/net/websocket/upgraded_socket.hpp"
 #include "actors/http/api/routes.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/temp_folder.hpp"

@@ -1,7 +1,7 @@
-#include "actors/http/api/conversations/conversation_list.hpp"
-#include "actors/http/api/messages/history_page.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
+#include "actors/chat/history/api/history_page.hpp"
+#include "actors/chat/streams/api/event_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/streams/event_requests.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
-#include "actors/http/api/channels/channel_requests.hpp"
-#include "actors/http/api/messages/send_requests.hpp"
-#include "actors/http/api/users/user_requests.hpp"
+#include "actors/chat/groups/api/channel_requests.hpp"
+#include "actors/chat/history/api/send_requests.hpp"
+#include "actors/chat/users/api/user_requests.hpp"
 #include "messages/limits.hpp"
 
 #include <gtest/gtest.h>

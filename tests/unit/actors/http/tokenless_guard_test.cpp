@@ -1,4 +1,4 @@
-#include "actors/http/api/tokenless_guard.hpp"
+#include "actors/http/api/guards/tokenless_guard.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/inspection/alerts/cluster_figures.hpp"
+#include "actors/inspection/alerts/cluster/cluster_figures.hpp"
 #include "actors/inspection/port/envelope.hpp"
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/port/shell_relay.hpp"

@@ -1,4 +1,4 @@
-#include "actors/inspection/social/chat_states.hpp"
+#include "actors/inspection/stored/chat_states.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/inspection/alerts/cluster_copy.hpp"
+#include "actors/inspection/alerts/cluster/cluster_copy.hpp"
 
 #include <gtest/gtest.h>
 

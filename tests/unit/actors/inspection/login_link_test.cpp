@@ -1,8 +1,8 @@
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/port/dispatcher.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/erasure_job.hpp"
 #include "tests/support/call_runner.hpp"
 
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "actors/basics/recording/traces.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "actors/inspection/trace_queries/message_trace.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "tests/support/recording_session.hpp"
 
 #include <map>

@@ -1,4 +1,4 @@
-#include "actors/inspection/stored_messages/message_tables.hpp"
+#include "actors/chat/history/inspection/message_tables.hpp"
 #include "tests/unit/actors/inspection/message_story.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 #include "actors/basics/recording/user_history.hpp"
+#include "actors/chat/push/inspection/push_story.hpp"
 #include "actors/inspection/port/merged_table.hpp"
-#include "actors/inspection/user_events/push_story.hpp"
 
 #include <gtest/gtest.h>
 

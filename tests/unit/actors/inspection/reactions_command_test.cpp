@@ -1,4 +1,4 @@
-#include "actors/inspection/social/social_commands.hpp"
+#include "actors/inspection/stored/social_commands.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "tests/support/call_runner.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"

@@ -1,4 +1,4 @@
-#include "actors/inspection/stored/report_tables.hpp"
+#include "actors/chat/reports/inspection/report_tables.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 #include "actors/basics/recording/history_pool.hpp"
 #include "actors/basics/recording/user_history.hpp"
+#include "actors/chat/history/inspection/found_rows.hpp"
 #include "actors/inspection/history/dated_page.hpp"
-#include "actors/inspection/stored_messages/found_rows.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/options.hpp"
-#include "messages/users/erasure_job.hpp"
 
 #include <gtest/gtest.h>
 

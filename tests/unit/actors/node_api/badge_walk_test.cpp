@@ -1,4 +1,4 @@
-#include "actors/node_api/attention/badge_walk.hpp"
+#include "actors/chat/conversations/badge_walk.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/node_api/history/message_query.hpp"
+#include "actors/chat/history/message_query.hpp"
 
 #include <gtest/gtest.h>
 

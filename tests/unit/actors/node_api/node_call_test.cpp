@@ -1,6 +1,6 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "tests/support/call_runner.hpp"
 
 #include <gtest/gtest.h>

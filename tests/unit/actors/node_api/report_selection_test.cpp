@@ -1,4 +1,4 @@
-#include "actors/node_api/reports/report_selection.hpp"
+#include "actors/chat/reports/report_selection.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #include "actors/pools/by_group.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/commands/command.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 #include "actors/services/admin_actions/action_saver.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/temp_folder.hpp"

@@ -1,4 +1,4 @@
-#include "actors/services/marks/mark_batches.hpp"
+#include "actors/chat/marks/service/mark_batches.hpp"
 #include "actors/services/node_load.hpp"
 
 #include <gtest/gtest.h>

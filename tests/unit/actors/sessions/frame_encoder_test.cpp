@@ -1,4 +1,4 @@
-#include "actors/basics/net/websocket_framing.hpp"
+#include "actors/basics/net/websocket/websocket_framing.hpp"
 #include "actors/sessions/frame_encoder.hpp"
 #include "messages/limits.hpp"
 #include "messages/wire/codec.hpp"

@@ -1,6 +1,6 @@
+#include "messages/chat/groups/group_rule_names.hpp"
 #include "messages/options.hpp"
 #include "messages/policy/policy.hpp"
-#include "messages/users/group_rule_names.hpp"
 #include "tests/support/known_facts.hpp"
 #include "tests/support/paths.hpp"
 

@@ -1,5 +1,5 @@
-#include "messages/basics/hex.hpp"
 #include "messages/system/crypto.hpp"
+#include "messages/text/hex.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "messages/threads/card_digests.hpp"
+#include "messages/chat/threads/card_digests.hpp"
 
 #include <gtest/gtest.h>
 

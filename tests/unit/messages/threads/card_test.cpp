@@ -1,4 +1,4 @@
-#include "messages/threads/card.hpp"
+#include "messages/chat/threads/card.hpp"
 
 #include <gtest/gtest.h>
 

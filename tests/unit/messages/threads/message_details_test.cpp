@@ -1,6 +1,6 @@
-#include "messages/log/commands/command.hpp"
-#include "messages/threads/card_digests.hpp"
-#include "messages/threads/message_details.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/history/message_details.hpp"
+#include "messages/chat/threads/card_digests.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "messages/log/commands/command.hpp"
-#include "messages/threads/quotes.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/threads/quotes.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "messages/log/commands/command.hpp"
-#include "messages/threads/reply_claim.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 
 #include <gtest/gtest.h>
 

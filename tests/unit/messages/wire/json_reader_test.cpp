@@ -1,4 +1,4 @@
-#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
-#include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
-#include "messages/wire/jsonrpc.hpp"
+#include "messages/wire/json/json_reader.hpp"
+#include "messages/wire/json/json_text.hpp"
+#include "messages/wire/jsonrpc/jsonrpc.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 #include "messages/basics/channel_flags.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/state/reads/name_search.hpp"
+#include "storage/chat/users/name_search.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #include "messages/wire/frame.hpp"
-#include "storage/state/reads/catch_up_reads.hpp"
-#include "storage/state/rules/change_marks.hpp"
+#include "storage/chat/conversations/catch_up_reads.hpp"
+#include "storage/chat/conversations/change_marks.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <string>

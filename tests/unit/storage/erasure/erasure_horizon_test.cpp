@@ -1,4 +1,4 @@
-#include "storage/retention/erasure_horizon.hpp"
+#include "storage/chat/history/retention/erasure_horizon.hpp"
 
 #include <gtest/gtest.h>
 

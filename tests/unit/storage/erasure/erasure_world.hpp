@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/retention/eraser.hpp"
-#include "storage/retention/group_retention.hpp"
+#include "storage/chat/history/retention/eraser.hpp"
+#include "storage/chat/history/retention/group_retention.hpp"
 #include "storage/schema/page_size.hpp"
 #include "tests/unit/storage/member_store.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

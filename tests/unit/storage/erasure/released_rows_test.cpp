@@ -1,4 +1,4 @@
-#include "storage/retention/erasure_horizon.hpp"
+#include "storage/chat/history/retention/erasure_horizon.hpp"
 #include "storage/snapshots/unused_reps.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 

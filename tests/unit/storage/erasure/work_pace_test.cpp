@@ -1,4 +1,4 @@
-#include "storage/retention/work_pace.hpp"
+#include "storage/chat/history/retention/work_pace.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <gtest/gtest.h>

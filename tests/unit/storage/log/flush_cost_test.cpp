@@ -1,4 +1,4 @@
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/support/sim_vfs.hpp"
 
 #include <gtest/gtest.h>

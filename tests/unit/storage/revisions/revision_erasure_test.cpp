@@ -1,6 +1,6 @@
+#include "storage/chat/history/retention/erasure_horizon.hpp"
 #include "storage/offline/store_check.hpp"
 #include "storage/offline/store_export.hpp"
-#include "storage/retention/erasure_horizon.hpp"
 #include "storage/snapshots/snapshot_sender.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 

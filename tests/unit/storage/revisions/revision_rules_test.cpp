@@ -1,4 +1,4 @@
-#include "storage/state/reads/message_lookup.hpp"
+#include "storage/chat/history/message_lookup.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 // Tests how edits and deletions are applied, and what reads then return.

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/log/state/revision.hpp"
-#include "storage/log/history_part.hpp"
-#include "storage/log/reader.hpp"
-#include "storage/state/reads/revision_reads.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "storage/chat/history/revision_reads.hpp"
+#include "storage/log/readers/history_part.hpp"
+#include "storage/log/readers/reader.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 

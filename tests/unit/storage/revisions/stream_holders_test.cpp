@@ -1,7 +1,7 @@
 #include "messages/basics/little_endian.hpp"
-#include "messages/search/search_payload.hpp"
+#include "messages/chat/search/search_payload.hpp"
 #include "messages/wire/frame.hpp"
-#include "storage/state/formats/stream_holders.hpp"
+#include "storage/chat/streams/stream_holders.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <string>

@@ -1,4 +1,4 @@
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
 #include <cstdint>

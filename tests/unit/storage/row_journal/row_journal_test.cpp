@@ -1,6 +1,6 @@
 #include "messages/tables/feature_rows.hpp"
+#include "storage/chat/users/scans/user_scan.hpp"
 #include "storage/offline/offline_store.hpp"
-#include "storage/users/user_scan.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 #include "tests/unit/storage/snapshots/snapshot_store.hpp"
 

@@ -1,4 +1,4 @@
-#include "messages/tables/receipt_tables.hpp"
+#include "messages/chat/marks/receipt_tables.hpp"
 #include "storage/state/row_journal/row_layer.hpp"
 #include "tests/support/seed.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/wire/frame.hpp"
-#include "storage/search/index_source.hpp"
+#include "storage/chat/search/index_source.hpp"
 
 #include <deque>
 #include <map>

@@ -1,5 +1,5 @@
 #include "messages/basics/id_generator.hpp"
-#include "storage/search/message_scanner.hpp"
+#include "storage/chat/search/message_scanner.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/temp_folder.hpp"
 

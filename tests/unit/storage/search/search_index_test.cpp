@@ -1,7 +1,7 @@
+#include "messages/chat/search/search_text.hpp"
+#include "messages/chat/search/text_folder.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/search/search_text.hpp"
-#include "messages/search/text_folder.hpp"
-#include "storage/search/search_index.hpp"
+#include "storage/chat/search/search_index.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/storage/search/fake_index_source.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/users/user_finder.hpp"
+#include "storage/chat/users/scans/user_finder.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <gtest/gtest.h>

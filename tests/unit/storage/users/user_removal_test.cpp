@@ -1,9 +1,9 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/state/revision.hpp"
-#include "messages/users/erasure_job.hpp"
-#include "storage/users/user_records.hpp"
-#include "storage/users/user_removal.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "messages/chat/users/erasure_job.hpp"
+#include "storage/chat/users/scans/user_records.hpp"
+#include "storage/chat/users/scans/user_removal.hpp"
 #include "tests/support/found_places.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 

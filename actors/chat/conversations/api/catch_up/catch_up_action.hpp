@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/api/catch_up/chat_pages.hpp"
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/catch_up/chat_pages.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
 #include "actors/http/api/steps.hpp"
 
 namespace jindou::actors::http {

@@ -1,8 +1,8 @@
-#include "actors/http/api/catch_up/changed_chats.hpp"
+#include "actors/chat/conversations/api/catch_up/changed_chats.hpp"
 
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
+#include "actors/chat/conversations/unread.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/node_api/attention/unread.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <algorithm>

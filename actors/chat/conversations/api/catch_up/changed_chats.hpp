@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/catch_up/sync_cursor.hpp"
+#include "actors/chat/conversations/api/catch_up/sync_cursor.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/log/queries/catch_up_queries.hpp"
+#include "messages/chat/conversations/catch_up_queries.hpp"
 #include "messages/pools/views.hpp"
 
 #include <cstddef>

@@ -1,12 +1,12 @@
-#include "actors/http/api/catch_up/chat_pages.hpp"
+#include "actors/chat/conversations/api/catch_up/chat_pages.hpp"
 
-#include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/conversations/archived_chats.hpp"
+#include "actors/chat/conversations/api/archived_chats.hpp"
+#include "actors/chat/conversations/unread.hpp"
+#include "actors/chat/groups/label_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/access/read_access.hpp"
-#include "actors/node_api/attention/unread.hpp"
-#include "actors/node_api/groups/label_reads.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "actors/node_api/reads.hpp"
 
 #include <algorithm>

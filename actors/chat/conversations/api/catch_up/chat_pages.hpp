@@ -1,9 +1,9 @@
 #pragma once
 
-#include "actors/http/api/catch_up/changed_chats.hpp"
-#include "actors/http/api/catch_up/ranked_chats.hpp"
-#include "actors/http/api/conversations/chat_filter.hpp"
-#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/chat/conversations/api/catch_up/changed_chats.hpp"
+#include "actors/chat/conversations/api/catch_up/ranked_chats.hpp"
+#include "actors/chat/conversations/api/chat_filter.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
 #include "actors/http/api/http_call.hpp"
 
 #include <optional>

@@ -1,4 +1,4 @@
-#include "actors/http/api/catch_up/cursor_keys.hpp"
+#include "actors/chat/conversations/api/catch_up/cursor_keys.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/catch_up/sealed_cursor.hpp"
+#include "actors/chat/conversations/api/catch_up/sealed_cursor.hpp"
 #include "actors/http/api/http_call.hpp"
 
 #include <optional>

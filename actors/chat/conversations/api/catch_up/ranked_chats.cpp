@@ -1,4 +1,4 @@
-#include "actors/http/api/catch_up/ranked_chats.hpp"
+#include "actors/chat/conversations/api/catch_up/ranked_chats.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/hash.hpp"

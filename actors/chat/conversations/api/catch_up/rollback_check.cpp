@@ -1,4 +1,4 @@
-#include "actors/http/api/catch_up/rollback_check.hpp"
+#include "actors/chat/conversations/api/catch_up/rollback_check.hpp"
 
 #include <random>
 #include <utility>

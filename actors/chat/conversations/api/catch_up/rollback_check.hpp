@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/catch_up/sync_cursor.hpp"
+#include "actors/chat/conversations/api/catch_up/sync_cursor.hpp"
 #include "actors/http/api/http_call.hpp"
 
 /// Detects that the data directory was replaced with an older copy, such as a

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/catch_up/sync_cursor.hpp"
-#include "messages/log/commands/command.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "actors/chat/conversations/api/catch_up/sync_cursor.hpp"
+#include "messages/catalog/command.hpp"
+#include "messages/catalog/look_up.hpp"
 
 #include <array>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "actors/http/api/catch_up/start_marks.hpp"
+#include "actors/chat/conversations/api/catch_up/start_marks.hpp"
 
 #include "messages/basics/little_endian.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/http/api/catch_up/sync_cursor.hpp"
+#include "actors/chat/conversations/api/catch_up/sync_cursor.hpp"
 
 #include "messages/basics/little_endian.hpp"
 #include "messages/log/entries/record.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/api/catch_up/start_marks.hpp"
-#include "messages/log/queries/catch_up_queries.hpp"
+#include "actors/chat/conversations/api/catch_up/start_marks.hpp"
+#include "messages/chat/conversations/catch_up_queries.hpp"
 #include "messages/log/state/content_epoch.hpp"
 
 #include <cstdint>

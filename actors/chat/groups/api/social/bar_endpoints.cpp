@@ -1,11 +1,11 @@
+#include "actors/chat/groups/api/social/line_writes.hpp"
+#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/social_reads.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/line_writes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/audience.hpp"
+#include "messages/policy/audience.hpp"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
-#include "actors/http/api/social/group_lines.hpp"
+#include "actors/chat/groups/api/social/group_lines.hpp"
 
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/users/group_line_type.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,11 +1,11 @@
-#include "actors/http/api/social/line_writes.hpp"
+#include "actors/chat/groups/api/social/line_writes.hpp"
 
-#include "actors/http/api/messages/outgoing.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/history/api/outgoing.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
-#include "messages/users/audience.hpp"
-#include "messages/users/group_line_type.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
+#include "messages/policy/audience.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/chat/groups/api/social/group_lines.hpp"
 #include "actors/http/api/http_call.hpp"
-#include "actors/http/api/social/group_lines.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 /// The changes of channels after which `client-api.group-lines-on` writes a
 /// line into a user group. The line follows the change, so a failure loses only

@@ -1,9 +1,9 @@
-#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/chat/groups/api/channel_requests.hpp"
+#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/notes.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
-#include "actors/node_api/groups/notes.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <string>

@@ -1,6 +1,6 @@
-#include "actors/http/api/social/skipped_users.hpp"
+#include "actors/chat/groups/api/social/skipped_users.hpp"
 
-#include "actors/node_api/groups/sanctions.hpp"
+#include "actors/chat/groups/sanctions.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -2,7 +2,7 @@
 
 #include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <span>
 #include <string>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "actors/http/api/blocks/block_requests.hpp"
-#include "actors/http/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/users/api/blocks/block_requests.hpp"
 #include "actors/http/api/steps.hpp"
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 
 #include <string>
 #include <string_view>

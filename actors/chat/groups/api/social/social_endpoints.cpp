@@ -1,5 +1,5 @@
+#include "actors/chat/groups/api/social/social_actions.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/social/social_actions.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <utility>

@@ -1,12 +1,12 @@
-#include "actors/http/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social/social_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/basics/visible_text.hpp"
+#include "messages/chat/groups/social_rules.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/users/read_rule.hpp"
-#include "messages/users/social_rules.hpp"
-#include "messages/wire/json_reader.hpp"
+#include "messages/text/visible_text.hpp"
+#include "messages/wire/json/json_reader.hpp"
 
 #include <algorithm>
 #include <iterator>

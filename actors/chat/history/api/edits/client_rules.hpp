@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/chat/history/api/edits/edit_requests.hpp"
 #include "actors/http/api/http_call.hpp"
 
 /// The rules for edits and recalls that users make themselves.

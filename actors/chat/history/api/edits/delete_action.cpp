@@ -1,11 +1,11 @@
-#include "actors/http/api/edits/client_rules.hpp"
-#include "actors/http/api/edits/deletion_list.hpp"
-#include "actors/http/api/edits/edit_actions.hpp"
+#include "actors/chat/history/api/edits/client_rules.hpp"
+#include "actors/chat/history/api/edits/deletion_list.hpp"
+#include "actors/chat/history/api/edits/edit_actions.hpp"
+#include "actors/chat/history/message_search.hpp"
+#include "actors/chat/threads/quote_removal.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/node_api/history/message_search.hpp"
-#include "actors/node_api/history/quote_removal.hpp"
-#include "messages/log/state/revision.hpp"
+#include "messages/chat/history/revision.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <spdlog/fmt/fmt.h>

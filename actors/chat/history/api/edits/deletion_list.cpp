@@ -1,6 +1,6 @@
-#include "actors/http/api/edits/deletion_list.hpp"
+#include "actors/chat/history/api/edits/deletion_list.hpp"
 
-#include "messages/log/state/revision.hpp"
+#include "messages/chat/history/revision.hpp"
 
 #include <set>
 

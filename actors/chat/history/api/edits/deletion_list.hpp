@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/chat/history/api/edits/edit_requests.hpp"
+#include "messages/chat/history/revision_commands.hpp"
 #include "messages/log/commands/command_parts.hpp"
-#include "messages/log/commands/revision_commands.hpp"
 
 #include <cstddef>
 #include <map>

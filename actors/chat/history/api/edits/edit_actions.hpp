@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/edits/edit_requests.hpp"
-#include "actors/http/api/edits/message_extras.hpp"
-#include "actors/http/api/edits/update_feed.hpp"
+#include "actors/chat/history/api/edits/edit_requests.hpp"
+#include "actors/chat/history/api/edits/message_extras.hpp"
+#include "actors/chat/history/api/edits/update_feed.hpp"
 #include "actors/http/api/steps.hpp"
 
 #include <string>

@@ -1,10 +1,10 @@
-#include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/chat/history/api/edits/edit_requests.hpp"
 
-#include "actors/http/api/json/message_json.hpp"
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
+#include "messages/chat/history/revision.hpp"
+#include "messages/chat/polls/poll.hpp"
 #include "messages/limits.hpp"
-#include "messages/log/state/revision.hpp"
-#include "messages/polls/poll.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/history/api/wanted_messages.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/http/api/messages/wanted_messages.hpp"
 #include "messages/log/state/content_epoch.hpp"
 #include "messages/pools/views.hpp"
 

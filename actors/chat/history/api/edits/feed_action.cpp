@@ -1,11 +1,11 @@
-#include "actors/http/api/client/visible_history.hpp"
+#include "actors/chat/history/api/edits/edit_actions.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
-#include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/users/audience.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/policy/audience.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <chrono>

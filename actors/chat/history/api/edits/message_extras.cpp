@@ -1,6 +1,6 @@
-#include "actors/http/api/edits/message_extras.hpp"
+#include "actors/chat/history/api/edits/message_extras.hpp"
 
-#include "actors/http/api/edits/update_feed.hpp"
+#include "actors/chat/history/api/edits/update_feed.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/log/queries/catch_up_queries.hpp"
-#include "messages/log/state/expiry.hpp"
+#include "messages/chat/conversations/catch_up_queries.hpp"
+#include "messages/chat/history/expiry.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
-#include "actors/http/api/edits/update_feed.hpp"
+#include "actors/chat/history/api/edits/update_feed.hpp"
 
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/system/numbers.hpp"

@@ -2,9 +2,9 @@
 
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/node_api/name_before.hpp"
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
+#include "messages/chat/history/expiry.hpp"
 #include "messages/log/state/content_epoch.hpp"
-#include "messages/log/state/expiry.hpp"
 
 #include <cstddef>
 #include <cstdint>

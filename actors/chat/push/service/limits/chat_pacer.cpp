@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/chat_pacer.hpp"
+#include "actors/chat/push/service/limits/chat_pacer.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/device_limits.hpp"
+#include "actors/chat/push/service/limits/device_limits.hpp"
 
 #include "messages/rate_limits.hpp"
 

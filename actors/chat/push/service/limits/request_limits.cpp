@@ -1,8 +1,8 @@
-#include "actors/services/push_notifications/request_limits.hpp"
+#include "actors/chat/push/service/limits/request_limits.hpp"
 
 #include "actors/basics/http_client/url.hpp"
-#include "messages/basics/text_encoding.hpp"
 #include "messages/memory_gate.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/push_job.hpp"
-#include "actors/services/push_notifications/push_work.hpp"
+#include "actors/chat/push/service/providers/push_job.hpp"
+#include "actors/chat/push/service/push_work.hpp"
 
 #include <map>
 

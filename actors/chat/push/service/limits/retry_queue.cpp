@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/retry_queue.hpp"
+#include "actors/chat/push/service/limits/retry_queue.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_work.hpp"
+#include "actors/chat/push/service/push_work.hpp"
 
 #include <functional>
 #include <list>

@@ -1,9 +1,9 @@
-#include "actors/services/push_notifications/providers/credentials.hpp"
+#include "actors/chat/push/service/providers/credentials.hpp"
 
 #include "actors/basics/json/json_tree.hpp"
-#include "actors/services/push_notifications/providers/response_table.hpp"
+#include "actors/chat/push/service/providers/response_table.hpp"
 #include "messages/system/numbers.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/basics/http_client/response.hpp"
-#include "actors/services/push_notifications/providers/provider_settings.hpp"
+#include "actors/chat/push/service/providers/provider_settings.hpp"
 
 #include <map>
 

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/providers/endpoint_rules.hpp"
+#include "actors/chat/push/service/providers/endpoint_rules.hpp"
 
 #include "actors/basics/net/trimmed.hpp"
 

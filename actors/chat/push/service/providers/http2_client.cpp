@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/providers/http2_client.hpp"
+#include "actors/chat/push/service/providers/http2_client.hpp"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
-#include "actors/services/push_notifications/providers/provider_settings.hpp"
+#include "actors/chat/push/service/providers/provider_settings.hpp"
 
 #include "actors/basics/json/json_tree.hpp"
-#include "messages/basics/text_encoding.hpp"
 #include "messages/system/files.hpp"
+#include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 
 #include "actors/basics/net/address_list.hpp"
 #include "actors/basics/net/tls_context.hpp"
-#include "actors/services/push_notifications/providers/endpoint_rules.hpp"
-#include "actors/services/push_notifications/providers/signing_key.hpp"
+#include "actors/chat/push/service/providers/endpoint_rules.hpp"
+#include "actors/chat/push/service/providers/signing_key.hpp"
 #include "messages/options.hpp"
 
 #include <functional>

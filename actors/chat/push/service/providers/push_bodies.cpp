@@ -1,7 +1,7 @@
-#include "actors/services/push_notifications/providers/push_bodies.hpp"
+#include "actors/chat/push/service/providers/push_bodies.hpp"
 
-#include "messages/basics/percent_encoding.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/text/percent_encoding.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
-#include "actors/services/push_notifications/providers/push_devices.hpp"
+#include "actors/chat/push/service/providers/push_devices.hpp"
 
 #include "actors/basics/http_client/url.hpp"
-#include "actors/services/push_notifications/providers/push_bodies.hpp"
-#include "messages/basics/text_encoding.hpp"
-#include "messages/wire/json_text.hpp"
+#include "actors/chat/push/service/providers/push_bodies.hpp"
+#include "messages/text/text_encoding.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 namespace jindou::actors::device_push::providers {
 

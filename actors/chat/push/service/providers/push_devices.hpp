@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/push_job.hpp"
-#include "messages/tables/push_tables.hpp"
+#include "actors/chat/push/service/providers/push_job.hpp"
+#include "messages/chat/push/push_tables.hpp"
 
 /// Says what follows from a registration for its pushes. Pure.
 namespace jindou::actors::device_push::providers {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/push_job.hpp"
+#include "actors/chat/push/service/providers/push_job.hpp"
 #include "messages/scheduling/busy_time.hpp"
 
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/basics/http_client/response.hpp"
-#include "actors/services/push_notifications/providers/push_job.hpp"
+#include "actors/chat/push/service/providers/push_job.hpp"
 
 /// Decides what follows from the response of a provider. Pure.
 namespace jindou::actors::device_push::providers {

@@ -1,11 +1,11 @@
-#include "actors/services/push_notifications/providers/signing_key.hpp"
+#include "actors/chat/push/service/providers/signing_key.hpp"
 
 #include "actors/basics/json/base64url.hpp"
 #include "actors/basics/json/json_tree.hpp"
 #include "actors/basics/net/pem_blocks.hpp"
 #include "actors/basics/net/trimmed.hpp"
-#include "messages/basics/hex.hpp"
 #include "messages/system/files.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <openssl/core_names.h>

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/providers/web_encryption.hpp"
+#include "actors/chat/push/service/providers/web_encryption.hpp"
 
 #include "messages/system/crypto.hpp"
 

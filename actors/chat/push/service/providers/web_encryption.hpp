@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/push_job.hpp"
-#include "actors/services/push_notifications/providers/signing_key.hpp"
+#include "actors/chat/push/service/providers/push_job.hpp"
+#include "actors/chat/push/service/providers/signing_key.hpp"
 
 /// The encryption of Web Push (RFC 8291). OpenSSL does all cryptography.
 namespace jindou::actors::device_push::providers {

@@ -1,8 +1,8 @@
-#include "actors/services/push_notifications/announcements.hpp"
+#include "actors/chat/push/service/receivers/announcements.hpp"
 
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/push/service/receivers/reply_receivers.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/services/push_notifications/reply_receivers.hpp"
 
 #include <algorithm>
 #include <array>

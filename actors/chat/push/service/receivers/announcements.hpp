@@ -1,14 +1,15 @@
 #pragma once
 
+#include "actors/chat/push/service/push_rules.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
 #include "messages/log/queries/log_page.hpp"
 
 #include <cstdint>
 #include <span>
 #include <vector>
 
-/// Turns the announcements of `messages/tables/alert_tables.hpp` into arrivals.
+/// Turns the announcements of `messages/chat/conversations/alert_tables.hpp`
+/// into arrivals.
 namespace jindou::actors::device_push {
 
 /// Says when an earlier period of alerts has covered a message, so that it is

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/large_mentions.hpp"
+#include "actors/chat/push/service/receivers/large_mentions.hpp"
 
 #include "messages/rate_limits.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_rules.hpp"
+#include "actors/chat/push/service/push_rules.hpp"
 
 #include <deque>
 #include <map>

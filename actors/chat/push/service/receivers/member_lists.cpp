@@ -1,7 +1,7 @@
-#include "actors/services/push_notifications/member_lists.hpp"
+#include "actors/chat/push/service/receivers/member_lists.hpp"
 
-#include "messages/users/read_rule.hpp"
-#include "messages/users/social_rules.hpp"
+#include "messages/chat/groups/social_rules.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <utility>
 #include <vector>

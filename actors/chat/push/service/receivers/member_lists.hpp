@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/chat/push/service/push_rules.hpp"
 #include "actors/services/log_feeds/receiver_lists.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
 
 #include <cstddef>
 #include <map>

@@ -1,7 +1,7 @@
-#include "actors/services/push_notifications/push_mentions.hpp"
+#include "actors/chat/push/service/receivers/push_mentions.hpp"
 
-#include "messages/reactions/mentions.hpp"
-#include "messages/threads/reply_claim.hpp"
+#include "messages/chat/conversations/mentions.hpp"
+#include "messages/chat/threads/reply_claim.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/recent_reads.hpp"
+#include "actors/chat/push/service/receivers/recent_reads.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/reply_receivers.hpp"
+#include "actors/chat/push/service/receivers/reply_receivers.hpp"
 
 #include <algorithm>
 #include <memory>

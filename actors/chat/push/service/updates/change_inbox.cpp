@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/updates/change_inbox.hpp"
+#include "actors/chat/push/service/updates/change_inbox.hpp"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/updates/shown_pushes.hpp"
+#include "actors/chat/push/service/updates/shown_pushes.hpp"
 
 #include <algorithm>
 #include <utility>

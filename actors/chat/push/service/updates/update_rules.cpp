@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/updates/update_rules.hpp"
+#include "actors/chat/push/service/updates/update_rules.hpp"
 
 #include <functional>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/services/push_notifications/providers/push_job.hpp"
-#include "actors/services/push_notifications/push_content.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
+#include "actors/chat/push/service/providers/push_job.hpp"
+#include "actors/chat/push/service/push_content.hpp"
+#include "actors/chat/push/service/push_rules.hpp"
 
 /// Decides what corrects a push that a device has accepted. Pure.
 namespace jindou::actors::device_push {

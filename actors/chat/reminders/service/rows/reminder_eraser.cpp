@@ -1,4 +1,4 @@
-#include "actors/services/reminders/reminder_eraser.hpp"
+#include "actors/chat/reminders/service/rows/reminder_eraser.hpp"
 
 #include <algorithm>
 

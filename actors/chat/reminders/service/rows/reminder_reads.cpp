@@ -1,13 +1,13 @@
-#include "actors/services/reminders/reminder_reads.hpp"
+#include "actors/chat/reminders/service/rows/reminder_reads.hpp"
 
-#include "actors/node_api/attention/unread.hpp"
-#include "actors/node_api/groups/social_reads.hpp"
+#include "actors/chat/conversations/unread.hpp"
+#include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/push/service/push_check.hpp"
+#include "actors/chat/push/service/push_content.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/services/push_notifications/push_check.hpp"
-#include "actors/services/push_notifications/push_content.hpp"
-#include "messages/log/state/stream_result.hpp"
-#include "messages/search/search_payload.hpp"
-#include "messages/users/read_rule.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/streams/stream_result.hpp"
+#include "messages/policy/read_rule.hpp"
 
 #include <algorithm>
 #include <map>

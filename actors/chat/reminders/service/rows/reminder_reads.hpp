@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/chat/reminders/service/chat_reminder.hpp"
+#include "actors/chat/reminders/service/known_replies.hpp"
+#include "actors/chat/reminders/service/reminder_body.hpp"
 #include "actors/node_api/node_call.hpp"
-#include "actors/services/reminders/chat_reminder.hpp"
-#include "actors/services/reminders/known_replies.hpp"
-#include "actors/services/reminders/reminder_body.hpp"
 
 namespace jindou::actors::reminders {
 

@@ -1,4 +1,4 @@
-#include "actors/services/reminders/row_sweep.hpp"
+#include "actors/chat/reminders/service/rows/row_sweep.hpp"
 
 #include <algorithm>
 #include <utility>

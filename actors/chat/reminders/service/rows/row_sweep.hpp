@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/chat/reminders/service/reminder_services.hpp"
 #include "actors/services/log_feeds/backoff.hpp"
-#include "actors/services/reminders/reminder_services.hpp"
-#include "messages/reminders/fetch_reminder_page.hpp"
+#include "messages/chat/reminders/fetch_reminder_page.hpp"
 
 #include <functional>
 #include <map>

@@ -1,7 +1,7 @@
-#include "actors/http/api/blocks/block_requests.hpp"
+#include "actors/chat/users/api/blocks/block_requests.hpp"
 
+#include "actors/chat/groups/api/social/social_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/social/social_requests.hpp"
 
 namespace jindou::actors::http {
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/log/commands/privacy_commands.hpp"
-#include "messages/tables/privacy_tables.hpp"
+#include "messages/chat/users/privacy_commands.hpp"
+#include "messages/chat/users/privacy_tables.hpp"
 
 #include <cstddef>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "actors/http/api/blocks/blocked_users.hpp"
+#include "actors/chat/users/api/blocks/blocked_users.hpp"
 
 #include "actors/node_api/reads.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/http_call.hpp"
-#include "messages/reactions/reaction_queries.hpp"
+#include "messages/chat/reactions/reaction_queries.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,15 +1,15 @@
-#include "actors/http/api/blocks/invitations.hpp"
+#include "actors/chat/users/api/blocks/invitations.hpp"
 
+#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/presence/service/presence_store.hpp"
 #include "actors/http/api/daily_limit.hpp"
-#include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
-#include "actors/services/watching/presence_store.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/rate_limits.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/exempt_users.hpp"
 
 #include <utility>
 

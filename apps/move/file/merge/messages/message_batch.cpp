@@ -1,4 +1,4 @@
-#include "apps/move/file/merge/message_batch.hpp"
+#include "apps/move/file/merge/messages/message_batch.hpp"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "apps/move/file/merge/message_changes.hpp"
+#include "apps/move/file/merge/messages/message_changes.hpp"
 
 #include <array>
 #include <map>

@@ -1,10 +1,10 @@
-#include "apps/move/file/merge/message_form.hpp"
+#include "apps/move/file/merge/messages/message_form.hpp"
 
 #include "apps/move/file/merge/file_copier.hpp"
 #include "apps/move/file/stream_content.hpp"
-#include "messages/users/group_line_type.hpp"
+#include "messages/chat/groups/group_line_type.hpp"
 #include "messages/wire/base64.hpp"
-#include "messages/wire/json_text.hpp"
+#include "messages/wire/json/json_text.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,7 +1,7 @@
-#include "apps/move/file/merge/message_writer.hpp"
+#include "apps/move/file/merge/messages/message_writer.hpp"
 
-#include "apps/move/file/merge/message_batch.hpp"
-#include "apps/move/file/merge/message_changes.hpp"
+#include "apps/move/file/merge/messages/message_batch.hpp"
+#include "apps/move/file/merge/messages/message_changes.hpp"
 #include "apps/move/file/merge/reader_writer.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,8 +1,8 @@
 #include "actors/basics/moderation/send_rules.hpp"
 #include "actors/basics/moderation/word_list.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/groups/social_rules.hpp"
 #include "messages/policy/number_ranges.hpp"
-#include "messages/users/social_rules.hpp"
 
 #include <gtest/gtest.h>
 

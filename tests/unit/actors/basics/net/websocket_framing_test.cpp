@@ -1,4 +1,4 @@
-#include "actors/basics/net/websocket_framing.hpp"
+#include "actors/basics/net/websocket/websocket_framing.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "actors/http/api/catch_up/changed_chats.hpp"
-#include "actors/http/api/catch_up/sync_cursor.hpp"
+#include "actors/chat/conversations/api/catch_up/changed_chats.hpp"
+#include "actors/chat/conversations/api/catch_up/sync_cursor.hpp"
 
 #include <gtest/gtest.h>
 

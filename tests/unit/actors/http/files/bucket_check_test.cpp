@@ -1,4 +1,4 @@
-#include "actors/http/api/files/bucket_check.hpp"
+#include "actors/chat/files/api/bucket_check.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
-#include "actors/http/api/files/file_addresses.hpp"
-#include "actors/http/server/transfers/disk_files.hpp"
-#include "actors/http/server/transfers/file_folder.hpp"
+#include "actors/chat/files/api/file_addresses.hpp"
+#include "actors/chat/files/transfers/disk_files.hpp"
+#include "actors/chat/files/transfers/file_folder.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 

@@ -1,8 +1,8 @@
+#include "actors/chat/files/api/file_addresses.hpp"
+#include "actors/chat/files/api/file_requests.hpp"
 #include "actors/http/api/demo/demo_page.hpp"
-#include "actors/http/api/files/file_addresses.hpp"
-#include "actors/http/api/files/file_requests.hpp"
 #include "messages/basics/bucket_url.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/http/api/files/s3_client.hpp"
+#include "actors/buckets/s3_client.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
-#include "actors/http/api/files/file_addresses.hpp"
+#include "actors/chat/files/api/file_addresses.hpp"
+#include "actors/chat/files/transfers/byte_range.hpp"
+#include "actors/chat/files/transfers/transfer_address.hpp"
+#include "actors/chat/files/transfers/transfer_rules.hpp"
 #include "actors/http/server/query.hpp"
-#include "actors/http/server/transfers/byte_range.hpp"
-#include "actors/http/server/transfers/transfer_address.hpp"
-#include "actors/http/server/transfers/transfer_rules.hpp"
 
 #include <gtest/gtest.h>
 

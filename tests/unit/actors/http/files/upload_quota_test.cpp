@@ -1,5 +1,5 @@
-#include "actors/http/api/files/upload_quota.hpp"
-#include "actors/http/server/transfers/unfinished_uploads.hpp"
+#include "actors/chat/files/api/upload_quota.hpp"
+#include "actors/chat/files/transfers/unfinished_uploads.hpp"
 #include "tests/support/managed_files.hpp"
 
 #include <gtest/gtest.h>

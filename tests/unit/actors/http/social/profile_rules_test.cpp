@@ -1,6 +1,6 @@
-#include "actors/http/api/social/profile_rules.hpp"
+#include "actors/chat/users/api/profile_rules.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 #include "actors/basics/recording/upload_history.hpp"
 #include "actors/basics/recording/user_history.hpp"
-#include "actors/inspection/alerts/file_alerts.hpp"
-#include "actors/inspection/files/file_tables.hpp"
+#include "actors/chat/files/inspection/file_alerts.hpp"
+#include "actors/chat/files/inspection/file_tables.hpp"
 #include "actors/inspection/port/merged_table.hpp"
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <gtest/gtest.h>
 

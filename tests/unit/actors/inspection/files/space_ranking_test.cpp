@@ -1,5 +1,5 @@
-#include "actors/inspection/files/space_ranking.hpp"
-#include "messages/files/file_keys.hpp"
+#include "actors/chat/files/inspection/space_ranking.hpp"
+#include "messages/chat/files/file_keys.hpp"
 
 #include <gtest/gtest.h>
 

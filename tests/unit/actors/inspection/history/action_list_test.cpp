@@ -1,5 +1,5 @@
 #include "actors/inspection/history/action_list.hpp"
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/chat/groups/api/channel_requests.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/metrics/counter.hpp"

@@ -1,5 +1,5 @@
-#include "actors/pools/channel/channel_lists.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/pools/channel/members/channel_lists.hpp"
+#include "messages/catalog/command.hpp"
 #include "tests/support/recording_session.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/pools/channel/conversation_opener.hpp"
+#include "actors/pools/channel/members/conversation_opener.hpp"
 #include "tests/unit/actors/pools/channel/proposal_log.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/pools/channel/channel_fixture.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/pools/channel/list_change.hpp"
+#include "actors/pools/channel/members/list_change.hpp"
 #include "tests/unit/actors/pools/channel/proposal_log.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
-#include "actors/pools/channel/list_effects.hpp"
+#include "actors/pools/channel/members/list_effects.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <gtest/gtest.h>
 

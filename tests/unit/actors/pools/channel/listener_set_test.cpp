@@ -1,4 +1,4 @@
-#include "actors/pools/channel/listener_set.hpp"
+#include "actors/pools/channel/delivery/listener_set.hpp"
 #include "tests/support/recording_session.hpp"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/pools/proposals.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
-#include "actors/pools/channel/push_items.hpp"
-#include "actors/pools/channel/push_relay.hpp"
-#include "actors/pools/channel/sender_order.hpp"
-#include "messages/log/commands/command.hpp"
+#include "actors/pools/channel/delivery/push_items.hpp"
+#include "actors/pools/channel/delivery/push_relay.hpp"
+#include "actors/pools/channel/intake/sender_order.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <gtest/gtest.h>

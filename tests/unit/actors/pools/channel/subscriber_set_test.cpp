@@ -1,4 +1,4 @@
-#include "actors/pools/channel/subscriber_set.hpp"
+#include "actors/pools/channel/members/subscriber_set.hpp"
 #include "tests/support/seed.hpp"
 
 #include <gtest/gtest.h>

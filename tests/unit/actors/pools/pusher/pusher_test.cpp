@@ -2,7 +2,7 @@
 #include "actors/pools/pusher/lost_push.hpp"
 #include "actors/pools/pusher/pusher.hpp"
 #include "actors/sessions/session_table.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/recording_session.hpp"

@@ -1,5 +1,5 @@
 #include "actors/pools/pusher/round_writer.hpp"
-#include "messages/log/commands/command.hpp"
+#include "messages/catalog/command.hpp"
 #include "tests/support/recording_session.hpp"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 #include "actors/basics/rate_limits/declared_rate.hpp"
 // Tests the options that protect the mobile SDKs from other users' messages.
 
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/pools/user/user_fixture.hpp"

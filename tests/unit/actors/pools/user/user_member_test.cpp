@@ -1,6 +1,6 @@
 #include "actors/sessions/presence/member_sessions.hpp"
+#include "messages/chat/users/logout.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/users/logout.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/pools/user/user_fixture.hpp"
 

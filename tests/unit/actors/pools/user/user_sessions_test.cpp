@@ -1,6 +1,6 @@
 // Several sessions of one uid: who ends whom, and what is pushed again.
 
-#include "messages/log/queries/look_up.hpp"
+#include "messages/catalog/look_up.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/pools/user/user_fixture.hpp"

@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/arrival_queue.hpp"
+#include "actors/chat/push/service/arrival_queue.hpp"
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 
 #include <gtest/gtest.h>

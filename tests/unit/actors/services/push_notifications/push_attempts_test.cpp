@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/push_attempts.hpp"
+#include "actors/chat/push/service/push_attempts.hpp"
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "messages/users/erasure_job.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "tests/unit/actors/services/push_notifications/push_feed_world.hpp"
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/push_notifications/push_feed.hpp"
+#include "actors/chat/push/service/push_feed.hpp"
 #include "messages/wire/frame.hpp"
 #include "tests/unit/actors/webhooks/feed_world.hpp"
 

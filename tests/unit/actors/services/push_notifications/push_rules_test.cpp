@@ -1,6 +1,6 @@
-#include "actors/services/push_notifications/push_content.hpp"
-#include "actors/services/push_notifications/push_mentions.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
+#include "actors/chat/push/service/push_content.hpp"
+#include "actors/chat/push/service/push_rules.hpp"
+#include "actors/chat/push/service/receivers/push_mentions.hpp"
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 
 #include <gtest/gtest.h>

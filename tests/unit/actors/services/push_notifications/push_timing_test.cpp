@@ -1,10 +1,10 @@
-#include "actors/services/push_notifications/chat_pacer.hpp"
-#include "actors/services/push_notifications/device_limits.hpp"
-#include "actors/services/push_notifications/large_mentions.hpp"
-#include "actors/services/push_notifications/push_stats.hpp"
-#include "actors/services/push_notifications/recent_reads.hpp"
-#include "actors/services/push_notifications/retry_queue.hpp"
-#include "actors/services/push_notifications/waiting_streams.hpp"
+#include "actors/chat/push/service/limits/chat_pacer.hpp"
+#include "actors/chat/push/service/limits/device_limits.hpp"
+#include "actors/chat/push/service/limits/retry_queue.hpp"
+#include "actors/chat/push/service/push_stats.hpp"
+#include "actors/chat/push/service/receivers/large_mentions.hpp"
+#include "actors/chat/push/service/receivers/recent_reads.hpp"
+#include "actors/chat/push/service/waiting_streams.hpp"
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 
 #include <gtest/gtest.h>

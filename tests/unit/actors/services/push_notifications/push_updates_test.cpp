@@ -1,6 +1,6 @@
-#include "actors/services/push_notifications/updates/change_inbox.hpp"
-#include "actors/services/push_notifications/updates/shown_pushes.hpp"
-#include "actors/services/push_notifications/updates/update_rules.hpp"
+#include "actors/chat/push/service/updates/change_inbox.hpp"
+#include "actors/chat/push/service/updates/shown_pushes.hpp"
+#include "actors/chat/push/service/updates/update_rules.hpp"
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "actors/services/push_notifications/providers/response_table.hpp"
-#include "actors/services/push_notifications/request_limits.hpp"
+#include "actors/chat/push/service/limits/request_limits.hpp"
+#include "actors/chat/push/service/providers/response_table.hpp"
 
 #include <gtest/gtest.h>
 

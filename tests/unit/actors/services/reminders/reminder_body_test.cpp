@@ -1,4 +1,4 @@
-#include "actors/services/reminders/reminder_body.hpp"
+#include "actors/chat/reminders/service/reminder_body.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>

@@ -1,5 +1,5 @@
-#include "actors/services/reminders/reminder_eraser.hpp"
-#include "actors/services/reminders/user_reminders.hpp"
+#include "actors/chat/reminders/service/rows/reminder_eraser.hpp"
+#include "actors/chat/reminders/service/user_reminders.hpp"
 #include "messages/wire/frame.hpp"
 #include "tests/unit/actors/services/reminders/reminder_world.hpp"
 

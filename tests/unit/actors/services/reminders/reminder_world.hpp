@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/reminders/reminder_feed.hpp"
+#include "actors/chat/reminders/service/reminder_feed.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "tests/unit/actors/webhooks/feed_world.hpp"
 

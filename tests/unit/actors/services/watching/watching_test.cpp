@@ -1,7 +1,7 @@
 // Tests the timing and the privacy rule of presence, with a simulated clock.
 
-#include "actors/services/watching/presence_model.hpp"
-#include "actors/services/watching/watch_inlet.hpp"
+#include "actors/chat/presence/service/presence_model.hpp"
+#include "actors/chat/presence/service/watch_inlet.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/rate_limits.hpp"
 

@@ -4,7 +4,7 @@
 #include "actors/sessions/jwt/failure_limit.hpp"
 #include "actors/sessions/jwt/profile_claims.hpp"
 #include "actors/sessions/jwt/token.hpp"
-#include "messages/users/revocation.hpp"
+#include "messages/chat/users/revocation.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "storage/backup/base/awaited_uploads.hpp"
+#include "storage/backup/base/folders/awaited_uploads.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

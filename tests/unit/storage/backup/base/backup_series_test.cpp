@@ -1,6 +1,6 @@
 #include "storage/backup/base/backup_series.hpp"
 #include "storage/backup/base/secret_copies.hpp"
-#include "storage/sqlite.hpp"
+#include "storage/sqlite/sqlite.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 #include "storage/backup/base/backup_contents.hpp"
-#include "storage/backup/base/file_backup.hpp"
-#include "storage/backup/base/file_check.hpp"
+#include "storage/backup/base/folders/file_backup.hpp"
+#include "storage/backup/base/folders/file_check.hpp"
 #include "storage/backup/restore/file_restore.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,5 +1,5 @@
-#include "messages/log/commands/command.hpp"
-#include "storage/backup/base/file_folder.hpp"
+#include "messages/catalog/command.hpp"
+#include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/log/log_keeper.hpp"
 #include "storage/backup/log/log_pruning.hpp"
 #include "storage/backup/log/segment_reader.hpp"

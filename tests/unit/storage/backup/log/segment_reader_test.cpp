@@ -1,4 +1,4 @@
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "storage/backup/log/segment_reader.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/temp_folder.hpp"

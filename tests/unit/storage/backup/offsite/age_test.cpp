@@ -1,5 +1,5 @@
-#include "messages/basics/text_encoding.hpp"
 #include "messages/system/crypto.hpp"
+#include "messages/text/text_encoding.hpp"
 #include "storage/backup/offsite/age/age_stream.hpp"
 #include "storage/backup/offsite/age/primitives.hpp"
 #include "storage/backup/offsite/format/object_codec.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/files/file_keys.hpp"
+#include "messages/chat/files/file_keys.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/backup/offsite/offsite_source.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"

@@ -1,6 +1,6 @@
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/erasure_job.hpp"
 #include "storage/backup/restore/later_changes.hpp"
 #include "tests/support/entry_maker.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/backup/restore/local_source.hpp"
+#include "storage/backup/restore/sources/local_source.hpp"
 #include "tests/support/logged_store.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "storage/backup/restore/source_comparison.hpp"
-#include "storage/backup/restore/span_choice.hpp"
+#include "storage/backup/restore/sources/source_comparison.hpp"
+#include "storage/backup/restore/sources/span_choice.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 #include "messages/system/time.hpp"
 #include "storage/backup/restore/descent.hpp"
 #include "storage/backup/restore/restore_report.hpp"
-#include "storage/backup/restore/span_choice.hpp"
+#include "storage/backup/restore/sources/span_choice.hpp"
 #include "tests/support/entry_maker.hpp"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 #include "actors/basics/json/base64url.hpp"
-#include "actors/services/push_notifications/providers/credentials.hpp"
+#include "actors/chat/push/service/providers/credentials.hpp"
 #include "actors/sessions/jwt/keys.hpp"
-#include "messages/basics/hex.hpp"
+#include "messages/text/hex.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <gtest/gtest.h>

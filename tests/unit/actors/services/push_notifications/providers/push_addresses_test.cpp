@@ -1,5 +1,5 @@
 #include "actors/basics/net/public_addresses.hpp"
-#include "actors/services/push_notifications/providers/endpoint_rules.hpp"
+#include "actors/chat/push/service/providers/endpoint_rules.hpp"
 #include "messages/options.hpp"
 
 #include <boost/asio/ip/tcp.hpp>

@@ -1,6 +1,6 @@
 #include "actors/basics/json/json_tree.hpp"
-#include "actors/services/push_notifications/providers/push_bodies.hpp"
-#include "actors/services/push_notifications/providers/push_devices.hpp"
+#include "actors/chat/push/service/providers/push_bodies.hpp"
+#include "actors/chat/push/service/providers/push_devices.hpp"
 
 #include <gtest/gtest.h>
 

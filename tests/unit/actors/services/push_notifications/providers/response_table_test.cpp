@@ -1,4 +1,4 @@
-#include "actors/services/push_notifications/providers/response_table.hpp"
+#include "actors/chat/push/service/providers/response_table.hpp"
 
 #include <gtest/gtest.h>
 

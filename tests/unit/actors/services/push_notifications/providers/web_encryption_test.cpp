@@ -1,5 +1,5 @@
 #include "actors/basics/json/base64url.hpp"
-#include "actors/services/push_notifications/providers/web_encryption.hpp"
+#include "actors/chat/push/service/providers/web_encryption.hpp"
 
 #include <gtest/gtest.h>
 
