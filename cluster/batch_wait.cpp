@@ -14,7 +14,7 @@ namespace {
 bool begins_with_message(const propose& x) {
   return x.block && x.block->size() >= record::head_bytes
          && command::op{record::peek(*x.block).op}
-              == command::op::append_message;
+              == command::append_message::declared.code;
 }
 
 } // namespace

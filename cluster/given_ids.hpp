@@ -19,7 +19,7 @@ namespace jindou::cluster {
 inline message_id given_id(byte_span rec) {
   auto body = record::body_of(rec);
   if (record::peek(rec).op
-        != static_cast<std::uint8_t>(command::op::append_message)
+        != static_cast<std::uint8_t>(command::append_message::declared.code)
       || body.size() < sizeof(message_id))
     return 0;
   auto decoded = command::decode(rec);

@@ -87,7 +87,8 @@ void hosted_replica::append(const mutable_block& block,
     h.proposal = built.proposal;
     // Use the current time only if the proposer has not set a time.
     h.time = built.time == 0 ? wall : built.time;
-    if (h.op == static_cast<std::uint8_t>(command::op::append_message))
+    if (h.op
+        == static_cast<std::uint8_t>(command::append_message::declared.code))
       h.log_time = covering(h.log_time, stamp_id(rec, ids, wall));
     ++h.index;
     record::stamp(rec, h);
@@ -137,9 +138,9 @@ hosted_replica::apply_request(raft::apply_range range) {
     const auto& rec = core.entry_at(i).bytes;
     res->items.push_back({rec, position_of(i)});
     const command::op op{record::peek(rec.span()).op};
-    if (op == command::op::control_put)
+    if (op == command::control_put::declared.code)
       window = window_in(rec.span()).value_or(window);
-    if (op == command::op::log_trim)
+    if (op == command::log_trim::declared.code)
       trimmed_ = std::max(trimmed_, std::min(trim_target_in(rec.span()), i));
     if (core.entry_at(i).kind == raft::entry_kind::feature_level)
       level = std::max(level, level_in(rec.span()).value_or(level));

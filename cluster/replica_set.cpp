@@ -46,7 +46,7 @@ bool is_essential(const propose& what) {
   std::size_t start = 0;
   return !what.for_message && std::ranges::all_of(what.ends, [&](auto end) {
     const auto rec = byte_span{*what.block}.subspan(std::exchange(start, end));
-    return command::is_essential(command::op{record::peek(rec).op});
+    return command::traits_of(command::op{record::peek(rec).op}).is_essential;
   });
 }
 

@@ -148,7 +148,7 @@ constexpr auto readers_of(std::type_identity<std::variant<Commands...>>) {
   return std::array{&read_body<Commands>...};
 }
 
-/// In the order of `op`.
+/// In the order of the codes.
 constexpr auto body_readers = readers_of(std::type_identity<any::variant>{});
 
 bool is_command(byte_span rec) {
@@ -192,7 +192,8 @@ std::uint64_t payload_checksum(std::string_view payload) {
 
 result<append_message> decode_append(byte_span rec) {
   if (!is_command(rec)
-      || record::peek(rec).op != static_cast<std::uint8_t>(op::append_message))
+      || record::peek(rec).op
+           != static_cast<std::uint8_t>(append_message::declared.code))
     return errc::corrupt;
   return read_append(rec);
 }

@@ -5,6 +5,8 @@
 #include "messages/chat/conversations/inbox_mark_row.hpp"
 #include "messages/chat/conversations/kept_unread_row.hpp"
 #include "messages/chat/conversations/line_run_row.hpp"
+#include "messages/chat/conversations/mention_tables.hpp"
+#include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/files/file_tables.hpp"
 #include "messages/chat/files/forwarded_file_row.hpp"
 #include "messages/chat/files/upload_row.hpp"
@@ -37,6 +39,7 @@
 #include "messages/chat/threads/thread_tables.hpp"
 #include "messages/chat/users/back_end_extra_row.hpp"
 #include "messages/chat/users/privacy_tables.hpp"
+#include "messages/chat/users/profile_row.hpp"
 #include "messages/tables/declaration.hpp"
 #include "messages/tables/pending_change_row.hpp"
 

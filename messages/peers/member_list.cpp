@@ -115,7 +115,7 @@ byte_vector record_of(const member_list& x) {
 }
 
 member_list_ptr member_list_in(byte_span rec) {
-  if (command::op{record::peek(rec).op} != command::op::control_put)
+  if (command::op{record::peek(rec).op} != command::control_put::declared.code)
     return nullptr;
   auto x = command::decode(rec);
   const auto* put = x ? std::get_if<command::control_put>(&*x) : nullptr;

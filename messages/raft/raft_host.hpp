@@ -50,7 +50,7 @@ using propose_ptr = std::shared_ptr<propose>;
 /// What the disk of a node has space for.
 enum class disk_state : std::uint8_t {
   ample,
-  /// Only for `command::essential_ops`.
+  /// Only for commands that are declared as essential.
   low,
   /// Only for the writes that Raft cannot avoid, which use the reserve file.
   exhausted,

@@ -28,7 +28,7 @@ std::optional<feature_level> decode_target_level(byte_span value) {
 }
 
 std::optional<feature_level> target_level_in(byte_span rec) {
-  if (command::op{record::peek(rec).op} != command::op::control_put)
+  if (command::op{record::peek(rec).op} != command::control_put::declared.code)
     return std::nullopt;
   auto x = command::decode(rec);
   const auto* put = x ? std::get_if<command::control_put>(&*x) : nullptr;

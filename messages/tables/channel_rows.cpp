@@ -22,11 +22,10 @@ std::optional<channel_key> caching_channel(std::uint8_t id, byte_span columns) {
 
 std::optional<channel_key> channel_of_cached_rows(byte_span entry) {
   const auto head = record::peek(entry);
-  using command::op;
-  const op code{head.op};
+  using namespace command;
   if (head.kind != record::kind::command
-      || (code != op::table_put && code != op::table_drop && code != op::bar_put
-          && code != op::sanctions_keep))
+      || !is_one_of<table_put, table_drop, bar_put, sanctions_keep>(
+        op{head.op}))
     return std::nullopt;
   const auto decoded = command::decode(entry);
   if (!decoded)

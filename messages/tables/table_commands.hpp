@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/bytes.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 
@@ -22,6 +23,15 @@ struct table_put {
   /// All columns, in the format of `keyed::encode_values`.
   byte_vector row;
 
+  // Its rule also trims the log if it replaces a user's text.
+  static constexpr traits declared{
+    .code = op{25},
+    .level = 3,
+    .erased = erased::if_rejected,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.number(x.table).number(x.kept).value(x.row);
   }
@@ -36,6 +46,14 @@ struct table_drop {
   std::uint8_t table = 0;
   /// At least the columns of the owner, in the same format.
   byte_vector prefix;
+
+  static constexpr traits declared{
+    .code = op{26},
+    .level = 3,
+    .erased = erased::always,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.number(x.table).value(x.prefix);

@@ -17,14 +17,12 @@ namespace {
 /// The commands of everyday chat. They remove nothing, unless their rule asks
 /// for a trim of the log or moves the deletion mark.
 bool is_routine(const record::head& head) {
-  using enum command::op;
-  constexpr std::array all{
-    append_message,    marks_put,          reaction_put,    conversation_put,
-    conversation_read, conversations_open, contacts_charge, pending_put,
-    pending_drop,      control_put,        table_put,       reminders_put,
-    vote_put};
+  using namespace command;
   return head.kind == record::kind::command
-         && std::ranges::find(all, command::op{head.op}) != all.end();
+         && is_one_of<append_message, marks_put, reaction_put, conversation_put,
+                      conversation_read, conversations_open, contacts_charge,
+                      pending_put, pending_drop, control_put, table_put,
+                      reminders_put, vote_put>(op{head.op});
 }
 
 } // namespace

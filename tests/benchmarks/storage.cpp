@@ -69,7 +69,8 @@ private:
     for (auto& r : start.replicas) {
       auto& end = ends_[r.row.group].head;
       end.kind = record::kind::command;
-      end.op = static_cast<std::uint8_t>(command::op::append_message);
+      end.op
+        = static_cast<std::uint8_t>(command::append_message::declared.code);
       end.group = r.row.group;
       end.index = r.cut.applied;
       end.term = 1;

@@ -29,8 +29,6 @@ const std::vector<size_exception> function_exceptions{
   {"actors/services/service_table.hpp", "one table has a row for each service"},
   {"messages/basics/errc.cpp",
    "one switch names all errors; -Wswitch completes it"},
-  {"messages/catalog/command_traits.hpp",
-   "one table has a row for each command"},
   {"messages/pools/event.cpp",
    "one switch names all events; -Wswitch completes it"},
   {"messages/wire/reason.hpp", "one switch gives each error its reason code"},

@@ -3,6 +3,7 @@
 #include "actors/basics/moderation/word_list.hpp"
 #include "actors/sessions/jwt/claims.hpp"
 #include "messages/chat/groups/commands/social_commands.hpp"
+#include "messages/chat/users/profile_commands.hpp"
 #include "messages/tables/table_commands.hpp"
 
 #include <optional>

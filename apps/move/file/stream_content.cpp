@@ -5,6 +5,7 @@
 #include "messages/chat/imports/imported.hpp"
 #include "messages/chat/reactions/emoji.hpp"
 #include "messages/chat/reactions/reaction_tables.hpp"
+#include "messages/chat/users/profile_row.hpp"
 #include "messages/text/visible_text.hpp"
 #include "messages/wire/json/json_text.hpp"
 

@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/log/commands/command_parts.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 #include <string>
@@ -27,6 +28,13 @@ struct conversation_put {
   message_seq deleted_at = 0;
   conversation_put::mode how = mode::if_missing;
 
+  static constexpr traits declared{
+    .code = op{9},
+    .level = 1,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.name(x.uid).channel(x.channel).up_to(x.kind, conversation_kind::command);
     f.number(x.read_to).number(x.deleted_at).up_to(x.how, mode::raise_existing);
@@ -39,6 +47,14 @@ struct conversation_put {
 struct conversation_drop {
   std::string uid;
   channel_key channel;
+
+  static constexpr traits declared{
+    .code = op{10},
+    .level = 1,
+    .notifies = notifies::user,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.name(x.uid).channel(x.channel);
@@ -57,6 +73,13 @@ struct conversations_open {
   message_seq read_to = 0;
   std::vector<std::string> uids;
 
+  static constexpr traits declared{
+    .code = op{12},
+    .level = 1,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).up_to(x.kind, conversation_kind::command);
     f.number(x.read_to).names(x.uids);
@@ -73,6 +96,12 @@ struct conversation_read {
   message_seq first = 1;
   message_seq last = 0;
 
+  static constexpr traits declared{
+    .code = op{13},
+    .level = 1,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     f.name(x.uid).channel(x.channel).number(x.first).number(x.last);
   }
@@ -86,6 +115,13 @@ struct conversation_read {
 struct conversations_drop {
   channel_key channel;
   std::vector<std::string> uids;
+
+  static constexpr traits declared{
+    .code = op{14},
+    .level = 1,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).names(x.uids);

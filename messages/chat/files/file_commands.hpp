@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/chat/files/file_tables.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -27,6 +28,12 @@ struct hold_put {
   bool is_tracked = true;
   bool is_upload = false;
 
+  static constexpr traits declared{
+    .code = op{53},
+    .level = 5,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     keyed::hold_id::fields(x.id, f);
     f.number(x.size).name(x.added_by).flag(x.is_tracked).flag(x.is_upload);
@@ -47,6 +54,13 @@ struct holds_revoke {
   /// If it is not empty, only the files that the user with this hash has
   /// uploaded or brought to the holder are revoked.
   std::string only_from = {};
+
+  static constexpr traits declared{
+    .code = op{54},
+    .level = 5,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.items(x.ids, holds_per_command_max).flag(x.is_erasure).name(x.only_from);
@@ -90,6 +104,13 @@ struct swept_hold {
 struct holds_sweep {
   std::vector<swept_hold> holds = {};
 
+  static constexpr traits declared{
+    .code = op{55},
+    .level = 5,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.items(x.holds, holds_per_command_max);
   }
@@ -112,6 +133,13 @@ struct uses_recount {
   bool is_from_back_end = false;
   /// The `managed_key_list_of` its payload.
   std::string keys = {};
+
+  static constexpr traits declared{
+    .code = op{62},
+    .level = 6,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.number(x.chan_no).number(x.seq).number(x.version).name(x.sender);

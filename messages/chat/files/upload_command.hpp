@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/log/commands/traits.hpp"
+
 #include <cstdint>
 #include <string>
 
@@ -15,6 +17,12 @@ struct upload_charge {
   std::uint64_t bytes_max = 0;
   std::uint64_t uploads_max = 0;
 
+  static constexpr traits declared{
+    .code = op{34},
+    .level = 3,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     f.name(x.uid).number(x.bytes).number(x.bytes_max).number(x.uploads_max);
   }
@@ -29,6 +37,12 @@ struct upload_refund {
   /// Units: days since 1970, in UTC.
   std::uint64_t day = 0;
   std::uint64_t bytes = 0;
+
+  static constexpr traits declared{
+    .code = op{61},
+    .level = 6,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.name(x.uid).number(x.day).number(x.bytes);

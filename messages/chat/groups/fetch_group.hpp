@@ -4,6 +4,7 @@
 #include "messages/basics/reply.hpp"
 #include "messages/chat/groups/social_rules.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/users/profile_row.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/social_rules.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/chat/history/revision.hpp"

@@ -5,6 +5,8 @@
 #include "messages/chat/groups/commands/social_commands.hpp"
 #include "messages/chat/groups/tables/group_tables.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/users/profile_commands.hpp"
+#include "messages/chat/users/profile_row.hpp"
 #include "messages/policy/sanctions.hpp"
 
 #include <cstdint>

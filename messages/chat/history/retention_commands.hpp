@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 #include <string>
@@ -20,6 +21,14 @@ struct messages_hide {
   /// `policy_value`.
   std::string policy;
 
+  static constexpr traits declared{
+    .code = op{16},
+    .level = 1,
+    .notifies = notifies::revision,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.to).name(x.policy);
   }
@@ -38,6 +47,13 @@ struct messages_remove {
   /// The `client_msg_no` of each removed message that is streamed.
   std::vector<std::string> streamed;
 
+  static constexpr traits declared{
+    .code = op{17},
+    .level = 1,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.number(x.chan_no).number(x.to).names(x.streamed);
   }
@@ -54,6 +70,14 @@ struct message_expire {
   /// The message's `client_msg_no`. It is set only if the message is streamed.
   std::string client_msg_no;
 
+  static constexpr traits declared{
+    .code = op{18},
+    .level = 1,
+    .notifies = notifies::revision,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.number(x.chan_no).number(x.seq).number(x.index).number(x.message_id);
     f.name(x.client_msg_no);
@@ -68,6 +92,13 @@ struct message_expire {
 /// Shape: `to` is at most `trimmed_entries_max` beyond the previous trim.
 struct log_trim {
   std::uint64_t to = 0;
+
+  static constexpr traits declared{
+    .code = op{19},
+    .level = 1,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.number(x.to);

@@ -2,6 +2,7 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -9,7 +10,7 @@
 #include <string>
 #include <vector>
 
-/// The commands that edit and delete messages and that erase users. All of
+/// The commands that edit and delete messages. All of
 /// them need feature level 2. They carry every fact that `apply` needs, because
 /// the row of a message can be corrupt or already erased on one replica alone.
 /// `revision.hpp` builds them from stored messages.
@@ -33,6 +34,14 @@ struct message_edit {
   std::uint64_t payload_digest = 0;
   /// The whole message with its new payload, as a record of `append_message`.
   byte_vector message;
+
+  static constexpr traits declared{
+    .code = op{20},
+    .level = 2,
+    .notifies = notifies::revision,
+    .erased = erased::always,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.seq).number(x.entry).number(x.time);
@@ -107,59 +116,21 @@ struct messages_delete {
   /// administrator's own messages.
   std::optional<change_author> by = {};
 
+  static constexpr traits declared{
+    .code = op{21},
+    .level = 2,
+    .notifies = notifies::revision,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).items(x.messages, messages_max);
     f.trailing_flag(x.by_user, x.by);
   }
 
   bool operator==(const messages_delete&) const = default;
-};
-
-/// Removes a user from the allow list of a channel, unless that would leave the
-/// list empty. An empty allow list restricts nobody.
-struct allowed_drop {
-  channel_key channel;
-  std::string uid;
-
-  static void fields(auto& x, auto& f) {
-    f.channel(x.channel).name(x.uid);
-  }
-
-  bool operator==(const allowed_drop&) const = default;
-};
-
-/// Deletes the record and the devices of a user.
-struct user_drop {
-  std::string uid;
-
-  static void fields(auto& x, auto& f) {
-    f.name(x.uid);
-  }
-
-  bool operator==(const user_drop&) const = default;
-};
-
-/// Deletes the record of which message a user sent last to a channel.
-struct sender_drop {
-  channel_key channel;
-  std::string uid;
-
-  static void fields(auto& x, auto& f) {
-    f.channel(x.channel).name(x.uid);
-  }
-
-  bool operator==(const sender_drop&) const = default;
-};
-
-/// Deletes a value that `control_put` has stored.
-struct control_drop {
-  std::string name;
-
-  static void fields(auto& x, auto& f) {
-    f.name(x.name);
-  }
-
-  bool operator==(const control_drop&) const = default;
 };
 
 } // namespace jindou::command

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <vector>
@@ -18,6 +19,12 @@ struct import_extend {
   struct message {
     message_seq seq = 0;
     message_id id = 0;
+
+    static constexpr traits declared{
+      .code = op{83},
+      .level = 10,
+      .revokes = revokes::no,
+    };
 
     static void fields(auto& x, auto& f) {
       f.number(x.seq).number(x.id);

@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/chat/invites/invite_tables.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <string>
 
@@ -20,6 +21,12 @@ struct invite_put {
   std::uint64_t expires_at = 0;
   bool needs_approval = false;
 
+  static constexpr traits declared{
+    .code = op{84},
+    .level = 10,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).name(x.secret).name(x.tenant);
     f.number(x.expires_at).flag(x.needs_approval);
@@ -34,6 +41,13 @@ struct invite_drop {
   channel_key channel;
   std::string by;
   std::string secret;
+
+  static constexpr traits declared{
+    .code = op{85},
+    .level = 10,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).name(x.secret);
@@ -50,6 +64,13 @@ struct invite_join {
   std::string uid;
   std::string secret;
 
+  static constexpr traits declared{
+    .code = op{86},
+    .level = 10,
+    .notifies = notifies::channel,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.uid).name(x.secret);
   }
@@ -63,6 +84,12 @@ struct join_request_put {
   channel_key channel;
   std::string uid;
   std::string secret;
+
+  static constexpr traits declared{
+    .code = op{87},
+    .level = 10,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.uid).name(x.secret);
@@ -79,6 +106,13 @@ struct join_request_end {
   std::string by;
   std::string uid;
   bool approved = false;
+
+  static constexpr traits declared{
+    .code = op{88},
+    .level = 10,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).name(x.uid).flag(x.approved);

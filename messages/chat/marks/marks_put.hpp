@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -47,6 +48,13 @@ struct marks_put {
 
   std::vector<receipt_mark> receipts = {};
   std::vector<conversation_mark> conversations = {};
+
+  // Its rule asks for a trim now and then, to save disk space.
+  static constexpr traits declared{
+    .code = op{35},
+    .level = 3,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.items(x.receipts, marks_max).items(x.conversations, marks_max);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 #include <string>
@@ -24,6 +25,13 @@ struct vote_put {
   /// group.
   bool by_user = false;
 
+  static constexpr traits declared{
+    .code = op{89},
+    .level = 10,
+    .erased = erased::if_rejected,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.seq).name(x.uid).number(x.choice);
     f.flag(x.by_user);
@@ -39,6 +47,12 @@ struct poll_close {
   message_seq seq = 0;
   /// As in `vote_put`.
   bool by_user = false;
+
+  static constexpr traits declared{
+    .code = op{90},
+    .level = 10,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.seq).flag(x.by_user);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/chat/push/push_tables.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 #include <string>
@@ -15,6 +16,14 @@ namespace jindou::command {
 struct push_put {
   keyed::push_registration_row row;
 
+  // Its rule also trims the log if it replaces a text or a name.
+  static constexpr traits declared{
+    .code = op{50},
+    .level = 4,
+    .erased = erased::if_rejected,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     keyed::push_registration_row::fields(x.row, f);
   }
@@ -26,6 +35,13 @@ struct push_put {
 struct push_options_put {
   keyed::push_registration_row row;
   keyed::push_options options = {};
+
+  static constexpr traits declared{
+    .code = op{60},
+    .level = 5,
+    .erased = erased::if_rejected,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     keyed::push_registration_row::fields(x.row, f);
@@ -39,6 +55,14 @@ struct push_options_put {
 /// Makes a user the owner of a token, in the Raft group of the token.
 struct push_claim {
   keyed::push_owner_row row;
+
+  // Its rule also trims the log if it replaces a text or a name.
+  static constexpr traits declared{
+    .code = op{51},
+    .level = 4,
+    .erased = erased::if_rejected,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     keyed::push_owner_row::fields(x.row, f);
@@ -55,6 +79,14 @@ struct push_drop {
   std::string uid;
   /// Units: ms since 1970.
   std::uint64_t until = 0;
+
+  static constexpr traits declared{
+    .code = op{52},
+    .level = 4,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.name(x.id).name(x.uid).number(x.until);

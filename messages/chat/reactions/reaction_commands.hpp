@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <string>
 
@@ -24,6 +25,13 @@ struct reaction_put {
   /// group. It needs feature level 7.
   bool by_user = false;
 
+  static constexpr traits declared{
+    .code = op{36},
+    .level = 3,
+    .erased = erased::if_rejected,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.seq).number(x.message_id);
     f.name(x.uid).name(x.emoji).trailing_flag(x.by_user);
@@ -38,6 +46,14 @@ struct reaction_drop {
   channel_key channel;
   message_seq seq = 0;
   std::string uid;
+
+  static constexpr traits declared{
+    .code = op{37},
+    .level = 3,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.seq).name(x.uid);

@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/chat/conversations/mention_tables.hpp"
 #include "messages/chat/polls/poll_tables.hpp"
 #include "messages/chat/reactions/reaction_tables.hpp"
 #include "messages/log/queries/data_owner.hpp"

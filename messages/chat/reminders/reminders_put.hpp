@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/chat/reminders/reminder_tables.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <vector>
@@ -17,6 +18,12 @@ struct reminders_put {
 
   std::vector<keyed::reminder_row> rows;
   bool ignores_versions = false;
+
+  static constexpr traits declared{
+    .code = op{65},
+    .level = 6,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.items(x.rows, rows_max).flag(x.ignores_versions);

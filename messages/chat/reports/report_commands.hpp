@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/chat/reports/evidence_tables.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -27,6 +28,13 @@ struct report_put {
   message_seq seq = 0;
   std::vector<keyed::report_part_row> parts = {};
 
+  static constexpr traits declared{
+    .code = op{43},
+    .level = 4,
+    .erased = erased::always,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     f.name(x.id).name(x.reporter).up_to(x.kind, report_kind::group);
     f.up_to(x.reason, report_reason::blocked).name(x.note);
@@ -46,6 +54,13 @@ struct report_file {
   std::uint32_t filing = 1;
   std::vector<keyed::report_copy_row> copies = {};
 
+  static constexpr traits declared{
+    .code = op{56},
+    .level = 5,
+    .erased = erased::always,
+    .revokes = revokes::no,
+  };
+
   static void fields(auto& x, auto& f) {
     report_put::fields(x.report, f);
     f.number(x.filing).items(x.copies, report_put::parts_max);
@@ -60,6 +75,14 @@ struct report_file {
 struct report_erase {
   std::string id;
   std::string uid;
+
+  static constexpr traits declared{
+    .code = op{57},
+    .level = 5,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.name(x.id).name(x.uid);
@@ -78,6 +101,14 @@ struct report_close {
   report_actions actions = 0;
   std::string note = {};
 
+  static constexpr traits declared{
+    .code = op{44},
+    .level = 4,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.name(x.id).number(x.actions).name(x.note);
   }
@@ -91,6 +122,14 @@ struct report_expire {
   std::string id;
   /// Units: ms since 1970.
   std::uint64_t time = 0;
+
+  static constexpr traits declared{
+    .code = op{45},
+    .level = 4,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.name(x.id).number(x.time);

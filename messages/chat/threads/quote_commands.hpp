@@ -2,6 +2,7 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 
@@ -16,6 +17,13 @@ struct quote_put {
   message_seq parent_seq = 0;
   message_seq seq = 0;
   message_id parent_id = 0;
+
+  static constexpr traits declared{
+    .code = op{81},
+    .level = 10,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.parent_seq).number(x.seq).number(x.parent_id);
@@ -39,6 +47,15 @@ struct quote_drop {
   /// The copy, as a record of `append_message`. It is empty if the message is
   /// gone, or has no such quote.
   byte_vector message = {};
+
+  // Its rule trims the log if the entry holds a message.
+  static constexpr traits declared{
+    .code = op{82},
+    .level = 10,
+    .notifies = notifies::revision,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.parent_seq).number(x.seq).number(x.entry);

@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/chat/groups/commands/social_commands.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 #include <string>
@@ -24,6 +25,14 @@ struct block_put {
     return {channel_type::person, uid};
   }
 
+  static constexpr traits declared{
+    .code = op{41},
+    .level = 4,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.name(x.uid).name(x.target).flag(x.blocked).number(x.entries_max);
   }
@@ -38,6 +47,12 @@ struct contacts_charge {
   std::string uid;
   std::vector<std::string> peers;
   std::uint32_t contacts_max = 0;
+
+  static constexpr traits declared{
+    .code = op{42},
+    .level = 4,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.name(x.uid).names(x.peers, group_members_max).number(x.contacts_max);
@@ -55,6 +70,12 @@ struct invitations_charge {
   channel_key group;
   std::vector<std::string> peers;
   std::uint32_t groups_max = 0;
+
+  static constexpr traits declared{
+    .code = op{59},
+    .level = 5,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.name(x.uid).channel(x.group);

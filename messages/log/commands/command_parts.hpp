@@ -6,6 +6,7 @@
 #include "messages/basics/press_verdict.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/chat/streams/message_event.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 #include <string_view>
@@ -150,6 +151,14 @@ struct reply_link {
 /// The encoder writes `channel_id` only if `chan_no` is 0. A record in
 /// `record::former_format` lacks `stream_len`, `sent_id_len` and their strings.
 struct append_message {
+  // Whom a message notifies depends on its flags. The applier decides that.
+  static constexpr traits declared{
+    .code = op{1},
+    .level = 1,
+    .erased = erased::if_rejected,
+    .revokes = revokes::no,
+  };
+
   jindou::message_id message_id = 0;
   std::uint32_t chan_no = 0;
   std::uint32_t expire = 0;

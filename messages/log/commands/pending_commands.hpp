@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 #include "messages/tables/pending_change_row.hpp"
 
 #include <cstdint>
@@ -16,6 +17,13 @@ struct pending_put {
   std::string uid;
   keyed::pending_check check = keyed::pending_check::unlisted;
 
+  static constexpr traits declared{
+    .code = op{39},
+    .level = 4,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.uid);
     f.up_to(x.check, keyed::pending_check::mute_copied);
@@ -28,6 +36,13 @@ struct pending_put {
 struct pending_drop {
   std::uint64_t first = 0;
   std::uint64_t last = 0;
+
+  static constexpr traits declared{
+    .code = op{40},
+    .level = 4,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.number(x.first).number(x.last);

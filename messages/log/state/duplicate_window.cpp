@@ -29,7 +29,7 @@ byte_vector record_of(const duplicate_window& x) {
 }
 
 std::optional<duplicate_window> window_in(byte_span rec) {
-  if (command::op{record::peek(rec).op} != command::op::control_put)
+  if (command::op{record::peek(rec).op} != command::control_put::declared.code)
     return std::nullopt;
   auto x = command::decode(rec);
   const auto* put = x ? std::get_if<command::control_put>(&*x) : nullptr;

@@ -75,7 +75,7 @@ result<std::vector<replica_checkpoint>> read_checkpoints(connection& db) {
 
 bool is_message_record(const record::head& x) {
   return x.kind == record::kind::command
-         && command::op{x.op} == command::op::append_message;
+         && command::op{x.op} == command::append_message::declared.code;
 }
 
 result<std::uint64_t> estimate_messages(connection& db) {
@@ -105,13 +105,12 @@ result<bool> has_user_data(connection& db) {
   statement entries{db, "SELECT rec FROM log ORDER BY pos DESC LIMIT ?"};
   if (done && !res)
     done = entries.bind(log_rows_per_search_step).each([&] {
-      using enum command::op;
-      constexpr std::array writes{append_message, channel_put, members_add,
-                                  user_put, device_put};
+      using namespace command;
       const auto head = record::read(entries.blob(0));
       res = res
             || (head && head->kind == record::kind::command
-                && std::ranges::count(writes, command::op{head->op}) != 0);
+                && is_one_of<append_message, channel_put, members_add, user_put,
+                             device_put>(op{head->op}));
     });
   if (!done)
     return done.error();

@@ -13,11 +13,11 @@ namespace {
 
 /// Most entries are of other commands, and need not be decoded.
 bool may_be_later_change(const record::head& x) {
-  using enum command::op;
   const command::op code{x.op};
   return x.kind == record::kind::command
          && (command::traits_of(code).revokes == command::revokes::yes
-             || code == messages_delete || code == group_add);
+             || command::is_one_of<command::messages_delete,
+                                   command::group_add>(code));
 }
 
 } // namespace

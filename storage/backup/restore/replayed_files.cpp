@@ -17,13 +17,14 @@ history_reader log_after_base(const replayed_backup& x) {
   return {{x.order.log_dir, x.base.log.history}, x.base.log.segment};
 }
 
-/// Calls `f` for each command with this code, and with its time of arrival.
+/// Calls `f` for each `Command`, and with its time of arrival.
 template <class Command>
-void each_logged(const batch& in, command::op code, const auto& f) {
+void each_logged(const batch& in, const auto& f) {
   for (const auto& run : in.runs)
     for (const auto& rec : run.records) {
       const auto head = record::peek(rec.span());
-      if (head.kind != record::kind::command || command::op{head.op} != code)
+      if (head.kind != record::kind::command
+          || command::op{head.op} != Command::declared.code)
         continue;
       if (const auto x = command::decode(rec.span()))
         f(std::get<Command>(*x), run.time_ms);
@@ -93,12 +94,11 @@ public:
 
 private:
   void note_uploads(const batch& in) {
-    each_logged<command::hold_put>(
-      in, command::op::hold_put, [this](const auto& x, auto time_ms) {
-        if (x.is_upload && time_ms <= from_.order.until_ms
-            && !is_in_base(x.id.key))
-          awaited_.add(x.id.key, x.size);
-      });
+    each_logged<command::hold_put>(in, [this](const auto& x, auto time_ms) {
+      if (x.is_upload && time_ms <= from_.order.until_ms
+          && !is_in_base(x.id.key))
+        awaited_.add(x.id.key, x.size);
+    });
   }
 
   /// The log can begin before the end of the base.
@@ -162,7 +162,7 @@ result<std::uint64_t> count_deleted_files(const replayed_backup& from) {
   };
   auto log = log_after_base(from);
   for (auto next = log.next(); res && next && *next; next = log.next())
-    each_logged<command::holds_sweep>(**next, command::op::holds_sweep, count);
+    each_logged<command::holds_sweep>(**next, count);
   return res;
 }
 

@@ -304,8 +304,8 @@ constexpr bool is_collected
 
 template <class... Commands>
 consteval bool collects_all_that_revoke(const std::variant<Commands...>*) {
-  const auto* row = command::all_traits.data();
-  return (((row++)->revokes == command::revokes::no || is_collected<Commands>)
+  return ((Commands::declared.revokes == command::revokes::no
+           || is_collected<Commands>)
           && ...);
 }
 

@@ -1,6 +1,7 @@
 #include "storage/chat/conversations/apply_inbox_marks.hpp"
 
 #include "messages/chat/conversations/inbox_marks.hpp"
+#include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 
 namespace jindou::storage {

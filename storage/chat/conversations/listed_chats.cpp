@@ -1,5 +1,6 @@
 #include "storage/chat/conversations/listed_chats.hpp"
 
+#include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 
 namespace jindou::storage {

@@ -31,12 +31,12 @@ result<void> release_row(state& in, channel& of, message_seq seq) {
 
 /// Gives the record of a revision the header of its original message.
 void stamp_revision(revision_row& x, group_id group, std::uint64_t time) {
-  record::stamp(x.record,
-                {.group = group,
-                 .kind = record::kind::command,
-                 .op = static_cast<std::uint8_t>(command::op::append_message),
-                 .index = x.entry,
-                 .time = time});
+  record::stamp(x.record, {.group = group,
+                           .kind = record::kind::command,
+                           .op = static_cast<std::uint8_t>(
+                             command::append_message::declared.code),
+                           .index = x.entry,
+                           .time = time});
 }
 
 byte_vector tombstone_record(const channel_row& of,

@@ -167,7 +167,8 @@ index_task<bool> index_updater::follow_revisions(group_id group) {
 void index_updater::entry_effects::add(group_id group, const raft::entry& x) {
   auto head = record::peek(x.bytes.span());
   if (head.kind != record::kind::command
-      || head.op == static_cast<std::uint8_t>(command::op::append_message))
+      || head.op
+           == static_cast<std::uint8_t>(command::append_message::declared.code))
     return;
   auto any = command::decode(x.bytes.span());
   if (!any)

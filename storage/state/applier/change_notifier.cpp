@@ -106,8 +106,8 @@ bool change_notifier::due_before_next(const apply_progress& x) {
     return false;
   // Only an erasure names notes. `send_lists` must not overtake it.
   const auto last = op_in(items[x.next() - 1]);
-  return !changes_channel(last) || last == command::op::group_erase
-         || last == command::op::group_erase_end;
+  return !changes_channel(last) || last == command::group_erase::declared.code
+         || last == command::group_erase_end::declared.code;
 }
 
 void change_notifier::send_lists(channel_key to,
@@ -137,7 +137,8 @@ void change_notifier::note(const apply_progress& x) const {
     return;
   auto& item = x.order()->items[x.next() - 1];
   auto op = op_in(item);
-  const auto reacts = op == command::op::reaction_put && !result.duplicate;
+  const auto reacts
+    = op == command::reaction_put::declared.code && !result.duplicate;
   if (x.order()->group != 0 && !changes_channel(op) && !reacts
       && notified_by(op) != notifies::user)
     return;

@@ -109,12 +109,11 @@ bool is_outdated_put(state& of, const command::any& x) {
 
 void preview_entry(state& of, group_id group, byte_span entry,
                    apply_observer& to) {
-  using command::op;
   auto head = record::peek(entry);
   if (head.kind != record::kind::command)
     return;
-  auto code = static_cast<op>(head.op);
-  if (code == op::append_message)
+  auto code = static_cast<command::op>(head.op);
+  if (code == command::append_message::declared.code)
     return to.before_message(group, head.index);
   if (command::traits_of(code).notifies != command::notifies::channel)
     return;

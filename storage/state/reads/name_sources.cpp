@@ -2,6 +2,7 @@
 
 #include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/chat/presence/last_seen_row.hpp"
+#include "messages/chat/users/profile_row.hpp"
 
 namespace jindou::storage {
 

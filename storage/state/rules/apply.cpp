@@ -138,7 +138,8 @@ result<applied> applying::run(byte_span rec) {
       return x.error();
     return res_;
   };
-  if (head_.op == static_cast<std::uint8_t>(command::op::append_message)) {
+  if (head_.op
+      == static_cast<std::uint8_t>(command::append_message::declared.code)) {
     auto x = command::decode_append(rec);
     const auto stored = x ? on(*x) : refuse(x.error());
     return finish(stored && stored_seq_ != 0
@@ -202,9 +203,9 @@ void note(cut_row& mark, const record::head& head, applied x) {
   // Only the notices need these, and the digests of release 0.11.0 lack them.
   if (head.kind == record::kind::command) {
     const auto code = command::op{head.op};
-    if (code == command::op::messages_hide)
+    if (code == command::messages_hide::declared.code)
       x.chan_no = x.seq = 0;
-    else if (code == command::op::message_expire)
+    else if (code == command::message_expire::declared.code)
       x.chan_no = 0;
   }
   mark.digest = digest(mark.digest, head, x);

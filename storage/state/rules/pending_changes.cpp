@@ -1,6 +1,7 @@
 #include "storage/state/rules/pending_changes.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/tables/group_tables.hpp"
 #include "messages/chat/groups/tables/sanction_tables.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"

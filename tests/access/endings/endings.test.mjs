@@ -32,10 +32,10 @@ const rounds = Object.keys(steps).length;
 const restarts = { 9: 'kill', 18: 'stop' };
 
 test('the model knows each log command and each kind of message', () => {
-  const namesIn = (file, pattern) => readFileSync(join(repository, 'messages/log/commands', file), 'utf8').match(pattern);
+  const namesIn = (file, pattern) => readFileSync(join(repository, 'messages', file), 'utf8').match(pattern);
   const payloads = description.components.schemas.StandardPayload.oneOf.map((x) => x.$ref.split('/').at(-1));
-  for (const [known, all] of [[commands, namesIn('command_traits.hpp', /(?<=\{op::)\w+(?=, \d)/g)],
-    [kinds, [...payloads, ...namesIn('command_parts.hpp', /(?<=constexpr std::uint16_t )\w+(?= = \d)/g)]]]) {
+  for (const [known, all] of [[commands, namesIn('catalog/command.hpp', /(?<=std::variant<[^>]*)\w+(?=[^<]*> \{)/g)],
+    [kinds, [...payloads, ...namesIn('log/commands/command_parts.hpp', /(?<=constexpr std::uint16_t )\w+(?= = \d)/g)]]]) {
     assert.deepEqual(Object.values({ ...known.steps, ...known.others }).flat().sort(), all.sort());
     assert.deepEqual(Object.keys(known.steps).filter((x) => !(x in { ...contents, ...steps, eraseGroup, setUp: true })), []);
   }

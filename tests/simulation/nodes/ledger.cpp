@@ -157,10 +157,11 @@ void ledger::applied(byte_span record, const command::applied& result) {
   if (auto list = member_list_in(record))
     return listed(*list, result.error);
   auto what = command::decode(record);
-  require(what
-            && (result.error == errc::none
-                || command::op_of(*what) == command::op::message_edit),
-          "V7: the log has what was proposed");
+  require(
+    what
+      && (result.error == errc::none
+          || command::op_of(*what) == command::message_edit::declared.code),
+    "V7: the log has what was proposed");
   if (auto message = std::get_if<command::append_message>(&*what)) {
     auto& x = carried_out(std::stoul(std::string{message->topic}), result);
     stored(messages_[x.message], result, head);

@@ -90,7 +90,8 @@ TEST_F(batch_wait_test, ends_at_a_large_batch) {
 TEST_F(batch_wait_test, passes_another_command_at_once_and_keeps_the_order) {
   make_active(8);
   EXPECT_EQ(send(1), 0U);
-  aut.add(1, test::proposal(1, 9, {"x"}, command::op::members_add), now);
+  aut.add(1, test::proposal(1, 9, {"x"}, command::members_add::declared.code),
+          now);
   const auto all = aut.take_due(now);
   ASSERT_EQ(all.size(), 2U);
   EXPECT_EQ(all[1]->request, 9U);

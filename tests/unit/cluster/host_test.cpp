@@ -78,7 +78,7 @@ protected:
 
 TEST_F(host_test, proposes_a_command_only_after_the_entry_of_its_level) {
   make_ready(aut);
-  propose(aut, proposal(1, 1, {"a"}, command::op::message_edit));
+  propose(aut, proposal(1, 1, {"a"}, command::message_edit::declared.code));
   EXPECT_EQ(last_answer(aut), errc::needs_upgrade);
   answers.clear();
   host_limits limits;
@@ -118,14 +118,15 @@ TEST_F(host_test, refuses_proposals_while_the_store_takes_nothing_new) {
 TEST_F(host_test, low_disk_space_stopped_bans_and_removals) {
   make_ready(aut);
   aut.disk_space(disk_state::low);
-  propose(aut, proposal(1, 1, {"a"}, command::op::messages_remove));
+  propose(aut, proposal(1, 1, {"a"}, command::messages_remove::declared.code));
   EXPECT_EQ(settle(aut).size(), 1u);
-  auto opening = proposal(1, 2, {"a"}, command::op::conversations_open);
+  auto opening
+    = proposal(1, 2, {"a"}, command::conversations_open::declared.code);
   opening->for_message = true;
   propose(aut, opening);
   EXPECT_EQ(last_answer(aut), errc::disk_full);
   aut.disk_space(disk_state::exhausted);
-  propose(aut, proposal(1, 3, {"a"}, command::op::messages_remove));
+  propose(aut, proposal(1, 3, {"a"}, command::messages_remove::declared.code));
   EXPECT_EQ(last_answer(aut), errc::disk_full);
 }
 

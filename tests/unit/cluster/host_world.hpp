@@ -17,7 +17,8 @@ namespace jindou::test {
 /// them except for kind and op.
 inline propose_ptr proposal(group_id group, std::uint64_t request,
                             const std::vector<std::string>& bodies,
-                            command::op code = command::op::append_message) {
+                            command::op code
+                            = command::append_message::declared.code) {
   auto res = std::make_shared<propose>();
   res->group = group;
   res->request = request;

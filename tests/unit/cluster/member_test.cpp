@@ -272,7 +272,7 @@ TEST_F(member_test, rejects_proposals_if_no_majority_has_disk_space) {
 }
 
 TEST_F(member_test, commits_a_removal_if_no_majority_has_disk_space) {
-  constexpr auto removal = command::op::messages_remove;
+  constexpr auto removal = command::messages_remove::declared.code;
   world[1].host->disk_space(disk_state::low);
   world.run(500);
   auto spared = world.propose(1, 2, {"a"}, removal);

@@ -51,7 +51,7 @@ member_list_ptr apply_record(model_member& x, group_id group,
   if (auto list = member_list_in(rec.span()))
     return list->version == x.list_version + 1 && ++x.list_version ? list
                                                                    : nullptr;
-  if (h.op != static_cast<std::uint8_t>(command::op::control_put)
+  if (h.op != static_cast<std::uint8_t>(command::control_put::declared.code)
       || window_in(rec.span()))
     x.carried_out[group].push_back(rec);
   return nullptr;

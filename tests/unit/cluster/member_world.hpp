@@ -133,7 +133,7 @@ public:
   /// process it.
   outcome propose(node_id at, group_id group,
                   const std::vector<std::string>& bodies,
-                  command::op code = command::op::append_message,
+                  command::op code = command::append_message::declared.code,
                   write_deadline deadline = no_write_deadline);
   outcome await(node_id at, std::vector<group_id> groups, bool until_visible);
   outcome transfer(node_id at, group_id group, node_id to);

@@ -88,7 +88,7 @@ TEST_F(target_level_test, proposes_no_new_command_before_finalizing) {
   for (node_id at : {1U, 2U})
     EXPECT_EQ(propose(at, test::newest_op), errc::needs_upgrade);
   EXPECT_EQ(world[2].host->core_of(1)->last(), last);
-  EXPECT_EQ(propose(1, command::op::message_edit), errc::none);
+  EXPECT_EQ(propose(1, command::message_edit::declared.code), errc::none);
   ASSERT_EQ(world.change(1, {finalize}), "");
   EXPECT_EQ(propose(1, test::newest_op), errc::unavailable);
   world.run(200);

@@ -24,7 +24,7 @@ protected:
     command::encode(command::log_trim{to}, rec);
     const auto body = byte_span{rec}.subspan(record::head_bytes);
     const auto done = world.propose(1, 1, {std::string{as_text(body)}},
-                                    command::op::log_trim);
+                                    command::log_trim::declared.code);
     world.run(500);
     ASSERT_EQ(*done, errc::none);
     world[1].trimmed = world[2].trimmed = to;

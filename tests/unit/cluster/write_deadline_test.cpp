@@ -14,7 +14,7 @@ class write_deadline_test : public ::testing::Test {
 protected:
   /// Proposes `body` at node `at`, with a deadline `ms` from now.
   auto write(node_id at, const std::string& body, std::int64_t ms) {
-    return world.propose(at, 0, {body}, command::op::append_message,
+    return world.propose(at, 0, {body}, command::append_message::declared.code,
                          world.now() + ms);
   }
 

@@ -268,14 +268,17 @@ TEST(command_test, reads_every_command_of_a_former_record) {
 
 TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::append_message{}),
-            command::op::append_message);
-  EXPECT_EQ(command::op_of(command::members_add{}), command::op::members_add);
-  EXPECT_EQ(command::op_of(command::control_put{}), command::op::control_put);
+            command::append_message::declared.code);
+  EXPECT_EQ(command::op_of(command::members_add{}),
+            command::members_add::declared.code);
+  EXPECT_EQ(command::op_of(command::control_put{}),
+            command::control_put::declared.code);
   EXPECT_EQ(command::op_of(command::conversations_open{}),
-            command::op::conversations_open);
+            command::conversations_open::declared.code);
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
-            command::op::conversations_drop);
-  EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
+            command::conversations_drop::declared.code);
+  EXPECT_EQ(command::op_of(command::event_put{}),
+            command::event_put::declared.code);
   EXPECT_EQ(command::op_count, 92U);
 }
 

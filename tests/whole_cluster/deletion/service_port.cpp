@@ -22,7 +22,8 @@ command::any spoiled_command(defect how, command::any x) {
     ++hide->to;
   if (how == defect::retention_hides_nothing && is_policy)
     return nothing;
-  if (how == defect::retention_keeps_the_log && op_of(x) == op::log_trim)
+  if (how == defect::retention_keeps_the_log
+      && op_of(x) == log_trim::declared.code)
     return nothing;
   if (const auto* left = std::get_if<sender_drop>(&x);
       how == defect::erasure_purges_groups && left != nullptr)
@@ -30,7 +31,8 @@ command::any spoiled_command(defect how, command::any x) {
   if (auto* removal = std::get_if<members_remove>(&x);
       how == defect::erasure_takes_another_user && removal != nullptr)
     removal->uids.emplace_back("ben");
-  if (how == defect::repairs_add_nothing && op_of(x) == op::conversation_put)
+  if (how == defect::repairs_add_nothing
+      && op_of(x) == conversation_put::declared.code)
     return nothing;
   return x;
 }

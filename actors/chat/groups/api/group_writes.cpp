@@ -67,7 +67,7 @@ waiting<result<group_state>> with_successor(http_call& call, channel_key group,
 /// The channel actor writes the parts of a long list without a pause.
 std::size_t steps_of_one_order(std::span<const command::any> steps) {
   const auto code = command::op_of(steps.front());
-  if (code != command::op::members_add && code != command::op::members_remove)
+  if (!command::is_one_of<command::members_add, command::members_remove>(code))
     return 1;
   const auto is_other
     = [code](const command::any& x) { return command::op_of(x) != code; };

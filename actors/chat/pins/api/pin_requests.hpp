@@ -3,6 +3,7 @@
 #include "actors/chat/history/api/brief_form.hpp"
 #include "actors/http/api/json/json_body.hpp"
 #include "messages/chat/conversations/inbox_commands.hpp"
+#include "messages/chat/pins/pin_commands.hpp"
 
 #include <string>
 

@@ -4,6 +4,8 @@
 #include "messages/chat/groups/commands/social_commands.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/chat/presence/presence_queries.hpp"
+#include "messages/chat/users/profile_commands.hpp"
+#include "messages/chat/users/profile_row.hpp"
 
 #include <optional>
 

@@ -3,6 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/users/profile_row.hpp"
 
 #include <deque>
 #include <map>

@@ -252,7 +252,7 @@ retention_runner::carry_out(group_id in,
   for (std::size_t i = 0; i < all.size(); ++i) {
     if ((*done)[i].error != errc::none)
       co_return (*done)[i].error;
-    if (command::op_of(all[i]) != command::op::messages_hide)
+    if (command::op_of(all[i]) != command::messages_hide::declared.code)
       options_.counters->add(counter::messages_removed, (*done)[i].changed);
   }
   co_return result<void>{};

@@ -3,6 +3,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/chat/groups/commands/social_commands.hpp"
 #include "messages/chat/groups/tables/group_tables.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -18,6 +19,13 @@ namespace jindou::command {
 struct group_join {
   channel_key channel;
   std::string uid;
+
+  static constexpr traits declared{
+    .code = op{46},
+    .level = 4,
+    .notifies = notifies::channel,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.uid);
@@ -40,6 +48,14 @@ struct group_silence {
   std::string uid;
   bool silenced = false;
 
+  static constexpr traits declared{
+    .code = op{47},
+    .level = 4,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).name(x.uid).flag(x.silenced);
   }
@@ -57,6 +73,14 @@ struct group_settings {
   /// Returns the `channel_flags` after this command.
   std::uint32_t applied_to(std::uint32_t flags) const;
 
+  static constexpr traits declared{
+    .code = op{48},
+    .level = 4,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).maybe(x.read_only).maybe(x.open);
   }
@@ -70,6 +94,13 @@ struct group_settings {
 struct group_rules_put {
   channel_key channel;
   keyed::chosen_rules rules;
+
+  static constexpr traits declared{
+    .code = op{66},
+    .level = 6,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.rules.on).number(x.rules.off);
@@ -89,6 +120,14 @@ struct group_freeze {
   /// Returns the `channel_flags` after this command.
   std::uint32_t applied_to(std::uint32_t flags) const;
 
+  static constexpr traits declared{
+    .code = op{70},
+    .level = 7,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).flag(x.frozen);
   }
@@ -105,6 +144,14 @@ struct finality_put {
 
   /// Returns the `channel_flags` after this command.
   std::uint32_t applied_to(std::uint32_t flags) const;
+
+  static constexpr traits declared{
+    .code = op{79},
+    .level = 9,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).flag(x.on);
@@ -129,6 +176,14 @@ struct flags_put {
   /// Returns the `channel_flags` after this command.
   std::uint32_t applied_to(std::uint32_t flags) const;
 
+  static constexpr traits declared{
+    .code = op{80},
+    .level = 10,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.mask).number(x.values);
     f.name(x.by).maybe(x.slow_seconds);
@@ -146,6 +201,14 @@ struct labels_put {
   /// A label list; see `messages/chat/groups/labels.hpp`.
   std::string labels;
 
+  static constexpr traits declared{
+    .code = op{71},
+    .level = 7,
+    .erased = erased::if_rejected,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.labels);
   }
@@ -158,6 +221,14 @@ struct labels_put {
 struct group_disband {
   channel_key channel;
   std::string by;
+
+  static constexpr traits declared{
+    .code = op{49},
+    .level = 4,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by);
@@ -175,6 +246,14 @@ struct removal_keep {
   /// The start of the erasure, which also removes the user from open groups.
   /// Units: ms since 1970.
   std::uint64_t before = 0;
+
+  static constexpr traits declared{
+    .code = op{58},
+    .level = 5,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.uid).number(x.before);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 
@@ -17,6 +18,15 @@ namespace jindou::command {
 struct group_erase {
   channel_key channel;
 
+  static constexpr traits declared{
+    .code = op{72},
+    .level = 7,
+    .notifies = notifies::channel,
+    .erased = erased::always,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel);
   }
@@ -29,6 +39,15 @@ struct group_erase {
 struct group_erase_end {
   channel_key channel;
   std::uint64_t generation = 0;
+
+  static constexpr traits declared{
+    .code = op{73},
+    .level = 7,
+    .notifies = notifies::channel,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.generation);

@@ -4,6 +4,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/log/commands/command_parts.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -28,6 +29,15 @@ struct group_put {
   /// The record of a step.
   struct step {
     byte_vector record;
+
+    static constexpr traits declared{
+      .code = op{77},
+      .level = 9,
+      .notifies = notifies::channel,
+      .erased = erased::if_rejected,
+      .revokes = revokes::yes,
+      .is_essential = true,
+    };
 
     static void fields(auto& x, auto& f) {
       f.value(x.record);
@@ -73,6 +83,13 @@ struct announcements_put {
   struct item {
     std::string uid;
     std::uint64_t position = 0;
+
+    static constexpr traits declared{
+      .code = op{78},
+      .level = 9,
+      .revokes = revokes::no,
+      .is_essential = true,
+    };
 
     static void fields(auto& x, auto& f) {
       f.name(x.uid).number(x.position);

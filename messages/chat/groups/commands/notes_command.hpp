@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/chat/groups/tables/staff_row.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <string>
@@ -20,6 +21,14 @@ struct staff_put {
 
   channel_key channel;
   std::vector<std::string> uids;
+
+  static constexpr traits declared{
+    .code = op{74},
+    .level = 8,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).names(x.uids, keyed::staff_row::staff_max);

@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/chat/groups/tables/observer_row.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <string>
 #include <vector>
@@ -18,6 +19,14 @@ struct observers_add {
   channel_key channel;
   std::vector<std::string> uids;
 
+  static constexpr traits declared{
+    .code = op{68},
+    .level = 7,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).names(x.uids, keyed::observer_row::observers_max);
   }
@@ -29,6 +38,14 @@ struct observers_add {
 struct observers_remove {
   channel_key channel;
   std::vector<std::string> uids;
+
+  static constexpr traits declared{
+    .code = op{69},
+    .level = 7,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).names(x.uids, keyed::observer_row::observers_max);
@@ -44,6 +61,13 @@ struct alerts_put {
   channel_key channel;
   bool on = false;
 
+  static constexpr traits declared{
+    .code = op{75},
+    .level = 8,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).flag(x.on);
   }
@@ -57,6 +81,14 @@ struct alerts_put {
 struct members_assign {
   channel_key channel;
   std::vector<std::string> uids;
+
+  static constexpr traits declared{
+    .code = op{76},
+    .level = 8,
+    .notifies = notifies::channel,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).names(x.uids, keyed::observer_row::observers_max);

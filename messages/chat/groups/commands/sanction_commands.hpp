@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstdint>
 #include <span>
@@ -27,6 +28,13 @@ struct bar_put {
   std::string uid;
   bool barred = false;
 
+  static constexpr traits declared{
+    .code = op{91},
+    .level = 11,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).name(x.uid).flag(x.barred);
   }
@@ -42,6 +50,14 @@ struct sanctions_keep {
   /// The start of the erasure, whose own removals are no sanctions.
   /// Units: ms since 1970.
   std::uint64_t before = 0;
+
+  static constexpr traits declared{
+    .code = op{92},
+    .level = 11,
+    .erased = erased::always,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.uid).number(x.before);

@@ -2,7 +2,9 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/users/profile_commands.hpp"
 #include "messages/log/commands/command_parts.hpp"
+#include "messages/log/commands/traits.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -11,7 +13,7 @@
 #include <string>
 #include <vector>
 
-/// The commands that change profiles, user groups and conversation settings.
+/// The commands that change user groups.
 /// The member `by` names the user who makes a change, and the replicas check
 /// that user's rights. It is empty for the manager API, which has all rights.
 /// Errors: each command with a `by` can fail with those of `may_manage`.
@@ -19,37 +21,6 @@ namespace jindou::command {
 
 /// Users cannot make a user group larger than this.
 constexpr std::size_t group_members_max = 500;
-
-/// The fields of a profile that a command sets. The others stay as they are.
-struct profile_change {
-  std::optional<std::string> name = {};
-  std::optional<std::string> logo = {};
-  std::optional<std::string> extra = {};
-  std::optional<bool> hide_presence = {};
-
-  static void fields(auto& x, auto& f) {
-    f.maybe(x.name).maybe(x.logo).maybe(x.extra).maybe(x.hide_presence);
-  }
-
-  bool operator==(const profile_change&) const = default;
-};
-
-/// Changes the profile of a user or a channel.
-struct profile_put {
-  channel_key channel;
-  std::string by;
-  profile_change change;
-  /// If it is not 0, `change` has the claims of a JWT with this `iat`. See
-  /// `changed_profile`.
-  std::uint64_t claimed_at_s = 0;
-
-  static void fields(auto& x, auto& f) {
-    f.channel(x.channel).name(x.by).number(x.claimed_at_s);
-    profile_change::fields(x.change, f);
-  }
-
-  bool operator==(const profile_put&) const = default;
-};
 
 /// Creates a user group with its members and its profile.
 /// Shape: the channel has the slot of `owner`, and `uids` includes `owner`.
@@ -63,6 +34,14 @@ struct group_create {
   /// 0 means that the group does not count toward the owner's limit.
   std::uint32_t groups_max = 0;
   profile_change profile = {};
+
+  static constexpr traits declared{
+    .code = op{29},
+    .level = 3,
+    .notifies = notifies::channel,
+    .erased = erased::if_rejected,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).name(x.owner);
@@ -82,6 +61,14 @@ struct group_add {
   std::vector<std::string> uids;
   std::uint32_t members_max = group_members_max;
 
+  static constexpr traits declared{
+    .code = op{30},
+    .level = 3,
+    .notifies = notifies::channel,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).names(x.uids, group_members_max);
     f.number(x.members_max);
@@ -96,6 +83,14 @@ struct group_remove {
   channel_key channel;
   std::string by;
   std::vector<std::string> uids;
+
+  static constexpr traits declared{
+    .code = op{31},
+    .level = 3,
+    .notifies = notifies::channel,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).names(x.uids, group_members_max);
@@ -115,43 +110,19 @@ struct role_put {
   std::string uid;
   keyed::member_role role = keyed::member_role::member;
 
+  static constexpr traits declared{
+    .code = op{32},
+    .level = 3,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).name(x.by).name(x.uid);
     f.up_to(x.role, keyed::member_role::administrator);
   }
 
   bool operator==(const role_put&) const = default;
-};
-
-/// Changes a user's settings for a chat. Those without a value stay.
-/// Errors: `too_large` if the user has settings for too many chats.
-struct settings_put {
-  std::string uid;
-  channel_key channel;
-  std::optional<bool> mute = {};
-  std::optional<bool> stick = {};
-  std::optional<std::string> draft = {};
-
-  static void fields(auto& x, auto& f) {
-    f.name(x.uid).channel(x.channel);
-    f.maybe(x.mute).maybe(x.stick).maybe(x.draft);
-  }
-
-  bool operator==(const settings_put&) const = default;
-};
-
-/// Like `settings_put`, with the message that its draft answers. The next draft
-/// that comes without this command answers none.
-struct draft_put {
-  settings_put settings;
-  message_seq reply_seq = 0;
-
-  static void fields(auto& x, auto& f) {
-    settings_put::fields(x.settings, f);
-    f.number(x.reply_seq);
-  }
-
-  bool operator==(const draft_put&) const = default;
 };
 
 /// Returns `all`, with each command of a user group and each `block_put`

@@ -19,12 +19,10 @@ namespace {
 
 /// False for the commands that never cause the webhook `channel.changed`.
 bool can_have_event(const command::any& x) {
-  using command::op;
-  constexpr std::array silent{op::channel_put,    op::members_add,
-                              op::members_remove, op::members_assign,
-                              op::observers_add,  op::observers_remove,
-                              op::alerts_put,     op::staff_put};
-  return std::ranges::count(silent, command::op_of(x)) == 0;
+  using namespace command;
+  return !is_one_of<channel_put, members_add, members_remove, members_assign,
+                    observers_add, observers_remove, alerts_put, staff_put>(
+    op_of(x));
 }
 
 bool names_staff(const command::any& x) {

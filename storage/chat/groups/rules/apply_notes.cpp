@@ -36,7 +36,7 @@ bool is_unused_channel(const channel* x) {
 }
 
 bool is_about_description(command::op x) {
-  return x == command::op::profile_put || x == command::op::labels_put;
+  return command::is_one_of<command::profile_put, command::labels_put>(x);
 }
 
 /// True if `x` adds to or removes from a deny list. Such a command can count no
@@ -63,12 +63,12 @@ std::string name_of_notes(const channel_key& ticket, const std::string& name) {
 } // namespace
 
 const channel_key* group_changed_by(const command::any& x) {
-  using command::op;
   const auto code = command::op_of(x);
   const auto changes
     = command::traits_of(code).notifies == command::notifies::channel
-      || is_about_description(code) || code == op::role_put
-      || code == op::group_rules_put || code == op::alerts_put;
+      || is_about_description(code)
+      || command::is_one_of<command::role_put, command::group_rules_put,
+                            command::alerts_put>(code);
   const auto channel_of = []<class Command>(const Command& cmd) {
     if constexpr (waits_for_erasure<Command>)
       return &cmd.channel;
@@ -133,7 +133,7 @@ result<void> notes_rules::follow(const command::any& x) {
   const auto code = command::op_of(x);
   if (is_about_description(code))
     return copy_description(*ticket, notes);
-  if (code == command::op::group_put)
+  if (code == command::group_put::declared.code)
     if (auto done = copy_description(*ticket, notes); !done)
       return done;
   return follow_lists(*ticket, notes);

@@ -205,7 +205,7 @@ result<void> eraser::erase(position pos, erasure_step& out) {
   drops.push_back({table::log, {number(pos)}});
   ++out.rows;
   if (head && head->kind == record::kind::command
-      && command::op{head->op} == command::op::marks_put)
+      && command::op{head->op} == command::marks_put::declared.code)
     plan_packing(number(pos), out.change.packed);
   // Estimate the rewritten bytes. Each row between this one and the previously
   // erased one is assumed to be as large as this one, and at least 256 bytes.

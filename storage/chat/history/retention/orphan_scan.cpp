@@ -105,7 +105,8 @@ result<void> orphan_scan::read_journal() {
 result<bool> orphan_scan::is_orphan(position pos, const record::head& head,
                                     byte_span rec) {
   if (head.kind != record::kind::command
-      || head.op != static_cast<std::uint8_t>(command::op::append_message))
+      || head.op
+           != static_cast<std::uint8_t>(command::append_message::declared.code))
     return true;
   auto hint = hint_of(head.index);
   if (!hint)

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/social_rules.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "messages/system/numbers.hpp"
