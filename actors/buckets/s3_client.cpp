@@ -1,6 +1,7 @@
 #include "actors/buckets/s3_client.hpp"
 
 #include "actors/buckets/s3_retries.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/text/text_encoding.hpp"
 #include "messages/wire/base64.hpp"
 
@@ -255,14 +256,12 @@ s3_client::outcome<void> s3_client::list_all(const std::string& prefix,
   for (std::size_t i = 0; i < listing_pages_max; ++i) {
     auto query = next;
     query.insert(kind.begin(), kind.end());
-    auto page = list_page(prefix, std::move(query));
-    if (!page)
-      return page.error();
-    for (auto& x : page->objects)
+    TRY(page, list_page(prefix, std::move(query)));
+    for (auto& x : page.objects)
       each(std::move(x));
-    if (!page->has_more)
+    if (!page.has_more)
       return {};
-    if (page->next.empty() || std::exchange(next, page->next) == page->next)
+    if (page.next.empty() || std::exchange(next, page.next) == page.next)
       break;
   }
   return std::string{"the listing of the bucket does not end"};

@@ -1,6 +1,7 @@
 #include "actors/inspection/actor_name.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 namespace jindou::actors::inspection {
 
@@ -42,10 +43,8 @@ result<channel_key, std::string> read_channel_name(std::string_view text,
 
 result<actor_name, std::string> read_actor_name(std::string_view text) {
   if (text.starts_with(channel_word)) {
-    auto key = read_channel_name(text);
-    if (!key)
-      return key.error();
-    return actor_name{*std::move(key)};
+    TRY(key, read_channel_name(text));
+    return actor_name{std::move(key)};
   }
   if (text.starts_with(user_word) && text.size() > user_word.size())
     return actor_name{user_name{std::string{text.substr(user_word.size())}}};

@@ -1,6 +1,7 @@
 #include "actors/node_api/node_call.hpp"
 
 #include "actors/pools/proposals.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/raft/cache_validity.hpp"
 
@@ -233,8 +234,7 @@ waiting<result<applied_list>> node_call::propose_all(proposal_list all) {
     co_return all.error();
   // A group without a leader must not leave the other groups changed.
   if (in_cluster() && all.size() > 1)
-    if (auto here = co_await catch_up(all.owners()); !here)
-      co_return here.error();
+    CO_TRY(co_await catch_up(all.owners()));
   applied_list res;
   for (auto wave = all.take_wave(); !wave.empty(); wave = all.take_wave()) {
     renew_deadline();
@@ -251,8 +251,7 @@ waiting<result<applied_list>> node_call::propose_all(proposal_list all) {
     }
     const auto outcomes = co_await replies.all();
     for (const auto& done : outcomes) {
-      if (auto good = first_error(done); !good)
-        co_return good.error();
+      CO_TRY(first_error(done));
       res.insert(res.end(), done->begin(), done->end());
     }
     if (adds_only_messages_)

@@ -6,6 +6,7 @@
 #include "actors/node_api/pending_replies.hpp"
 #include "actors/node_api/proposal_list.hpp"
 #include "actors/node_api/write_record.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/limits.hpp"
 
 #include <algorithm>
@@ -295,8 +296,7 @@ private:
   template <class Query>
   waiting<result<answer_of<Query>>> read_after_barrier(group_set groups,
                                                        Query query) {
-    if (auto here = co_await pass_for_read(groups); !here)
-      co_return here.error();
+    CO_TRY(co_await pass_for_read(groups));
     co_return co_await read_local(std::move(query));
   }
 

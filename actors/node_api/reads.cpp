@@ -1,5 +1,7 @@
 #include "actors/node_api/reads.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <iterator>
 
@@ -62,10 +64,8 @@ read_ends(node_call& call, std::span<const conversation_view> of,
     fetch_ends question{{}, {}, ids};
     for (const auto& x : left.first(std::min(looked_up_max, left.size())))
       question.channels.push_back(x.channel);
-    auto found = co_await call.read(std::move(question));
-    if (!found)
-      co_return found.error();
-    out.insert(out.end(), found->begin(), found->end());
+    CO_TRY(found, co_await call.read(std::move(question)));
+    out.insert(out.end(), found.begin(), found.end());
   }
   co_return out;
 }
@@ -75,12 +75,10 @@ read_members(node_call& call, channel_key channel, command::list list) {
   std::vector<list_member> out;
   fetch_members question{std::move(channel), list, {}, members_max, {}};
   for (;; question.after = out.back().uid) {
-    auto found = co_await call.read(question);
-    if (!found)
-      co_return found.error();
-    call.work.rows_read += found->size();
-    std::ranges::move(*found, std::back_inserter(out));
-    if (found->size() != members_max)
+    CO_TRY(found, co_await call.read(question));
+    call.work.rows_read += found.size();
+    std::ranges::move(found, std::back_inserter(out));
+    if (found.size() != members_max)
       co_return out;
   }
 }
@@ -99,8 +97,7 @@ waiting<result<std::vector<list_member>>> read_subscribers(node_call& call,
 waiting<result<history>> read_history(node_call& call, history_range range) {
   const auto owner = data_owner::channel(range.channel);
   if (call.in_cluster())
-    if (auto here = co_await call.catch_up(owner); !here)
-      co_return here.error();
+    CO_TRY(co_await call.catch_up(owner));
   history_request query{std::move(range), {}};
   co_return co_await call.ask_channel(std::move(query));
 }

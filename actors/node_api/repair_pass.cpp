@@ -1,6 +1,7 @@
 #include "actors/node_api/repair_pass.hpp"
 
 #include "actors/chat/conversations/due_alerts.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 
 #include <algorithm>
@@ -63,8 +64,7 @@ waiting<result<repair_page>> repair_pass::read_page(node_call& call) {
   std::erase_if(groups, [&call](auto x) { return !call.has_read_lease(x); });
   for (const auto x : groups)
     query.current[call.group_of(x)] = true;
-  if (auto here = co_await call.catch_up(groups); !here)
-    co_return here.error();
+  CO_TRY(co_await call.catch_up(groups));
   co_return co_await call.read_local(std::move(query));
 }
 
@@ -92,23 +92,19 @@ waiting<result<void>> repair_pass::drop_checked(node_call& call,
 }
 
 waiting<result<void>> repair_pass::step(node_call& call) {
-  auto page = co_await read_page(call);
-  if (!page)
-    co_return page.error();
-  needs_sweep_ = page->needs_sweep;
-  reversed_ = std::move(page->reversed);
-  if (!co_await announce_all(call, std::move(page->due_alerts)))
-    page->skipped = true;
-  if (auto done = co_await propose_repairs(call, page->repairs); !done)
-    co_return done;
-  repaired_ += page->repairs.size();
-  if (page->skipped && sweeps())
+  CO_TRY(page, co_await read_page(call));
+  needs_sweep_ = page.needs_sweep;
+  reversed_ = std::move(page.reversed);
+  if (!co_await announce_all(call, std::move(page.due_alerts)))
+    page.skipped = true;
+  CO_TRY(co_await propose_repairs(call, page.repairs));
+  repaired_ += page.repairs.size();
+  if (page.skipped && sweeps())
     co_return errc::unavailable;
-  if (auto done = co_await drop_checked(call, *page); !done)
-    co_return done;
-  skipped_ = skipped_ || page->skipped;
-  ended_ = !page->more;
-  at_ = std::move(page->next);
+  CO_TRY(co_await drop_checked(call, page));
+  skipped_ = skipped_ || page.skipped;
+  ended_ = !page.more;
+  at_ = std::move(page.next);
   co_return result<void>{};
 }
 
@@ -117,20 +113,16 @@ waiting<result<group_positions>> applied_positions(node_call& call) {
 }
 
 waiting<result<void>> finish_changes(node_call& call, data_owners owners) {
-  if (auto here = co_await call.catch_up(owners); !here)
-    co_return here;
-  const auto positions = co_await applied_positions(call);
-  if (!positions)
-    co_return positions.error();
+  CO_TRY(co_await call.catch_up(owners));
+  CO_TRY(positions, co_await applied_positions(call));
   std::set<group_id> groups;
   for (const auto x : owners)
     groups.insert(call.group_of(x));
   auto later = call.next_call();
   for (const auto group : groups) {
-    repair_pass pass{group, position_in(*positions, group)};
+    repair_pass pass{group, position_in(positions, group)};
     while (!pass.ended())
-      if (auto done = co_await pass.step(later); !done)
-        co_return done;
+      CO_TRY(co_await pass.step(later));
     if (pass.skipped())
       co_return errc::unavailable;
   }

@@ -3,6 +3,7 @@
 #include "actors/chat/groups/notes.hpp"
 #include "actors/chat/groups/succession.hpp"
 #include "messages/basics/channel_flags.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <span>
@@ -34,8 +35,7 @@ waiting<result<void>> put_control(node_call& call, command::any x) {
   std::vector<command::any> one;
   one.push_back(std::move(x));
   const auto owner = data_owner::cluster();
-  if (auto done = first_error(co_await call.propose(owner, one)); !done)
-    co_return done;
+  CO_TRY(first_error(co_await call.propose(owner, one)));
   call.note_change(owner);
   co_return co_await call.wait_until_visible();
 }
@@ -75,12 +75,8 @@ waiting<result<applied_list>> carry_out_for_results(node_call& call,
   const auto owner = data_owner::channel(order.channel);
   call.note_change(owner);
   // The channel actor reads the last sequence number for new subscribers.
-  if (auto here = co_await call.catch_up(owner); !here)
-    co_return here.error();
-  if (auto done
-      = co_await prepare_succession(call, order.channel, order.commands);
-      !done)
-    co_return done.error();
+  CO_TRY(co_await call.catch_up(owner));
+  CO_TRY(co_await prepare_succession(call, order.channel, order.commands));
   call.extend_deadline(time_per_command * order.commands.size());
   for (const auto& x : order.commands) {
     count_members<command::group_create>(call.work, x);
@@ -90,10 +86,7 @@ waiting<result<applied_list>> carry_out_for_results(node_call& call,
   auto channel = order.channel;
   auto res = co_await call.ask_channel(std::move(order));
   if (res && std::ranges::any_of(*res, &command::applied::changes_notes))
-    if (auto done
-        = co_await finish_change_of_notes(call, std::move(channel), *res);
-        !done)
-      co_return done.error();
+    CO_TRY(co_await finish_change_of_notes(call, std::move(channel), *res));
   co_return res;
 }
 

@@ -30,6 +30,7 @@
 #include "configs/src/command_line.hpp"
 #include "configs/src/logging/log_format.hpp"
 #include "configs/src/logging/logging.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "messages/text/visible_text.hpp"
 
@@ -81,8 +82,7 @@ result<void, configs::config_error> check_further(const configs::options& x,
     return configs::config_error{
       .key = text.substr(0, text.find_first_of(" :")), .text = text};
   }
-  if (auto alerts = alert_request_of(x); !alerts)
-    return alerts.error();
+  TRY(alert_request_of(x));
   if (!only_checked)
     return {};
   for (auto& warning : option_warnings(x))
@@ -258,12 +258,9 @@ private:
   result<void, start_error> start(const std::function<void()>& before_serving) {
     if (auto good = check_before_start(chosen_); !good)
       return start_error{configs::exit_config, good.error().text};
-    if (auto good = check_store_age(chosen_, chosen_.config_file); !good)
-      return good;
-    auto started = node::start(chosen_, before_serving);
-    if (!started)
-      return started.error();
-    running_ = *std::move(started);
+    TRY(check_store_age(chosen_, chosen_.config_file));
+    TRY(started, node::start(chosen_, before_serving));
+    running_ = std::move(started);
     return {};
   }
 
@@ -276,8 +273,7 @@ private:
                                  + chosen_.node.data_dir
                                  + ". Check that the disk has free space"};
     use_fetched_secrets();
-    if (auto done = start([] {}); !done)
-      return done;
+    TRY(start([] {}));
     if (reloaded_)
       reload(read_, *running_, warnings_);
     if (running_->ports() != ports)

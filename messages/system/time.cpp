@@ -1,5 +1,7 @@
 #include "messages/system/time.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cctype>
@@ -163,12 +165,10 @@ std::uint64_t machine_clock_ms() {
 result<std::uint64_t, std::string>
 parse_moment(std::string_view text, std::chrono::system_clock::time_point now) {
   using namespace std::chrono;
-  const auto res = moment_of(text, floor<milliseconds>(now));
-  if (!res)
-    return res.error();
-  if (*res < sys_days{1971y / 1 / 1} || *res >= sys_days{10'000y / 1 / 1})
+  TRY(res, moment_of(text, floor<milliseconds>(now)));
+  if (res < sys_days{1971y / 1 / 1} || res >= sys_days{10'000y / 1 / 1})
     return std::string{"write a date whose year has four digits, after 1970"};
-  return static_cast<std::uint64_t>(res->time_since_epoch().count());
+  return static_cast<std::uint64_t>(res.time_since_epoch().count());
 }
 
 std::optional<std::uint64_t> parse_moment_with_zone(std::string_view text) {

@@ -1,12 +1,12 @@
 #include "storage/log/log_scan.hpp"
 
+#include "messages/basics/try.hpp"
+
 namespace jindou::storage {
 
 result<position> last_log_position(connection& db) {
-  auto res = db.number("SELECT coalesce(max(pos), 0) FROM log");
-  if (!res)
-    return res.error();
-  return static_cast<position>(*res);
+  TRY(res, db.number("SELECT coalesce(max(pos), 0) FROM log"));
+  return static_cast<position>(res);
 }
 
 result<position> scan_log_rows(connection& db, position first, position last,

@@ -1,6 +1,7 @@
 // The WAL checkpoints of `log_store`.
 
 #include "messages/basics/mutant.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/scheduling/hand_over.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/log/log_store_inner.hpp"
@@ -44,12 +45,9 @@ result<checkpoint_state> log_store::checkpoint() {
 result<bool> log_store::checkpoint_erased() {
   if (!inner_->erased_in_wal)
     return true;
-  auto done
-    = inner_->db.checkpoint(checkpoint_mode::truncate, erasure_patience);
-  if (!done)
-    return done.error();
-  inner_->erased_in_wal = !done->emptied;
-  return done->emptied;
+  TRY(done, inner_->db.checkpoint(checkpoint_mode::truncate, erasure_patience));
+  inner_->erased_in_wal = !done.emptied;
+  return done.emptied;
 }
 
 result<std::optional<checkpoint_state>> log_store::checkpoint_if_due() {

@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "storage/log/log_store_inner.hpp"
 
 // The functions of `log_store` that receive and install snapshots.
@@ -26,8 +27,7 @@ log_store::install_snapshot(const snapshot_install& x) {
   inner_->replicas.insert_or_assign(
     x.group,
     writable_replica{res->start.row.rep, tail_runs{res->start.cut.applied}});
-  if (auto there = look_at_files(); !there)
-    return there.error();
+  TRY(look_at_files());
   return res;
 }
 

@@ -1,5 +1,7 @@
 #include "storage/log/quarantine_table.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <utility>
 
 namespace jindou::storage {
@@ -9,7 +11,7 @@ result<std::vector<quarantined_event>> quarantine_table::list(std::int64_t no) {
   statement rows{db_, "SELECT no, at, actor, event, reason, length(body) "
                       "FROM quarantine WHERE ?1 IN (0, no) ORDER BY no DESC"};
   rows.bind(no);
-  auto done = rows.each([&] {
+  TRY(rows.each([&] {
     quarantined_event x;
     x.no = rows.integer(0);
     x.at_ms = rows.integer(1);
@@ -18,19 +20,15 @@ result<std::vector<quarantined_event>> quarantine_table::list(std::int64_t no) {
     x.reason = rows.text(4);
     x.body_bytes = static_cast<std::uint64_t>(rows.integer(5));
     res.push_back(std::move(x));
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
 result<void> quarantine_table::drop(std::int64_t no) {
-  auto tx = transaction::begin(db_);
-  if (!tx)
-    return tx.error();
+  TRY(tx, transaction::begin(db_));
   statement gone{db_, "DELETE FROM quarantine WHERE ?1 IN (0, no)"};
   auto done = db_.overwriting([&] { return gone.bind(no).run(); });
-  return done ? tx->commit() : done;
+  return done ? tx.commit() : done;
 }
 
 } // namespace jindou::storage

@@ -1,5 +1,6 @@
 #include "storage/offline/export_printer.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/scheduling/thread_names.hpp"
@@ -68,8 +69,7 @@ result<void> export_printer::finish() {
 
 result<void> export_printer::hand_over() {
   if (printed_.valid())
-    if (auto done = printed_.get(); !done)
-      return done;
+    TRY(printed_.get());
   std::swap(filling_, printing_);
   filling_.items.clear();
   filling_.bytes.clear();

@@ -1,5 +1,6 @@
 #include "storage/offline/offline_store.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/schema/schema.hpp"
 #include "storage/start/start_rows.hpp"
 #include "storage/start/tail_scan.hpp"
@@ -30,15 +31,11 @@ result<connection> open_unchanged(const std::string& dir) {
      .immutable = !std::filesystem::exists(path + "-wal", code)});
   if (!db)
     return db;
-  if (auto done = db->run("BEGIN"); !done)
-    return done.error();
-  auto format = schema::check(*db);
-  if (!format)
-    return format.error();
-  if (*format == 0)
+  TRY(db->run("BEGIN"));
+  TRY(format, schema::check(*db));
+  if (format == 0)
     return error{fault::corrupt, 0, 0, path + " is empty"};
-  if (auto done = db->run(schema::views_sql(*format)); !done)
-    return done.error();
+  TRY(db->run(schema::views_sql(format)));
   return db;
 }
 
@@ -53,20 +50,16 @@ offline_store::offline_store(connection db, finding_fun on_damage)
 result<std::unique_ptr<offline_store>>
 offline_store::open(const std::string& dir, duplicate_window window,
                     finding_fun found) {
-  auto db = open_unchanged(dir);
-  if (!db)
-    return db.error();
+  TRY(db, open_unchanged(dir));
   std::unique_ptr<offline_store> res{
-    new offline_store{*std::move(db), std::move(found)}};
-  if (auto done = res->read(window); !done)
-    return done.error();
+    new offline_store{std::move(db), std::move(found)}};
+  TRY(res->read(window));
   return res;
 }
 
 result<void> offline_store::read(duplicate_window window) {
   for (auto step : {read_identity, read_replicas, read_cuts, read_tails})
-    if (auto done = step(db_, report_); !done)
-      return done;
+    TRY(step(db_, report_));
   for (auto& x : report_.replicas) {
     auto done = load(x, window);
     if (!done)
@@ -102,8 +95,7 @@ result<void> offline_store::load(replica_start& x, duplicate_window window) {
   }
   std::vector<slot_id> changed;
   for (const auto& t : std::exchange(x.tail, {}))
-    if (auto done = apply(to, t.entry.bytes.span(), t.pos, changed); !done)
-      return done.error();
+    TRY(apply(to, t.entry.bytes.span(), t.pos, changed));
   // Free the memory for duplicate detection, because no more entries are
   // applied. For all groups together, it would be most of the memory that a
   // node needs.
@@ -122,8 +114,7 @@ result<void> offline_store::bear(const std::string& what,
 result<void> offline_store::each_channel(const channel_fun& f) {
   for (auto& [group, x] : replicas_)
     for (chan_t no = 1; no < x.mark().next_chan; ++no)
-      if (auto done = visit(x, no, f); !done)
-        return done;
+      TRY(visit(x, no, f));
   return {};
 }
 
@@ -145,10 +136,8 @@ result<bool> offline_store::has_users_or_channels() {
     if (auto any = x.rows().has<user_row>();
         !any || *any || x.mark().next_chan > 1)
       return any ? result<bool>{true} : any;
-  auto stored = db_.number("SELECT EXISTS (SELECT 1 FROM user)");
-  if (!stored)
-    return stored.error();
-  return *stored != 0;
+  TRY(stored, db_.number("SELECT EXISTS (SELECT 1 FROM user)"));
+  return stored != 0;
 }
 
 replica_store* offline_store::replica_of(const record::head& x) {

@@ -1,5 +1,6 @@
 #include "storage/offline/page_check.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/offline/offline_store.hpp"
 
 namespace jindou::storage {
@@ -34,11 +35,9 @@ void measure_tables(connection& db, page_census& to) {
 } // namespace
 
 result<page_census> check_pages(const std::string& dir) {
-  auto db = open_unchanged(dir);
-  if (!db)
-    return db.error();
+  TRY(db, open_unchanged(dir));
   page_census res;
-  statement rows{*db, "PRAGMA main.quick_check(20)"};
+  statement rows{db, "PRAGMA main.quick_check(20)"};
   auto done = rows.each([&] {
     if (rows.text(0) != "ok")
       res.damage.emplace_back(rows.text(0));
@@ -48,7 +47,7 @@ result<page_census> check_pages(const std::string& dir) {
   if (!done)
     res.damage.push_back(done.error().context);
   if (res.damage.empty())
-    measure_tables(*db, res);
+    measure_tables(db, res);
   return res;
 }
 

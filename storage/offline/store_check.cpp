@@ -1,5 +1,6 @@
 #include "storage/offline/store_check.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/snapshots/unused_reps.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -43,9 +44,7 @@ private:
   static constexpr position chunk = 4'096;
 
   result<void> scan_log() {
-    auto unused = read_unused_reps(store_.db());
-    if (!unused)
-      return unused.error();
+    TRY(unused, read_unused_reps(store_.db()));
     statement rows{store_.db(), "SELECT pos, rec FROM log"};
     return rows.each([&] {
       auto pos = static_cast<position>(rows.integer(0));
@@ -53,7 +52,7 @@ private:
       if (head && store_.replica_of(*head) != nullptr)
         whole_[pos / chunk].set(pos % chunk);
       else if (!head && unnamed_.size() < damaged_rows_max
-               && !is_unused_row(*unused, pos, rows.blob(1)))
+               && !is_unused_row(unused, pos, rows.blob(1)))
         unnamed_.insert(pos);
     });
   }
@@ -69,8 +68,7 @@ private:
         if (block)
           continue;
         auto what = "the log of group " + std::to_string(group);
-        if (auto done = store_.bear(what, block.error()); !done)
-          return done;
+        TRY(store_.bear(what, block.error()));
       }
     }
     return {};
@@ -110,19 +108,14 @@ private:
     block_places places{};
     expired_seqs expired{in.rows(), x.row};
     auto first = x.row.hidden_to + message_seq{1};
-    auto revised = check_revisions(in, x);
-    if (!revised)
-      return revised.error();
+    TRY(revised, check_revisions(in, x));
     for (auto seq = first; seq <= x.head.last_seq; ++seq) {
       auto i = (seq - 1) % places.size();
       if (i == 0 || seq == first)
-        if (auto done = read_places(in, x, seq, places); !done)
-          return done;
-      auto gone = expired.contains(seq);
-      if (!gone)
-        return gone.error();
-      census_.messages += static_cast<unsigned>(!*gone);
-      if (!*gone && !std::ranges::binary_search(*revised, seq))
+        TRY(read_places(in, x, seq, places));
+      TRY(gone, expired.contains(seq));
+      census_.messages += static_cast<unsigned>(!gone);
+      if (!gone && !std::ranges::binary_search(revised, seq))
         check_message(in, x, seq, places[i]);
     }
     return {};
@@ -132,16 +125,12 @@ private:
   /// numbers. The log rows of these messages can be erased.
   result<std::vector<message_seq>> check_revisions(replica_store& in,
                                                    const channel& of) {
-    auto all = in.rows().revisions(
-      {.chan_no = of.row.chan_no, .first = of.row.hidden_to + message_seq{1}});
-    if (!all)
-      return all.error();
+    TRY(all, in.rows().revisions({.chan_no = of.row.chan_no,
+                                  .first = of.row.hidden_to + message_seq{1}}));
     std::vector<message_seq> res;
-    for (const auto& key : *all) {
-      auto row = in.rows().find<revision_row>(key.chan_no, key.seq);
-      if (!row)
-        return row.error();
-      if (!*row || !message_of(**std::move(row)))
+    for (const auto& key : all) {
+      TRY(row, in.rows().find<revision_row>(key.chan_no, key.seq));
+      if (!row || !message_of(*std::move(row)))
         store_.found(words_of(of.row.key, key.seq));
       res.push_back(key.seq);
     }

@@ -1,5 +1,6 @@
 #include "storage/offline/store_export.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -50,11 +51,10 @@ public:
   }
 
   result<void> run() {
-    auto done = store_.each_channel(
-      [this](replica_store& in, channel& x) { return add_cursor(in, x); });
-    if (done)
-      done = follow_log();
-    return done ? read_rest() : done;
+    TRY(store_.each_channel(
+      [this](replica_store& in, channel& x) { return add_cursor(in, x); }));
+    TRY(follow_log());
+    return read_rest();
   }
 
   /// Exports the channel's messages up to the sequence number `last` that have
@@ -70,8 +70,7 @@ public:
         at.given = at.last;
         return gone.error();
       }
-      if (auto done = *gone ? result<void>{} : read_one(in, x, at); !done)
-        return done;
+      TRY(*gone ? result<void>{} : read_one(in, x, at));
     }
     find_kept(in, x, at);
     return {};
@@ -134,8 +133,7 @@ private:
     for (auto& [id, in] : store_.replicas()) {
       auto& all = groups_[id].cursors;
       for (chan_t no = 1; no < all.size(); ++no)
-        if (auto done = catch_up(in, no, all[no], log_end); !done)
-          return done;
+        TRY(catch_up(in, no, all[no], log_end));
     }
     return {};
   }
@@ -171,11 +169,9 @@ private:
 
   result<void> read_one(replica_store& in, channel& x,
                         const channel_cursor& at) const {
-    auto revised = in.rows().find<revision_row>(x.row.chan_no, at.given);
-    if (!revised)
-      return revised.error();
-    if (*revised)
-      return give_revised(x, at, **std::move(revised));
+    TRY(revised, in.rows().find<revision_row>(x.row.chan_no, at.given));
+    if (revised)
+      return give_revised(x, at, *std::move(revised));
     auto pos = in.channels().locate(x, at.given);
     auto rec = pos ? in.channels().record_at(*pos) : pos.error();
     if (!rec && rec.error().what != fault::corrupt)
@@ -262,13 +258,11 @@ result<void> export_all(offline_store& store, const export_fun& to) {
 result<void> export_channel(offline_store& store, const channel_key& key,
                             const export_fun& to) {
   for (auto& [group, in] : store.replicas()) {
-    auto x = in.channels().find(key.type, key.id);
-    if (!x)
-      return x.error();
-    if (*x == nullptr)
+    TRY(x, in.channels().find(key.type, key.id));
+    if (x == nullptr)
       continue;
-    channel_cursor at{**x};
-    return message_exporter{store, to}.read_up_to(in, **x, at, at.last);
+    channel_cursor at{*x};
+    return message_exporter{store, to}.read_up_to(in, *x, at, at.last);
   }
   return error{fault::not_found, 0, 0,
                "no channel " + std::to_string(key.type) + '/' + key.id};

@@ -1,5 +1,6 @@
 #include "storage/offline/store_ranking.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/start/start_rows.hpp"
 #include "storage/start/tail_scan.hpp"
@@ -36,14 +37,11 @@ store_extent extent_of(const start_report& x) {
 }
 
 result<store_extent> read_extent(const std::string& dir) {
-  auto db = open_unchanged(dir);
-  if (!db)
-    return db.error();
+  TRY(db, open_unchanged(dir));
   start_report found;
   for (auto step :
        {read_identity, read_replicas, read_cuts, read_tails, read_member_list})
-    if (auto done = step(*db, found); !done)
-      return done.error();
+    TRY(step(db, found));
   return extent_of(found);
 }
 

@@ -1,5 +1,6 @@
 #include "storage/repair/covered_log.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/chat/history/retention/orphan_scan.hpp"
 
 #include <algorithm>
@@ -15,15 +16,13 @@ result<std::vector<covered_log::replica>> covered_log::replicas() {
   statement rows{db_, "SELECT grp, rep, applied, log_block FROM replica "
                       "JOIN cut USING(rep) WHERE state = 1 AND applied > 1"};
   std::vector<replica> res;
-  auto done = rows.each([&] {
+  TRY(rows.each([&] {
     if (auto open = position_block::decode(rows.blob(3)))
       res.push_back({static_cast<group_id>(rows.integer(0)),
                      static_cast<rep_t>(rows.integer(1)),
                      static_cast<raft::log_index>(rows.integer(2)),
                      *std::move(open)});
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
@@ -48,12 +47,10 @@ result<position> covered_log::position_of(const replica& in,
 result<raft::log_index> covered_log::index_of(const replica& in, position pos) {
   for (raft::log_index low = 2, high = in.applied; low <= high;) {
     auto middle = low + (high - low) / 2;
-    auto at = position_of(in, middle);
-    if (!at)
-      return at.error();
-    if (*at == pos && pos != 0)
+    TRY(at, position_of(in, middle));
+    if (at == pos && pos != 0)
       return middle;
-    if (*at < pos)
+    if (at < pos)
       low = middle + 1;
     else
       high = middle - 1;
@@ -62,44 +59,32 @@ result<raft::log_index> covered_log::index_of(const replica& in, position pos) {
 }
 
 result<std::optional<own_entry>> covered_log::entry_at(position pos) {
-  auto all = replicas();
-  if (!all)
-    return all.error();
-  for (const auto& x : *all) {
-    auto index = index_of(x, pos);
-    if (!index)
-      return index.error();
-    if (*index != 0)
-      return std::optional{own_entry{{x.group, *index}, x.rep}};
+  TRY(all, replicas());
+  for (const auto& x : all) {
+    TRY(index, index_of(x, pos));
+    if (index != 0)
+      return std::optional{own_entry{{x.group, index}, x.rep}};
   }
   return std::optional<own_entry>{};
 }
 
 result<bool> covered_log::is_whole(position pos, const own_entry& x) {
-  auto row = tables_.record_at(pos);
-  if (!row)
-    return row.error();
-  return is_entry(*row, x.name) && record::peek(*row).rep == x.rep;
+  TRY(row, tables_.record_at(pos));
+  return is_entry(row, x.name) && record::peek(row).rep == x.rep;
 }
 
 result<bool> covered_log::is_released(position pos, byte_span rec) {
-  auto held = transaction::begin(db_, transaction::kind::read);
-  if (!held)
-    return held.error();
+  TRY(transaction::begin(db_, transaction::kind::read));
   return orphan_scan{db_, record::peek(rec).rep}.is_released(pos, rec);
 }
 
 result<byte_vector> covered_log::read(entry_name name) {
-  auto all = replicas();
-  if (!all)
-    return all.error();
-  auto in = std::ranges::find(*all, name.group, &replica::group);
-  if (in == all->end())
+  TRY(all, replicas());
+  auto in = std::ranges::find(all, name.group, &replica::group);
+  if (in == all.end())
     return byte_vector{};
-  auto pos = position_of(*in, name.index);
-  if (!pos)
-    return pos.error();
-  auto row = tables_.record_at(*pos);
+  TRY(pos, position_of(*in, name.index));
+  auto row = tables_.record_at(pos);
   if (row && !is_entry(*row, name))
     row->clear();
   return row;

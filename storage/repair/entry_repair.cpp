@@ -1,5 +1,6 @@
 #include "storage/repair/entry_repair.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/log.hpp"
 
@@ -40,10 +41,8 @@ result<void> entry_repair::on_tick() {
   ++ticks_;
   for (auto pos : still_damaged()) {
     auto& row = rows_[pos];
-    auto whole = look_at(pos, row);
+    TRY(whole, look_at(pos, row));
     if (!whole)
-      return whole.error();
-    if (!*whole)
       continue;
     if (row.fetched && !row.released) {
       options_.counters->add(counter::messages_repaired);
@@ -84,10 +83,8 @@ result<bool> entry_repair::look_at(position pos, lost_row& row) {
   if (row.due > ticks_ && !row.fetched)
     return false;
   if (!row.entry) {
-    auto found = log_.entry_at(pos);
-    if (!found)
-      return found.error();
-    row.entry = *found;
+    TRY(found, log_.entry_at(pos));
+    row.entry = found;
   }
   if (row.entry)
     return log_.is_whole(pos, *row.entry);
@@ -134,10 +131,8 @@ result<void> entry_repair::on_batch(const peer::batch& x) {
 
 result<void> entry_repair::answer(const peer::link_state& to, entry_name name) {
   using enum repair_record::kind;
-  auto entry = log_.read(name);
-  if (!entry)
-    return entry.error();
-  send(to, {entry->empty() ? missing : found, name, *entry});
+  TRY(entry, log_.read(name));
+  send(to, {entry.empty() ? missing : found, name, entry});
   return {};
 }
 

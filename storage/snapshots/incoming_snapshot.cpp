@@ -1,6 +1,7 @@
 #include "storage/snapshots/incoming_snapshot.hpp"
 
 #include "messages/basics/little_endian.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/state/state.hpp"
 #include "storage/varint.hpp"
@@ -41,9 +42,7 @@ result<void> incoming_snapshot::add(const chunk_header& header,
       return damaged("a row is too large");
     if (size > left.size())
       break;
-    if (auto done = add_item(static_cast<table>(left[0]), left.first(size));
-        !done)
-      return done;
+    TRY(add_item(static_cast<table>(left[0]), left.first(size)));
     left = left.subspan(size);
   }
   pending_.erase(pending_.begin(), pending_.end() - std::ssize(left));

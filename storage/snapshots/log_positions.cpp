@@ -1,5 +1,6 @@
 #include "storage/snapshots/log_positions.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/state/state.hpp"
 
@@ -36,8 +37,7 @@ result<void> log_positions::load() {
   for (std::uint64_t no = 0; no < blocks; ++no) {
     auto found = block_at(no);
     if (!found && is_damage(found.error())) {
-      if (auto done = rebuild(no, last); !done)
-        return done;
+      TRY(rebuild(no, last));
       found = block_at(no);
     }
     if (!found)
@@ -57,10 +57,8 @@ std::size_t log_positions::entries_in(std::uint64_t no) const {
 }
 
 result<position> log_positions::position_of(raft::log_index index) {
-  auto found = block_at((index - 1) / block_entries);
-  if (!found)
-    return found.error();
-  return (**found)[(index - 1) % block_entries];
+  TRY(found, block_at((index - 1) / block_entries));
+  return (*found)[(index - 1) % block_entries];
 }
 
 result<raft::log_index> log_positions::index_at(position pos) {
@@ -68,10 +66,8 @@ result<raft::log_index> log_positions::index_at(position pos) {
   if (pos == 0 || later == firsts_.begin())
     return raft::log_index{0};
   auto no = static_cast<std::uint64_t>(later - firsts_.begin()) - 1;
-  auto found = block_at(no);
-  if (!found)
-    return found.error();
-  auto used = std::span{**found}.first(entries_in(no));
+  TRY(found, block_at(no));
+  auto used = std::span{*found}.first(entries_in(no));
   auto count = std::ranges::upper_bound(used, pos) - used.begin();
   return (no * block_entries) + static_cast<std::uint64_t>(count);
 }
@@ -79,10 +75,8 @@ result<raft::log_index> log_positions::index_at(position pos) {
 result<const log_positions::block*> log_positions::block_at(std::uint64_t no) {
   auto& slot = cache_[no % cache_.size()];
   if (slot.no != no) {
-    auto found = read_block(no);
-    if (!found)
-      return found.error();
-    slot = {no, *found};
+    TRY(found, read_block(no));
+    slot = {no, found};
   }
   return &slot.positions;
 }
@@ -92,10 +86,8 @@ result<log_positions::block> log_positions::read_block(std::uint64_t no) {
     return i->second;
   byte_span bytes = open_;
   if (entries_in(no) == block_entries) {
-    auto there = stored_.bind(log_ix_key(rep_, no)).step();
-    if (!there)
-      return there.error();
-    bytes = *there ? stored_.blob(0) : byte_span{};
+    TRY(there, stored_.bind(log_ix_key(rep_, no)).step());
+    bytes = there ? stored_.blob(0) : byte_span{};
   } else if (open_.empty()) {
     return block{}; // The replica has had no state checkpoint yet.
   }
@@ -117,10 +109,8 @@ result<void> log_positions::rebuild(std::uint64_t no, position after) {
   statement rows{*db_, "SELECT pos, rec FROM log WHERE pos > ? ORDER BY pos"};
   rows.bind(after);
   for (;;) {
-    auto more = rows.step();
+    TRY(more, rows.step());
     if (!more)
-      return more.error();
-    if (!*more)
       break;
     auto head = record::read(rows.blob(1));
     if (!head || head->rep != rep_ || head->index <= before)

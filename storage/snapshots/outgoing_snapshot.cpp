@@ -1,6 +1,7 @@
 #include "storage/snapshots/outgoing_snapshot.hpp"
 
 #include "messages/basics/little_endian.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/schema/schema.hpp"
 #include "storage/state/formats/erasure_row.hpp"
@@ -51,19 +52,13 @@ outgoing_snapshot::outgoing_snapshot(connection& db, group_id group,
 // -- the state ----------------------------------------------------------------
 
 result<void> outgoing_snapshot::copy_state() {
-  if (auto done = positions_.load(); !done)
-    return done;
-  auto unnoted_to = state_tables{*db_}.unnoted_to(rep_);
-  if (!unnoted_to)
-    return unnoted_to.error();
-  identity_.unnoted_to = index_at(*unnoted_to);
-  auto format = db_->number("PRAGMA user_version");
-  if (!format)
-    return format.error();
+  TRY(positions_.load());
+  TRY(unnoted_to, state_tables{*db_}.unnoted_to(rep_));
+  identity_.unnoted_to = index_at(unnoted_to);
+  TRY(format, db_->number("PRAGMA user_version"));
   for (const auto& x : replica_tables())
-    if (schema::shape_of(x.name).since <= *format)
-      if (auto done = copy_table(x); !done)
-        return done;
+    if (schema::shape_of(x.name).since <= format)
+      TRY(copy_table(x));
   positions_.shrink();
   item_ = byte_vector{};
   return lookups_;
@@ -144,21 +139,16 @@ result<snapshot_chunk> outgoing_snapshot::read(std::uint64_t cursor,
   bytes = std::clamp<std::size_t>(bytes, 1, chunk_body_bytes_max);
   auto of_state = std::min(bytes, log_start - std::min(cursor, log_start));
   byte_vector out(chunk_header_bytes + of_state);
-  if (auto done
-      = state_.read(cursor, std::span{out}.subspan(chunk_header_bytes));
-      !done)
-    return done.error();
+  TRY(state_.read(cursor, std::span{out}.subspan(chunk_header_bytes)));
   auto next = cursor + of_state;
   auto left = identity_.index * typical_record_bytes;
   if (of_state == bytes) {
     left += log_start - next;
   } else {
     auto before = next - log_start;
-    auto sent = read_log(before, bytes - of_state, out);
-    if (!sent)
-      return sent.error();
-    next = log_start + *sent;
-    left = (end - next) * ((out.size() - of_state) / (*sent - before));
+    TRY(sent, read_log(before, bytes - of_state, out));
+    next = log_start + sent;
+    left = (end - next) * ((out.size() - of_state) / (sent - before));
   }
   next = next == end ? 0 : next;
   seal_chunk(out, {identity_, cursor, next});
@@ -171,9 +161,7 @@ result<snapshot_chunk> outgoing_snapshot::read(std::uint64_t cursor,
 result<raft::log_index> outgoing_snapshot::read_log(raft::log_index sent,
                                                     std::size_t bytes,
                                                     byte_vector& out) {
-  auto held = transaction::begin(*db_, transaction::kind::read);
-  if (!held)
-    return held.error();
+  TRY(transaction::begin(*db_, transaction::kind::read));
   // The rows of a replaced replica are being deleted.
   auto active = active_.bind(rep_).step();
   active_.reset();
@@ -185,8 +173,7 @@ result<raft::log_index> outgoing_snapshot::read_log(raft::log_index sent,
   auto last = std::min(identity_.index, sent + chunk_entries_max);
   out.reserve(size + (bytes / 16));
   while (sent < last && out.size() < size)
-    if (auto done = read_entry(++sent, out); !done)
-      return done.error();
+    TRY(read_entry(++sent, out));
   return sent;
 }
 
@@ -196,10 +183,8 @@ result<void> outgoing_snapshot::read_entry(raft::log_index index,
                                            byte_vector& out) {
   if (index < erased_.size() && erased_[index])
     return {};
-  auto pos = positions_.position_of(index);
-  if (!pos)
-    return pos.error();
-  auto there = record_.bind(*pos).step();
+  TRY(pos, positions_.position_of(index));
+  auto there = record_.bind(pos).step();
   if (!there)
     return is_malformed_page(there.error()) ? result<void>{} : there.error();
   auto bytes = *there ? record_.blob(0) : byte_span{};

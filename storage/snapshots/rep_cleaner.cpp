@@ -1,5 +1,6 @@
 #include "storage/snapshots/rep_cleaner.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/log.hpp"
 #include "storage/snapshots/replica_tables.hpp"
 
@@ -40,20 +41,18 @@ std::string limited_delete_sql(table from) {
 } // namespace
 
 result<bool> rep_cleaner::step(const std::set<rep_t>& kept) {
-  auto all = read_unused_reps(*db_);
-  if (!all)
-    return all.error();
-  std::erase_if(*all, [&](const auto& x) {
+  TRY(all, read_unused_reps(*db_));
+  std::erase_if(all, [&](const auto& x) {
     return kept.contains(x.first)
            || (stuck_.contains(x.first)
                && next_table_[x.first] == replica_tables().size());
   });
-  if (all->empty())
+  if (all.empty())
     return false;
   auto tables_before = next_table_;
-  auto done = in_transaction(*all);
+  auto done = in_transaction(all);
   if (!done && is_malformed_page(done.error()))
-    done = skip_corrupt_page(*all);
+    done = skip_corrupt_page(all);
   else if (!done)
     next_table_ = std::move(tables_before);
   if (!done)
@@ -62,15 +61,13 @@ result<bool> rep_cleaner::step(const std::set<rep_t>& kept) {
 }
 
 result<void> rep_cleaner::in_transaction(const unused_reps& all) {
-  auto tx = transaction::begin(*db_);
-  if (!tx)
-    return tx.error();
+  TRY(tx, transaction::begin(*db_));
   auto from = scan_start(all);
   auto done = db_->overwriting([&] {
     return from ? delete_log_rows(all, *from)
                 : delete_state_rows(all.begin()->first);
   });
-  return done ? tx->commit() : done;
+  return done ? tx.commit() : done;
 }
 
 result<void> rep_cleaner::delete_log_rows(const unused_reps& all,
@@ -81,11 +78,9 @@ result<void> rep_cleaner::delete_log_rows(const unused_reps& all,
   position last = 0;
   for (std::size_t rows = 0, bytes = 0;
        rows < scanned_rows_max && bytes < scanned_bytes_max; ++rows) {
-    auto more = scan.step();
+    TRY(more, scan.step());
+    last = more ? static_cast<position>(scan.integer(0)) : INT64_MAX;
     if (!more)
-      return more.error();
-    last = *more ? static_cast<position>(scan.integer(0)) : INT64_MAX;
-    if (!*more)
       break;
     bytes += scan.blob(1).size();
     if (is_unused_row(all, last, scan.blob(1)))
@@ -93,28 +88,22 @@ result<void> rep_cleaner::delete_log_rows(const unused_reps& all,
   }
   scan.reset();
   for (auto pos : found)
-    if (auto done
-        = rows_.drop(row_drop_range{table::log, number(pos), number(pos)});
-        !done)
-      return done;
+    TRY(rows_.drop(row_drop_range{table::log, number(pos), number(pos)}));
   return note_scanned(all, std::max(last, from));
 }
 
 result<void> rep_cleaner::note_scanned(const unused_reps& all, position to) {
   for (const auto& [rep, rows] : all)
     if (rows.first <= std::min(to, rows.last))
-      if (auto done = rows_.put(unused_mark(rep, {to + 1, rows.last})); !done)
-        return done;
+      TRY(rows_.put(unused_mark(rep, {to + 1, rows.last})));
   return {};
 }
 
 result<void> rep_cleaner::delete_state_rows(rep_t rep) {
-  auto format = db_->number("PRAGMA user_version");
-  if (!format)
-    return format.error();
+  TRY(format, db_->number("PRAGMA user_version"));
   auto tables = replica_tables();
   for (auto& i = next_table_[rep]; i < tables.size(); ++i) {
-    if (schema::shape_of(tables[i].name).since > *format)
+    if (schema::shape_of(tables[i].name).since > format)
       continue;
     statement rows{*db_, limited_delete_sql(tables[i].name)};
     rows.bind(tables[i].first_key(rep), tables[i].last_key(rep),

@@ -1,5 +1,6 @@
 #include "storage/snapshots/snapshot_receiver.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/start/damage_list.hpp"
@@ -28,12 +29,10 @@ row_put meta_number(std::string name, std::uint64_t x) {
 result<std::set<rep_t>> reps_from(connection& db, std::string_view sql) {
   std::set<rep_t> res;
   statement rows{db, sql};
-  auto done = rows.each([&] {
+  TRY(rows.each([&] {
     if (auto rep = rows.integer(0); rep > 0 && rep <= rep_max)
       res.insert(static_cast<rep_t>(rep));
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
@@ -44,11 +43,9 @@ result<replica_start> received_replica(connection& db,
                                        const snapshot_install& x) {
   statement row{db, "SELECT " + schema::column_names(table::cut)
                       + " FROM cut WHERE rep = ?"};
-  auto there = row.bind(from.rep).step();
-  if (!there)
-    return there.error();
+  TRY(there, row.bind(from.rep).step());
   replica_start res;
-  auto wrong = *there ? read_row(row, res.cut) : misread{{}, true};
+  auto wrong = there ? read_row(row, res.cut) : misread{{}, true};
   if (wrong.blob || !wrong.number.empty()
       || res.cut.applied != from.identity.index
       || res.cut.keep_from > res.cut.applied)
@@ -72,8 +69,7 @@ result<replica_start> received_replica(connection& db,
 /// rep is corrupt.
 result<rep_t> drop_replica_row(connection& db, group_id group) {
   start_report now;
-  if (auto done = read_replicas(db, now); !done)
-    return done.error();
+  TRY(read_replicas(db, now));
   auto old = std::ranges::find(now.replicas, group,
                                [](const auto& x) { return x.row.group; });
   if (old == now.replicas.end())
@@ -152,38 +148,31 @@ result<void> snapshot_receiver::write(const snapshot_write& x, position& next) {
 
 result<void> snapshot_receiver::write_chunk(const snapshot_write& x,
                                             position& next) {
-  auto header = read_chunk_header(x.bytes.span());
-  if (!header)
-    return header.error();
-  if (header->of.group != x.group || (!x.first && !incoming_.contains(x.group)))
+  TRY(header, read_chunk_header(x.bytes.span()));
+  if (header.of.group != x.group || (!x.first && !incoming_.contains(x.group)))
     return damaged("a chunk belongs to no transfer of the group");
-  auto tx = transaction::begin(*db_);
-  if (!tx)
-    return tx.error();
-  auto done = x.first ? begin(header->of, x.level, next) : result<void>{};
+  TRY(tx, transaction::begin(*db_));
+  auto done = x.first ? begin(header.of, x.level, next) : result<void>{};
   // The rows are inserted between others, so SQLite moves rows between pages.
   if (done)
     done = db_->overwriting([&] {
       return incoming_.at(x.group).add(
-        *header, x.bytes.span().subspan(chunk_header_bytes));
+        header, x.bytes.span().subspan(chunk_header_bytes));
     });
-  return done ? tx->commit() : done;
+  return done ? tx.commit() : done;
 }
 
 result<void> snapshot_receiver::begin(const snapshot_identity& of,
                                       feature_level level, position& next) {
   if (next > reserved_position_max)
     return error{fault::full, 0, 0, "no positions are left"};
-  if (auto done = schema::migrate_online(*db_, level); !done)
-    return done;
-  auto rep = free_rep();
-  if (!rep)
-    return rep.error();
+  TRY(schema::migrate_online(*db_, level));
+  TRY(rep, free_rep());
   auto base = std::exchange(next, next + of.index + 1);
-  incoming_.try_emplace(of.group, *db_, of, *rep, base);
+  incoming_.try_emplace(of.group, *db_, of, rep, base);
   state_change marks;
   marks.puts
-    = {unused_mark(*rep, {base, next - 1}), meta_number("last_rep", *rep),
+    = {unused_mark(rep, {base, next - 1}), meta_number("last_rep", rep),
        meta_number("reserved_to", next - 1)};
   return rows_.write(marks);
 }
@@ -218,12 +207,9 @@ snapshot_receiver::install(const snapshot_install& x,
   auto from = incoming_.extract(x.group);
   if (!from || !from.mapped().complete())
     return damaged("the snapshot is incomplete");
-  auto tx = transaction::begin(*db_);
-  if (!tx)
-    return tx.error();
+  TRY(tx, transaction::begin(*db_));
   auto res = replace(from.mapped(), x, context);
-  if (auto done = res ? tx->commit() : result<void>{}; !done)
-    return done.error();
+  TRY(res ? tx.commit() : result<void>{});
   return res;
 }
 
@@ -231,22 +217,15 @@ result<installed_replica>
 snapshot_receiver::replace(const incoming_snapshot& from,
                            const snapshot_install& x,
                            const install_context& context) {
-  auto start = received_replica(*db_, from, x);
-  if (!start)
-    return start.error();
-  auto old = drop_replica_row(*db_, x.group);
-  if (!old)
-    return old.error();
+  TRY(start, received_replica(*db_, from, x));
+  TRY(old, drop_replica_row(*db_, x.group));
   state_change change;
-  if (auto done = mark_old_reps(*db_, *old, context, change); !done)
-    return done.error();
-  auto forgotten = obsolete_damage(*db_);
-  if (!forgotten)
-    return forgotten.error();
-  for (const auto& row : *forgotten)
+  TRY(mark_old_reps(*db_, old, context, change));
+  TRY(forgotten, obsolete_damage(*db_));
+  for (const auto& row : forgotten)
     change.drops.push_back({table::store_meta, {name_of(row)}});
   change.drops.push_back(unused_mark_drop(from.rep));
-  change.puts.push_back(put_of(start->row));
+  change.puts.push_back(put_of(start.row));
   change.puts.push_back(meta_number("clean_pos", context.clean_pos));
   change.puts.push_back(
     meta_number("unnoted_to " + std::to_string(from.rep),
@@ -258,9 +237,8 @@ snapshot_receiver::replace(const incoming_snapshot& from,
        {serial_key(from.rep, 0), encode_erasure({lost_position})}});
   if (x.member_list.size() != 0)
     change.puts.push_back(member_list_row(x.member_list.span()));
-  if (auto done = rows_.write(change); !done)
-    return done.error();
-  return installed_replica{*std::move(start), *std::move(forgotten)};
+  TRY(rows_.write(change));
+  return installed_replica{std::move(start), std::move(forgotten)};
 }
 
 result<bool> snapshot_receiver::delete_unused_rows() {

@@ -1,5 +1,6 @@
 #include "storage/snapshots/snapshot_sender.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/snapshots/outgoing_snapshot.hpp"
 #include "storage/state/state.hpp"
@@ -14,10 +15,8 @@ result<cut_row> source_checkpoint(connection& db, group_id group) {
   statement row{db, "SELECT " + schema::column_names(table::cut)
                       + " FROM cut WHERE rep = (SELECT rep FROM replica WHERE "
                         "grp = ? AND state = 1)"};
-  auto there = row.bind(group).step();
+  TRY(there, row.bind(group).step());
   if (!there)
-    return there.error();
-  if (!*there)
     return damaged("the replica is quarantined or missing");
   cut_row res;
   auto wrong = read_row(row, res);
@@ -30,16 +29,11 @@ result<cut_row> source_checkpoint(connection& db, group_id group) {
 
 result<std::unique_ptr<outgoing_snapshot>>
 take_snapshot(connection& db, group_id group, const std::string& spool_dir) {
-  auto held = transaction::begin(db, transaction::kind::read);
-  if (!held)
-    return held.error();
-  auto checkpoint = source_checkpoint(db, group);
-  if (!checkpoint)
-    return checkpoint.error();
+  TRY(transaction::begin(db, transaction::kind::read));
+  TRY(checkpoint, source_checkpoint(db, group));
   auto res
-    = std::make_unique<outgoing_snapshot>(db, group, *checkpoint, spool_dir);
-  if (auto done = res->copy_state(); !done)
-    return done.error();
+    = std::make_unique<outgoing_snapshot>(db, group, checkpoint, spool_dir);
+  TRY(res->copy_state());
   return res;
 }
 
@@ -47,11 +41,9 @@ take_snapshot(connection& db, group_id group, const std::string& spool_dir) {
 
 result<std::unique_ptr<snapshot_sender>>
 snapshot_sender::open(const sender_options& options) {
-  auto db = connection::open(
-    {.path = options.path, .vfs = options.vfs, .read_only = true});
-  if (!db)
-    return db.error();
-  return std::make_unique<snapshot_sender>(*std::move(db), options.spool_dir);
+  TRY(db, connection::open(
+            {.path = options.path, .vfs = options.vfs, .read_only = true}));
+  return std::make_unique<snapshot_sender>(std::move(db), options.spool_dir);
 }
 
 snapshot_sender::snapshot_sender(connection db, std::string spool_dir)
@@ -66,10 +58,8 @@ result<snapshot_chunk> snapshot_sender::read(const snapshot_read& x) {
   if (i == transfers_.end() && x.cursor == 0) {
     if (transfers_.size() == transfers_max)
       return error{fault::locked, 0, 0, "too many snapshots are being sent"};
-    auto taken = take_snapshot(db_, x.group, spool_dir_);
-    if (!taken)
-      return taken.error();
-    i = transfers_.emplace(x.transfer, std::move(*taken)).first;
+    TRY(taken, take_snapshot(db_, x.group, spool_dir_));
+    i = transfers_.emplace(x.transfer, std::move(taken)).first;
   }
   if (i == transfers_.end() || i->second->group() != x.group)
     return error{fault::not_found, 0, 0, "the transfer is unknown"};

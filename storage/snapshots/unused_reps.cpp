@@ -1,6 +1,7 @@
 #include "storage/snapshots/unused_reps.hpp"
 
 #include "messages/basics/little_endian.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 
 #include <string>
@@ -13,15 +14,13 @@ result<unused_reps> read_unused_reps(connection& db) {
                      "store_meta WHERE name > 'unused ' AND name < 'unused!' "
                      "AND n NOT IN (SELECT rep FROM replica)"};
   unused_reps res;
-  auto done = rows.each([&] {
+  TRY(rows.each([&] {
     le_reader in{rows.blob(1)};
     auto first = in.number<position>();
     auto last = in.number<position>();
     if (auto rep = rows.integer(0); rep > 0 && rep <= rep_max)
       res[static_cast<rep_t>(rep)] = {first, last};
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 

@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "storage/sqlite/sqlite.hpp"
 
 #include <sqlite3.h>
@@ -38,9 +39,7 @@ int write_again(sqlite3_file* log) {
 result<void> connection::write_log_again() {
   // Hold the write lock, so that no other connection appends to the write-ahead
   // log or restarts it during the rewrite.
-  auto alone = transaction::begin(*this);
-  if (!alone)
-    return alone.error();
+  TRY(transaction::begin(*this));
   sqlite3_file* log = nullptr;
   auto rc = sqlite3_file_control(native(), "main", SQLITE_FCNTL_JOURNAL_POINTER,
                                  static_cast<void*>(&log));

@@ -1,5 +1,6 @@
 #include "storage/sqlite/sqlite_pages.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/sqlite/btree_pages.hpp"
 #include "storage/sqlite/sqlite.hpp"
 
@@ -123,19 +124,14 @@ result<void>
 connection::overwriting(const std::function<result<void>()>& change) {
   if (current_watch != nullptr)
     return change();
-  const auto size = number("PRAGMA page_size");
-  if (!size)
-    return size.error();
-  page_watch watch{static_cast<std::size_t>(*size)};
+  TRY(size, number("PRAGMA page_size"));
+  page_watch watch{static_cast<std::size_t>(size)};
   // This first read also shows the watch the cache of this connection.
-  auto roots = root_pages(*this);
-  if (!roots)
-    return roots.error();
-  if (auto done = run("PRAGMA secure_delete=ON"); !done)
-    return done;
+  TRY(roots, root_pages(*this));
+  TRY(run("PRAGMA secure_delete=ON"));
   auto done = change();
   if (done)
-    clear_pages(watch, *std::move(roots));
+    clear_pages(watch, std::move(roots));
   auto back = run("PRAGMA secure_delete=FAST");
   return done ? back : done;
 }

@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "storage/sqlite/sqlite.hpp"
 #include "storage/sqlite/sqlite_inner.hpp"
 #include "storage/sqlite/sqlite_wal_buffer.hpp"
@@ -70,8 +71,7 @@ result<void> transaction::commit() {
     return {};
   auto& x = *db_->inner_;
   if (kind_ == kind::flush && !x.keeps_read_lock())
-    if (auto done = x.step(x.read_lock, "PRAGMA schema_version"); !done)
-      return done;
+    TRY(x.step(x.read_lock, "PRAGMA schema_version"));
   auto done = x.step(x.commit, "COMMIT", kind_ == kind::flush);
   if (done)
     db_ = nullptr;

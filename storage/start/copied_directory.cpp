@@ -1,5 +1,7 @@
 #include "storage/start/copied_directory.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <chrono>
 #include <fcntl.h>
 #include <sstream>
@@ -31,12 +33,10 @@ std::string identity_of_directory(const std::string& path) {
 result<stored_location> read_location(connection& db) {
   stored_location res;
   statement row{db, "SELECT value FROM store_meta WHERE name = 'location'"};
-  const auto done = row.each([&] {
+  TRY(row.each([&] {
     std::istringstream{std::string{row.text(0)}} >> res.data_uuid
       >> res.directory >> res.copied_ms;
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
@@ -44,12 +44,10 @@ result<stored_location> read_location(connection& db) {
 
 result<void> note_location(connection& db, const std::string& data_dir,
                            const std::string& data_uuid) {
-  const auto stored = read_location(db);
-  if (!stored)
-    return stored.error();
+  TRY(stored, read_location(db));
   const auto here = identity_of_directory(data_dir);
-  const auto is_same_store = stored->data_uuid == data_uuid;
-  if (is_same_store && stored->directory == here)
+  const auto is_same_store = stored.data_uuid == data_uuid;
+  if (is_same_store && stored.directory == here)
     return {};
   const auto now = std::chrono::floor<std::chrono::milliseconds>(
     std::chrono::system_clock::now().time_since_epoch());
@@ -61,10 +59,8 @@ result<void> note_location(connection& db, const std::string& data_dir,
 }
 
 result<std::uint64_t> read_copied_ms(connection& db) {
-  const auto stored = read_location(db);
-  if (!stored)
-    return stored.error();
-  return stored->copied_ms;
+  TRY(stored, read_location(db));
+  return stored.copied_ms;
 }
 
 } // namespace jindou::storage

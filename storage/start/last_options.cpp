@@ -1,5 +1,7 @@
 #include "storage/start/last_options.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <sstream>
 #include <utility>
 
@@ -17,7 +19,7 @@ result<last_options> read_last_options(connection& db) {
   last_options res;
   statement row{db, "SELECT x.value, y.value FROM store_meta x, store_meta y "
                     "WHERE x.name = 'last_options' AND y.name = 'data_uuid'"};
-  const auto done = row.each([&] {
+  TRY(row.each([&] {
     std::istringstream in{std::string{row.text(0)}};
     std::string word;
     in >> word;
@@ -25,9 +27,7 @@ result<last_options> read_last_options(connection& db) {
     res.is_restored = word != row.text(1);
     while (in >> word)
       res.names.push_back(word);
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 

@@ -1,5 +1,6 @@
 #include "storage/start/shrink.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/chat/history/retention/eraser.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
@@ -40,42 +41,30 @@ result<void> erase_rest(connection& db) {
 /// the new file.
 result<void> write_compacted(const std::string& from, const std::string& to) {
   auto db = connection::open({.path = from});
-  auto ours = db ? schema::check(*db) : result<std::int64_t>{db.error()};
-  if (!ours)
-    return ours.error();
-  if (*ours >= schema::shape_of(table::erasure).since)
-    if (auto done = erase_rest(*db); !done)
-      return done;
-  auto emptied = db->checkpoint(checkpoint_mode::truncate);
-  if (!emptied)
-    return emptied.error();
-  if (emptied->log_frames > 0)
+  TRY(ours, db ? schema::check(*db) : result<std::int64_t>{db.error()});
+  if (ours >= schema::shape_of(table::erasure).since)
+    TRY(erase_rest(*db));
+  TRY(emptied, db->checkpoint(checkpoint_mode::truncate));
+  if (emptied.log_frames > 0)
     return error{fault::locked, 0, 0, "another program is reading " + from};
-  if (auto done
-      = db->run("PRAGMA page_size=" + std::to_string(small_page_bytes));
-      !done)
-    return done;
+  TRY(db->run("PRAGMA page_size=" + std::to_string(small_page_bytes)));
   return statement{*db, "VACUUM INTO ?"}.bind(std::string_view{to}).run();
 }
 
 result<std::uint64_t> make_draft(const std::string& path,
                                  const std::string& draft,
                                  const struct stat& old) {
-  auto file = plain_file::open(draft, plain_file::mode::create);
-  if (!file)
-    return file.error();
+  TRY(file, plain_file::open(draft, plain_file::mode::create));
   // The new file gets the owner and mode of the old one, because `shrink` may
   // run as a different user than the node.
   if (::chown(draft.c_str(), old.st_uid, old.st_gid) != 0
       || ::chmod(draft.c_str(), old.st_mode & ACCESSPERMS) != 0)
     return system_error(errno, "set the owner and mode of " + draft);
-  if (auto done = write_compacted(path, draft); !done)
-    return done.error();
-  if (auto done = file->sync(); !done)
-    return done.error();
+  TRY(write_compacted(path, draft));
+  TRY(file.sync());
   for (const auto* x : {"-wal", "-shm"})
     ::unlink((path + x).c_str());
-  return file->size();
+  return file.size();
 }
 
 } // namespace
@@ -85,15 +74,13 @@ result<shrunk_store> shrink(const std::string& data_dir) {
   struct stat old{};
   if (::stat(path.c_str(), &old) != 0)
     return system_error(errno, "access " + path);
-  auto folder = data_folder::open(data_dir);
-  if (!folder)
-    return folder.error();
-  const auto draft = folder->shrinking_path();
+  TRY(folder, data_folder::open(data_dir));
+  const auto draft = folder.shrinking_path();
   auto size = make_draft(path, draft, old);
   auto done = size ? sync_folder(data_dir) : result<void>{size.error()};
   if (done && std::rename(draft.c_str(), path.c_str()) != 0)
     done = system_error(errno, "rename " + draft);
-  static_cast<void>(folder->remove_drafts()); // A start tries again.
+  static_cast<void>(folder.remove_drafts()); // A start tries again.
   if (done)
     done = sync_folder(data_dir);
   if (!done)

@@ -1,5 +1,6 @@
 #include "storage/start/start_checks.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/start/member_check.hpp"
@@ -41,15 +42,13 @@ result<void> check_space(const data_folder& folder, const store_options& x) {
                  "the restore again, or remove the file store.restoring"};
   if (folder.has_store() || !x.sign.empty())
     return {}; // `open_store` says what is missing
-  auto free = folder.free_bytes();
-  if (!free)
-    return free.error();
+  TRY(free, folder.free_bytes());
   auto wanted
     = x.config->storage.free_bytes_min + x.config->storage.reserve_bytes;
-  if (x.config->storage.free_bytes_min == 0 || *free >= wanted)
+  if (x.config->storage.free_bytes_min == 0 || free >= wanted)
     return {};
   return error{fault::full, 0, 0,
-               std::to_string(*free >> 20)
+               std::to_string(free >> 20)
                  + " MiB are free, but a new store needs "
                  + std::to_string(wanted >> 20)
                  + " MiB (storage.free-bytes-min and storage.reserve-bytes)"};
@@ -66,8 +65,7 @@ error store_gone(const std::string& path, const std::string& sign) {
 result<void> preview_start(store_options x, const std::string& existing) {
   auto folder = data_folder::unlocked(x.dir);
   x.sign = folder.sign();
-  if (auto done = check_space(data_folder::unlocked(existing), x); !done)
-    return done;
+  TRY(check_space(data_folder::unlocked(existing), x));
   auto db = open_unchanged(x.dir);
   if (!db && (!folder.has_store() || db.error().context.ends_with(" is empty")))
     return x.sign.empty() ? result<void>{}
@@ -75,11 +73,9 @@ result<void> preview_start(store_options x, const std::string& existing) {
   if (!db)
     return db.error();
   start_report found;
-  if (auto done = check_identity(*db, x, found); !done)
-    return done;
+  TRY(check_identity(*db, x, found));
   for (auto read : {read_member_list, read_replicas, read_cuts, read_tails})
-    if (auto done = read(*db, found); !done)
-      return done;
+    TRY(read(*db, found));
   return check_members(x, found);
 }
 

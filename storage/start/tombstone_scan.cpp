@@ -1,5 +1,6 @@
 #include "storage/start/tombstone_scan.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/log/log_scan.hpp"
 #include "storage/log/row_writer.hpp"
@@ -70,23 +71,19 @@ result<void> match_blocks(connection& db, state_tables& tables, rep_t rep,
 
 result<void> count_in_channel(connection& db, state_tables& tables, rep_t rep,
                               chan_t chan_no, tombstones found) {
-  auto row = tables.channel(rep, chan_no);
+  TRY(row, tables.channel(rep, chan_no));
   if (!row)
-    return row.error();
-  if (!*row)
     return {};
-  if (auto done = match_blocks(db, tables, rep, chan_no, found); !done)
-    return done;
+  TRY(match_blocks(db, tables, rep, chan_no, found));
   cut_row mark;
   mark.rep = rep;
   keyed_overlay nodes{tables.keyed(), mark};
-  expired_seqs expired{nodes, **row};
+  expired_seqs expired{nodes, *row};
   for (auto seq : found.seqs)
-    if (auto done = expired.mark(seq, true); !done)
-      return done;
+    TRY(expired.mark(seq, true));
   state_change change;
   nodes.seal(change);
-  change.puts.push_back(put_of(**row, chan_key(rep, chan_no), rep));
+  change.puts.push_back(put_of(*row, chan_key(rep, chan_no), rep));
   return row_writer{db}.write(change);
 }
 
@@ -94,21 +91,15 @@ result<void> count_in_channel(connection& db, state_tables& tables, rep_t rep,
 
 result<tombstone_positions> find_tombstones(connection& db) {
   tombstone_positions res;
-  auto trimmed = db.number("SELECT count(*) FROM cut WHERE keep_from > 0");
-  if (!trimmed)
-    return trimmed.error();
-  auto last = *trimmed == 0 ? position{0} : last_log_position(db);
-  if (!last)
-    return last.error();
-  auto end = scan_log_rows(db, 1, *last, [&res](position pos, byte_span rec) {
+  TRY(trimmed, db.number("SELECT count(*) FROM cut WHERE keep_from > 0"));
+  TRY(last, trimmed == 0 ? position{0} : last_log_position(db));
+  TRY(scan_log_rows(db, 1, last, [&res](position pos, byte_span rec) {
     auto x = command::decode_append(rec);
     if (x && (x->flags & command::append_flags::expired) != 0)
       if (auto head = record::read(rec))
         res[head->rep][x->chan_no].push_back(pos);
     return true;
-  });
-  if (!end)
-    return end.error();
+  }));
   return res;
 }
 

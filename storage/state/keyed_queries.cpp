@@ -1,6 +1,7 @@
 #include "storage/state/keyed_queries.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/schema/schema.hpp"
 
 #include <algorithm>
@@ -116,9 +117,9 @@ result<void> keyed_queries::scan(rep_t rep, const row_range& x,
   const auto columns = x.of->columns();
   row_values row;
   do {
-    const auto there = query.step();
-    if (!there || !*there)
-      return there ? result<void>{} : there.error();
+    TRY(there, query.step());
+    if (!there)
+      return {};
     row.resize(columns.size());
     std::ranges::copy(x.prefix(), row.begin());
     for (auto i = x.fixed; i < columns.size(); ++i)
@@ -142,12 +143,10 @@ keyed_queries::revisions(rep_t rep, const revision_range& x) {
   std::vector<revision_key> res;
   auto at
     = [&](int i) { return static_cast<std::uint64_t>(query->integer(i)); };
-  auto done = query->each([&] {
+  TRY(query->each([&] {
     res.push_back(
       {static_cast<chan_t>(at(0) & chan_max), at(1), at(2), at(3), at(4) != 0});
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
@@ -157,25 +156,21 @@ keyed_queries::journal_rows(rep_t rep) {
                        "WHERE k BETWEEN ?1 AND ?2 ORDER BY k"};
   rows.bind(serial_key(rep, 0), serial_key(rep, serial_max));
   std::vector<journal_row> res;
-  auto done = rows.each([&] {
+  TRY(rows.each([&] {
     res.push_back({static_cast<std::uint64_t>(rows.integer(0)),
                    static_cast<raft::log_index>(rows.integer(1)),
                    rows.bytes(2)});
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
 result<bool> keyed_queries::has_journal_to(rep_t rep, raft::log_index index) {
   statement oldest{*db_, "SELECT after_index < ?3 FROM row_journal "
                          "WHERE k BETWEEN ?1 AND ?2 ORDER BY k LIMIT 1"};
-  const auto found
-    = oldest.bind(serial_key(rep, 0), serial_key(rep, serial_max), index)
-        .step();
-  if (!found)
-    return found.error();
-  return *found && oldest.integer(0) != 0;
+  TRY(
+    found,
+    oldest.bind(serial_key(rep, 0), serial_key(rep, serial_max), index).step());
+  return found && oldest.integer(0) != 0;
 }
 
 } // namespace jindou::storage

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/basics/try.hpp"
 #include "messages/tables/rows.hpp"
 #include "storage/chat/history/revision_rows.hpp"
 #include "storage/error.hpp"
@@ -61,12 +62,10 @@ public:
   template <class Row>
   result<std::optional<Row>> find(const auto&... key) {
     std::optional<Row> res;
-    auto done = scan(keyed::row_with<Row>(key...), [&res](row_values& x) {
+    TRY(scan(keyed::row_with<Row>(key...), [&res](row_values& x) {
       res = keyed::take_row<Row>(x);
       return false;
-    });
-    if (!done)
-      return done.error();
+    }));
     return res;
   }
 
@@ -74,11 +73,11 @@ public:
   template <class Row>
   result<bool> has(const auto&... prefix) {
     auto res = false;
-    auto done = scan(rows_with<Row>(prefix...), [&res](row_values&) {
+    TRY(scan(rows_with<Row>(prefix...), [&res](row_values&) {
       res = true;
       return false;
-    });
-    return done ? result<bool>{res} : done.error();
+    }));
+    return result<bool>{res};
   }
 
   /// Returns the first `limit` rows of a range. `As` can name a base of `Row`.
@@ -109,8 +108,7 @@ private:
       res.push_back(convert(row));
       return res.size() < limit;
     };
-    if (auto done = limit == 0 ? result<void>{} : scan(x, add); !done)
-      return done.error();
+    TRY(limit == 0 ? result<void>{} : scan(x, add));
     return res;
   }
 };

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/basics/try.hpp"
 #include "storage/state/replica_store.hpp"
 
 #include <cstddef>
@@ -33,10 +34,8 @@ struct state_connection {
     how.vfs = options.vfs;
     how.read_only = true;
     how.cache_kib = options.cache_kib;
-    auto opened = connection::open(how);
-    if (!opened)
-      return opened.error();
-    return std::make_unique<state_connection>(*std::move(opened));
+    TRY(opened, connection::open(how));
+    return std::make_unique<state_connection>(std::move(opened));
   }
 
   explicit state_connection(connection opened) : db(std::move(opened)) {

@@ -2,6 +2,7 @@
 
 #include "actors/basics/moderation/json_words.hpp"
 #include "actors/basics/moderation/word_forms.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/text/text_encoding.hpp"
 #include "messages/wire/json/json_text.hpp"
 
@@ -255,11 +256,9 @@ bool is_web_page(std::string_view text) {
 }
 
 result<word_entries, std::string> entries_of_json(std::string_view text) {
-  const auto found = read_json_words(text);
-  if (!found)
-    return found.error();
+  TRY(found, read_json_words(text));
   word_entries res;
-  for (const auto& x : *found)
+  for (const auto& x : found)
     if (const auto keyword = without_blanks(x.text); !keyword.empty())
       add_word_cell({keyword, true}, x.line, res);
   return res;

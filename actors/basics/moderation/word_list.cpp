@@ -1,6 +1,7 @@
 #include "actors/basics/moderation/word_list.hpp"
 
 #include "actors/basics/moderation/word_lines.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/files.hpp"
 
 #include <algorithm>
@@ -13,18 +14,16 @@ result<word_list, std::string> word_list::parse(std::string_view content) {
     return "the file has more than " + std::to_string(file_bytes_max >> 20U)
            + " MiB";
   const auto text = decoded_text(content);
-  auto found = read_word_lines(text);
-  if (!found)
-    return found.error();
-  if (found->all.size() > keywords_max)
+  TRY(found, read_word_lines(text));
+  if (found.all.size() > keywords_max)
     return "the file has more than " + std::to_string(keywords_max)
            + " keywords";
-  auto& warnings = found->warnings;
-  if (const auto more = found->warning_count - warnings.size(); more != 0)
+  auto& warnings = found.warnings;
+  if (const auto more = found.warning_count - warnings.size(); more != 0)
     warnings.push_back("further unclear lines: " + std::to_string(more));
-  if (std::ranges::all_of(found->all, &word_entry::is_exception))
+  if (std::ranges::all_of(found.all, &word_entry::is_exception))
     warnings.emplace_back("the file has no keywords, so no word is forbidden");
-  return word_list{whole_words{found->all}, std::move(warnings)};
+  return word_list{whole_words{found.all}, std::move(warnings)};
 }
 
 word_list::word_list(whole_words keywords, std::vector<std::string> warnings)

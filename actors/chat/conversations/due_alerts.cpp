@@ -2,6 +2,7 @@
 
 #include "actors/chat/conversations/unread.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -45,9 +46,7 @@ waiting<result<void>> announce(node_call& call,
     put.items.push_back({x.uid, x.position});
     readers.push_back({std::move(x.uid), x.read_to});
   }
-  if (auto done = co_await put_unread(call, put.channel, std::move(readers));
-      !done)
-    co_return done;
+  CO_TRY(co_await put_unread(call, put.channel, std::move(readers)));
   const std::vector<command::any> one{put};
   const auto done
     = first_error(co_await call.propose(data_owner::channel(put.channel), one));
@@ -62,10 +61,8 @@ waiting<result<void>> announce_due_alerts(node_call& call, channel_key group) {
   for (std::string last;;) {
     auto query = keyed::query_rows(
       keyed::rows_with<due_alert_row>(group).after(last), most);
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    const auto rows = keyed::rows_as<due_alert_row>(*std::move(found));
+    CO_TRY(found, co_await call.read(std::move(query)));
+    const auto rows = keyed::rows_as<due_alert_row>(std::move(found));
     if (auto done = co_await announce(call, rows); !done || rows.size() < most)
       co_return done;
     last = rows.back().uid;

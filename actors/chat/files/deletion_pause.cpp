@@ -1,5 +1,6 @@
 #include "actors/chat/files/deletion_pause.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/log/state/content_epoch.hpp"
 #include "messages/system/numbers.hpp"
@@ -66,23 +67,21 @@ waiting<result<deletion_pause>> read_deletion_pause(node_call& call,
                                                     shared_options config,
                                                     std::uint64_t copied_ms) {
   const fetch_control query;
-  const auto values = co_await call.read(query);
-  if (!values)
-    co_return values.error();
-  co_return pause_by(*values, *config, copied_ms);
+  CO_TRY(values, co_await call.read(query));
+  co_return pause_by(values, *config, copied_ms);
 }
 
 waiting<result<void>> store_deletion_pause(node_call& call, bool pauses,
                                            std::uint64_t now_ms) {
   const fetch_control query;
-  const auto values = co_await call.read(query);
-  if (!values || call.stale())
-    co_return values ? errc::unavailable : values.error();
+  CO_TRY(values, co_await call.read(query));
+  if (call.stale())
+    co_return errc::unavailable;
   std::vector<command::any> all;
   all.emplace_back(
     command::control_put{std::string{deletion_switch_name},
                          pauses ? std::string{paused_deletion}
-                                : value_named(*values, content_epoch_name)});
+                                : value_named(values, content_epoch_name)});
   if (!pauses) {
     all.emplace_back(command::control_put{std::string{resumed_copy_name},
                                           std::to_string(now_ms)});

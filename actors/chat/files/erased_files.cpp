@@ -1,6 +1,7 @@
 #include "actors/chat/files/erased_files.hpp"
 
 #include "actors/chat/files/hold_writes.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -22,10 +23,8 @@ waiting<result<std::set<std::string>>>
 keys_of_holds(node_call& call, std::string prefix, hold_filter is_wanted) {
   std::set<std::string> res;
   for (hold_pages pages{std::move(prefix)}; !pages.ended();) {
-    auto page = co_await pages.next(call);
-    if (!page)
-      co_return page.error();
-    for (auto& x : *page)
+    CO_TRY(page, co_await pages.next(call));
+    for (auto& x : page)
       if (is_wanted(x))
         res.insert(std::move(x.id.key));
   }
@@ -37,17 +36,13 @@ revoke_for_erasure(node_call& call, std::string prefix, hold_filter is_wanted) {
   revoked_files res;
   const command::holds_revoke how{.ids = {}, .is_erasure = true};
   for (hold_pages pages{std::move(prefix)}; !pages.ended();) {
-    auto page = co_await pages.next(call);
-    if (!page)
-      co_return page.error();
-    res.has_holds = res.has_holds || !page->empty();
-    std::erase_if(*page, [&is_wanted](const file_hold& x) {
+    CO_TRY(page, co_await pages.next(call));
+    res.has_holds = res.has_holds || !page.empty();
+    std::erase_if(page, [&is_wanted](const file_hold& x) {
       return is_of_erased_user(x) || !is_wanted(x);
     });
-    const auto changed = co_await revoke_holds(call, *std::move(page), how);
-    if (!changed)
-      co_return changed.error();
-    res.changed_holds += *changed;
+    CO_TRY(changed, co_await revoke_holds(call, std::move(page), how));
+    res.changed_holds += changed;
   }
   co_return res;
 }
@@ -62,14 +57,11 @@ waiting<result<revoked_files>> revoke_files_of_user(node_call& call,
 
 waiting<result<revoked_files>> revoke_late_copies(node_call& call,
                                                   std::string prefix) {
-  if (auto done = co_await settle_logs(call); !done)
-    co_return done.error();
+  CO_TRY(co_await settle_logs(call));
   auto fresh = call.next_call();
-  const auto keys = co_await keys_of_holds(fresh, prefix, is_of_erased_user);
-  if (!keys)
-    co_return keys.error();
+  CO_TRY(keys, co_await keys_of_holds(fresh, prefix, is_of_erased_user));
   const hold_filter has_erased_key
-    = [&keys](const file_hold& x) { return keys->contains(x.id.key); };
+    = [&keys](const file_hold& x) { return keys.contains(x.id.key); };
   co_return co_await revoke_for_erasure(fresh, prefix, has_erased_key);
 }
 
@@ -86,10 +78,8 @@ count_pending_files(const node_call& call, std::string prefix, bool is_hiding) {
     return (is_hiding || is_of_erased_user(x))
            && x.phase <= keyed::hold_phase::dead;
   };
-  const auto keys = co_await keys_of_holds(local, prefix, is_pending);
-  if (!keys)
-    co_return keys.error();
-  res.count = keys->size();
+  CO_TRY(keys, co_await keys_of_holds(local, prefix, is_pending));
+  res.count = keys.size();
   co_return res;
 }
 

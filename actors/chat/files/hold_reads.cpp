@@ -1,6 +1,7 @@
 #include "actors/chat/files/hold_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -44,11 +45,9 @@ read_holds(node_call& call, std::vector<hold_place> places) {
   queries.reserve(places.size());
   for (const auto& x : places)
     queries.push_back({call.group_of(x.owner), x.id, x.id.key, 1});
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   for (std::size_t i = 0; i < places.size(); ++i)
-    if (auto& x = (*found)[i]; !x.empty() && x.front().id == places[i].id)
+    if (auto& x = found[i]; !x.empty() && x.front().id == places[i].id)
       res[i] = std::move(x.front());
   co_return res;
 }
@@ -79,11 +78,9 @@ first_live_holds(node_call& call, std::vector<std::vector<hold_place>> lists) {
     }
     if (open.empty())
       co_return res;
-    auto found = co_await read_holds(call, std::move(places));
-    if (!found)
-      co_return found.error();
+    CO_TRY(found, co_await read_holds(call, std::move(places)));
     for (std::size_t n = 0; n < open.size(); ++n)
-      res[open[n]] = if_live(std::move((*found)[n]));
+      res[open[n]] = if_live(std::move(found[n]));
   }
 }
 

@@ -1,5 +1,6 @@
 #include "actors/chat/files/hold_sweep.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/cache_validity.hpp"
@@ -43,14 +44,12 @@ waiting<result<void>> add_all_holds(node_call& call, dead_files& to) {
       queries.push_back(
         {call.group_of(owner), {x.first}, x.first, first_holds_per_group});
   while (!queries.empty()) {
-    const auto found = co_await call.read_each(queries);
-    if (!found)
-      co_return found.error();
+    CO_TRY(found, co_await call.read_each(queries));
     std::vector<fetch_holds> more;
     for (std::size_t i = 0; i < queries.size(); ++i) {
-      if (!add_found_holds(to[queries[i].prefix], queries[i], (*found)[i]))
+      if (!add_found_holds(to[queries[i].prefix], queries[i], found[i]))
         continue;
-      more.push_back(query_after(queries[i], (*found)[i]));
+      more.push_back(query_after(queries[i], found[i]));
       more.back().limit = std::min(4 * queries[i].limit, fetched_holds_max);
     }
     std::erase_if(more, [&to](const auto& x) { return to[x.prefix].is_kept; });
@@ -200,12 +199,10 @@ waiting<result<dead_files>> read_dead_files(const node_call& call,
     file.taken.push_back(std::move(x));
   }
   auto writing = call.next_call();
-  if (auto done = co_await settle_logs(writing); !done)
-    co_return done.error();
+  CO_TRY(co_await settle_logs(writing));
   auto reading = call.next_call();
   reading.queries_at_once = 4;
-  if (auto done = co_await add_all_holds(reading, res); !done)
-    co_return done.error();
+  CO_TRY(co_await add_all_holds(reading, res));
   if (boot_clock_ms() - began_ms > whole_ms(dead_check_time))
     co_return errc::unknown;
   co_return res;

@@ -1,5 +1,6 @@
 #include "actors/chat/files/hold_writes.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/cache_validity.hpp"
@@ -19,23 +20,19 @@ waiting<result<std::vector<errc>>> copy_holds(const node_call& call,
   sources.reserve(all.size());
   for (auto& x : all)
     sources.push_back(std::move(x.sources));
-  const auto found = co_await first_live_holds(timed, std::move(sources));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await first_live_holds(timed, std::move(sources)));
   std::vector<errc> res(all.size(), errc::not_found);
   std::vector<command::any> puts;
   for (std::size_t i = 0; i < all.size(); ++i)
-    if (const auto& source = (*found)[i])
+    if (const auto& source = found[i])
       puts.emplace_back(command::hold_put{all[i].target, source->size,
                                           all[i].added_by, all[i].is_tracked});
   if (puts.empty())
     co_return res;
-  const auto done = co_await timed.propose(owner, puts);
-  if (!done)
-    co_return done.error();
-  auto outcome = done->begin();
+  CO_TRY(done, co_await timed.propose(owner, puts));
+  auto outcome = done.begin();
   for (std::size_t i = 0; i < all.size(); ++i) {
-    if (!(*found)[i])
+    if (!found[i])
       continue;
     res[i] = (outcome++)->error;
     if (res[i] != errc::none && res[i] != errc::not_allowed)
@@ -57,11 +54,9 @@ waiting<result<std::size_t>> revoke_holds(node_call& call,
     all.add(data_owner::group(x->group), how);
     how.ids.clear();
   }
-  const auto done = co_await call.propose_all(std::move(all));
-  if (!done)
-    co_return done.error();
+  CO_TRY(done, co_await call.propose_all(std::move(all)));
   std::size_t res = 0;
-  for (const auto& x : *done)
+  for (const auto& x : done)
     res += x.changed;
   co_return res;
 }

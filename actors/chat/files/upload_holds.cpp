@@ -3,6 +3,7 @@
 #include "actors/chat/files/hold_reads.hpp"
 #include "actors/node_api/access/policy_reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 
 #include <utility>
@@ -22,10 +23,8 @@ bool is_hold_of_upload(const keyed::hold_id& x) {
 waiting<result<bool>> is_granted(node_call& call, access_case& x,
                                  policy::action what,
                                  const option_values& options) {
-  const auto res = co_await ask_policy(call, x, what, options);
-  if (!res)
-    co_return res.error();
-  co_return res->why == errc::none;
+  CO_TRY(res, co_await ask_policy(call, x, what, options));
+  co_return res.why == errc::none;
 }
 
 /// Applies the rules of /file/upload again.
@@ -66,10 +65,8 @@ waiting<result<bool>> do_holds_admit(node_call& call, const std::string& key,
                                      const option_values& options) {
   auto is_kept = false;
   for (hold_pages pages{key, true}; !pages.ended();) {
-    const auto page = co_await pages.next(call);
-    if (!page)
-      co_return page.error();
-    for (const auto& x : *page) {
+    CO_TRY(page, co_await pages.next(call));
+    for (const auto& x : page) {
       // The prefix also matches the same key with an extension.
       if (x.id.key != key)
         continue;

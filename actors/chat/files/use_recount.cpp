@@ -1,6 +1,7 @@
 #include "actors/chat/files/use_recount.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/files/payload_keys.hpp"
@@ -50,12 +51,10 @@ waiting<result<void>> propose_recounts(node_call& call, channel_key chat,
                                        std::vector<command::uses_recount> all) {
   if (all.empty())
     co_return result<void>{};
-  const auto view = co_await fetch_view(call, chat);
-  if (!view)
-    co_return view.error();
+  CO_TRY(view, co_await fetch_view(call, chat));
   proposal_list commands;
   for (auto& x : all) {
-    x.chan_no = view->chan_no;
+    x.chan_no = view.chan_no;
     commands.add(chat, x);
   }
   co_return first_error(co_await call.propose_all(std::move(commands)));
@@ -98,10 +97,8 @@ waiting<result<void>> use_recount::check_requests(node_call& call) {
 }
 
 waiting<result<void>> use_recount::read_holds(node_call& call) {
-  auto page = co_await holds_.next(call);
-  if (!page)
-    co_return page.error();
-  for (auto& x : *page) {
+  CO_TRY(page, co_await holds_.next(call));
+  for (auto& x : page) {
     if (!is_tracked_in_chat(x) || !x.keeps_file())
       continue;
     auto& unused = unused_[x.id.holder.id];
@@ -118,13 +115,13 @@ waiting<result<void>> use_recount::read_chats(node_call& call) {
   browse query{.what = browse::subject::channels,
                .after = *after_,
                .limit = browsed_rows_max};
-  auto page = co_await call.read(std::move(query));
-  if (!page || page->partial)
-    co_return page ? errc::unavailable : page.error();
-  for (auto& x : page->channels)
+  CO_TRY(page, co_await call.read(std::move(query)));
+  if (page.partial)
+    co_return errc::unavailable;
+  for (auto& x : page.channels)
     if (auto found = unused_.extract(channel_hash_of(x.key)))
       open_.push_back({std::move(x.key), std::move(found.mapped())});
-  after_ = std::move(page->next);
+  after_ = std::move(page.next);
   co_return result<void>{};
 }
 
@@ -132,24 +129,20 @@ waiting<result<void>> use_recount::read_messages(node_call& call) {
   auto& chat = open_.front();
   history_range range{chat.key, chat.next, 0, recounted_messages_at_once,
                       history_range::order::oldest};
-  const auto page = co_await read_what_fits(call, range, read_applied);
-  if (!page)
-    co_return page.error();
+  CO_TRY(page, co_await read_what_fits(call, range, read_applied));
   std::vector<command::uses_recount> all;
-  for (const auto& x : page->messages)
+  for (const auto& x : page.messages)
     if (auto one = recount_of(x, chat.unused))
       all.push_back(*std::move(one));
-  if (auto done = co_await propose_recounts(call, chat.key, std::move(all));
-      !done)
-    co_return done;
+  CO_TRY(co_await propose_recounts(call, chat.key, std::move(all)));
   // Imported messages come before all others.
-  if (page->messages.empty()
+  if (page.messages.empty()
       || (chat.unused.empty()
-          && !has_append_flag(page->messages.back(),
+          && !has_append_flag(page.messages.back(),
                               command::append_flags::imported)))
     open_.pop_front();
   else
-    chat.next = page->messages.back().seq + 1;
+    chat.next = page.messages.back().seq + 1;
   co_return result<void>{};
 }
 

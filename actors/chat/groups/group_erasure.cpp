@@ -3,6 +3,7 @@
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -22,10 +23,8 @@ read_group_jobs(node_call& call, const std::string& id, std::string key) {
   const auto home = data_owner::channel(channel_type::group, id);
   fetch_named_values query{
     std::string{group_erasure_prefix} + key, call.group_of(home), {}};
-  const auto values = co_await call.read(std::move(query));
-  if (!values)
-    co_return values.error();
-  co_return erasure_jobs_in(*values, group_erasure_prefix);
+  CO_TRY(values, co_await call.read(std::move(query)));
+  co_return erasure_jobs_in(values, group_erasure_prefix);
 }
 
 waiting<result<void>> erase_channel_data(node_call& call, std::string id) {
@@ -56,17 +55,13 @@ waiting<result<group_erasure_status>> read_own_erasure(node_call& call,
   using keyed::erased_group_row;
   const channel_key group{channel_type::group, id};
   auto query = keyed::query_rows(keyed::row_with<erased_group_row>(group));
-  auto rows = co_await call.read(std::move(query));
-  if (!rows)
-    co_return rows.error();
+  CO_TRY(rows, co_await call.read(std::move(query)));
   group_erasure_status res;
-  if (rows->empty())
+  if (rows.empty())
     co_return res;
-  res.last = keyed::take_row<erased_group_row>(rows->front());
-  auto jobs = co_await read_group_jobs(call, id, erasure_key(id));
-  if (!jobs)
-    co_return jobs.error();
-  for (auto& x : *jobs)
+  res.last = keyed::take_row<erased_group_row>(rows.front());
+  CO_TRY(jobs, co_await read_group_jobs(call, id, erasure_key(id)));
+  for (auto& x : jobs)
     if (x.started == res.last.generation && !x.is_leftover())
       res.job = std::move(x);
   co_return res;
@@ -75,17 +70,13 @@ waiting<result<group_erasure_status>> read_own_erasure(node_call& call,
 } // namespace
 
 waiting<result<void>> start_group_erasure(node_call& call, std::string id) {
-  const auto jobs = co_await read_group_jobs(call, id, "");
-  if (!jobs)
-    co_return jobs.error();
+  CO_TRY(jobs, co_await read_group_jobs(call, id, ""));
   const auto most = group_erasures_per_home_max(call.data_groups().size());
-  if (jobs->size() >= most
-      && std::ranges::count(*jobs, id, &erasure_job::uid) == 0)
+  if (jobs.size() >= most
+      && std::ranges::count(jobs, id, &erasure_job::uid) == 0)
     co_return errc::too_large;
   // In the other order, a late entry could hide commands of the next group.
-  const auto done = co_await erase_channel_data(call, command_channel_id(id));
-  if (!done)
-    co_return done;
+  CO_TRY(co_await erase_channel_data(call, command_channel_id(id)));
   co_return co_await erase_channel_data(call, std::move(id));
 }
 
@@ -96,12 +87,10 @@ waiting<result<group_erasure_status>> read_group_erasure(node_call& call,
   if (!res || res->last.generation == 0 || (res->job && res->job->is_hiding()))
     co_return res;
   auto notes_id = notes_channel_of({channel_type::group, std::move(id)}).id;
-  auto notes = co_await read_own_erasure(call, std::move(notes_id));
-  if (!notes)
-    co_return notes;
-  if (notes->job && notes->last.time <= res->last.time
-      && (!res->job || notes->job->is_hiding()))
-    res->job = std::move(notes->job);
+  CO_TRY(notes, co_await read_own_erasure(call, std::move(notes_id)));
+  if (notes.job && notes.last.time <= res->last.time
+      && (!res->job || notes.job->is_hiding()))
+    res->job = std::move(notes.job);
   co_return res;
 }
 

@@ -1,6 +1,7 @@
 #include "actors/chat/groups/label_reads.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/labels.hpp"
 
 #include <algorithm>
@@ -22,11 +23,9 @@ waiting<result<void>> add_labelled(node_call& call,
                                    std::vector<conversation_view> some,
                                    const std::string& wanted,
                                    std::vector<conversation_view>& to) {
-  auto kept
-    = co_await keep_labelled(call, std::move(some), std::span(&wanted, 1));
-  if (!kept)
-    co_return kept.error();
-  for (auto& x : *kept)
+  CO_TRY(kept,
+         co_await keep_labelled(call, std::move(some), std::span(&wanted, 1)));
+  for (auto& x : kept)
     to.push_back(std::move(x.of));
   co_return result<void>{};
 }
@@ -48,11 +47,9 @@ read_labels(node_call& call, std::vector<channel_key> channels) {
     }
     if (asked.empty())
       break;
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
+    CO_TRY(found, co_await call.read(std::move(query)));
     for (std::size_t i = 0; i < asked.size(); ++i)
-      res[asked[i]] = std::move((*found)[i]);
+      res[asked[i]] = std::move(found[i]);
   }
   co_return res;
 }
@@ -64,12 +61,10 @@ keep_labelled(node_call& call, std::vector<conversation_view> some,
   channels.reserve(some.size());
   for (const auto& x : some)
     channels.push_back(x.channel);
-  auto labels = co_await read_labels(call, std::move(channels));
-  if (!labels)
-    co_return labels.error();
+  CO_TRY(labels, co_await read_labels(call, std::move(channels)));
   std::vector<labelled_chat> res;
   for (std::size_t i = 0; i < some.size(); ++i) {
-    auto& list = (*labels)[i];
+    auto& list = labels[i];
     if (std::ranges::any_of(wanted,
                             [&list](auto& x) { return has_labels(list, x); }))
       res.push_back({std::move(some[i]), std::move(list)});
@@ -92,13 +87,9 @@ read_chats_with(node_call& call, std::string uid, std::string wanted,
   while (after.type == channel_type::group && res.size() < limit) {
     const auto step = std::max(limit - res.size(), filtered_chats_min);
     call.renew_deadline();
-    auto some = co_await read_conversations(call, uid, kind, after, step);
-    if (!some)
-      co_return some;
-    after = some->size() == step ? some->back().channel : channel_key{};
-    if (auto done = co_await add_labelled(call, *std::move(some), wanted, res);
-        !done)
-      co_return done.error();
+    CO_TRY(some, co_await read_conversations(call, uid, kind, after, step));
+    after = some.size() == step ? some.back().channel : channel_key{};
+    CO_TRY(co_await add_labelled(call, std::move(some), wanted, res));
   }
   res.resize(std::min(res.size(), limit));
   co_return res;
@@ -118,9 +109,7 @@ read_named_chats(node_call& call, std::string uid, std::string wanted,
   call.work.rows_read += channels.size();
   if (!found || wanted.empty())
     co_return found;
-  if (auto done = co_await add_labelled(call, *std::move(found), wanted, res);
-      !done)
-    co_return done.error();
+  CO_TRY(co_await add_labelled(call, *std::move(found), wanted, res));
   co_return res;
 }
 

@@ -3,6 +3,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
@@ -20,10 +21,8 @@ waiting<result<void>> list_notes_for(node_call& call, channel_key ticket,
   if (some.empty())
     co_return result<void>{};
   const auto notes = notes_channel_of(ticket);
-  const auto readers
-    = co_await read_members(call, notes, command::list::subscriber);
-  if (!readers)
-    co_return readers.error();
+  CO_TRY(readers,
+         co_await read_members(call, notes, command::list::subscriber));
   const auto group_of = [&call](const staff_row& x) {
     return call.group_of(data_owner::user(x.uid));
   };
@@ -31,7 +30,7 @@ waiting<result<void>> list_notes_for(node_call& call, channel_key ticket,
   proposal_list commands;
   for (const auto& x : some) {
     const auto owner = data_owner::group(group_of(x));
-    if (std::ranges::count(*readers, x.uid, &list_member::uid) != 0)
+    if (std::ranges::count(readers, x.uid, &list_member::uid) != 0)
       commands.add(
         owner,
         command::conversations_open{
@@ -48,24 +47,20 @@ waiting<result<std::vector<staff_row>>> read_staff(node_call& call,
                                                    channel_key ticket) {
   static_assert(staff_row::staff_max <= fetch_rows::rows_max);
   auto query = keyed::query_rows(keyed::rows_with<staff_row>(ticket));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  co_return keyed::rows_as<staff_row>(*std::move(found));
+  CO_TRY(found, co_await call.read(std::move(query)));
+  co_return keyed::rows_as<staff_row>(std::move(found));
 }
 
 /// A row with another time belongs to another call, which finishes it.
 waiting<result<void>> finish_change_of_notes(node_call& call,
                                              channel_key ticket,
                                              const applied_list& done) {
-  auto staff = co_await read_staff(call, ticket);
-  if (!staff)
-    co_return staff.error();
-  std::erase_if(*staff, [&done](const staff_row& x) {
+  CO_TRY(staff, co_await read_staff(call, ticket));
+  std::erase_if(staff, [&done](const staff_row& x) {
     return std::ranges::count(done, x.changed_at_ms, &command::applied::time)
            == 0;
   });
-  co_return co_await list_notes_for(call, std::move(ticket), *std::move(staff));
+  co_return co_await list_notes_for(call, std::move(ticket), std::move(staff));
 }
 
 waiting<result<void>> unlist_notes_for(node_call& call, channel_key ticket,
@@ -79,10 +74,8 @@ waiting<result<void>> unlist_notes_for(node_call& call, channel_key ticket,
 
 waiting<result<void>> replace_staff(node_call& call, channel_key ticket,
                                     std::vector<std::string> uids) {
-  auto former = co_await read_staff(call, ticket);
-  if (!former)
-    co_return former.error();
-  std::erase_if(*former, [&uids](const staff_row& x) {
+  CO_TRY(former, co_await read_staff(call, ticket));
+  std::erase_if(former, [&uids](const staff_row& x) {
     return x.changed_at_ms == 0 || std::ranges::count(uids, x.uid) != 0;
   });
   channel_order order{ticket, event_type::channel_update, {}, {}};
@@ -90,10 +83,8 @@ waiting<result<void>> replace_staff(node_call& call, channel_key ticket,
     order.commands.emplace_back(
       command::channel_put{ticket, command::channel_flags::exists, true});
   order.commands.emplace_back(command::staff_put{ticket, std::move(uids)});
-  if (auto done = co_await carry_out(call, std::move(order)); !done)
-    co_return done;
-  co_return co_await list_notes_for(call, std::move(ticket),
-                                    *std::move(former));
+  CO_TRY(co_await carry_out(call, std::move(order)));
+  co_return co_await list_notes_for(call, std::move(ticket), std::move(former));
 }
 
 } // namespace jindou::actors

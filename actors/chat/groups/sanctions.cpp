@@ -1,5 +1,6 @@
 #include "actors/chat/groups/sanctions.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/fetch_sanctions.hpp"
 
 #include <algorithm>
@@ -21,10 +22,8 @@ read_prevented_users(node_call& call, channel_key group,
       = left.first(std::min(left.size(), fetch_sanctions::uids_max));
     left = left.subspan(some.size());
     fetch_sanctions query{group, {some.begin(), some.end()}};
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    for (auto& x : *found)
+    CO_TRY(found, co_await call.read(std::move(query)));
+    for (auto& x : found)
       if (prevents(x.sanction, when) && (res.empty() || res.back() != x.uid))
         res.push_back(std::move(x.uid));
   }

@@ -1,5 +1,7 @@
 #include "actors/chat/groups/social_reads.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <span>
 #include <utility>
@@ -14,10 +16,8 @@ read_member_facts(node_call& call, channel_key channel, std::string uid) {
 waiting<result<std::vector<keyed::role_row>>> read_roles(node_call& call,
                                                          channel_key group) {
   auto query = keyed::query_rows(keyed::rows_with<keyed::role_row>(group));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  co_return keyed::rows_as<keyed::role_row>(*std::move(found));
+  CO_TRY(found, co_await call.read(std::move(query)));
+  co_return keyed::rows_as<keyed::role_row>(std::move(found));
 }
 
 waiting<result<std::vector<keyed::observer_row>>>
@@ -25,10 +25,8 @@ read_observers(node_call& call, channel_key group) {
   using keyed::observer_row;
   static_assert(observer_row::observers_max <= fetch_rows::rows_max);
   auto query = keyed::query_rows(keyed::rows_with<observer_row>(group));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  co_return keyed::rows_as<observer_row>(*std::move(found));
+  CO_TRY(found, co_await call.read(std::move(query)));
+  co_return keyed::rows_as<observer_row>(std::move(found));
 }
 
 waiting<result<std::vector<keyed::profile_row>>>
@@ -38,12 +36,10 @@ read_profiles(node_call& call, std::vector<channel_key> channels) {
   queries.reserve(channels.size());
   for (const auto& x : channels)
     queries.push_back(keyed::query_rows(keyed::row_with<profile_row>(x)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   std::vector<profile_row> res;
-  res.reserve(found->size());
-  for (auto& rows : *found)
+  res.reserve(found.size());
+  for (auto& rows : found)
     res.push_back(rows.empty() ? profile_row{}
                                : keyed::take_row<profile_row>(rows.front()));
   co_return res;
@@ -58,10 +54,8 @@ read_settings(node_call& call, std::string uid,
       = left.first(std::min(fetch_settings::channels_max, left.size()));
     left = left.subspan(some.size());
     fetch_settings query{uid, {some.begin(), some.end()}, {}};
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    for (const auto& x : *found)
+    CO_TRY(found, co_await call.read(std::move(query)));
+    for (const auto& x : found)
       res.emplace(x.channel, x);
   }
   co_return res;
@@ -74,11 +68,9 @@ waiting<result<std::vector<std::string>>> read_muting_users(node_call& call,
   for (auto more = true; more;) {
     auto query = keyed::query_rows(
       keyed::rows_with<muted_row>(of).after(res.empty() ? "" : res.back()));
-    auto found = co_await call.read_local(std::move(query));
-    if (!found)
-      co_return found.error();
-    more = found->size() == fetch_rows::rows_max;
-    for (auto& x : keyed::rows_as<muted_row>(*std::move(found)))
+    CO_TRY(found, co_await call.read_local(std::move(query)));
+    more = found.size() == fetch_rows::rows_max;
+    for (auto& x : keyed::rows_as<muted_row>(std::move(found)))
       res.push_back(std::move(x.uid));
   }
   co_return res;

@@ -1,6 +1,7 @@
 #include "actors/chat/groups/succession.hpp"
 
 #include "actors/chat/groups/social_reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/groups/succession.hpp"
 
@@ -46,24 +47,22 @@ prepare_succession(node_call& call, channel_key channel,
   const member_departure departure{commands};
   if (departure.empty())
     co_return result<void>{};
-  const auto roles = co_await read_roles(call, channel);
-  if (!roles)
-    co_return roles.error();
-  const auto owner = std::ranges::find(*roles, keyed::member_role::owner,
+  CO_TRY(roles, co_await read_roles(call, channel));
+  const auto owner = std::ranges::find(roles, keyed::member_role::owner,
                                        &keyed::role_row::role);
-  if (owner == roles->end() || !departure.removes(owner->uid))
+  if (owner == roles.end() || !departure.removes(owner->uid))
     co_return result<void>{};
   call.catch_up_ahead();
   fetch_successors query{channel, {}};
-  auto members = co_await call.read(std::move(query));
-  if (!members || members->empty())
-    co_return members ? result<void>{} : members.error();
-  const auto uid
-    = co_await choose_successor(call, departure.left_of(*std::move(members)));
-  if (!uid || uid->empty())
-    co_return uid ? result<void>{} : uid.error();
+  CO_TRY(members, co_await call.read(std::move(query)));
+  if (members.empty())
+    co_return result<void>{};
+  CO_TRY(uid, co_await choose_successor(call,
+                                        departure.left_of(std::move(members))));
+  if (uid.empty())
+    co_return result<void>{};
   const std::vector<command::any> put{
-    keyed::put_row(keyed::successor_row{channel, *uid})};
+    keyed::put_row(keyed::successor_row{channel, uid})};
   co_return first_error(
     co_await call.propose(data_owner::channel(channel), put));
 }

@@ -1,6 +1,7 @@
 #include "actors/chat/history/message_search.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <map>
@@ -68,14 +69,12 @@ waiting<errc> add_by_seq(node_call& call, const message_query& wanted,
 waiting<errc> add_by_id(node_call& call, const message_query& wanted,
                         std::span<const message_id> ids, found_messages& to) {
   fetch_id_spans question{wanted.channel, {ids.begin(), ids.end()}, {}};
-  auto spans = co_await call.read(std::move(question));
-  if (!spans)
-    co_return spans.error();
+  CO_TRY(spans, co_await call.read(std::move(question)));
   std::vector<bisection> all;
   all.reserve(ids.size());
   for (std::size_t i = 0; i < ids.size(); ++i)
     all.push_back(
-      {(*spans)[i], ids[i], {}, wanted.with_deleted, wanted.with_expired});
+      {spans[i], ids[i], {}, wanted.with_deleted, wanted.with_expired});
   co_return co_await bisect_all(call, wanted.channel, std::move(all), to);
 }
 
@@ -88,12 +87,10 @@ waiting<errc> add_by_number(node_call& call, const message_query& wanted,
   open.client_msg_nos = wanted.client_msg_nos;
   while (open.up_to > 0 && !open.client_msg_nos.empty()
          && to.verdict() == errc::none) {
-    auto some = co_await call.read(open);
-    if (!some)
-      co_return some.error();
-    open.up_to = some->rest;
+    CO_TRY(some, co_await call.read(open));
+    open.up_to = some.rest;
     found_messages read;
-    auto e = co_await add_by_seq(call, wanted, some->seqs, read);
+    auto e = co_await add_by_seq(call, wanted, some.seqs, read);
     if (e != errc::none)
       co_return e;
     for (const auto& x : read.all)

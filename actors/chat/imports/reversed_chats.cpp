@@ -4,6 +4,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/history/revision.hpp"
 #include "messages/chat/imports/imported.hpp"
 #include "messages/chat/threads/quotes.hpp"
@@ -49,12 +50,10 @@ public:
   }
 
   waiting<result<chat_return>> run() {
-    const auto right = co_await read_page(to_, 1);
-    if (!right)
-      co_return right.error();
-    if (right->hidden_to != 0)
+    CO_TRY(right, co_await read_page(to_, 1));
+    if (right.hidden_to != 0)
       co_return chat_return::not_wanted;
-    auto done = co_await copy_conversations(right->last_seq == 0);
+    auto done = co_await copy_conversations(right.last_seq == 0);
     if (done)
       done = co_await copy_messages();
     if (done)
@@ -87,14 +86,12 @@ private:
     proposal_list readings;
     proposal_list chats;
     for (const auto& uid : users_) {
-      const auto old = co_await read_chat(uid, from_);
-      if (!old)
-        co_return old.error();
-      if (old->empty())
+      CO_TRY(old, co_await read_chat(uid, from_));
+      if (old.empty())
         continue;
       command::conversation_put put{uid, to_, command::conversation_kind::chat,
-                                    old->front().read_to,
-                                    old->front().deleted_at};
+                                    old.front().read_to,
+                                    old.front().deleted_at};
       chats.add(data_owner::user(uid), put);
       if (!keeps_numbers || std::max(put.read_to, put.deleted_at) == 0)
         continue;
@@ -111,22 +108,17 @@ private:
 
   waiting<result<void>> copy_messages() {
     for (message_seq next = 1;;) {
-      auto page = co_await read_page(from_, next);
-      if (!page || !page->missing.empty())
-        co_return page ? errc::corrupt : page.error();
-      if (page->messages.empty())
+      CO_TRY(page, co_await read_page(from_, next));
+      if (!page.missing.empty())
+        co_return errc::corrupt;
+      if (page.messages.empty())
         co_return result<void>{};
-      const auto right = co_await read_page(to_, page->messages.front().seq);
-      if (!right)
-        co_return right.error();
-      next = page->messages.back().seq + 1;
-      std::erase_if(page->messages, [&right](const auto& x) {
-        return x.deleted || has_twin(*right, x);
+      CO_TRY(right, co_await read_page(to_, page.messages.front().seq));
+      next = page.messages.back().seq + 1;
+      std::erase_if(page.messages, [&right](const auto& x) {
+        return x.deleted || has_twin(right, x);
       });
-      if (auto done
-          = co_await copy_page(std::move(page->messages), right->last_seq);
-          !done)
-        co_return done;
+      CO_TRY(co_await copy_page(std::move(page.messages), right.last_seq));
     }
   }
 
@@ -136,21 +128,17 @@ private:
                                   message_seq last) {
     if (all.empty())
       co_return result<void>{};
-    if (auto done = co_await prepare_import(last); !done)
-      co_return done;
+    CO_TRY(co_await prepare_import(last));
     fetch_id_spans query{to_, {}, {}};
     for (const auto& x : all)
       query.ids.push_back(x.body.message_id);
-    const auto places = co_await call_.read(std::move(query));
-    if (!places)
-      co_return places.error();
+    CO_TRY(places, co_await call_.read(std::move(query)));
     proposal_list copies;
     const auto known = last;
     for (std::size_t i = 0; i < all.size(); ++i) {
-      if (const auto at = (*places)[i].first; at != 0 && at <= known)
+      if (const auto at = places[i].first; at != 0 && at <= known)
         continue;
-      if (auto done = co_await add_streams(all[i], copies); !done)
-        co_return done;
+      CO_TRY(co_await add_streams(all[i], copies));
       add_copy(all[i], ++last, copies);
     }
     co_return first_error(co_await call_.propose_all(std::move(copies)));
@@ -159,18 +147,16 @@ private:
   /// Lets imported messages follow the message `last`, and count as read.
   waiting<result<void>> prepare_import(message_seq last) {
     for (const auto& uid : users_)
-      if (auto done = co_await note_unread(uid); !done)
-        co_return done;
+      CO_TRY(co_await note_unread(uid));
     proposal_list all;
     all.add(to_, keyed::put_row(keyed::imported_reading_row{to_}));
     while (covered_ < last) {
-      const auto page = co_await read_page(to_, covered_ + 1);
-      if (!page || !page->missing.empty())
-        co_return page ? errc::corrupt : page.error();
-      const auto end
-        = page->messages.empty() ? last : page->messages.back().seq;
+      CO_TRY(page, co_await read_page(to_, covered_ + 1));
+      if (!page.missing.empty())
+        co_return errc::corrupt;
+      const auto end = page.messages.empty() ? last : page.messages.back().seq;
       command::import_extend step{to_, covered_ + 1, std::min(end, last)};
-      for (const auto& x : page->messages)
+      for (const auto& x : page.messages)
         step.messages.push_back({x.seq, x.body.message_id});
       covered_ = step.last;
       all.add(to_, step);
@@ -181,16 +167,13 @@ private:
   /// Unread messages count as read when imported ones follow them. So the chat
   /// gets the mark "unread" at the end.
   waiting<result<void>> note_unread(const std::string& uid) {
-    const auto chat = co_await read_chat(uid, to_);
-    if (!chat || chat->empty())
-      co_return chat ? result<void>{} : chat.error();
-    const auto found
-      = co_await read_applied(call_, deciding_range(uid, chat->front(), 0, 1));
-    if (!found)
-      co_return found.error();
-    if (!found->messages.empty()
-        && reading_of(chat->front(), *found).unread != 0
-        && (found->messages.back().body.flags & command::append_flags::imported)
+    CO_TRY(chat, co_await read_chat(uid, to_));
+    if (chat.empty())
+      co_return result<void>{};
+    CO_TRY(found, co_await read_applied(
+                    call_, deciding_range(uid, chat.front(), 0, 1)));
+    if (!found.messages.empty() && reading_of(chat.front(), found).unread != 0
+        && (found.messages.back().body.flags & command::append_flags::imported)
              == 0)
       unread_.push_back(uid);
     co_return result<void>{};
@@ -202,10 +185,8 @@ private:
     if (number.empty())
       co_return result<void>{};
     fetch_streams query{from_, {number}, {}, {x.seq}};
-    const auto found = co_await call_.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    for (const auto& one : found->front())
+    CO_TRY(found, co_await call_.read(std::move(query)));
+    for (const auto& one : found.front())
       to.add(to_, command::event_put{
                     to_, number, event_effect::restore, one, {}, {}, 0, {}});
     co_return result<void>{};
@@ -236,9 +217,7 @@ private:
                 command::inbox_marks_put{uid, to_, covered_, {}, true});
     for (const auto& uid : users_)
       chats.add(data_owner::user(uid), command::conversation_drop{uid, from_});
-    if (auto done = first_error(co_await call_.propose_all(std::move(chats)));
-        !done)
-      co_return done;
+    CO_TRY(first_error(co_await call_.propose_all(std::move(chats))));
     proposal_list purge;
     purge.add(from_, command::messages_hide{from_, 0, {}});
     co_return first_error(co_await call_.propose_all(std::move(purge)));

@@ -1,5 +1,6 @@
 #include "actors/chat/push/push_registrations.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/text/hex.hpp"
@@ -64,13 +65,11 @@ read_with_options(node_call& call, std::vector<std::string> uids) {
   for (const auto& uid : uids)
     queries.push_back(
       keyed::query_rows(keyed::rows_with<push_registration_row>(uid)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   registration_lists res(uids.size());
   std::vector<fetch_rows> further;
   for (std::size_t i = 0; i < uids.size(); ++i) {
-    for (auto& x : (*found)[i])
+    for (auto& x : found[i])
       res[i].push_back({keyed::take_row<push_registration_row>(x)});
     if (!res[i].empty())
       further.push_back(
@@ -78,10 +77,8 @@ read_with_options(node_call& call, std::vector<std::string> uids) {
   }
   if (further.empty())
     co_return res;
-  auto options = co_await call.read_each(std::move(further));
-  if (!options)
-    co_return options.error();
-  auto next = options->begin();
+  CO_TRY(options, co_await call.read_each(std::move(further)));
+  auto next = options.begin();
   for (auto& of_user : res)
     if (!of_user.empty())
       add_push_options(of_user,
@@ -107,19 +104,15 @@ std::string push_id_of(push_provider provider, std::string_view token) {
 waiting<result<std::vector<push_registration>>>
 read_stored_registrations(node_call& call, std::string uid) {
   std::vector<std::string> uids{std::move(uid)};
-  auto found = co_await read_with_options(call, std::move(uids));
-  if (!found)
-    co_return found.error();
-  co_return std::move(found->front());
+  CO_TRY(found, co_await read_with_options(call, std::move(uids)));
+  co_return std::move(found.front());
 }
 
 waiting<result<std::vector<std::vector<push_registration>>>>
 read_registrations(node_call& call, std::vector<std::string> uids,
                    std::uint64_t now) {
-  auto found = co_await read_with_options(call, std::move(uids));
-  if (!found)
-    co_return found.error();
-  co_return co_await current_registrations(call, *std::move(found), now);
+  CO_TRY(found, co_await read_with_options(call, std::move(uids)));
+  co_return co_await current_registrations(call, std::move(found), now);
 }
 
 waiting<result<registration_lists>>
@@ -131,11 +124,9 @@ current_registrations(node_call& call, registration_lists stored,
       tokens.push_back({x.id, {}});
   if (tokens.empty())
     co_return stored;
-  const auto owners = co_await call.read_each(std::move(tokens));
-  if (!owners)
-    co_return owners.error();
+  CO_TRY(owners, co_await call.read_each(std::move(tokens)));
   std::vector<std::vector<push_registration>> res(stored.size());
-  auto owner = owners->begin();
+  auto owner = owners.begin();
   for (std::size_t i = 0; i < stored.size(); ++i)
     for (auto& x : stored[i])
       if ((owner++)->uid == x.uid && !x.has_ended(now))
@@ -145,29 +136,21 @@ current_registrations(node_call& call, registration_lists stored,
 
 /// The registration comes before the claim, because its rule has the limit.
 waiting<result<bool>> write_registration(node_call& call, push_registration x) {
-  auto before = co_await read_stored_registrations(call, x.uid);
-  if (!before)
-    co_return before.error();
+  CO_TRY(before, co_await read_stored_registrations(call, x.uid));
   fetch_push_owner query{x.id, {}};
-  auto owner = co_await call.read(std::move(query));
-  if (!owner)
-    co_return owner.error();
-  const auto old = std::ranges::find(*before, x.id, &push_registration::id);
-  if (old != before->end() && is_recent_repeat(*old, x) && owner->uid == x.uid
-      && owner->registered == old->registered)
+  CO_TRY(owner, co_await call.read(std::move(query)));
+  const auto old = std::ranges::find(before, x.id, &push_registration::id);
+  if (old != before.end() && is_recent_repeat(*old, x) && owner.uid == x.uid
+      && owner.registered == old->registered)
     co_return false;
   const auto put = put_command_of(x);
-  if (const auto done = first_error(
-        co_await propose_push_command(call, data_owner::user(x.uid), put));
-      !done)
-    co_return done.error();
+  CO_TRY(first_error(
+    co_await propose_push_command(call, data_owner::user(x.uid), put)));
   const command::any claim = command::push_claim{{x.id, x.uid, x.registered}};
-  if (const auto done = first_error(
-        co_await propose_push_command(call, owner_of_push_id(x.id), claim));
-      !done)
-    co_return done.error();
-  co_await drop_replaced_rows(call, std::move(x), *std::move(before),
-                              *std::move(owner));
+  CO_TRY(first_error(
+    co_await propose_push_command(call, owner_of_push_id(x.id), claim)));
+  co_await drop_replaced_rows(call, std::move(x), std::move(before),
+                              std::move(owner));
   co_return true;
 }
 
@@ -176,8 +159,7 @@ waiting<result<bool>> remove_registration(node_call& call,
   const command::any drop = command::push_drop{x.id, x.uid, x.registered};
   const auto done
     = co_await propose_push_command(call, data_owner::user(x.uid), drop);
-  if (const auto good = first_error(done); !good)
-    co_return good.error();
+  CO_TRY(first_error(done));
   // An owner without a registration causes no push, and ends after 270 days.
   [[maybe_unused]] const auto released
     = co_await propose_push_command(call, owner_of_push_id(x.id), drop);

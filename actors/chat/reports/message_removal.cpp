@@ -2,6 +2,7 @@
 
 #include "actors/chat/files/hold_writes.hpp"
 #include "actors/chat/threads/quote_removal.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/files/payload_keys.hpp"
@@ -23,10 +24,8 @@ void message_removal::add(const channel_key& chat, const stored_message& x) {
 waiting<result<std::size_t>> message_removal::run(node_call& call,
                                                   metrics& stats) {
   // This comes first, because a retry no longer finds a deleted message.
-  if (auto done = co_await revoke_files(call, stats); !done)
-    co_return done.error();
-  if (auto done = co_await keep_shared_streams(call); !done)
-    co_return done.error();
+  CO_TRY(co_await revoke_files(call, stats));
+  CO_TRY(co_await keep_shared_streams(call));
   proposal_list all;
   for (const auto& [chat, messages] : messages_) {
     call.note_change(data_owner::channel(chat));
@@ -41,11 +40,9 @@ waiting<result<std::size_t>> message_removal::run(node_call& call,
       }
     }
   }
-  const auto done = co_await call.propose_all(std::move(all));
-  if (!done)
-    co_return done.error();
+  CO_TRY(done, co_await call.propose_all(std::move(all)));
   std::size_t res = 0;
-  for (const auto& x : *done)
+  for (const auto& x : done)
     res += static_cast<std::size_t>(std::popcount(x.changed));
   stats.add(counter::messages_deleted, res);
   for (const auto& entry : messages_)
@@ -55,18 +52,14 @@ waiting<result<std::size_t>> message_removal::run(node_call& call,
 
 waiting<result<void>> message_removal::revoke_files(node_call& call,
                                                     metrics& stats) {
-  auto found = co_await read_holds(call, std::move(files_));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await read_holds(call, std::move(files_)));
   std::vector<file_hold> holds;
-  for (auto& one : *found)
+  for (auto& one : found)
     if (one)
       holds.push_back(*std::move(one));
   const command::holds_revoke how{{}, false, user_hash_of(sender_)};
-  const auto changed = co_await revoke_holds(call, std::move(holds), how);
-  if (!changed)
-    co_return changed.error();
-  stats.add(counter::file_holds_revoked, *changed);
+  CO_TRY(changed, co_await revoke_holds(call, std::move(holds), how));
+  stats.add(counter::file_holds_revoked, changed);
   co_return result<void>{};
 }
 
@@ -77,10 +70,8 @@ waiting<result<void>> message_removal::keep_shared_streams(node_call& call) {
       if (x.streamed.empty())
         continue;
       fetch_streams query{entry.first, {x.streamed}, {}};
-      const auto shared = co_await call.read(std::move(query));
-      if (!shared)
-        co_return shared.error();
-      if (!shared->front().empty())
+      CO_TRY(shared, co_await call.read(std::move(query)));
+      if (!shared.front().empty())
         x.streamed.clear();
     }
   }

@@ -5,6 +5,7 @@
 #include "actors/chat/reports/report_queue.hpp"
 #include "actors/chat/reports/report_rows.hpp"
 #include "actors/chat/reports/report_search.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/text/visible_text.hpp"
@@ -66,15 +67,13 @@ stored_page(node_call& call, report_state state, std::string after,
                          : keyed::report_list::closed};
   if (!read_report_cursor(after, from))
     co_return errc::invalid_argument;
-  auto rows = co_await first_listed_reports(call, from, limit + 1);
-  if (!rows)
-    co_return rows.error();
-  if (rows->size() > limit) {
-    rows->pop_back();
-    to.next = report_cursor_at(rows->back());
+  CO_TRY(rows, co_await first_listed_reports(call, from, limit + 1));
+  if (rows.size() > limit) {
+    rows.pop_back();
+    to.next = report_cursor_at(rows.back());
   }
   std::vector<std::string> res;
-  for (auto& x : *rows)
+  for (auto& x : rows)
     res.push_back(std::move(x.id));
   co_return res;
 }
@@ -86,15 +85,13 @@ selected_page(node_call& call, const report_selection& by, std::string after,
   auto groups = call.data_groups();
   if (!by.reporter.empty())
     groups.assign(1, data_owner::user(by.reporter));
-  auto found = co_await search_reports(call, by.state, std::move(groups));
-  if (!found)
-    co_return found.error();
-  auto page = select_reports(std::move(found->all), by, after, limit);
+  CO_TRY(found, co_await search_reports(call, by.state, std::move(groups)));
+  auto page = select_reports(std::move(found.all), by, after, limit);
   if (!page)
     co_return errc::invalid_argument;
   to.next = std::move(page->next);
   to.total = page->total;
-  to.is_partial = found->is_partial;
+  to.is_partial = found.is_partial;
   co_return std::move(page->ids);
 }
 
@@ -110,11 +107,9 @@ waiting<result<void>> drop_revoked_files(node_call& call, const std::string& id,
     for (const auto& key : *keys)
       if (is_managed_key(key))
         places.push_back(hold_place::in_report(group, id, key));
-  const auto holds = co_await read_holds(call, places);
-  if (!holds)
-    co_return holds.error();
+  CO_TRY(holds, co_await read_holds(call, places));
   for (std::size_t i = 0; i < places.size(); ++i)
-    if (const auto& x = (*holds)[i]; !x || !x->is_live())
+    if (const auto& x = holds[i]; !x || !x->is_live())
       for (auto* keys : lists)
         std::erase(*keys, places[i].id.key);
   co_return result<void>{};
@@ -152,13 +147,9 @@ waiting<result<report_page>> list_reports(node_call& call, report_selection by,
   report_page res;
   auto reading = by.is_plain() ? stored_page(call, by.state, after, limit, res)
                                : selected_page(call, by, after, limit, res);
-  auto ids = co_await std::move(reading);
-  if (!ids)
-    co_return ids.error();
-  auto found = co_await find_reports(call, *std::move(ids), false);
-  if (!found)
-    co_return found.error();
-  res.reports = *std::move(found);
+  CO_TRY(ids, co_await std::move(reading));
+  CO_TRY(found, co_await find_reports(call, std::move(ids), false));
+  res.reports = std::move(found);
   // Another call may have closed or reopened one between the two reads.
   std::erase_if(res.reports,
                 [&](const auto& x) { return x.state != by.state; });
@@ -169,15 +160,14 @@ waiting<result<report>> read_report(node_call& call, shared_options config,
                                     std::string id, std::string reader) {
   const auto shows = config->inspection.payloads_on;
   std::vector<std::string> one{std::move(id)};
-  auto found = co_await find_reports(call, std::move(one), shows);
-  if (!found || found->empty())
-    co_return found ? errc::not_found : found.error();
-  if (auto& x = found->front(); x.evidence)
-    if (auto done = co_await drop_revoked_files(call, x.id, *x.evidence); !done)
-      co_return done.error();
+  CO_TRY(found, co_await find_reports(call, std::move(one), shows));
+  if (found.empty())
+    co_return errc::not_found;
+  if (auto& x = found.front(); x.evidence)
+    CO_TRY(co_await drop_revoked_files(call, x.id, *x.evidence));
   log().info("[report-read] {} has read the report {}, {} its evidence",
-             visible(reader), found->front().id, shows ? "with" : "without");
-  co_return std::move(found->front());
+             visible(reader), found.front().id, shows ? "with" : "without");
+  co_return std::move(found.front());
 }
 
 } // namespace jindou::actors

@@ -9,6 +9,7 @@
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/read_rule.hpp"
 
@@ -62,15 +63,13 @@ public:
       if ((chosen & bit_of(action)) == 0)
         continue;
       call_.renew_deadline();
-      if (auto done = co_await run_one(x, action); !done)
-        co_return done.error();
+      CO_TRY(co_await run_one(x, action));
     }
     resolved_report res{x.id, chosen, x.target};
     res.is_target_erased = x.is_target_erased;
     // This comes last, so that a muted or banned user adds no messages to it.
     if ((chosen & bit_of(purge)) != 0)
-      if (auto done = co_await purge_target(x, res); !done)
-        co_return done.error();
+      CO_TRY(co_await purge_target(x, res));
     co_return res;
   }
 
@@ -89,23 +88,21 @@ private:
     // An earlier call may have failed before its change was visible.
     call_.note_change(data_owner::channel(x.channel));
     const message_query wanted{x.channel, {x.seq}};
-    const auto found = co_await find_messages(call_, wanted);
-    if (!found || found->empty())
-      co_return found ? result<void>{} : found.error();
-    message_removal removal{std::string{found->front().body.from_uid}};
-    removal.add(x.channel, found->front());
-    const auto done = co_await removal.run(call_, stats_);
-    co_return done ? result<void>{} : done.error();
+    CO_TRY(found, co_await find_messages(call_, wanted));
+    if (found.empty())
+      co_return result<void>{};
+    message_removal removal{std::string{found.front().body.from_uid}};
+    removal.add(x.channel, found.front());
+    CO_TRY(co_await removal.run(call_, stats_));
+    co_return result<void>{};
   }
 
   waiting<result<void>> purge_target(const report& x, resolved_report& to) {
     if (!purged_.contains(x.target)) {
       call_.renew_deadline();
-      const auto done = co_await purge_user(call_, stats_, x, budget_);
-      if (!done)
-        co_return done.error();
-      to.purged = done->messages;
-      purged_[x.target] = done->has_more;
+      CO_TRY(done, co_await purge_user(call_, stats_, x, budget_));
+      to.purged = done.messages;
+      purged_[x.target] = done.has_more;
     }
     to.has_more = purged_[x.target];
     co_return result<void>{};
@@ -115,13 +112,13 @@ private:
     if (!raised_.emplace(channel, flag).second)
       co_return result<void>{};
     call_.note_change(data_owner::channel(channel));
-    const auto before = co_await fetch_view(call_, channel);
-    if (!before || call_.stale())
-      co_return before ? errc::unavailable : before.error();
+    CO_TRY(before, co_await fetch_view(call_, channel));
+    if (call_.stale())
+      co_return errc::unavailable;
     result<void> done;
     const auto marked
       = flag | (marks_flags_ ? command::channel_flags::marks_of(flag) : 0);
-    if ((before->flags & flag) == 0)
+    if ((before.flags & flag) == 0)
       done = co_await change_flag(call_, channel, marked, true);
     if (done && flag == command::channel_flags::ban
         && channel.type == channel_type::person)
@@ -161,10 +158,8 @@ waiting<result<void>> close_reports(node_call& call, metrics& stats,
     if (!x.has_more)
       closings.add(data_owner::group(group_in_report_id(x.id).value_or(0)),
                    command::report_close{x.id, x.actions, note});
-  const auto done = co_await call.propose_all(std::move(closings));
-  if (!done)
-    co_return done.error();
-  auto closing = done->begin();
+  CO_TRY(done, co_await call.propose_all(std::move(closings)));
+  auto closing = done.begin();
   for (auto& x : all)
     if (!x.has_more) {
       x.was_closed = (closing++)->changed == 0;
@@ -185,51 +180,45 @@ waiting<result<std::vector<resolved_report>>>
 resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
   if (!is_within_limits(x))
     co_return errc::invalid_argument;
-  const auto found
-    = co_await find_reports(call, x.ids, !x.read_filings.empty());
-  if (!found || call.stale())
-    co_return found ? errc::unavailable : found.error();
-  if (found->size() != x.ids.size())
+  CO_TRY(found, co_await find_reports(call, x.ids, !x.read_filings.empty()));
+  if (call.stale())
+    co_return errc::unavailable;
+  if (found.size() != x.ids.size())
     co_return errc::not_found;
-  if (has_unread_evidence(*found, x))
+  if (has_unread_evidence(found, x))
     co_return errc::version_conflict;
   std::vector<resolved_report> res;
   action_runner runner{call, *stats, !x.by_operator};
-  for (const auto& one : *found) {
-    auto done = co_await runner.run(one, actions_to_run(x, one));
-    if (!done)
-      co_return done.error();
-    res.push_back(*std::move(done));
+  for (const auto& one : found) {
+    CO_TRY(done, co_await runner.run(one, actions_to_run(x, one)));
+    res.push_back(std::move(done));
   }
   call.renew_deadline();
   if (call.has_changes())
-    if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
-      co_return everywhere.error();
-  if (auto done = co_await close_reports(call, *stats, res, x.note); !done)
-    co_return done.error();
+    CO_TRY(co_await call.wait_until_visible());
+  CO_TRY(co_await close_reports(call, *stats, res, x.note));
   co_return res;
 }
 
 waiting<result<dismissed_reports>>
 dismiss_reports_of(node_call& call, metrics_ptr stats, std::string reporter) {
   data_owners group(1, data_owner::user(reporter));
-  const auto found
-    = co_await search_reports(call, report_state::open, std::move(group));
-  if (!found || call.stale())
-    co_return found ? errc::unavailable : found.error();
+  CO_TRY(found,
+         co_await search_reports(call, report_state::open, std::move(group)));
+  if (call.stale())
+    co_return errc::unavailable;
   std::vector<resolved_report> all;
-  for (const auto& x : found->all)
+  for (const auto& x : found.all)
     if (!reporter.empty() && x.reporter == reporter
         && all.size() < dismissed_at_once_max)
       all.push_back({x.id});
   const std::string no_note;
-  if (auto done = co_await close_reports(call, *stats, all, no_note); !done)
-    co_return done.error();
+  CO_TRY(co_await close_reports(call, *stats, all, no_note));
   const auto count
     = std::ranges::count(all, false, &resolved_report::was_closed);
   co_return dismissed_reports{static_cast<std::size_t>(count),
                               all.size() == dismissed_at_once_max
-                                || (found->is_partial && !all.empty())};
+                                || (found.is_partial && !all.empty())};
 }
 
 } // namespace jindou::actors

@@ -1,6 +1,7 @@
 #include "actors/chat/reports/report_search.hpp"
 
 #include "actors/chat/reports/report_queue.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -32,12 +33,10 @@ search_reports(node_call& call, report_state state, data_owners groups) {
     if (res.is_partial)
       break;
     auto query = left[i];
-    auto found = co_await call.read(query);
-    if (!found)
-      co_return found.error();
-    std::ranges::move(found->summaries, std::back_inserter(res.all));
-    if (found->rows.size() == summaries_per_query) {
-      query.after = found->rows.back();
+    CO_TRY(found, co_await call.read(query));
+    std::ranges::move(found.summaries, std::back_inserter(res.all));
+    if (found.rows.size() == summaries_per_query) {
+      query.after = found.rows.back();
       left.push_back(std::move(query));
     }
   }

@@ -4,6 +4,7 @@
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/reports/message_removal.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
@@ -56,25 +57,20 @@ waiting<result<std::vector<channel_key>>> chats_to_purge(node_call& call,
                                                          const report& x) {
   using keyed::left_chat_row;
   std::vector<channel_key> res{x.channel};
-  if (auto done = co_await add_watched_chats(call, x.target.id, res); !done)
-    co_return done.error();
+  CO_TRY(co_await add_watched_chats(call, x.target.id, res));
   auto query = keyed::query_rows(keyed::rows_with<left_chat_row>(x.target.id),
                                  left_chat_row::kept_max);
-  auto left = co_await call.read(std::move(query));
-  if (!left)
-    co_return left.error();
-  for (auto& row : keyed::rows_as<left_chat_row>(*std::move(left)))
+  CO_TRY(left, co_await call.read(std::move(query)));
+  for (auto& row : keyed::rows_as<left_chat_row>(std::move(left)))
     res.push_back(std::move(row.channel));
   channel_key after;
   for (std::size_t n = 0; n < purged_chats_max; n += purge_page_rows) {
-    const auto page = co_await read_conversations(
-      call, x.target.id, command::conversation_kind::chat, after,
-      purge_page_rows);
-    if (!page)
-      co_return page.error();
-    for (const auto& one : *page)
+    CO_TRY(page, co_await read_conversations(call, x.target.id,
+                                             command::conversation_kind::chat,
+                                             after, purge_page_rows));
+    for (const auto& one : page)
       res.push_back(one.channel);
-    if (page->size() < purge_page_rows)
+    if (page.size() < purge_page_rows)
       break;
     after = res.back();
   }
@@ -109,9 +105,7 @@ public:
         co_return end.error();
       if (end->messages.empty() || end->messages.back().time < since_)
         continue;
-      if (auto done = co_await search_chat(chats[i], end->last_own_seq());
-          !done)
-        co_return done;
+      CO_TRY(co_await search_chat(chats[i], end->last_own_seq()));
     }
     co_return result<void>{};
   }
@@ -123,12 +117,12 @@ private:
     while (range.last != 0 && skipped < skipped_per_chat_max) {
       if (budget_.is_used())
         break;
-      const auto page = co_await read_what_fits(call_, range, read_applied);
-      if (!page || page->messages.empty())
-        co_return page ? result<void>{} : page.error();
-      budget_.reads -= std::min(budget_.reads, page->messages.size());
-      skipped += take(chat, page->messages);
-      const auto& oldest = page->messages.front();
+      CO_TRY(page, co_await read_what_fits(call_, range, read_applied));
+      if (page.messages.empty())
+        co_return result<void>{};
+      budget_.reads -= std::min(budget_.reads, page.messages.size());
+      skipped += take(chat, page.messages);
+      const auto& oldest = page.messages.front();
       range.last = oldest.time < since_ ? 0 : oldest.seq - 1;
     }
     co_return result<void>{};
@@ -159,10 +153,8 @@ private:
 waiting<result<void>> add_profile_picture(node_call& call, channel_key user,
                                           message_removal& to) {
   std::vector<channel_key> one{user};
-  const auto found = co_await read_profiles(call, std::move(one));
-  if (!found)
-    co_return found.error();
-  if (const auto& logo = found->front().logo; is_managed_key(logo))
+  CO_TRY(found, co_await read_profiles(call, std::move(one)));
+  if (const auto& logo = found.front().logo; is_managed_key(logo))
     for (auto& place : places_for_readers(files_channel_of(user), logo))
       to.add(std::move(place));
   co_return result<void>{};
@@ -185,16 +177,12 @@ waiting<result<void>> revoke_uploads(node_call& call, metrics& stats,
                                      const report& x) {
   const auto user_hash = user_hash_of(x.target.id);
   for (hold_pages pages{files_prefix_of(x.target.id)}; !pages.ended();) {
-    auto page = co_await pages.next(call);
-    if (!page)
-      co_return page.error();
-    std::erase_if(*page, [&](const file_hold& one) {
+    CO_TRY(page, co_await pages.next(call));
+    std::erase_if(page, [&](const file_hold& one) {
       return !is_own_recent_hold(one, user_hash, purged_since(x));
     });
-    const auto changed = co_await revoke_holds(call, *std::move(page));
-    if (!changed)
-      co_return changed.error();
-    stats.add(counter::file_holds_revoked, *changed);
+    CO_TRY(changed, co_await revoke_holds(call, std::move(page)));
+    stats.add(counter::file_holds_revoked, changed);
   }
   co_return result<void>{};
 }
@@ -215,29 +203,25 @@ waiting<result<purged_user>> purge_user(node_call& call, metrics& stats,
   if (budget.is_used())
     co_return purged_user{0, true};
   const auto is_first = budget.reads == purge_budget{}.reads;
-  const auto chats = co_await chats_to_purge(call, x);
-  if (!chats)
-    co_return chats.error();
+  CO_TRY(chats, co_await chats_to_purge(call, x));
   message_removal removal{x.target.id};
   purge_search finder{call, x, budget, removal};
   auto done = co_await add_profile_picture(call, x.target, removal);
-  for (std::span rest{*chats}; done && !rest.empty() && !budget.is_used();) {
+  for (std::span rest{chats}; done && !rest.empty() && !budget.is_used();) {
     const auto count = std::min<std::size_t>(rest.size(), purge_page_rows);
     done = co_await finder.search(rest.first(count));
     rest = rest.subspan(count);
   }
   if (!done || call.stale())
     co_return done ? errc::unavailable : done.error();
-  const auto deleted = co_await removal.run(call, stats);
-  if (!deleted)
-    co_return deleted.error();
-  stats.add(counter::messages_purged, *deleted);
+  CO_TRY(deleted, co_await removal.run(call, stats));
+  stats.add(counter::messages_purged, deleted);
   if (done = co_await revoke_uploads(call, stats, x); !done)
     co_return done.error();
   if (done = co_await clear_name_and_picture(call, x.target); !done)
     co_return done.error();
   // If a whole budget has found nothing, another call would read the same.
-  co_return purged_user{*deleted,
+  co_return purged_user{deleted,
                         budget.is_used() && (removal.size() > 0 || !is_first)};
 }
 

@@ -1,6 +1,7 @@
 #include "actors/chat/threads/presses.hpp"
 
 #include "actors/chat/history/message_search.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/reply_claim.hpp"
 #include "messages/policy/access_queries.hpp"
 #include "messages/system/numbers.hpp"
@@ -47,11 +48,9 @@ read_first_presses(node_call& call, const keyed::card_row& of, std::string uid,
   for (const auto& x : card.buttons)
     queries.push_back(keyed::query_rows(
       keyed::row_with<first_press_row>(of.channel, of.seq, uid, x.choice)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   std::vector<first_press_row> res;
-  for (auto& rows : *found)
+  for (auto& rows : found)
     for (auto& x : keyed::rows_as<first_press_row>(std::move(rows)))
       res.push_back(std::move(x));
   co_return res;
@@ -63,20 +62,16 @@ read_card_state(node_call& call, const keyed::card_row& of,
                 const stored_message& message) {
   auto query
     = keyed::query_rows(keyed::row_with<keyed::card_row>(of.channel, of.seq));
-  auto rows = co_await call.read(std::move(query));
-  if (!rows)
-    co_return rows.error();
-  if (const auto all = keyed::rows_as<keyed::card_row>(*std::move(rows));
+  CO_TRY(rows, co_await call.read(std::move(query)));
+  if (const auto all = keyed::rows_as<keyed::card_row>(std::move(rows));
       !all.empty())
     co_return card_state::decode(all.front().state);
   const auto digests = digests_of_card(message.body);
   if (!digests)
     co_return std::optional<card_state>{};
   auto res = card_state::of(*digests, message.version, no_press_judged);
-  const auto firsts = co_await read_first_presses(call, of, "", res);
-  if (!firsts)
-    co_return firsts.error();
-  for (const auto& x : *firsts)
+  CO_TRY(firsts, co_await read_first_presses(call, of, "", res));
+  for (const auto& x : firsts)
     res.note_valid(x.choice, x.press);
   co_return std::optional{std::move(res)};
 }
@@ -107,12 +102,10 @@ waiting<result<bool>> has_seen_text(node_call& call, const press_row& x,
     co_return true;
   message_query wanted{x.channel};
   wanted.seqs.push_back(x.press);
-  const auto found = co_await find_messages(call, wanted);
-  if (!found)
-    co_return found.error();
-  if (found->empty())
+  CO_TRY(found, co_await find_messages(call, wanted));
+  if (found.empty())
     co_return false;
-  const auto& press = found->front().body;
+  const auto& press = found.front().body;
   const auto claim = reply_in(press.payload);
   const auto version
     = claim.card_version
@@ -134,17 +127,13 @@ waiting<result<press_row>> judge_earlier_press(node_call& call,
   res.first = card.first;
   res.verdict
     = card.first == res.press ? press_verdict::first : press_verdict::late;
-  const auto seen = co_await has_seen_text(call, res, card);
-  if (!seen)
-    co_return seen.error();
-  res.seen_text = *seen ? card.text : 0;
+  CO_TRY(seen, co_await has_seen_text(call, res, card));
+  res.seen_text = seen ? card.text : 0;
   if (!x.since_join)
     co_return res;
   fetch_reader_ranges query{x.uid, {x.channel}, true, {}};
-  const auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  if (const auto joined = found->front().joined_after;
+  CO_TRY(found, co_await call.read(std::move(query)));
+  if (const auto joined = found.front().joined_after;
       res.seq <= joined && joined < own)
     res.verdict = press_verdict::hidden_card;
   co_return res;
@@ -158,10 +147,8 @@ waiting<result<press_row>> read_verdict(node_call& call, const press_query& x,
   res.choice = x.choice;
   auto query = keyed::query_rows(
     keyed::row_with<press_row>(x.channel, card_seq, res.press));
-  auto rows = co_await call.read(std::move(query));
-  if (!rows)
-    co_return rows.error();
-  if (auto all = keyed::rows_as<press_row>(*std::move(rows)); !all.empty())
+  CO_TRY(rows, co_await call.read(std::move(query)));
+  if (auto all = keyed::rows_as<press_row>(std::move(rows)); !all.empty())
     co_return std::move(all.front());
   co_return co_await judge_earlier_press(call, x, card, std::move(res), own);
 }
@@ -171,31 +158,24 @@ waiting<result<press_row>> read_verdict(node_call& call, const press_query& x,
 waiting<result<maybe_press>>
 check_press_on(node_call& call, const press_query& x, stored_message message) {
   const keyed::card_row of{x.channel, message.seq};
-  const auto state = co_await read_card_state(call, of, message);
-  if (!state)
-    co_return state.error();
-  const auto& card = *state;
+  CO_TRY(card, co_await read_card_state(call, of, message));
   if (!card)
     co_return maybe_press{};
   if (const auto* button = card->find(x.choice);
       button != nullptr && button->since_version > message.version)
     co_return errc::version_conflict;
-  auto rows = co_await read_first_presses(call, of, x.uid, *card);
-  if (!rows)
-    co_return rows.error();
-  const auto own = own_presses_of(*card, *std::move(rows), 0).counting;
+  CO_TRY(rows, co_await read_first_presses(call, of, x.uid, *card));
+  const auto own = own_presses_of(*card, std::move(rows), 0).counting;
   const auto same = std::ranges::find(own, x.choice, &first_press_row::choice);
   const auto own_seq = same == own.end() ? 0 : same->press;
-  const auto row = co_await read_verdict(call, x, of.seq, *card, own_seq);
-  if (!row)
-    co_return row.error();
-  checked_press res{row->verdict};
-  res.counts = is_valid(row->verdict) && row->choice == x.choice && own_seq != 0
-               && own_seq <= row->press;
-  res.first = res.counts ? card->first : row->first;
+  CO_TRY(row, co_await read_verdict(call, x, of.seq, *card, own_seq));
+  checked_press res{row.verdict};
+  res.counts = is_valid(row.verdict) && row.choice == x.choice && own_seq != 0
+               && own_seq <= row.press;
+  res.first = res.counts ? card->first : row.first;
   res.user_first = own.empty() ? 0 : own.front().press;
   const auto shown = digests_of_card(message.body);
-  res.text_changed = !shown || shown->text != row->seen_text;
+  res.text_changed = !shown || shown->text != row.seen_text;
   res.card = std::move(message);
   co_return maybe_press{std::move(res)};
 }
@@ -206,12 +186,10 @@ waiting<result<maybe_press>> check_press(node_call& call, press_query x) {
   message_query wanted{x.channel};
   wanted.ids.push_back(x.card_id);
   for (int i = 0; i < press_attempts_max; ++i) {
-    auto found = co_await find_messages(call, wanted);
-    if (!found)
-      co_return found.error();
-    if (found->empty())
+    CO_TRY(found, co_await find_messages(call, wanted));
+    if (found.empty())
       co_return maybe_press{checked_press{}};
-    auto res = co_await check_press_on(call, x, std::move(found->front()));
+    auto res = co_await check_press_on(call, x, std::move(found.front()));
     if (res || res.error() != errc::version_conflict)
       co_return res;
   }
@@ -237,10 +215,8 @@ waiting<result<press_verdict>> read_local_verdict(node_call& call,
     co_return press_verdict::no_card;
   auto query = keyed::query_rows(keyed::row_with<press_row>(
     channel, message_seq{x.body.reply.parent_seq}, x.seq));
-  auto rows = co_await call.read_local(std::move(query));
-  if (!rows)
-    co_return rows.error();
-  const auto all = keyed::rows_as<press_row>(*std::move(rows));
+  CO_TRY(rows, co_await call.read_local(std::move(query)));
+  const auto all = keyed::rows_as<press_row>(std::move(rows));
   co_return all.empty() ? press_verdict::no_card : all.front().verdict;
 }
 

@@ -1,6 +1,7 @@
 #include "actors/chat/threads/quote_removal.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/threads/quotes.hpp"
 #include "messages/raft/cache_validity.hpp"
@@ -53,29 +54,25 @@ waiting<result<std::size_t>> scan_for_quotes(node_call& call, group_id group,
                          .messages_max = quote_scan_page_messages,
                          .with_imported = true,
                          .only_kept = true};
-  const auto page = co_await call.read_local(std::move(query));
-  if (!page || page->cursors.front().applied == 0)
-    co_return page ? errc::unavailable : page.error();
+  CO_TRY(page, co_await call.read_local(std::move(query)));
+  if (page.cursors.front().applied == 0)
+    co_return errc::unavailable;
   proposal_list all;
-  for (const auto& x : page->messages)
+  for (const auto& x : page.messages)
     for (const auto& parent : quotes_of(x.stored.body))
       if (parent.seq < x.stored.seq)
         all.add(
           data_owner::group(group),
           command::quote_put{x.channel, parent.seq, x.stored.seq, parent.id});
   // In one list, the position could be applied after a failed proposal.
-  const auto noted = co_await call.propose_all(std::move(all));
-  if (!noted)
-    co_return noted.error();
+  CO_TRY(noted, co_await call.propose_all(std::move(all)));
   command::control_put rest{std::string{keyed::quote_scan_name}, {}};
-  if (const auto passed = page->cursors.front().passed; passed < last)
+  if (const auto passed = page.cursors.front().passed; passed < last)
     append_numbers(rest.value, passed, last);
   const std::vector<command::any> progress{std::move(rest)};
-  const auto done = co_await call.propose(data_owner::group(group), progress);
-  if (!done)
-    co_return done.error();
-  co_return 1 + noted->size()
-    + (page->messages.size() / quote_scan_reads_per_row);
+  CO_TRY(co_await call.propose(data_owner::group(group), progress));
+  co_return 1 + noted.size()
+    + (page.messages.size() / quote_scan_reads_per_row);
 }
 
 } // namespace
@@ -83,15 +80,12 @@ waiting<result<std::size_t>> scan_for_quotes(node_call& call, group_id group,
 waiting<result<std::size_t>> remove_some_quotes(node_call call,
                                                 group_id group) {
   const fetch_stale_quotes query{group};
-  auto stale = co_await call.read_local(query);
-  if (!stale)
-    co_return stale.error();
-  const auto count = stale->rows.size();
-  if (count == 0 && !stale->scan.empty())
-    co_return co_await scan_for_quotes(call, group, std::move(stale->scan));
+  CO_TRY(stale, co_await call.read_local(query));
+  const auto count = stale.rows.size();
+  if (count == 0 && !stale.scan.empty())
+    co_return co_await scan_for_quotes(call, group, std::move(stale.scan));
   if (count != 0)
-    if (auto done = co_await drop_quotes(call, std::move(stale->rows)); !done)
-      co_return done.error();
+    CO_TRY(co_await drop_quotes(call, std::move(stale.rows)));
   co_return count;
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/chat/users/kept_bans.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/kept_ban.hpp"
 #include "messages/chat/users/revocation.hpp"
 #include "messages/policy/sanctions.hpp"
@@ -18,17 +19,14 @@ namespace {
 waiting<result<bool>> keep_bans(node_call& call, std::string uid) {
   fetch_user query;
   query.uid = uid;
-  const auto view = co_await call.read(std::move(query));
-  if (!view)
-    co_return view.error();
+  CO_TRY(view, co_await call.read(std::move(query)));
   std::vector<command::any> put;
   for (const auto flag : kept_ban_flags)
-    if ((view->channel_flags & flag) != 0)
+    if ((view.channel_flags & flag) != 0)
       put.emplace_back(command::control_put{kept_ban_name(uid, flag), "1"});
   if (put.empty())
     co_return false;
-  if (auto done = co_await propose_for(call, uid, std::move(put)); !done)
-    co_return done.error();
+  CO_TRY(co_await propose_for(call, uid, std::move(put)));
   co_return true;
 }
 
@@ -36,17 +34,13 @@ waiting<result<bool>> keep_bans(node_call& call, std::string uid) {
 waiting<result<std::size_t>> count_erasures(node_call& call, data_owner home) {
   const fetch_named_values query{
     std::string{running_erasure_prefix}, call.group_of(home), {}};
-  const auto all = co_await call.read_local(query);
-  if (!all)
-    co_return all.error();
-  co_return erasure_jobs_in(*all).size();
+  CO_TRY(all, co_await call.read_local(query));
+  co_return erasure_jobs_in(all).size();
 }
 
 waiting<result<bool>> has_room_for_erasure(node_call& call, std::string uid) {
-  const auto count = co_await count_erasures(call, data_owner::user(uid));
-  if (!count)
-    co_return count.error();
-  if (*count < erasures_per_home_max(call.data_groups().size()))
+  CO_TRY(count, co_await count_erasures(call, data_owner::user(uid)));
+  if (count < erasures_per_home_max(call.data_groups().size()))
     co_return true;
   co_return !co_await has_many_erasures(call);
 }
@@ -54,11 +48,9 @@ waiting<result<bool>> has_room_for_erasure(node_call& call, std::string uid) {
 waiting<result<std::vector<command::any>>>
 commands_of_erasure(node_call& call, std::string uid, erasure_exceptions kept,
                     std::int64_t now_ms) {
-  const auto job = co_await read_erasure_job(call, uid);
-  if (!job)
-    co_return job.error();
+  CO_TRY(job, co_await read_erasure_job(call, uid));
   std::vector<command::any> joining{command::user_drop{uid}};
-  if (const auto& x = *job; x && x->is_hiding())
+  if (const auto& x = job; x && x->is_hiding())
     co_return joining;
   if (const auto fits = co_await has_room_for_erasure(call, uid);
       !fits || !*fits)
@@ -69,8 +61,7 @@ commands_of_erasure(node_call& call, std::string uid, erasure_exceptions kept,
 /// The tokens must be gone on all nodes first, or a client could log in again.
 waiting<result<void>> close_erased_sessions(node_call& call, std::string uid) {
   call.note_change(data_owner::user(uid));
-  if (auto visible = co_await call.wait_until_visible(); !visible)
-    co_return visible;
+  CO_TRY(co_await call.wait_until_visible());
   call.renew_deadline();
   end_sessions all;
   co_return co_await call.ask_user(uid, std::move(all));
@@ -101,20 +92,18 @@ waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
                                     erasure_setting node) {
   const auto& uid = request.uid;
   const erasure_exceptions kept{request.keeps_reports, request.keeps_ban};
-  auto commands = co_await commands_of_erasure(call, uid, kept, node.now_ms);
-  if (!commands)
-    co_return commands.error();
+  CO_TRY(commands, co_await commands_of_erasure(call, uid, kept, node.now_ms));
   // The limit comes first, so that a rejected call has changed nothing.
   result<bool> kept_ban = false;
   if (outlasts_erasure(policy::sanction::ban, request.keeps_ban))
     kept_ban = co_await keep_bans(call, uid);
-  else if (auto done = co_await lift_kept_bans(call, uid, UINT32_MAX); !done)
-    co_return done;
+  else
+    CO_TRY(co_await lift_kept_bans(call, uid, UINT32_MAX));
   if (!kept_ban)
     co_return kept_ban;
-  commands->insert(commands->end(), node.revocation.begin(),
-                   node.revocation.end());
-  auto done = co_await propose_for(call, uid, *std::move(commands));
+  commands.insert(commands.end(), node.revocation.begin(),
+                  node.revocation.end());
+  auto done = co_await propose_for(call, uid, std::move(commands));
   if (done)
     done = co_await close_erased_sessions(call, uid);
   co_return done ? kept_ban : done.error();
@@ -130,11 +119,10 @@ read_erasure_values(node_call& call, std::string_view prefix,
 
 waiting<result<std::optional<erasure_job>>> read_erasure_job(node_call& call,
                                                              std::string uid) {
-  auto values = co_await read_erasure_values(call, running_erasure_prefix, uid);
-  if (!values)
-    co_return values.error();
+  CO_TRY(values,
+         co_await read_erasure_values(call, running_erasure_prefix, uid));
   std::optional<erasure_job> res;
-  for (auto& x : erasure_jobs_in(*values))
+  for (auto& x : erasure_jobs_in(values))
     if (!x.is_leftover() && (x.is_hiding() || !res || !res->is_hiding()))
       res = std::move(x);
   co_return res;

@@ -1,6 +1,7 @@
 #include "actors/http/api/content_epoch.hpp"
 
 #include "actors/http/api/request_fields.hpp"
+#include "messages/basics/try.hpp"
 
 #include <string>
 
@@ -11,12 +12,10 @@ waiting<result<content_epoch>> read_epoch(http_call& call) {
     co_return content_epoch{*known};
   // A member that has just joined may not have applied the restore's entry.
   const fetch_control query;
-  auto all = co_await call.read(query);
-  if (!all)
-    co_return all.error();
-  auto stored = all->find(std::string{content_epoch_name});
+  CO_TRY(all, co_await call.read(query));
+  auto stored = all.find(std::string{content_epoch_name});
   const std::optional<std::uint64_t> res
-    = stored == all->end() ? 0 : decimal_in(stored->second);
+    = stored == all.end() ? 0 : decimal_in(stored->second);
   if (!res)
     co_return errc::corrupt;
   *call.shared.all->epoch.lock() = res;

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/guards/policy_check.hpp"
 #include "actors/http/api/route.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 
 #include <cstddef>
@@ -41,8 +42,7 @@ waiting<api_result> run_steps(http_call& call,
   if (!request)
     co_return request.error();
   if (call.action > policy::action::read)
-    if (auto allowed = co_await need_right(call, call.action); !allowed)
-      co_return allowed.error();
+    CO_TRY(co_await need_right(call, call.action));
   auto outcome = co_await action(call, std::move(*request));
   if (!outcome)
     co_return error_of(outcome.error(), call.options.node);

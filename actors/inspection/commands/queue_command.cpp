@@ -5,6 +5,7 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/census/census.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/numbers.hpp"
 
 #include <algorithm>
@@ -29,12 +30,10 @@ result<lease_ptr, std::string> lease_of(const node_parts& of,
       return std::string{"invalid pusher name. Use pusher:NUMBER."};
     return of.pushers->find(*number).lease;
   }
-  auto which = read_actor_name(name);
-  if (!which)
-    return which.error();
-  if (auto* user = std::get_if<user_name>(&*which))
+  TRY(which, read_actor_name(name));
+  if (auto* user = std::get_if<user_name>(&which))
     return of.users->find(user->uid).lease;
-  return of.channels->find(directory_key(std::get<channel_key>(*which))).lease;
+  return of.channels->find(directory_key(std::get<channel_key>(which))).lease;
 }
 
 table queue_of(const lease& lease, std::size_t head) {

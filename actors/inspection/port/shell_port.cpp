@@ -5,6 +5,7 @@
 #include "actors/basics/net/tls_context.hpp"
 #include "actors/inspection/port/bounded_middleman.hpp"
 #include "actors/inspection/port/inspector.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/scheduling/thread_names.hpp"
 
 #include <caf/actor_system.hpp>
@@ -62,11 +63,9 @@ shell_port::open(const shell_port_options& options, dispatcher commands) {
   connection_rules rules{nullptr, options.connections_max, options.silence_max,
                          options.stats};
   if (!options.cert_file.empty()) {
-    auto tls
-      = load_mutual_tls(options.cert_file, options.key_file, options.ca_file);
-    if (!tls)
-      return tls.error();
-    rules.tls = *std::move(tls);
+    TRY(tls,
+        load_mutual_tls(options.cert_file, options.key_file, options.ca_file));
+    rules.tls = std::move(tls);
   }
   auto x = std::make_unique<inner>(rules);
   x->runner = {std::make_shared<const dispatcher>(std::move(commands)),

@@ -2,6 +2,7 @@
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/raft/feature_level.hpp"
 
 #include <algorithm>
@@ -14,10 +15,8 @@ namespace {
 waiting<errc> add_reader_range(shell_call& call, chat_question& to) {
   const fetch_reader_ranges query{
     to.uid, {to.channel}, is_since_join(*call.of.config), {}};
-  const auto found = co_await call.read(query);
-  if (!found)
-    co_return found.error();
-  const auto& x = found->front();
+  CO_TRY(found, co_await call.read(query));
+  const auto& x = found.front();
   to.may_read = x.access == errc::none;
   to.hidden_to = std::max(x.deleted_at, x.joined_after);
   co_return x.access == errc::not_subscribed ? errc::none : x.access;

@@ -2,6 +2,7 @@
 
 #include "actors/basics/control_state/system_accounts.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <cstddef>
 #include <utility>
@@ -37,10 +38,8 @@ waiting<errc> read_chat_facts(node_call& call, std::span<access_case> all,
     add_fact_queries(queries, all[i], needs[i]);
   if (with_accounts)
     queries.push_back({system_accounts::kept_in(), all.front().uid, {}});
-  const auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
-  auto next = found->begin();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
+  auto next = found.begin();
   for (std::size_t i = 0; i < all.size(); ++i) {
     auto& [uid, chat, to] = all[i];
     if ((needs[i] & fact::member) != 0)
@@ -50,7 +49,7 @@ waiting<errc> read_chat_facts(node_call& call, std::span<access_case> all,
       to.peer = {lists.denied, lists.allowed, lists.allows_some};
     }
     if ((needs[i] & fact::accounts) != 0) {
-      to.is_system = is_system_account(uid, found->back());
+      to.is_system = is_system_account(uid, found.back());
       to.peer_is_system
         = is_system_account(policy::peer_of(chat, uid), *next++);
     }
@@ -61,11 +60,9 @@ waiting<errc> read_chat_facts(node_call& call, std::span<access_case> all,
 
 waiting<errc> read_user_flags(node_call& call, std::span<access_case> all) {
   fetch_user query{all.front().uid, -1, {}};
-  const auto user = co_await call.read(std::move(query));
-  if (!user)
-    co_return user.error();
+  CO_TRY(user, co_await call.read(std::move(query)));
   for (auto& x : all) {
-    x.facts.user_flags = user->channel_flags;
+    x.facts.user_flags = user.channel_flags;
     x.facts.known |= fact::bans;
   }
   co_return errc::none;

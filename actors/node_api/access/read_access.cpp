@@ -1,5 +1,7 @@
 #include "actors/node_api/access/read_access.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <utility>
 
 namespace jindou::actors {
@@ -9,11 +11,9 @@ waiting<result<void>> need_read_access(node_call& call, std::string uid,
   fetch_access query;
   query.uid = std::move(uid);
   query.channels.push_back(std::move(channel));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  if (found->front() != errc::none)
-    co_return found->front();
+  CO_TRY(found, co_await call.read(std::move(query)));
+  if (found.front() != errc::none)
+    co_return found.front();
   co_return result<void>{};
 }
 
@@ -40,11 +40,9 @@ readable_among(node_call& call, std::string uid, std::uint8_t kind,
     }
     if (asked.empty())
       break;
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
+    CO_TRY(found, co_await call.read(std::move(query)));
     for (std::size_t i = 0; i < asked.size(); ++i)
-      res[asked[i]] = (*found)[i] == errc::none;
+      res[asked[i]] = found[i] == errc::none;
   }
   co_return res;
 }

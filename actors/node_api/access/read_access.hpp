@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/read_rule.hpp"
 
 #include <cstdint>
@@ -40,15 +41,13 @@ keep_readable(node_call& call, std::string uid, std::vector<Chat>& all,
   channels.reserve(all.size());
   for (const auto& x : all)
     channels.push_back(std::invoke(channel_of, x));
-  auto readable = co_await readable_among(call, std::move(uid),
-                                          command::conversation_kind::chat,
-                                          std::move(channels), observed);
-  if (!readable)
-    co_return readable.error();
+  CO_TRY(readable, co_await readable_among(call, std::move(uid),
+                                           command::conversation_kind::chat,
+                                           std::move(channels), observed));
   std::vector<Chat> kept;
   kept.reserve(all.size());
   for (std::size_t i = 0; i < all.size(); ++i)
-    if ((*readable)[i])
+    if (readable[i])
       kept.push_back(std::move(all[i]));
   all = std::move(kept);
   co_return result<void>{};

@@ -2,6 +2,7 @@
 
 #include "actors/chat/groups/social_reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/policy/read_rule.hpp"
 
@@ -60,12 +61,10 @@ waiting<errc> receiver_lists::add_subscribers(channel_key channel, entry& to) {
   query.channel = std::move(channel);
   query.limit = page_size;
   for (;; query.after = to.members->back().uid) {
-    auto page = co_await services_.call().read_local(query);
-    if (!page)
-      co_return page.error();
-    for (auto& x : *page)
+    CO_TRY(page, co_await services_.call().read_local(query));
+    for (auto& x : page)
       add(std::move(x), to);
-    if (page->size() != page_size)
+    if (page.size() != page_size)
       co_return errc::none;
   }
 }
@@ -73,10 +72,8 @@ waiting<errc> receiver_lists::add_subscribers(channel_key channel, entry& to) {
 waiting<errc> receiver_lists::add_observers(channel_key channel, entry& to) {
   auto call = services_.call();
   call.tolerate_lag({});
-  auto all = co_await read_observers(call, std::move(channel));
-  if (!all)
-    co_return all.error();
-  for (auto& x : *all)
+  CO_TRY(all, co_await read_observers(call, std::move(channel)));
+  for (auto& x : all)
     add({std::move(x.uid), x.joined_at_ms}, to);
   co_return errc::none;
 }

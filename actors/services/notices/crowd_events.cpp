@@ -4,6 +4,7 @@
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/history/message_search.hpp"
 #include "actors/chat/reactions/totals.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/group_line_type.hpp"
 #include "messages/chat/polls/poll.hpp"
 #include "messages/chat/reactions/reaction_totals.hpp"
@@ -54,21 +55,17 @@ waiting<errc> add_pinned_totals(node_call& call, const pin_row& pin,
                                 wire::json_object& to) {
   using namespace keyed;
   fetch_reactions query{pin.channel, std::vector<message_seq>(1, pin.seq), {}};
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  if (auto& rows = found->rows; !rows.empty()) {
+  CO_TRY(found, co_await call.read(std::move(query)));
+  if (auto& rows = found.rows; !rows.empty()) {
     std::ranges::sort(rows, {}, &reaction_row::number);
-    found->totals.push_back(totals_of(rows, {}));
-    found->totals.back().number = rows.back().number;
+    found.totals.push_back(totals_of(rows, {}));
+    found.totals.back().number = rows.back().number;
   }
-  for (const auto& x : found->totals)
+  for (const auto& x : found.totals)
     to.members_of(totals_json(x));
-  auto polls
-    = co_await call.read(query_rows(row_with<poll_row>(pin.channel, pin.seq)));
-  if (!polls)
-    co_return polls.error();
-  for (const auto& x : rows_as<poll_row>(*std::move(polls)))
+  CO_TRY(polls, co_await call.read(
+                  query_rows(row_with<poll_row>(pin.channel, pin.seq))));
+  for (const auto& x : rows_as<poll_row>(std::move(polls)))
     to.json("poll", listed_poll_json(x));
   co_return errc::none;
 }
@@ -78,34 +75,31 @@ waiting<errc> add_pinned_message(node_call& call, const pin_row& pin,
                                  wire::json_object& to) {
   constexpr std::size_t payload_bytes_max = 4 << 10;
   const message_query wanted{.channel = pin.channel, .seqs = {pin.seq}};
-  const auto found = co_await find_messages(call, wanted);
-  if (!found || found->empty())
-    co_return found ? errc::none : found.error();
-  const auto& x = found->front();
+  CO_TRY(found, co_await find_messages(call, wanted));
+  if (found.empty())
+    co_return errc::none;
+  const auto& x = found.front();
   // This event can arrive after the expiry, and would bring the message back.
   if (x.deleted || x.body.payload.size() > payload_bytes_max
       || x.body.expire != 0 || is_member_line(x.body))
     co_return errc::none;
   std::vector<channel_key> sender(1);
   sender[0] = {channel_type::person, std::string{x.body.from_uid}};
-  const auto profiles = co_await read_profiles(call, std::move(sender));
-  if (!profiles)
-    co_return profiles.error();
+  CO_TRY(profiles, co_await read_profiles(call, std::move(sender)));
   std::vector<std::string> uid(1, std::string{x.body.from_uid});
-  const auto hidden = co_await read_prevented_users(
-    call, pin.channel, std::move(uid), policy::occasion::showing_profile);
-  if (!hidden)
-    co_return hidden.error();
+  CO_TRY(hidden,
+         co_await read_prevented_users(call, pin.channel, std::move(uid),
+                                       policy::occasion::showing_profile));
   const auto is_system = x.body.from_uid == well_known::system_uid;
   wire::json_object res;
   res.text("message_id", std::to_string(x.body.message_id))
     .number("message_seq", x.seq)
     .text("from_uid", is_system ? std::string_view{} : x.body.from_uid)
-    .text("from_name", hidden->empty() ? profiles->front().name : "")
+    .text("from_name", hidden.empty() ? profiles.front().name : "")
     .number("timestamp", x.time / 1'000)
     .number("version", x.version)
     .text("payload", wire::base64_encode(as_bytes(x.body.payload)));
-  if (!hidden->empty())
+  if (!hidden.empty())
     res.number("from_hidden", 1);
   const auto e = co_await add_pinned_totals(call, pin, res);
   to.json("pinned", res.end());
@@ -121,12 +115,10 @@ waiting<errc> add_name_and_pins(node_call& call, channel_key group,
   queries.push_back(query_rows(row_with<profile_row>(group)));
   queries.push_back(query_rows(row_with<pin_state_row>(group)));
   queries.push_back(query_rows(rows_with<pin_row>(group)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
-  const auto profile = rows_as<profile_row>(std::move((*found)[0]));
-  const auto state = rows_as<pin_state_row>(std::move((*found)[1]));
-  auto pins = rows_as<pin_row>(std::move((*found)[2]));
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
+  const auto profile = rows_as<profile_row>(std::move(found[0]));
+  const auto state = rows_as<pin_state_row>(std::move(found[1]));
+  auto pins = rows_as<pin_row>(std::move(found[2]));
   std::ranges::stable_sort(pins, std::greater{}, &pin_row::time);
   to.text("name", profile.empty() ? "" : profile.front().name)
     .number("pin_version", state.empty() ? 0 : state.front().version)
@@ -158,12 +150,10 @@ waiting<errc> send_group_state(node_call& call, const notice_ports& to,
       e != errc::none)
     co_return e;
   if (const auto after = x.reactions_after) {
-    const auto totals = co_await read_changed_totals(call, group, *after);
-    if (!totals)
-      co_return totals.error();
-    res.json("totals", totals->json);
-    if (totals->more)
-      schedule.add(group_changes{x.id, false, totals->passed});
+    CO_TRY(totals, co_await read_changed_totals(call, group, *after));
+    res.json("totals", totals.json);
+    if (totals.more)
+      schedule.add(group_changes{x.id, false, totals.passed});
   }
   push_group_state(to, group, res.end());
   co_return errc::none;

@@ -7,6 +7,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/services/notices/notice_message.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/audience.hpp"
 
@@ -90,12 +91,10 @@ peers_to_notify(node_call& call, const notice_ports& to, const std::string& uid,
     if (auto peer = peer_channel_id(one.channel, uid);
         !peer.empty() && peer != uid && to.sessions->contains(peer))
       queries.push_back({{channel_type::person, uid}, std::move(peer), {}});
-  const auto found = co_await call.read_each(queries);
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(queries));
   std::vector<std::string> res;
   for (std::size_t i = 0; i < queries.size(); ++i)
-    if (!(*found)[i].denied)
+    if (!found[i].denied)
       res.push_back(std::move(queries[i].uid));
   co_return res;
 }
@@ -112,17 +111,13 @@ waiting<result<void>> announce_profile(node_call& call, const notice_ports& to,
                             peers_at_once,
                             {}};
   for (std::size_t n = 0; n < notified_peers_max; n += peers_at_once) {
-    auto page = co_await call.read(query);
-    if (!page)
-      co_return page.error();
-    auto peers = co_await peers_to_notify(call, to, uid, *page);
-    if (!peers)
-      co_return peers.error();
-    push_to_users(to, *std::move(peers), payload);
-    if (page->size() < peers_at_once
-        || page->back().channel.type != channel_type::person)
+    CO_TRY(page, co_await call.read(query));
+    CO_TRY(peers, co_await peers_to_notify(call, to, uid, page));
+    push_to_users(to, std::move(peers), payload);
+    if (page.size() < peers_at_once
+        || page.back().channel.type != channel_type::person)
       break;
-    query.after = page->back().channel;
+    query.after = page.back().channel;
   }
   co_return result<void>{};
 }
@@ -134,17 +129,13 @@ waiting<result<void>> announce_reading(node_call& call, const notice_ports& to,
                             {x.channel.type, name_before(x.channel.id)},
                             1,
                             {}};
-  auto next = co_await call.read(std::move(query));
-  if (!next)
-    co_return next.error();
-  if (next->empty() || next->front().channel != x.channel)
+  CO_TRY(next, co_await call.read(std::move(query)));
+  if (next.empty() || next.front().channel != x.channel)
     co_return result<void>{};
-  const auto& of = next->front();
+  const auto& of = next.front();
   auto range = deciding_range(x.uid, of, 0, 1);
-  auto found = co_await read_applied(call, std::move(range));
-  if (!found)
-    co_return found.error();
-  const auto read = reading_of(of, *found);
+  CO_TRY(found, co_await read_applied(call, std::move(range)));
+  const auto read = reading_of(of, found);
   push_to_user(to, x, x.uid,
                read_state{read.unread, read.read_to, of.deleted_at});
   co_return result<void>{};
@@ -154,12 +145,10 @@ waiting<result<void>> announce_reading(node_call& call, const notice_ports& to,
 /// not get it.
 waiting<result<void>> announce_denial(node_call& call, const notice_ports& to,
                                       const chat_change& x) {
-  const auto facts = co_await read_member_facts(call, x.channel, x.uid);
-  if (!facts)
-    co_return facts.error();
-  if (is_public_group(x.channel, facts->flags)
-      || (facts->subscribed
-          && is_crowd(x.channel, facts->flags, facts->member_count)))
+  CO_TRY(facts, co_await read_member_facts(call, x.channel, x.uid));
+  if (is_public_group(x.channel, facts.flags)
+      || (facts.subscribed
+          && is_crowd(x.channel, facts.flags, facts.member_count)))
     push_to_user(to, x, x.uid);
   co_return result<void>{};
 }

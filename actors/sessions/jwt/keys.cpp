@@ -4,6 +4,7 @@
 #include "actors/basics/json/json_tree.hpp"
 #include "actors/sessions/jwt/pem.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/files.hpp"
 #include "messages/text/secret_text.hpp"
@@ -321,11 +322,9 @@ result<key_list, std::string> parse_key_file(std::string_view text) {
   const auto utf8 = decoded_text(text);
   if (text.size() > key_text_bytes_max || !looks_like_pem(utf8))
     return parse_key_set(text);
-  const auto all = parse_pem(utf8);
-  if (!all)
-    return all.error();
+  TRY(all, parse_pem(utf8));
   key_list res;
-  for (const auto& one : *all)
+  for (const auto& one : all)
     if (auto x = usable_key(one))
       res.push_back(*std::move(x));
   return res;

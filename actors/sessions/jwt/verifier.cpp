@@ -2,6 +2,7 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/sessions/jwt/explanation.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/revocation.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/metrics/counter.hpp"
@@ -139,30 +140,26 @@ bool verifier::skips_signature(const token_parts& x,
 }
 
 verdict verifier::check(const request& x) {
-  const auto parsed = parse_token(x.token);
-  if (!parsed)
-    return parsed.error();
-  if (skips_signature(*parsed, x.ip))
+  TRY(parsed, parse_token(x.token));
+  if (skips_signature(parsed, x.ip))
     return rejection::expired;
   std::unique_lock guard{mx_};
   const auto keys = keys_;
   guard.unlock();
   parts_.stats->add(counter::jwt_verifications);
-  if (const auto good = check_signature(*parsed, *keys); !good)
-    return good.error() == rejection::unknown_key ? without_key(*parsed, x.ip)
+  if (const auto good = check_signature(parsed, *keys); !good)
+    return good.error() == rejection::unknown_key ? without_key(parsed, x.ip)
                                                   : good.error();
-  auto res = parse_claims(parsed->payload, parts_.config->jwt,
-                          parsed->signed_with->family);
-  if (!res)
-    return res;
+  TRY(res, parse_claims(parsed.payload, parts_.config->jwt,
+                        parsed.signed_with->family));
   const auto digest = wire::sha256(as_bytes(x.token));
   guard.lock();
-  if (check_times(**res, parts_.now_ms()) == rejection::expired)
+  if (check_times(*res, parts_.now_ms()) == rejection::expired)
     expired_checks_.note_failure(x.ip, parts_.steady_ms());
   if (keys == keys_) // Otherwise its key may have been removed meanwhile.
-    cache_.add(digest, *res);
+    cache_.add(digest, res);
   guard.unlock();
-  return check_now(*std::move(res));
+  return check_now(std::move(res));
 }
 
 /// A token that no key could make valid gets its final rejection at once, and
@@ -171,10 +168,8 @@ verdict verifier::without_key(const token_parts& x, std::string_view ip) {
   const auto& rules = parts_.config->jwt;
   if (rules.jwks_file.empty() && rules.jwks_url.empty())
     return rejection::wrong_algorithm;
-  const auto unverified = parse_claims(x.payload, rules, x.signed_with->family);
-  if (!unverified)
-    return unverified.error();
-  const auto wrong = check_times(**unverified, parts_.now_ms());
+  TRY(unverified, parse_claims(x.payload, rules, x.signed_with->family));
+  const auto wrong = check_times(*unverified, parts_.now_ms());
   // `reject` does not count this cause, but this token may be forged.
   if (wrong == rejection::expired)
     note_failure(ip);

@@ -10,6 +10,7 @@
 #include "apps/node/start/demo_secrets.hpp"
 #include "configs/src/command_line.hpp"
 #include "configs/src/resources.hpp"
+#include "messages/basics/try.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -201,10 +202,8 @@ void jwt_login::close() {
 }
 
 result<void, start_error> node::impl::open_jwt_login() {
-  auto demo_secret = prepare_demo_secrets(*config_);
-  if (!demo_secret)
-    return demo_secret.error();
-  demo_secret_ = *std::move(demo_secret);
+  TRY(demo_secret, prepare_demo_secrets(*config_));
+  demo_secret_ = std::move(demo_secret);
   actors::jwt::verifier_parts x;
   x.config = config_;
   x.stats = stats_;

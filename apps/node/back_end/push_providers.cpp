@@ -6,6 +6,7 @@
 #include "configs/src/command_line.hpp"
 #include "configs/src/input/strict_load.hpp"
 #include "configs/src/resources.hpp"
+#include "messages/basics/try.hpp"
 
 #include <unistd.h>
 
@@ -51,8 +52,7 @@ result<void, start_error> check_push_providers(const option_values& x) {
   path_and_text web_key{x.push.web_key_file, ""};
   if (!web_key.first.empty() && access(web_key.first.c_str(), F_OK) != 0)
     web_key.second = signing_key::create_p256_text();
-  if (auto res = read_push_settings(x, web_key); !res)
-    return res.error();
+  TRY(read_push_settings(x, web_key));
   return {};
 }
 
@@ -74,14 +74,12 @@ push_providers::open(const option_values& x,
                      const std::shared_ptr<metrics>& stats,
                      const std::function<std::int64_t()>& now_ms,
                      const std::vector<scheduling::busy_time_ptr>& threads) {
-  auto settings = read_push_settings(x, {});
-  if (!settings)
-    return settings.error();
-  if (settings->web)
-    web_key_ = {x.push.web_key_file, settings->web->key.private_text()};
+  TRY(settings, read_push_settings(x, {}));
+  if (settings.web)
+    web_key_ = {x.push.web_key_file, settings.web->key.private_text()};
   if (calls_a_provider(x.push))
     sender_ = std::make_unique<actors::device_push::providers::push_sender>(
-      *settings, stats, now_ms, connections_per_provider(x), threads);
+      settings, stats, now_ms, connections_per_provider(x), threads);
   return {};
 }
 
@@ -89,10 +87,8 @@ result<void, start_error>
 push_providers::reload(const option_values& chosen) const {
   if (!sender_)
     return {};
-  auto settings = read_push_settings(chosen, web_key_);
-  if (!settings)
-    return settings.error();
-  sender_->use(*settings);
+  TRY(settings, read_push_settings(chosen, web_key_));
+  sender_->use(settings);
   return {};
 }
 

@@ -5,6 +5,7 @@
 #include "actors/http/webhooks/client/destinations.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/files.hpp"
 
 #include <spdlog/spdlog.h>
@@ -54,8 +55,7 @@ result<signing_key, start_error> load_web_key(const secret_file& x) {
 result<signing_key, start_error> load_or_create_web_key(const secret_file& x) {
   if (std::error_code unreadable;
       !std::filesystem::exists(x.path, unreadable) && !unreadable)
-    if (auto done = write_secret(x, random_web_key()); !done)
-      return done.error();
+    TRY(write_secret(x, random_web_key()));
   return load_web_key(x);
 }
 
@@ -84,10 +84,8 @@ std::string random_web_key() {
 }
 
 result<std::string, start_error> read_web_key(const secret_file& x) {
-  const auto key = load_web_key(x);
-  if (!key)
-    return key.error();
-  return key->private_text();
+  TRY(key, load_web_key(x));
+  return key.private_text();
 }
 
 result<void, start_error> push_offer::open(const option_values& x) {
@@ -103,12 +101,10 @@ result<void, start_error> push_offer::open(const option_values& x) {
   if (!hosts)
     return start_error{configs::exit_config,
                        "push.web-hosts: " + hosts.error()};
-  const auto key = load_or_create_web_key(web_key_file(x));
-  if (!key)
-    return key.error();
+  TRY(key, load_or_create_web_key(web_key_file(x)));
   setup->web_hosts = *std::move(hosts);
-  setup->web_key = key->public_text();
-  fingerprint_ = key->fingerprint();
+  setup->web_key = key.public_text();
+  fingerprint_ = key.fingerprint();
   return {};
 }
 

@@ -16,6 +16,7 @@
 #include "apps/node/start/start_deadline.hpp"
 #include "configs/src/command_line.hpp"
 #include "configs/src/resources.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -129,17 +130,16 @@ hook_positions_of(const back_end::parts& of, const webhooks::destinations& all,
                      hook::deleted, hook::channel_changed, hook::report_created,
                      hook::poll_closed, hook::push, hook::unread}) {
     query.value_name = webhooks::position_name(which);
-    auto page = await_reply<log_page>([&](auto answer) {
-      auto one = query;
-      one.answer = std::move(answer);
-      of.node.ask_applier(std::make_shared<look_up>(look_up{std::move(one)}));
-    });
-    if (!page)
-      return page.error();
+    TRY(page, await_reply<log_page>([&](auto answer) {
+          auto one = query;
+          one.answer = std::move(answer);
+          of.node.ask_applier(
+            std::make_shared<look_up>(look_up{std::move(one)}));
+        }));
     auto kept = [](const log_cursor& x) { return !x.value.empty(); };
     if (all.has(which) || (which == hook::push && has_pushes)
-        || std::ranges::any_of(page->cursors, kept))
-      res[which] = std::move(page->cursors);
+        || std::ranges::any_of(page.cursors, kept))
+      res[which] = std::move(page.cursors);
   }
   return res;
 }
@@ -202,8 +202,7 @@ result<void, start_error> back_end::open(const parts& of) {
   auto all = webhooks::destinations::of(*of.config);
   if (!all)
     return start_error{configs::exit_config, all.error()};
-  if (auto ok = pushes_->open(of, all->has(hook::push)); !ok)
-    return ok;
+  TRY(pushes_->open(of, all->has(hook::push)));
   auto positions = hook_positions_of(of, *all, pushes_->is_on());
   if (!positions)
     return start_error{
@@ -219,8 +218,7 @@ result<void, start_error> back_end::open(const parts& of) {
     std::remove(session_file_of(of).c_str());
   auto services = feed_services_of(of);
   if (!all->empty()) {
-    if (auto ok = open_client(of, *all); !ok)
-      return ok;
+    TRY(open_client(of, *all));
     services.post = client_->poster();
   }
   if (all->has(hook::veto))
@@ -261,8 +259,7 @@ result<void, start_error>
 back_end::open_client(const parts& of, const webhooks::destinations& all) {
   // Only a start creates the secret. After a reload, the back end would reject
   // the signatures of a secret that it does not know.
-  if (auto secret = secret_of(webhook_secret_file(*of.config)); !secret)
-    return secret.error();
+  TRY(secret_of(webhook_secret_file(*of.config)));
   uses_tls_
     = std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; });
   client_ = std::make_unique<webhooks::http_client>(

@@ -2,6 +2,7 @@
 
 #include "apps/node/start/store_fault.hpp"
 #include "messages/actors.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/time.hpp"
 #include "storage/backup/base/running_backup.hpp"
 #include "storage/backup/base/secret_copies.hpp"
@@ -115,23 +116,17 @@ void backup_job::run(std::stop_token stop) {
 
 storage::result<void> backup_job::make() {
   const auto& dir = state_.dir;
-  const auto files = copy_with_files();
-  if (!files)
-    return files.error();
-  if (auto done = storage::save_secrets(parts_.config->node.data_dir,
-                                        parts_.secrets, dir);
-      !done)
-    return done;
-  auto sealed = storage::seal_copy(
-    dir, machine_clock_ms(),
-    [this](std::uint64_t done, std::uint64_t total) {
-      return show_and_go_on(backup_state::step::checking, done, total);
-    },
-    *files, log_);
-  if (!sealed)
-    return sealed.error();
+  TRY(files, copy_with_files());
+  TRY(storage::save_secrets(parts_.config->node.data_dir, parts_.secrets, dir));
+  TRY(sealed, storage::seal_copy(
+                dir, machine_clock_ms(),
+                [this](std::uint64_t done, std::uint64_t total) {
+                  return show_and_go_on(backup_state::step::checking, done,
+                                        total);
+                },
+                files, log_));
   spdlog::info("[backup-done] backup of {} bytes and {} files in {}",
-               sealed->bytes, files->count, dir);
+               sealed.bytes, files.count, dir);
   return {};
 }
 
@@ -139,27 +134,24 @@ storage::result<void> backup_job::make() {
 /// that the copied store needs is still there when the files are copied.
 storage::result<storage::listed_files> backup_job::copy_with_files() {
   const file_backups::sweeper_pause pause{*parts_.files};
-  if (auto done = copy(); !done)
-    return done.error();
+  TRY(copy());
   const auto store_bytes = state_.total;
-  const auto saved = parts_.files->save(
-    state_.dir, target_free_min_,
-    [this](std::uint64_t free_wanted) { make_space(free_wanted); },
-    [&](std::uint64_t done, std::uint64_t total) {
-      return show_and_go_on(backup_state::step::copying, store_bytes + done,
-                            store_bytes + total);
-    });
-  if (!saved)
-    return saved.error();
-  state_.files = saved->listed.count;
-  state_.missing = saved->listed.missing;
-  if (saved->lack) {
-    state_.partial = words_of(*saved->lack);
+  TRY(saved, parts_.files->save(
+               state_.dir, target_free_min_,
+               [this](std::uint64_t free_wanted) { make_space(free_wanted); },
+               [&](std::uint64_t done, std::uint64_t total) {
+                 return show_and_go_on(backup_state::step::copying,
+                                       store_bytes + done, store_bytes + total);
+               }));
+  state_.files = saved.listed.count;
+  state_.missing = saved.listed.missing;
+  if (saved.lack) {
+    state_.partial = words_of(*saved.lack);
     spdlog::error("[backup-partial] the backup in {} has the store, but lacks "
                   "files: {}. Keep the last complete backup.",
                   state_.dir, state_.partial);
   }
-  return saved->listed;
+  return saved.listed;
 }
 
 storage::result<void> backup_job::copy() {

@@ -9,6 +9,7 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/wiring/files/file_wiring.hpp"
 #include "apps/node/wiring/service_store.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/start/copied_directory.hpp"
 
 #include <atomic>
@@ -19,10 +20,8 @@ namespace jindou::app {
 namespace {
 
 result<std::uint64_t, start_error> look_for_copy(const std::string& data_dir) {
-  const auto db = open_for_service<storage::connection>(data_dir);
-  if (!db)
-    return db.error();
-  const auto res = storage::read_copied_ms(**db);
+  TRY(db, open_for_service<storage::connection>(data_dir));
+  const auto res = storage::read_copied_ms(*db);
   if (!res)
     return store_fault(data_dir, res.error());
   return *res;
@@ -75,15 +74,13 @@ void add_cluster_copy_gauge(metrics& to, const local_replicas& replicas) {
 
 result<void, start_error> node::impl::open_backups() {
   add_cluster_copy_gauge(*stats_, *replicas_);
-  const auto copied_ms = look_for_copy(config_->node.data_dir);
-  if (!copied_ms)
-    return copied_ms.error();
-  file_status_->copied_ms = *copied_ms;
+  TRY(copied_ms, look_for_copy(config_->node.data_dir));
+  file_status_->copied_ms = copied_ms;
   if (log_inlet_)
     services_->add<log_service>(
       actors::service_id::backup_log,
       log_parts{log_inlet_,
-                keeper_for(*config_, *replicas_, *log_inlet_, *copied_ms),
+                keeper_for(*config_, *replicas_, *log_inlet_, copied_ms),
                 backup_status_,
                 file_status_,
                 {config_, replicas_->shared_health()},

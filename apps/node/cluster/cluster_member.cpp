@@ -8,6 +8,7 @@
 #include "configs/src/command_line.hpp"
 #include "configs/src/parsers/address.hpp"
 #include "configs/src/table/cluster_wide.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/start/first_rows.hpp"
 
@@ -60,8 +61,7 @@ cluster_member::cluster_member(
 }
 
 result<void, start_error> cluster_member::open() {
-  if (auto ok = read_certificates(); !ok)
-    return ok;
+  TRY(read_certificates());
   cluster::link::network_options x;
   x.members = peer::configured_members(*config_);
   x.listener = peer_listener(*config_, x.members);

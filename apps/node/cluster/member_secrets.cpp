@@ -6,6 +6,7 @@
 #include "configs/src/input/strict_load.hpp"
 #include "configs/src/parsers/address.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/files.hpp"
 #include "messages/text/secret_text.hpp"
 
@@ -230,8 +231,7 @@ result<void, start_error> member_secrets::replace(const secret_set& from) {
       continue;
     const auto text
       = i == jwt_secrets_place ? from[i] : line_for_secret(from[i]);
-    if (auto done = write_secret(files_[i], text); !done)
-      return done;
+    TRY(write_secret(files_[i], text));
     hashes_[i] = 0;
     values_[i] = from[i];
   }

@@ -4,6 +4,7 @@
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/wiring/files/file_lookup.hpp"
 #include "configs/src/command_line.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_status.hpp"
 #include "messages/scheduling/thread_names.hpp"
 #include "messages/text/visible_text.hpp"
@@ -98,18 +99,17 @@ private:
   result<file_verdict, std::string> look_at(const checked_hold& x) const {
     using namespace std::chrono_literals;
     const auto& key = x.hold.id.key;
-    const auto found = look_for_file(
-      chosen_, key, std::chrono::system_clock::now().time_since_epoch() / 1ms,
-      30s);
-    if (!found)
-      return found.error();
+    TRY(found,
+        look_for_file(chosen_, key,
+                      std::chrono::system_clock::now().time_since_epoch() / 1ms,
+                      30s));
     const auto is_awaited = !x.sum && awaited_.contains(key);
     // A permanent hold begins before its upload, which may never have arrived.
-    if (!found->exists)
+    if (!found.exists)
       return is_awaited || (x.hold.uses == 0 && !x.sum)
                ? file_verdict::unconfirmed
                : file_verdict::missing;
-    if (found->differs_from(x.hold.size))
+    if (found.differs_from(x.hold.size))
       return is_awaited ? file_verdict::unconfirmed : file_verdict::damaged;
     if (!x.sum)
       return file_verdict::sound;
@@ -123,10 +123,8 @@ private:
   result<void, std::string> look_at_part(std::span<checked_hold> all,
                                          std::size_t first) const {
     for (auto i = first; i < all.size(); i += file_lookups_at_once) {
-      const auto verdict = look_at(all[i]);
-      if (!verdict)
-        return verdict.error();
-      all[i].verdict = *verdict;
+      TRY(verdict, look_at(all[i]));
+      all[i].verdict = verdict;
     }
     return {};
   }
@@ -146,8 +144,7 @@ private:
         return look_at_part(all, i);
       }));
     for (auto& part : parts)
-      if (auto done = part.get(); !done)
-        return done;
+      TRY(part.get());
     for (const auto& x : all)
       note(x);
     return {};

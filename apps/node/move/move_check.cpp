@@ -1,6 +1,7 @@
 #include "apps/node/move/move_check.hpp"
 
 #include "apps/node/start/store_fault.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/log/state/duplicate_window.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/plain_file.hpp"
@@ -77,14 +78,10 @@ std::string read_move_note(const std::string& dir) {
 storage::result<void> write_move_note(const std::string& dir,
                                       const std::string& note) {
   std::remove(move_note_path(dir).c_str());
-  auto file = storage::plain_file::open(move_note_path(dir),
-                                        storage::plain_file::mode::create);
-  if (!file)
-    return file.error();
-  if (auto done = file->write(as_bytes(note)); !done)
-    return done;
-  if (auto done = file->sync(); !done)
-    return done;
+  TRY(file, storage::plain_file::open(move_note_path(dir),
+                                      storage::plain_file::mode::create));
+  TRY(file.write(as_bytes(note)));
+  TRY(file.sync());
   return storage::sync_folder(dir);
 }
 
@@ -110,10 +107,8 @@ storage::result<void> read_move_facts(const configs::options& x,
   auto control = (*store)->replicas().find(0);
   if (control == (*store)->replicas().end())
     return storage::damaged("group 0 is missing");
-  auto value = control_value(control->second.rows(), actors::move_mark::name);
-  if (!value)
-    return value.error();
-  to.mark = actors::move_mark::parse(value->value_or(""));
+  TRY(value, control_value(control->second.rows(), actors::move_mark::name));
+  to.mark = actors::move_mark::parse(value.value_or(""));
   return {};
 }
 

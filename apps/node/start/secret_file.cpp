@@ -1,5 +1,6 @@
 #include "apps/node/start/secret_file.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/files.hpp"
 #include "messages/text/secret_text.hpp"
@@ -80,8 +81,7 @@ result<std::string, start_error> secret_of(const secret_file& x) {
                                       : read_secret(x);
   }
   auto secret = random_secret();
-  if (auto done = write_secret(x, secret); !done)
-    return done.error();
+  TRY(write_secret(x, secret));
   return secret;
 }
 

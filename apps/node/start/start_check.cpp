@@ -16,6 +16,7 @@
 #include "apps/node/wiring/files/disk_wiring.hpp"
 #include "configs/src/defaults/public_defaults.hpp"
 #include "configs/src/parsers/address.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/start_checks.hpp"
@@ -110,8 +111,7 @@ public:
           &start_checker::check_gateway_tls, &start_checker::check_words,
           &start_checker::check_push, &start_checker::check_files_dir,
           &start_checker::check_backup_url, &start_checker::check_listeners})
-      if (auto good = (this->*step)(); !good)
-        return good;
+      TRY((this->*step)());
     return {};
   }
 
@@ -186,10 +186,7 @@ private:
     auto all = actors::webhooks::destinations::of(x_);
     if (!all || all->empty())
       return {};
-    if (auto good
-        = check_secret("webhook.secret-file", webhook_secret_file(x_));
-        !good)
-      return good;
+    TRY(check_secret("webhook.secret-file", webhook_secret_file(x_)));
     if (std::ranges::none_of(all->urls, [](auto& x) { return x && x->tls; })
         || is_unseen({x_.webhook.ca_file}))
       return {};
@@ -219,10 +216,7 @@ private:
     if (is_unseen({x.web_key_file, x.apns_key_file, x.apns_sandbox_key_file,
                    x.fcm_key_file, x.ca_file}))
       return {};
-    if (auto good
-        = check_secret("push.web-key-file", web_key_file(x_), read_web_key);
-        !good)
-      return good;
+    TRY(check_secret("push.web-key-file", web_key_file(x_), read_web_key));
     const auto good = check_push_providers(x_);
     if (good)
       return {};
@@ -265,12 +259,10 @@ private:
     const auto& path = x_.moderation.words_file;
     if (path.empty() || is_unseen({path}))
       return {};
-    const auto words = read_words_file(x_.moderation);
-    if (!words)
-      return words.error();
+    TRY(words, read_words_file(x_.moderation));
     const auto place = "moderation.words-file: " + path + ": ";
     if (warn_)
-      for (const auto& text : words->warnings())
+      for (const auto& text : words.warnings())
         warn_(place + text);
     return {};
   }
@@ -281,10 +273,8 @@ private:
         || is_unseen(
           {files.tls_cert_file, files.tls_key_file, files.tls_ca_file}))
       return {};
-    auto tls = load_peer_tls(x_);
-    if (!tls)
-      return tls.error();
-    if (auto text = certificate_warning(tls->get()); warn_ && !text.empty())
+    TRY(tls, load_peer_tls(x_));
+    if (auto text = certificate_warning(tls.get()); warn_ && !text.empty())
       warn_(text);
     return {};
   }
@@ -328,8 +318,7 @@ start_verdict check_before_start(const configs::options& x) {
   // The secrets in an unusable data directory are not the cause.
   if (!check_data_access(x.node.data_dir))
     return {};
-  if (auto good = start_checker{x, nullptr}.check(); !good)
-    return good;
+  TRY((start_checker{x, nullptr}.check()));
   return check_omissions(x);
 }
 
@@ -341,8 +330,7 @@ start_verdict preview_start(const configs::options& x,
   const auto& dir = x.node.data_dir;
   auto store = check_data_access(dir);
   const start_checker checker{x, warn};
-  if (auto good = store ? checker.check() : start_verdict{}; !good)
-    return good;
+  TRY(store ? checker.check() : start_verdict{});
   if (store)
     store = storage::preview_start(store_options_of(shared_options{x}),
                                    nearest_existing(dir));

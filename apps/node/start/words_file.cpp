@@ -1,6 +1,7 @@
 #include "apps/node/start/words_file.hpp"
 
 #include "configs/src/input/strict_load.hpp"
+#include "messages/basics/try.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -26,15 +27,13 @@ node_words::load(const option_sections::moderation& rules) {
   const auto& path = rules.words_file;
   if (path.empty())
     return {};
-  auto words = read_words_file(rules);
-  if (!words)
-    return words.error();
-  for (const auto& text : words->warnings())
+  TRY(words, read_words_file(rules));
+  for (const auto& text : words.warnings())
     spdlog::warn("[words-unclear] {}: {}", path, text);
-  const auto count = words->size();
+  const auto count = words.size();
   if (!current_)
     current_ = std::make_shared<moderation::shared_words>();
-  *current_ = std::make_shared<const moderation::word_list>(*std::move(words));
+  *current_ = std::make_shared<const moderation::word_list>(std::move(words));
   spdlog::info("[words-loaded] node uses the {} keywords of {}", count, path);
   return {};
 }

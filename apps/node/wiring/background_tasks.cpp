@@ -6,6 +6,7 @@
 #include "apps/node/wiring/files/file_wiring.hpp"
 #include "apps/node/wiring/service_store.hpp"
 #include "configs/src/command_line.hpp"
+#include "messages/basics/try.hpp"
 
 #include <tuple>
 #include <utility>
@@ -15,14 +16,11 @@ namespace jindou::app {
 /// Adds the remaining services that need the pools, and starts all of those.
 result<void, start_error> node::impl::start_background_tasks() {
   open_search();
-  if (auto ok = add_erasure(*services_, actions_); !ok)
-    return ok;
-  const auto exported
-    = open_for_service<storage::scanned_store>(config_->node.data_dir);
-  if (!exported)
-    return exported.error();
+  TRY(add_erasure(*services_, actions_));
+  TRY(exported,
+      open_for_service<storage::scanned_store>(config_->node.data_dir));
   port_->exports = services_->add<user_exporter>(actors::service_id::exports,
-                                                 config_, *exported);
+                                                 config_, exported);
   services_->add<actors::change_finisher>(actors::service_id::repairs, stats_);
   add_file_sweeper(*services_, user_files_->for_sweeper(),
                    [this] { return stopping_.load(); });

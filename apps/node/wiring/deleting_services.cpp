@@ -8,6 +8,7 @@
 #include "apps/node/wiring/retention/retention_runner.hpp"
 #include "apps/node/wiring/service_store.hpp"
 #include "apps/node/wiring/users/user_eraser.hpp"
+#include "messages/basics/try.hpp"
 
 #include <utility>
 
@@ -16,14 +17,11 @@ namespace jindou::app {
 result<void, start_error> node_core::add_retention(
   actors::service_host& to,
   std::shared_ptr<storage::backup_log::entry_queue> backup_entries) {
-  const auto store
-    = open_for_service<storage::stored_history>(config_->node.data_dir);
-  if (!store)
-    return store.error();
+  TRY(store, open_for_service<storage::stored_history>(config_->node.data_dir));
   to.add<retention_runner>(
     actors::service_id::retention,
     retention_options{
-      config_, stats_, *store, peers_ ? replicas_->host() : nullptr,
+      config_, stats_, store, peers_ ? replicas_->host() : nullptr,
       replicas_->shared_health_to_update(), replicas_->damaged_messages(),
       replicas_->writer(), store_failed, replicas_->ages(),
       push_providers_in(*config_), std::move(backup_entries)});
@@ -33,12 +31,9 @@ result<void, start_error> node_core::add_retention(
 result<void, start_error>
 node_core::add_erasure(actors::service_host& to,
                        std::shared_ptr<actors::admin_actions> actions) {
-  const auto store
-    = open_for_service<storage::scanned_store>(config_->node.data_dir);
-  if (!store)
-    return store.error();
+  TRY(store, open_for_service<storage::scanned_store>(config_->node.data_dir));
   const erasure_options options{config_,
-                                *store,
+                                store,
                                 stats_,
                                 replicas_->shared_health_to_update(),
                                 online_,

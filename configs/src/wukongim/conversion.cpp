@@ -2,6 +2,7 @@
 
 #include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/translation.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/text/visible_text.hpp"
 
 #include <utility>
@@ -59,10 +60,8 @@ std::string option_lines(const configuration& all) {
 
 result<std::string, config_error>
 converted(std::string_view text, const std::string& path, const sources& more) {
-  auto found = read_settings(text, path, more.variables);
-  if (!found)
-    return found.error();
-  auto v2 = translate(*std::move(found));
+  TRY(found, read_settings(text, path, more.variables));
+  auto v2 = translate(std::move(found));
   configuration all;
   all.errors = v2.errors;
   all.apply(v2.defaults);

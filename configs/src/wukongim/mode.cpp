@@ -5,6 +5,7 @@
 #include "configs/src/parsers/scalar.hpp"
 #include "configs/src/wukongim/plugins.hpp"
 #include "configs/src/wukongim/values.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/text/text_encoding.hpp"
 #include "messages/text/visible_text.hpp"
 
@@ -273,14 +274,12 @@ void check_seed(const setting& seed, configuration& to) {
 
 result<translation, config_error>
 read_installation(const wukongim_flags& flags, const environment& variables) {
-  auto all = read_sources(flags, variables);
-  if (!all)
-    return all.error();
+  TRY(all, read_sources(flags, variables));
   // In v2, the file and the variable win over --mode.
   if (!flags.mode.empty())
-    all->try_emplace("mode", setting{flags.mode, {origin::kind::flag, "mode"}});
-  auto plugins = plugins_to_install(*all);
-  auto res = translate(*std::move(all));
+    all.try_emplace("mode", setting{flags.mode, {origin::kind::flag, "mode"}});
+  auto plugins = plugins_to_install(all);
+  auto res = translate(std::move(all));
   choose_folders(res, variables);
   note_plugins(std::move(plugins), res);
   for (auto& x : res.given)

@@ -1,5 +1,6 @@
 #include "storage/backup/base/backup_series.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/system/time.hpp"
 #include "storage/backup/base/folders/file_list.hpp"
 #include "storage/plain_file.hpp"
@@ -23,15 +24,13 @@ constexpr auto series_time_format = "%Y-%m-%dT%H%M%SZ";
 constexpr std::string_view suspect_suffix = ".doubtful";
 
 result<store_lineage> lineage_of_copy(const std::string& dir) {
-  auto db = connection::open(
-    {.path = copy_store_path(dir), .read_only = true, .immutable = true});
-  if (!db)
-    return db.error();
+  TRY(db,
+      connection::open(
+        {.path = copy_store_path(dir), .read_only = true, .immutable = true}));
   start_report found;
-  if (auto done = read_identity(*db, found); !done)
-    return done.error();
+  TRY(read_identity(db, found));
   // The oldest store formats have no table for the list.
-  static_cast<void>(read_member_list(*db, found));
+  static_cast<void>(read_member_list(db, found));
   return lineage_of(found);
 }
 

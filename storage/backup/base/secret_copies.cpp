@@ -1,5 +1,6 @@
 #include "storage/backup/base/secret_copies.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/plain_file.hpp"
 
 #include <algorithm>
@@ -32,19 +33,14 @@ bool is_secret_name(const fs::path& name) {
 }
 
 result<std::string> read_small_file(const fs::path& path) {
-  auto file = plain_file::open(path, plain_file::mode::read);
-  if (!file)
-    return file.error();
+  TRY(file, plain_file::open(path, plain_file::mode::read));
   byte_vector bytes(secret_file_bytes_max);
-  auto n = file->read(bytes);
-  if (!n)
-    return n.error();
-  return std::string{as_text(byte_span{bytes}.first(*n))};
+  TRY(n, file.read(bytes));
+  return std::string{as_text(byte_span{bytes}.first(n))};
 }
 
 result<void> write_atomically(const fs::path& path, const std::string& text) {
-  if (auto done = make_folder(path.parent_path()); !done)
-    return done;
+  TRY(make_folder(path.parent_path()));
   return replace_file(path, text);
 }
 
@@ -125,11 +121,9 @@ secret_names(const std::string& data_dir,
 
 result<std::vector<std::string>> restore_secrets(const std::string& backup_dir,
                                                  const std::string& data_dir) {
-  auto names = listed_secrets(backup_dir);
-  if (!names)
-    return names.error();
+  TRY(names, listed_secrets(backup_dir));
   std::vector<std::string> differing;
-  for (const auto& name : *names) {
+  for (const auto& name : names) {
     auto text = read_small_file(backup_dir / name);
     if (!text && text.error().what == fault::not_found)
       continue;
@@ -137,8 +131,7 @@ result<std::vector<std::string>> restore_secrets(const std::string& backup_dir,
       return text.error();
     auto target = data_dir / name;
     if (std::error_code ignored; !fs::exists(target, ignored)) {
-      if (auto done = write_atomically(target, *text); !done)
-        return done.error();
+      TRY(write_atomically(target, *text));
     } else if (auto kept = read_small_file(target); !kept || *kept != *text) {
       differing.push_back(target);
     }

@@ -1,5 +1,6 @@
 #include "storage/backup/log/arrived_files.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/plain_file.hpp"
 
@@ -24,17 +25,12 @@ std::string staging_folder(const history_folder& in) {
 result<std::optional<file_sum>> durable_copy(const std::string& from,
                                              const std::string& to,
                                              const chunk_fun& each) {
-  const auto copied = copy_summed(from, to, each);
-  if (!copied)
-    return copied.error();
-  if (copied->unreadable)
+  TRY(copied, copy_summed(from, to, each));
+  if (copied.unreadable)
     return std::optional<file_sum>{};
-  auto file = plain_file::open(to, plain_file::mode::read);
-  if (!file)
-    return file.error();
-  if (const auto done = file->sync(); !done)
-    return done.error();
-  return std::optional{copied->sum};
+  TRY(file, plain_file::open(to, plain_file::mode::read));
+  TRY(file.sync());
+  return std::optional{copied.sum};
 }
 
 result<std::optional<file_sum>>
@@ -45,11 +41,10 @@ link_or_copy_file(const std::string& from, const std::string& to,
   if (!size)
     return std::optional<file_sum>{};
   if (::link(from.c_str(), to.c_str()) == 0) {
-    const auto sum = read_summed(to, each);
-    return sum ? result<std::optional<file_sum>>{*sum} : sum.error();
+    TRY(sum, read_summed(to, each));
+    return result<std::optional<file_sum>>{sum};
   }
-  if (const auto allowed = may_copy(*size); !allowed)
-    return allowed.error();
+  TRY(may_copy(*size));
   return durable_copy(from, to, each);
 }
 
@@ -84,8 +79,7 @@ result<std::vector<saved_file>> place_files(const std::vector<staged_file>& all,
   std::set<std::filesystem::path> changed;
   for (const auto& x : all) {
     std::filesystem::path to = folder + '/' + x.file.key;
-    if (const auto done = make_folders_for(to); !done)
-      return done.error();
+    TRY(make_folders_for(to));
     if (std::rename(x.path.c_str(), to.c_str()) != 0 && errno != ENOENT)
       return system_error(errno, "rename " + x.path);
     ::unlink(x.path.c_str()); // A rename keeps both links to the same file.
@@ -97,8 +91,7 @@ result<std::vector<saved_file>> place_files(const std::vector<staged_file>& all,
       changed.insert(to = to.parent_path());
   }
   for (const auto& x : changed)
-    if (const auto done = sync_folder(x); !done)
-      return done.error();
+    TRY(sync_folder(x));
   return res;
 }
 

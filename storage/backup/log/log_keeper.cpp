@@ -1,5 +1,6 @@
 #include "storage/backup/log/log_keeper.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/log/entry_order.hpp"
@@ -93,12 +94,10 @@ void log_keeper::skip() {
 
 result<std::vector<replica_checkpoint>> log_keeper::read_replicas() {
   if (!db_) {
-    auto db = connection::open({.path = parts_.note.data_dir + "/store.db",
-                                .read_only = true,
-                                .cache_kib = 256});
-    if (!db)
-      return db.error();
-    db_.emplace(*std::move(db));
+    TRY(db, connection::open({.path = parts_.note.data_dir + "/store.db",
+                              .read_only = true,
+                              .cache_kib = 256}));
+    db_.emplace(std::move(db));
   }
   return read_checkpoints(*db_);
 }
@@ -107,18 +106,15 @@ result<void> log_keeper::write(work& x) {
   const auto now_ms = x.asked.now_ms;
   const auto newest = newest_indexes(x.applied, x.runs);
   const auto is_resumed = !writer_ || !writer_->is_in_place();
-  if (auto done = is_resumed ? resume(now_ms) : result<void>{}; !done)
-    return done;
+  TRY(is_resumed ? resume(now_ms) : result<void>{});
   if (!writer_)
     return begin_history(newest, x.asked);
   auto runs
     = continuation(writer_->last(), std::move(x.runs), x.applied, now_ms);
-  const auto is_whole = runs ? fill_holes(*db_, x.replicas, *runs) : false;
-  if (!is_whole)
-    return is_whole.error();
+  TRY(is_whole, runs ? fill_holes(*db_, x.replicas, *runs) : false);
   const auto is_clock_back
     = now_ms + clock_step_back_ms_max < writer_->last_ms();
-  if (!*is_whole || is_clock_back) {
+  if (!is_whole || is_clock_back) {
     auto done = end_at_gap(is_clock_back ? "the clock was set back"
                                          : "the store lacks the next entries",
                            x.asked);
@@ -132,13 +128,11 @@ result<void> log_keeper::write(work& x) {
 /// Leaves `writer_` empty if there is no history to continue.
 result<void> log_keeper::resume(std::uint64_t now_ms) {
   writer_.reset();
-  const auto id = parts_.note.read();
-  if (!id)
-    return id.error();
-  if (id->empty())
+  TRY(id, parts_.note.read());
+  if (id.empty())
     return {};
   auto found
-    = history_writer::resume({parts_.log_folder, *id}, parts_.data_uuid);
+    = history_writer::resume({parts_.log_folder, id}, parts_.data_uuid);
   if (!found && !ends_history(found.error()))
     return found.error();
   if (!found) {
@@ -159,7 +153,7 @@ result<void> log_keeper::resume(std::uint64_t now_ms) {
   if (!found->has_stopped())
     unsaved_since_ms_
       = found->last_ms() - std::min(found->last_ms(), unsaved_file_age_ms_max);
-  written_.insert(*id);
+  written_.insert(id);
   writer_.emplace(*std::move(found));
   // With the time of the last batch, the entries that follow can keep theirs.
   return writer_->next_segment(std::min(now_ms, writer_->last_ms()));
@@ -175,16 +169,15 @@ result<void> log_keeper::begin_history(const group_indexes& last,
     position_of(last),
     std::max(messages ? *messages : 0, known ? known->messages : 0),
     asked.cluster};
-  auto begun = history_writer::begin(
-    parts_.log_folder,
-    {{}, 0, parts_.data_uuid, asked.now_ms, last, tally, descent_at(last)});
-  if (!begun)
-    return begun.error();
-  if (auto done = parts_.note.write(begun->folder().id()); !done)
-    return done;
+  TRY(
+    begun,
+    history_writer::begin(
+      parts_.log_folder,
+      {{}, 0, parts_.data_uuid, asked.now_ms, last, tally, descent_at(last)}));
+  TRY(parts_.note.write(begun.folder().id()));
   is_starting_ = false;
-  written_.insert(begun->folder().id());
-  writer_.emplace(*std::move(begun));
+  written_.insert(begun.folder().id());
+  writer_.emplace(std::move(begun));
   return {};
 }
 
@@ -266,16 +259,13 @@ result<void> log_keeper::append(const work& x, std::vector<entry_run> runs) {
     = writer_->bytes() >= segment_bytes_max
       || asked.now_ms >= writer_->segment().begun_ms + segment_ms_max;
   if (has_content) {
-    auto files = place_files(
-      asked.files, writer_->folder().files_folder(writer_->segment().number));
-    if (!files)
-      return files.error();
-    all.back().files = *std::move(files);
+    TRY(files, place_files(asked.files, writer_->folder().files_folder(
+                                          writer_->segment().number)));
+    all.back().files = std::move(files);
     all.back().digests = std::move(digests);
     all.back().end = asked.is_last ? batch_end::stop : batch_end::none;
     count_batches(tally, all);
-    if (auto done = writer_->append(all); !done)
-      return done;
+    TRY(writer_->append(all));
   }
   // An idle node begins no segment by age, so its off-site copy stays idle too.
   if (asked.ends_segment || (has_content && is_full && !asked.is_last))

@@ -1,5 +1,7 @@
 #include "storage/backup/log/segment_reader.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <utility>
 #include <zstd.h>
@@ -41,26 +43,22 @@ segment_reader::segment_reader(std::string path, plain_file file)
 }
 
 result<segment_reader> segment_reader::open(const std::string& path) {
-  auto file = plain_file::open(path, plain_file::mode::read);
-  if (!file)
-    return file.error();
-  segment_reader res{path, *std::move(file)};
+  TRY(file, plain_file::open(path, plain_file::mode::read));
+  segment_reader res{path, std::move(file)};
   const auto unfinished
     = res.in_segment({fault::not_found, 0, 0, "the header is incomplete"});
-  const auto magic = res.read_up_to(segment_magic.size());
-  if (!magic)
-    return magic.error();
-  if (magic->size() < segment_magic.size() || is_all_zeros(*magic))
+  TRY(magic, res.read_up_to(segment_magic.size()));
+  if (magic.size() < segment_magic.size() || is_all_zeros(magic))
     return unfinished;
-  if (as_text(*magic) != segment_magic)
+  if (as_text(magic) != segment_magic)
     return res.in_segment(
-      as_text(*magic).starts_with(magic_of_any_version)
+      as_text(magic).starts_with(magic_of_any_version)
         ? error{fault::newer_schema, 0, 0, "a later release has written it"}
         : error{fault::corrupt, 0, 0, "it is no segment of a backup log"});
-  const auto body = res.next_body();
-  if (!body || !*body)
-    return body ? unfinished : body.error();
-  auto header = decode_header(**body);
+  TRY(body, res.next_body());
+  if (!body)
+    return unfinished;
+  auto header = decode_header(*body);
   if (!header)
     return res.in_segment(header.error());
   res.header_ = *std::move(header);
@@ -69,12 +67,10 @@ result<segment_reader> segment_reader::open(const std::string& path) {
 }
 
 result<std::optional<batch>> segment_reader::next() {
-  const auto body = next_body();
+  TRY(body, next_body());
   if (!body)
-    return body.error();
-  if (!*body)
     return std::optional<batch>{};
-  auto res = decode_batch(**body);
+  auto res = decode_batch(*body);
   if (!res)
     return in_segment(res.error());
   if (const auto done = advance(last_, *res); !done)
@@ -85,51 +81,41 @@ result<std::optional<batch>> segment_reader::next() {
 /// After a power failure, the end of a file can be missing or consist of zeros.
 result<std::optional<byte_vector>> segment_reader::next_body() {
   const std::optional<byte_vector> at_end;
-  const auto first = read_up_to(frame_head_bytes);
-  if (!first)
-    return first.error();
-  if (first->size() < frame_head_bytes)
+  TRY(first, read_up_to(frame_head_bytes));
+  if (first.size() < frame_head_bytes)
     return at_end;
-  const auto head = head_of_frame(*first);
+  const auto head = head_of_frame(first);
   const auto wrong
     = in_segment({fault::corrupt, 0, 0, "a frame has a wrong checksum"});
   if (head.body_bytes > frame_bytes_max)
     return wrong;
-  auto body = read_up_to(head.body_bytes);
-  if (!body)
-    return body.error();
-  if (has_other_size(head, *body))
+  TRY(body, read_up_to(head.body_bytes));
+  if (has_other_size(head, body))
     return wrong;
-  if (body->size() < head.body_bytes)
+  if (body.size() < head.body_bytes)
     return at_end;
-  if (!body->empty() && record::crc32c(*body) == head.crc) {
-    whole_bytes_ += frame_head_bytes + body->size();
-    return std::optional{*std::move(body)};
+  if (!body.empty() && record::crc32c(body) == head.crc) {
+    whole_bytes_ += frame_head_bytes + body.size();
+    return std::optional{std::move(body)};
   }
-  const auto is_last = has_only_zeros_left();
-  if (!is_last)
-    return is_last.error();
-  if (*is_last && (body->empty() || body->back() == std::byte{0}))
+  TRY(is_last, has_only_zeros_left());
+  if (is_last && (body.empty() || body.back() == std::byte{0}))
     return at_end;
   return wrong;
 }
 
 result<byte_vector> segment_reader::read_up_to(std::size_t bytes) {
   byte_vector res(bytes);
-  const auto n = file_.read(res);
-  if (!n)
-    return n.error();
-  res.resize(*n);
+  TRY(n, file_.read(res));
+  res.resize(n);
   return res;
 }
 
 result<bool> segment_reader::has_only_zeros_left() {
   for (;;) {
-    const auto some = read_up_to(64 << 10);
-    if (!some)
-      return some.error();
-    if (some->empty() || !is_all_zeros(*some))
-      return some->empty();
+    TRY(some, read_up_to(64 << 10));
+    if (some.empty() || !is_all_zeros(some))
+      return some.empty();
   }
 }
 

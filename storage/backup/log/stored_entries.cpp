@@ -1,5 +1,6 @@
 #include "storage/backup/log/stored_entries.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "storage/backup/log/entry_order.hpp"
 #include "storage/backup/log/entry_queue.hpp"
@@ -61,15 +62,12 @@ result<std::vector<replica_checkpoint>> read_checkpoints(connection& db) {
   std::vector<replica_checkpoint> res;
   statement rows{db, "SELECT grp, applied, digest, rep FROM replica JOIN cut "
                      "USING (rep) WHERE state = ? ORDER BY grp"};
-  const auto done
-    = rows.bind(static_cast<int>(replica_state::active)).each([&] {
-        res.push_back({{static_cast<group_id>(rows.integer(0)),
-                        static_cast<record::log_index>(rows.integer(1)),
-                        static_cast<std::uint64_t>(rows.integer(2))},
-                       static_cast<record::rep_t>(rows.integer(3))});
-      });
-  if (!done)
-    return done.error();
+  TRY(rows.bind(static_cast<int>(replica_state::active)).each([&] {
+    res.push_back({{static_cast<group_id>(rows.integer(0)),
+                    static_cast<record::log_index>(rows.integer(1)),
+                    static_cast<std::uint64_t>(rows.integer(2))},
+                   static_cast<record::rep_t>(rows.integer(3))});
+  }));
   return res;
 }
 
@@ -81,16 +79,14 @@ bool is_message_record(const record::head& x) {
 result<std::uint64_t> estimate_messages(connection& db) {
   std::uint64_t rows = 0, messages = 0, newest = 0, oldest = 0;
   statement sample{db, "SELECT pos, rec FROM log ORDER BY pos DESC LIMIT ?"};
-  const auto done = sample.bind(sampled_log_rows_max).each([&] {
+  TRY(sample.bind(sampled_log_rows_max).each([&] {
     oldest = static_cast<std::uint64_t>(sample.integer(0));
     newest = std::max(newest, oldest);
     const auto head = record::read(sample.blob(1));
     ++rows;
     if (head && is_message_record(*head))
       ++messages;
-  });
-  if (!done)
-    return done.error();
+  }));
   return rows < sampled_log_rows_max
            ? messages
            : messages * newest / (newest - oldest + 1);

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/offsite_source.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/system/time.hpp"
 #include "storage/backup/log/log_folder.hpp"
 #include "storage/backup/log/segment_reader.hpp"
@@ -74,21 +75,19 @@ public:
     for (const auto& segment : span_.segments)
       total_ += segment.first().segment < x.head().segment ? 0 : segment.bytes;
     auto piece = x.pieces.begin();
-    const auto manifest = base_download{}.run(
-      from_, x, [&](base_file file, std::string_view content) {
-        const auto done
-          = append_to_file(path_of(file, dirs_.base_dir), content);
-        return done ? advance((*piece++)->bytes) : done;
-      });
-    if (!manifest)
-      return manifest.error();
-    total_ += manifest->files.bytes;
+    TRY(manifest, base_download{}.run(
+                    from_, x, [&](base_file file, std::string_view content) {
+                      const auto done = append_to_file(
+                        path_of(file, dirs_.base_dir), content);
+                      return done ? advance((*piece++)->bytes) : done;
+                    }));
+    total_ += manifest.files.bytes;
     const auto done = each_listed_file(
-      dirs_.base_dir, manifest->files, [this](const listed_file& y) {
+      dirs_.base_dir, manifest.files, [this](const listed_file& y) {
         return fetch_file(y, copy_files_path(dirs_.base_dir));
       });
     return done ? append_to_file(copy_manifest_path(dirs_.base_dir),
-                                 render(*manifest))
+                                 render(manifest))
                 : done;
   }
 
@@ -100,11 +99,9 @@ public:
         continue;
       done = fetch_segment(x);
       if (done || (is_loss(done.error()) && reached_ms_ > until_ms_))
-        if (auto saved = fetch_files_of(x.first().segment); !saved)
-          return saved;
+        TRY(fetch_files_of(x.first().segment));
     }
-    if (auto saved = files_.finish(); !saved)
-      return saved;
+    TRY(files_.finish());
     if (done || !is_loss(done.error()))
       return done;
     const auto text
@@ -134,10 +131,8 @@ private:
     for (auto i = 1; i < listings_per_segment_max && !done
                      && done.error().what == fault::not_found;
          ++i) {
-      const auto all = from_.history();
-      if (!all)
-        return all.error();
-      const auto again = segment_in(*all, x);
+      TRY(all, from_.history());
+      const auto again = segment_in(all, x);
       if (!again)
         break;
       done = write_segment(again->parts, x);
@@ -159,8 +154,7 @@ private:
                          "the object " + (*part)->name
                            + " does not continue the one before it");
         hash.add(got.content);
-        if (auto saved = append_to_file(path, got.content); !saved)
-          return saved;
+        TRY(append_to_file(path, got.content));
         reached_ms_ = (*part++)->as<log_part>()->until_ms;
         return advance(got.content.size());
       });
@@ -174,14 +168,13 @@ private:
     if (!in)
       return is_loss(in.error()) ? result<void>{} : in.error();
     for (;;) {
-      const auto batch = in->next();
-      if (!batch || !*batch)
-        return batch ? result<void>{} : batch.error();
-      if (const auto time = (*batch)->time_ms;
+      TRY(batch, in->next());
+      if (!batch)
+        return {};
+      if (const auto time = batch->time_ms;
           time > until_ms_ && time - until_ms_ > late_file_ms)
         return {};
-      if (auto done = fetch_files((*batch)->files, segment); !done)
-        return done;
+      TRY(fetch_files(batch->files, segment));
     }
   }
 
@@ -216,10 +209,8 @@ public:
   }
 
   result<std::vector<restorable_span>> spans() override {
-    auto listed = from_.objects.history();
-    if (!listed)
-      return listed.error();
-    objects_ = *std::move(listed);
+    TRY(listed, from_.objects.history());
+    objects_ = std::move(listed);
     spans_ = spans_in(objects_);
     facts_.forget_all_but(objects_);
     from_.damage.clear();
@@ -255,9 +246,7 @@ public:
       return failure(fault::not_found, "no history has that name");
     span_download download{from_, *span, until_ms, work_dir, progress};
     const auto base = fetch_newest_base(download, *span, until_ms);
-    const auto done = base ? download.fetch_log(*base) : base.error();
-    if (!done)
-      return done.error();
+    TRY(base ? download.fetch_log(*base) : base.error());
     return with_settings(download.dirs(), *span, work_dir);
   }
 
@@ -305,10 +294,7 @@ private:
     }
     res.secrets_dir = work_dir + "/secrets";
     const auto configuration = work_dir + "/configuration";
-    if (auto done
-        = unpack_settings(got->content, res.secrets_dir, configuration);
-        !done)
-      return done.error();
+    TRY(unpack_settings(got->content, res.secrets_dir, configuration));
     if (std::error_code code; std::filesystem::exists(configuration, code))
       res.configuration_dir = configuration;
     return res;

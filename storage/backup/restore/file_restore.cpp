@@ -1,5 +1,6 @@
 #include "storage/backup/restore/file_restore.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_list.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/store_start.hpp"
@@ -40,8 +41,7 @@ public:
   /// Returns false if the source is not the file that `x` describes.
   result<bool> add(const std::string& source, const listed_file& x) {
     const auto draft = draft_path(x.key);
-    if (auto done = make_folders_for(draft); !done)
-      return done.error();
+    TRY(make_folders_for(draft));
     ::unlink(draft.c_str()); // of an interrupted restore
     const auto copied = copy_summed(
       source, draft, [](byte_span, std::uint64_t) { return result<void>{}; });
@@ -57,8 +57,7 @@ public:
       return false;
     keys_.push_back(x.key);
     if (keys_.size() == restored_files_per_sync)
-      if (auto done = move_in(); !done)
-        return done.error();
+      TRY(move_in());
     return true;
   }
 
@@ -68,11 +67,8 @@ public:
   }
 
   result<restored_files> finish() {
-    auto done = move_in();
-    if (done)
-      done = sync_file_system(dir_);
-    if (!done)
-      return done.error();
+    TRY(move_in());
+    TRY(sync_file_system(dir_));
     return counts;
   }
 
@@ -80,15 +76,13 @@ public:
 
 private:
   result<void> move_in() {
-    if (auto done = sync_file_system(dir_); !done)
-      return done;
+    TRY(sync_file_system(dir_));
     // The sweeper waits 15 seconds after a hold has ended. So it also deletes
     // a file whose hold ends between this read and the move.
     if (holds_ != nullptr)
       holds_->refresh();
     for (const auto& key : keys_)
-      if (auto done = place(draft_path(key), key); !done)
-        return done;
+      TRY(place(draft_path(key), key));
     keys_.clear();
     return {};
   }
@@ -102,8 +96,7 @@ private:
       }
     }
     const auto path = dir_ + '/' + key;
-    if (auto done = make_folders_for(path); !done)
-      return done;
+    TRY(make_folders_for(path));
     ++(size_of_file(path) ? counts.replaced : counts.added);
     if (std::rename(draft.c_str(), path.c_str()) != 0)
       return system_error(errno, "rename " + draft);
@@ -166,10 +159,9 @@ result<void> restore_held_file(const held_file& x, saved_copies& from,
 result<restored_files> restore_offered_files(
   const std::string& files_dir,
   const std::function<result<void>(const file_taker&)>& offer) {
-  if (auto done = make_folder(files_dir); !done)
-    return done.error();
+  TRY(make_folder(files_dir));
   incoming_files incoming{files_dir, "restored", nullptr};
-  const auto done = offer([&](const std::string& source, const listed_file& x) {
+  TRY(offer([&](const std::string& source, const listed_file& x) {
     if (incoming.has(x.key))
       return result<bool>{true};
     if (has_checksum(files_dir + '/' + x.key, x.sum)) {
@@ -179,8 +171,8 @@ result<restored_files> restore_offered_files(
     auto added = incoming.add(source, x);
     incoming.counts.corrupt += added && !*added ? 1 : 0;
     return added;
-  });
-  return done ? incoming.finish() : done.error();
+  }));
+  return incoming.finish();
 }
 
 result<restored_files> restore_files(const std::string& backup_dir,
@@ -208,8 +200,7 @@ result<restored_files> restore_files(const std::string& backup_dir,
 
 result<restored_files> restore_held_files(saved_copies& from, live_holds& holds,
                                           const std::string& files_dir) {
-  if (auto done = make_folder(files_dir); !done)
-    return done.error();
+  TRY(make_folder(files_dir));
   // No lock keeps a second run away.
   incoming_files incoming{files_dir, random_name(), &holds};
   for (auto held = holds.after("");; held = holds.after((*held)->key)) {
@@ -218,8 +209,7 @@ result<restored_files> restore_held_files(saved_copies& from, live_holds& holds,
     if (!*held)
       return incoming.finish();
     const auto path = files_dir + '/' + (*held)->key;
-    if (auto done = restore_held_file(**held, from, path, incoming); !done)
-      return done.error();
+    TRY(restore_held_file(**held, from, path, incoming));
   }
 }
 

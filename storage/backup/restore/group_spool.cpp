@@ -1,6 +1,7 @@
 #include "storage/backup/restore/group_spool.hpp"
 
 #include "messages/basics/little_endian.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/plain_file.hpp"
 
 #include <cerrno>
@@ -28,10 +29,7 @@ std::string group_spool::path_of(group_id group, std::uint64_t file) const {
 
 result<void> group_spool::add(const entry_run& run) {
   for (const auto& rec : run.records)
-    if (auto done
-        = append(run.group, static_cast<std::uint32_t>(rec.size()), rec.span());
-        !done)
-      return done;
+    TRY(append(run.group, static_cast<std::uint32_t>(rec.size()), rec.span()));
   return {};
 }
 
@@ -55,10 +53,10 @@ result<void> group_spool::append(group_id group, std::uint32_t size,
   const auto is_new = to.last_bytes >= file_bytes;
   to.end_file += is_new ? 1 : 0;
   to.last_bytes = (is_new ? 0 : to.last_bytes) + to.buffer.size();
-  auto file = plain_file::open(path_of(group, to.end_file - 1),
-                               is_new ? plain_file::mode::create
-                                      : plain_file::mode::append);
-  return file ? file->write(std::exchange(to.buffer, {})) : file.error();
+  TRY(file, plain_file::open(path_of(group, to.end_file - 1),
+                             is_new ? plain_file::mode::create
+                                    : plain_file::mode::append));
+  return file.write(std::exchange(to.buffer, {}));
 }
 
 bool group_spool::has(group_id group) const {
@@ -72,24 +70,19 @@ result<byte_vector> group_spool::take_bytes(group_id group) {
     return std::exchange(from.buffer, {});
   const auto path = path_of(group, from.first_file++);
   auto file = plain_file::open(path, plain_file::mode::read);
-  const auto size = file ? file->size() : file.error();
-  if (!size)
-    return size.error();
-  byte_vector res(*size);
-  if (const auto n = file->read(res); !n)
-    return n.error();
+  TRY(size, file ? file->size() : file.error());
+  byte_vector res(size);
+  TRY(file->read(res));
   if (::unlink(path.c_str()) != 0)
     return system_error(errno, "remove " + path);
   return res;
 }
 
 result<void> group_spool::take_some(group_id group, const visitor& visit) {
-  const auto all = take_bytes(group);
-  if (!all)
-    return all.error();
-  bytes_ -= all->size();
+  TRY(all, take_bytes(group));
+  bytes_ -= all.size();
   result<void> done;
-  for (le_reader from{*all}; done && from.left() != 0;) {
+  for (le_reader from{all}; done && from.left() != 0;) {
     const auto size = from.number<std::uint32_t>();
     const auto content = from.take(size == 0 ? spooled_digest_bytes : size);
     if (!from.good())

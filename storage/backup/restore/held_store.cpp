@@ -1,6 +1,7 @@
 #include "storage/backup/restore/held_store.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/backup/log/history/history_note.hpp"
 
 namespace jindou::storage {
@@ -15,11 +16,9 @@ held_data held_data_of(const std::string& dir, const store_extent& extent) {
 }
 
 result<held_data> read_store_of_node(const std::string& data_dir) {
-  const auto extent = read_extent(data_dir);
-  if (!extent)
-    return extent.error();
-  auto res = held_data_of(data_dir, *extent);
-  if (!extent->complete())
+  TRY(extent, read_extent(data_dir));
+  auto res = held_data_of(data_dir, extent);
+  if (!extent.complete())
     res.position = held_data::unknown_position;
   res.catches_up = true;
   return res;

@@ -1,5 +1,6 @@
 #include "storage/backup/restore/replay.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/log/history/history_reader.hpp"
 #include "storage/backup/restore/group_spool.hpp"
@@ -17,12 +18,11 @@ result<void> sort_batch(const batch& x, std::uint64_t until_ms, group_spool& to,
     if (run.time_ms > until_ms)
       for (const auto& rec : run.records)
         later.add(rec.span(), run.time_ms);
-    else if (auto done = to.add(run); !done)
-      return done;
+    else
+      TRY(to.add(run));
   }
   for (const auto& digest : x.digests)
-    if (auto done = to.add(digest); !done)
-      return done;
+    TRY(to.add(digest));
   return {};
 }
 
@@ -51,20 +51,15 @@ result<void> replay_groups(group_spool& from, replayed_store& to,
 result<replay_report> replay(const std::string& dir, const copy_manifest& base,
                              const replay_order& order,
                              const progress_fun& progress) {
-  const auto store = replayed_store::open(dir, order.window);
-  if (!store)
-    return store.error();
+  TRY(store, replayed_store::open(dir, order.window));
   history_reader log{{order.log_dir, base.log.history}, base.log.segment};
-  group_spool sorted{dir, (*store)->groups()};
+  group_spool sorted{dir, store->groups()};
   replay_report res;
   auto next = log.next();
   if (const auto& first = log.first_header())
-    if (auto done = (*store)->continue_with(*first); !done)
-      return done.error();
+    TRY(store->continue_with(*first));
   for (; next && *next; next = log.next()) {
-    if (auto done = sort_batch(**next, order.until_ms, sorted, res.later);
-        !done)
-      return done.error();
+    TRY(sort_batch(**next, order.until_ms, sorted, res.later));
     if (!progress(log.bytes_read(), log.bytes_in_all()))
       return cancelled_work();
   }
@@ -73,11 +68,9 @@ result<replay_report> replay(const std::string& dir, const copy_manifest& base,
     return next.error();
   // A log that ends before the base can lack entries that were acknowledged.
   const auto keeps_tail = res.read_until_ms < base.made;
-  const auto done = replay_groups(sorted, **store, keeps_tail, progress);
-  const auto counts = done ? (*store)->finish() : done.error();
-  if (!counts)
-    return counts.error();
-  res.counts = *counts;
+  const auto done = replay_groups(sorted, *store, keeps_tail, progress);
+  TRY(counts, done ? store->finish() : done.error());
+  res.counts = counts;
   return res;
 }
 

@@ -1,5 +1,6 @@
 #include "storage/backup/restore/replayed_files.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "storage/backup/base/folders/file_list.hpp"
@@ -62,10 +63,8 @@ public:
       note_uploads(**next);
       for (const auto& x : (*next)->files) {
         awaited_.remove(x.key);
-        if (auto done = offer(log.folder().files_folder(log.segment()),
-                              {x.key, {x.bytes, x.crc}}, take);
-            !done)
-          return done;
+        TRY(offer(log.folder().files_folder(log.segment()),
+                  {x.key, {x.bytes, x.crc}}, take));
       }
       if (!progress_(log.bytes_read(), log.bytes_in_all()))
         return cancelled_work();
@@ -112,15 +111,13 @@ private:
     auto is_used = false;
     // Other keys need no hold, and the node never deletes their files.
     if (is_managed_key(x.key)) {
-      const auto held = holds_.find(x.key);
-      if (!held || !*held || (*held)->is_lacking(x.sum.bytes))
-        return held ? result<void>{} : held.error();
-      is_used = (*held)->is_used;
+      TRY(held, holds_.find(x.key));
+      if (!held || held->is_lacking(x.sum.bytes))
+        return {};
+      is_used = held->is_used;
     }
-    const auto is_sound = take(folder + '/' + x.key, x);
-    if (!is_sound)
-      return is_sound.error();
-    unused_failures_ += *is_sound || is_used ? 0 : 1;
+    TRY(is_sound, take(folder + '/' + x.key, x));
+    unused_failures_ += is_sound || is_used ? 0 : 1;
     return {};
   }
 
@@ -138,14 +135,11 @@ result<replayed_files> restore_replayed_files(const replayed_backup& from,
                                               const std::string& files_dir,
                                               const progress_fun& progress) {
   needed_files all{from, progress};
-  const auto copied
-    = restore_offered_files(files_dir, [&all](const file_taker& take) {
+  TRY(copied, restore_offered_files(files_dir, [&all](const file_taker& take) {
         const auto done = all.offer_base(take);
         return done ? all.offer_log(take) : done;
-      });
-  if (!copied)
-    return copied.error();
-  return all.count_lacking(files_dir, *copied);
+      }));
+  return all.count_lacking(files_dir, copied);
 }
 
 result<std::uint64_t> count_deleted_files(const replayed_backup& from) {

@@ -1,5 +1,6 @@
 #include "storage/backup/restore/replayed_store.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/rules/apply.hpp"
 
@@ -78,20 +79,16 @@ replayed_store::replayed_store(log_store log,
 result<std::unique_ptr<replayed_store>>
 replayed_store::open(const std::string& dir, duplicate_window window) {
   start_report found;
-  auto log = log_store::open(options_for_replay(dir), found);
-  if (!log)
-    return log.error();
+  TRY(log, log_store::open(options_for_replay(dir), found));
   state_options reading;
   reading.path = dir + "/store.db";
   reading.cache_kib = replay_cache_kib;
-  auto db = state_connection::open(reading);
-  if (!db)
-    return db.error();
+  TRY(db, state_connection::open(reading));
   for (std::size_t i = 0; i < found.replicas.size(); ++i)
     if (const auto& x = found.replicas[i]; !x.healthy() || x.row.group != i)
       return replay_misfit(x.row.group, "it is corrupt in the backup");
   return std::unique_ptr<replayed_store>{new replayed_store{
-    *std::move(log), *std::move(db), std::move(found), window}};
+    std::move(log), std::move(db), std::move(found), window}};
 }
 
 result<void> replayed_store::continue_with(const segment_header& first) {
@@ -184,36 +181,31 @@ result<void> replayed_store::write_entries(replica& x) {
   log_batch all;
   all.jobs.push_back(std::exchange(x.job, {}));
   const auto* const one = &all;
-  const auto written = log_.flush({.batches = {&one, 1}, .quarantined = {}});
-  if (!written)
-    return written.error();
-  for (const auto& run : written->results.front().placed) {
+  TRY(written, log_.flush({.batches = {&one, 1}, .quarantined = {}}));
+  for (const auto& run : written.results.front().placed) {
     auto pos = run.first;
     for (auto& entry : std::span{x.ready}.last(run.count))
       entry.pos = pos++;
   }
-  const auto moved = log_.checkpoint_if_due();
-  return moved ? result<void>{} : moved.error();
+  TRY(log_.checkpoint_if_due());
+  return {};
 }
 
 result<void> replayed_store::apply_ready(replica& x) {
   if (x.ready.empty())
     return {};
-  auto held = db_->tables.hold();
-  if (!held)
-    return held.error();
+  TRY(held, db_->tables.hold());
   std::vector<slot_id> changed;
   for (const auto& one : std::exchange(x.ready, {})) {
     const auto bytes = one.entry.bytes.span();
-    if (const auto done = apply(*x.state, bytes, one.pos, changed); !done)
-      return done.error();
+    TRY(apply(*x.state, bytes, one.pos, changed));
     changed.clear();
     x.digests.add(x.state->mark().digest);
     ++counts_.entries;
     ++x.unsaved_entries;
     x.unsaved_bytes += bytes.size();
   }
-  return held->commit();
+  return held.commit();
 }
 
 result<void> replayed_store::compare_digests(replica& x) {
@@ -238,9 +230,7 @@ result<void> replayed_store::save_state(replica& x) {
   x.unsaved_bytes = 0;
   auto& state = *x.state;
   const auto checkpoint = state.seal();
-  if (auto done = write({.cut = &checkpoint, .batches = {}, .quarantined = {}});
-      !done)
-    return done;
+  TRY(write({.cut = &checkpoint, .batches = {}, .quarantined = {}}));
   state.done(checkpoint.what);
   auto& journal = state.fold();
   if (journal.left().journal_bytes >= replay_journal_bytes_max
@@ -253,17 +243,15 @@ result<void> replayed_store::save_state(replica& x) {
 result<void> replayed_store::compact(replica_store& state) {
   for (state.begin_fold(); state.is_folding();) {
     const auto step = state.next_fold_step();
-    if (auto done = write({.fold = &step, .batches = {}, .quarantined = {}});
-        !done)
-      return done;
+    TRY(write({.fold = &step, .batches = {}, .quarantined = {}}));
     state.done(step.what);
   }
   return {};
 }
 
 result<void> replayed_store::write(const write_batch& x) {
-  const auto done = log_.flush(x);
-  return done ? result<void>{} : done.error();
+  TRY(log_.flush(x));
+  return {};
 }
 
 result<void> replayed_store::end_group(bool keeps_tail) {
@@ -284,8 +272,7 @@ result<void> replayed_store::end_group(bool keeps_tail) {
 
 result<replay_counts> replayed_store::finish() {
   db_.reset();
-  if (auto done = log_.close(); !done)
-    return done.error();
+  TRY(log_.close());
   return counts_;
 }
 

@@ -1,5 +1,6 @@
 #include "storage/chat/conversations/apply_inbox_marks.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/inbox_marks.hpp"
 #include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
@@ -11,22 +12,15 @@ result<void> inbox_rules::on(const command::inbox_marks_put& x) {
   if (x.last_seq > UINT32_MAX)
     return refuse(errc::invalid_argument);
   auto& rows = state_.rows();
-  const auto chat = rows.find<conversation_row>(x.uid, x.channel);
-  if (!chat)
-    return chat.error();
-  const auto& listed = *chat;
+  TRY(listed, rows.find<conversation_row>(x.uid, x.channel));
   if (!listed || listed->kind != command::conversation_kind::chat
       || (listed->deleted_at != 0 && listed->deleted_at >= x.last_seq))
     return refuse(x.archived == true || x.unread == true ? errc::not_found
                                                          : errc::none);
-  const auto settings = rows.find<keyed::settings_row>(x.uid, x.channel);
-  if (!settings)
-    return settings.error();
-  const auto found = rows.find<inbox_mark_row>(x.uid, x.channel);
-  if (!found)
-    return found.error();
-  const auto old = found->value_or(inbox_mark_row{x.uid, x.channel});
-  const auto muted = settings->value_or(keyed::settings_row{}).mute;
+  TRY(settings, rows.find<keyed::settings_row>(x.uid, x.channel));
+  TRY(found, rows.find<inbox_mark_row>(x.uid, x.channel));
+  const auto old = found.value_or(inbox_mark_row{x.uid, x.channel});
+  const auto muted = settings.value_or(keyed::settings_row{}).mute;
   return replace(old, changed_inbox_marks(old, x, muted));
 }
 
@@ -35,11 +29,7 @@ result<void> inbox_rules::follow(const command::conversation_put& x) {
   if (state_.mark().feature_level < sixth_feature_level
       || (x.how != mode::raise && x.how != mode::raise_existing))
     return {};
-  const auto found
-    = state_.rows().find<keyed::inbox_mark_row>(x.uid, x.channel);
-  if (!found)
-    return found.error();
-  const auto& old = *found;
+  TRY(old, state_.rows().find<keyed::inbox_mark_row>(x.uid, x.channel));
   if (!old)
     return {};
   auto now = *old;

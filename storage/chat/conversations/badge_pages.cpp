@@ -1,6 +1,7 @@
 #include "storage/chat/conversations/badge_pages.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/chat/conversations/listed_chats.hpp"
 #include "storage/state/reads/state_views.hpp"
 
@@ -39,12 +40,10 @@ result<badge_candidates> candidates_of(const fetch_badge_page& what, state& of,
     if (all.empty())
       return badge_candidates{{}, res};
   }
-  auto found = view_of(query, of);
-  if (!found)
-    return found.error();
-  if (what.changed_after == 0 && found->size() == most)
-    res = {.next = found->back().channel, .position = changes.follow()};
-  return badge_candidates{*std::move(found), std::move(res)};
+  TRY(found, view_of(query, of));
+  if (what.changed_after == 0 && found.size() == most)
+    res = {.next = found.back().channel, .position = changes.follow()};
+  return badge_candidates{std::move(found), std::move(res)};
 }
 
 /// A Raft group that cannot be read costs only its chats.
@@ -72,13 +71,11 @@ jindou::result<badge_page> push_view_of(const fetch_badge_page& what,
                                         listing_rules rules,
                                         changed_channels& changes) {
   const auto held = replicas.hold();
-  const auto found = replicas.read_once(owner_of(what), [&](state& of) {
+  TRY(found, replicas.read_once(owner_of(what), [&](state& of) {
     return candidates_of(what, of, changes);
-  });
-  if (!found)
-    return found.error();
-  auto res = found->second;
-  for (auto& x : replicas.each(found->first, [&](const auto& one) {
+  }));
+  auto res = found.second;
+  for (auto& x : replicas.each(found.first, [&](const auto& one) {
          return badge_chat_of(replicas, what.uid, one, rules);
        }))
     if (x)

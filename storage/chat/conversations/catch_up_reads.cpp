@@ -1,5 +1,6 @@
 #include "storage/chat/conversations/catch_up_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/streams/stream_result.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/chat/conversations/change_marks.hpp"
@@ -24,10 +25,8 @@ constexpr std::size_t stream_page_bytes_enough = 1 << 20;
 
 result<keyed::channel_change_row> last_changes_of(state& of,
                                                   const channel_key& channel) {
-  auto row = of.rows().find<keyed::channel_change_row>(channel);
-  if (!row)
-    return row.error();
-  return std::move(*row).value_or(keyed::channel_change_row{});
+  TRY(row, of.rows().find<keyed::channel_change_row>(channel));
+  return std::move(row).value_or(keyed::channel_change_row{});
 }
 
 result<bool> is_gone(state& of, channel& in, message_seq seq) {
@@ -41,23 +40,17 @@ result<bool> is_gone(state& of, channel& in, message_seq seq) {
 /// `removed_at` is not before the removal of any of the channel's messages.
 result<std::uint64_t> last_message_position(state& of, const channel_key& key,
                                             std::uint64_t removed_at) {
-  auto found = of.channels().find(key.type, key.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || (*found)->head.last_seq == 0)
+  TRY(found, of.channels().find(key.type, key.id));
+  if (found == nullptr || found->head.last_seq == 0)
     return std::uint64_t{0};
-  auto& in = **found;
+  auto& in = *found;
   // The cached index is not used here, so that all nodes give the same result.
-  auto gone = is_gone(of, in, in.head.last_seq);
-  if (!gone)
-    return gone.error();
-  if (*gone)
+  TRY(gone, is_gone(of, in, in.head.last_seq));
+  if (gone)
     return removed_at;
   if (in.last_entry == 0) {
-    auto rec = facts_record(of, in, in.head.last_seq);
-    if (!rec)
-      return rec.error();
-    const auto head = record::read(*rec);
+    TRY(rec, facts_record(of, in, in.head.last_seq));
+    const auto head = record::read(rec);
     if (!head)
       return of.mark().applied;
     in.last_entry = head->index;
@@ -69,24 +62,18 @@ result<std::uint64_t> last_message_position(state& of, const channel_key& key,
 result<std::optional<message_extra>>
 extra_of_stream(state& of, channel& in, const keyed::finished_stream_row& x) {
   std::optional<message_extra> res;
-  auto gone = x.seq > in.head.last_seq ? true : is_gone(of, in, x.seq);
-  if (!gone)
-    return gone.error();
-  auto rec = *gone ? byte_vector{} : facts_record(of, in, x.seq);
-  if (!rec)
-    return rec.error();
+  TRY(gone, x.seq > in.head.last_seq ? true : is_gone(of, in, x.seq));
+  TRY(rec, gone ? byte_vector{} : facts_record(of, in, x.seq));
   revision_row row;
   row.seq = x.seq;
   row.updated = x.time;
-  row.record = *std::move(rec);
+  row.record = std::move(rec);
   auto message = message_of(std::move(row));
   if (!message || (message->body.setting & wire::setting::stream) == 0)
     return res;
-  const auto streams = streams_of_message(of.rows(), in.row.chan_no, x.seq,
-                                          message->body.client_msg_no);
-  if (!streams)
-    return streams.error();
-  if (const auto* shown = result_among(*streams))
+  TRY(streams, streams_of_message(of.rows(), in.row.chan_no, x.seq,
+                                  message->body.client_msg_no));
+  if (const auto* shown = result_among(streams))
     res = {x.change, *std::move(message),
            finished_stream{shown->text.empty()
                              ? shown->snapshot
@@ -99,14 +86,11 @@ extra_of_stream(state& of, channel& in, const keyed::finished_stream_row& x) {
 /// has lost a quote must repeat the text of its stream.
 result<void> add_revised(state& of, message_change x, extras_page& to) {
   if ((x.message.body.setting & wire::setting::stream) != 0) {
-    const auto in = of.channels().find(x.message.body.chan_no);
-    if (!in)
-      return in.error();
-    auto extra = extra_of_stream(
-      of, **in, {x.channel, x.change, x.message.seq, x.message.time});
-    if (!extra)
-      return extra.error();
-    if (auto& streamed = *extra) {
+    TRY(in, of.channels().find(x.message.body.chan_no));
+    TRY(extra,
+        extra_of_stream(of, *in,
+                        {x.channel, x.change, x.message.seq, x.message.time}));
+    if (auto& streamed = extra) {
       to.extras.push_back(*std::move(streamed));
       return {};
     }
@@ -119,25 +103,21 @@ result<void> add_revised(state& of, message_change x, extras_page& to) {
 /// page cannot take all of them.
 result<void> add_finished_streams(const fetch_extras& what, state& of,
                                   extras_page& to) {
-  auto all = of.rows().list(
-    rows_with<keyed::finished_stream_row>(what.channel).after(what.after),
-    what.limit + 1);
-  if (!all)
-    return all.error();
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
+  TRY(all,
+      of.rows().list(
+        rows_with<keyed::finished_stream_row>(what.channel).after(what.after),
+        what.limit + 1));
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
+    return {};
   std::size_t bytes = 0;
-  for (std::size_t i = 0; i < all->size() && (*all)[i].change <= to.passed;
-       ++i) {
+  for (std::size_t i = 0; i < all.size() && all[i].change <= to.passed; ++i) {
     if (i == what.limit || bytes >= stream_page_bytes_enough) {
-      to.passed = (*all)[i - 1].change;
+      to.passed = all[i - 1].change;
       break;
     }
-    auto extra = extra_of_stream(of, **found, (*all)[i]);
-    if (!extra)
-      return extra.error();
-    if (auto& x = *extra; x && x->stream) {
+    TRY(extra, extra_of_stream(of, *found, all[i]));
+    if (auto& x = extra; x && x->stream) {
       bytes += x->message.record.size() + x->stream->text.size();
       to.extras.push_back(*std::move(x));
     }
@@ -149,33 +129,25 @@ result<void> add_finished_streams(const fetch_extras& what, state& of,
 
 result<chat_news> channel_news_of(state& of, const channel_key& channel,
                                   std::uint64_t after) {
-  const auto reactions = reaction_state_of(of, channel);
-  if (!reactions)
-    return reactions.error();
-  const auto pins = pin_state_of(of, channel);
-  if (!pins)
-    return pins.error();
+  TRY(reactions, reaction_state_of(of, channel));
+  TRY(pins, pin_state_of(of, channel));
   chat_news res{.messages = true,
                 .extras = true,
                 .profile = true,
                 .members = true,
                 .removal = true,
-                .reactions = reactions->position > after,
-                .pins = pins->position > after,
-                .pin_version = pins->version};
+                .reactions = reactions.position > after,
+                .pins = pins.position > after,
+                .pin_version = pins.version};
   if (after == 0)
     return res;
-  auto last = last_changes_of(of, channel);
-  if (!last)
-    return last.error();
-  auto message = last_message_position(of, channel, last->extras);
-  if (!message)
-    return message.error();
-  res.messages = *message > after;
-  res.extras = last->extras > after;
-  res.profile = last->profile > after;
-  res.members = last->members > after;
-  res.removal = last->removal > after;
+  TRY(last, last_changes_of(of, channel));
+  TRY(message, last_message_position(of, channel, last.extras));
+  res.messages = message > after;
+  res.extras = last.extras > after;
+  res.profile = last.profile > after;
+  res.members = last.members > after;
+  res.removal = last.removal > after;
   return res;
 }
 
@@ -183,19 +155,15 @@ result<bool> has_new_profile(state& of, const channel_key& channel,
                              std::string_view reader, std::uint64_t after) {
   if (after == 0)
     return true;
-  auto last = last_changes_of(of, channel);
-  if (!last)
-    return last.error();
-  if (last->profile <= after)
+  TRY(last, last_changes_of(of, channel));
+  if (last.profile <= after)
     return false;
-  const auto user = of.channels().find(channel.type, channel.id);
-  if (!user || *user == nullptr)
-    return user ? result<bool>{true} : user.error();
-  const auto blocked = of.rows().has<member_row>((*user)->row.chan_no,
-                                                 command::list::deny, reader);
-  if (!blocked)
-    return blocked.error();
-  return !*blocked;
+  TRY(user, of.channels().find(channel.type, channel.id));
+  if (user == nullptr)
+    return result<bool>{true};
+  TRY(blocked, of.rows().has<member_row>(user->row.chan_no, command::list::deny,
+                                         reader));
+  return !blocked;
 }
 
 result<bool> has_changed_conversation(state& of, const std::string& uid,
@@ -203,49 +171,36 @@ result<bool> has_changed_conversation(state& of, const std::string& uid,
                                       std::uint64_t after) {
   if (after == 0)
     return true;
-  auto row = of.rows().find<keyed::conversation_change_row>(uid, channel);
-  if (!row)
-    return row.error();
-  const auto& last = *row;
+  TRY(last, of.rows().find<keyed::conversation_change_row>(uid, channel));
   return last && last->position > after;
 }
 
 /// Revisions from before feature level 3 have left no position.
 result<change_number> extra_version_of(state& of, const channel_key& channel) {
-  auto found = of.channels().find(channel.type, channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(channel.type, channel.id));
+  if (found == nullptr)
     return change_number{0};
-  auto newest
-    = of.rows().revisions({.by = revision_range::order::change_in_channel,
-                           .chan_no = (*found)->row.chan_no,
+  TRY(newest,
+      of.rows().revisions({.by = revision_range::order::change_in_channel,
+                           .chan_no = found->row.chan_no,
                            .limit = 1,
-                           .descending = true});
-  if (!newest)
-    return newest.error();
-  auto last = last_changes_of(of, channel);
-  if (!last)
-    return last.error();
-  return std::max(change_number_of(last->extras, 0),
-                  newest->empty() ? 0 : newest->front().change);
+                           .descending = true}));
+  TRY(last, last_changes_of(of, channel));
+  return std::max(change_number_of(last.extras, 0),
+                  newest.empty() ? 0 : newest.front().change);
 }
 
 result<std::uint64_t> generation_of(state& of, const channel_key& channel) {
-  const auto found = of.channels().find(channel.type, channel.id);
-  if (!found || *found == nullptr)
-    return found ? result<std::uint64_t>{std::uint64_t{0}} : found.error();
-  const auto last = last_erasure_of(of, (*found)->row);
-  if (!last)
-    return last.error();
-  return last->generation;
+  TRY(found, of.channels().find(channel.type, channel.id));
+  if (found == nullptr)
+    return result<std::uint64_t>{std::uint64_t{0}};
+  TRY(last, last_erasure_of(of, found->row));
+  return last.generation;
 }
 
 result<left_chats> view_of(const fetch_left_chats& what, state& of) {
-  auto oldest = oldest_cursor_of(of, what.uid);
-  if (!oldest)
-    return oldest.error();
-  if (what.after < *oldest)
+  TRY(oldest, oldest_cursor_of(of, what.uid));
+  if (what.after < oldest)
     return left_chats{.complete = false};
   std::set<channel_key> named;
   auto add = [&](row_values& values) {
@@ -254,39 +209,28 @@ result<left_chats> view_of(const fetch_left_chats& what, state& of) {
       named.insert(std::move(x.channel));
     return x.position > what.after;
   };
-  if (auto done
-      = of.rows().scan(rows_with<keyed::left_chat_row>(what.uid), add);
-      !done)
-    return done.error();
+  TRY(of.rows().scan(rows_with<keyed::left_chat_row>(what.uid), add));
   left_chats res;
   for (const auto& channel : named) {
-    auto is_back = of.rows().has<conversation_row>(what.uid, channel);
+    TRY(is_back, of.rows().has<conversation_row>(what.uid, channel));
     if (!is_back)
-      return is_back.error();
-    if (!*is_back)
       res.channels.push_back(channel);
   }
   return res;
 }
 
 result<extras_page> view_of(const fetch_extras& what, state& of) {
-  auto latest = extra_version_of(of, what.channel);
-  if (!latest)
-    return latest.error();
-  auto revised
-    = view_of(fetch_revisions{what.channel, what.after, what.limit, {}}, of);
-  if (!revised)
-    return revised.error();
+  TRY(latest, extra_version_of(of, what.channel));
+  TRY(revised,
+      view_of(fetch_revisions{what.channel, what.after, what.limit, {}}, of));
   extras_page res{{},
-                  std::max(what.after, std::min(revised->passed, *latest)),
-                  *latest,
-                  revised->hidden_to};
-  if (auto done = add_finished_streams(what, of, res); !done)
-    return done.error();
-  for (auto& x : revised->changes)
+                  std::max(what.after, std::min(revised.passed, latest)),
+                  latest,
+                  revised.hidden_to};
+  TRY(add_finished_streams(what, of, res));
+  for (auto& x : revised.changes)
     if (x.change <= res.passed && x.message.seq > res.hidden_to)
-      if (auto done = add_revised(of, std::move(x), res); !done)
-        return done.error();
+      TRY(add_revised(of, std::move(x), res));
   std::ranges::sort(res.extras, {}, &message_extra::change);
   if (res.extras.size() > what.limit) {
     res.extras.resize(what.limit);

@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/inbox_mark_row.hpp"
 #include "messages/chat/marks/receipt_tables.hpp"
 #include "messages/policy/read_rule.hpp"
@@ -24,10 +25,8 @@ std::string oldest_cursor_name(std::string_view uid) {
 } // namespace
 
 result<std::uint64_t> oldest_cursor_of(state& in, std::string_view uid) {
-  auto stored = control_value(in.rows(), oldest_cursor_name(uid));
-  if (!stored)
-    return stored.error();
-  return leading_number<std::uint64_t>(stored->value_or("")).value_or(0);
+  TRY(stored, control_value(in.rows(), oldest_cursor_name(uid)));
+  return leading_number<std::uint64_t>(stored.value_or("")).value_or(0);
 }
 
 bool change_marks::are_kept() const {
@@ -52,10 +51,8 @@ result<void> change_marks::mark(const channel_key& channel,
                                 std::uint64_t channel_row::* what) {
   if (!are_kept() || is_command_channel(channel.id))
     return {};
-  auto old = state_.rows().find<channel_row>(channel);
-  if (!old)
-    return old.error();
-  auto row = std::move(*old).value_or(channel_row{channel});
+  TRY(old, state_.rows().find<channel_row>(channel));
+  auto row = std::move(old).value_or(channel_row{channel});
   row.*what = index_;
   state_.rows().put(row);
   return {};
@@ -90,8 +87,7 @@ result<void> change_marks::removal(const channel_key& channel,
                                    std::vector<std::string> uids) {
   if (has_two_ends(channel))
     return {};
-  if (auto done = members(channel); !done)
-    return done;
+  TRY(members(channel));
   for (auto& uid : uids)
     report(chat_change::kind::removal, channel, std::move(uid));
   return mark(channel, &channel_row::removal);
@@ -153,10 +149,8 @@ result<void> change_marks::settings(const std::string& uid,
     return {};
   report(chat_change::kind::settings, channel, uid);
   // A conversation that is created later gets its own position.
-  auto exists = state_.rows().has<conversation_row>(uid, channel);
-  if (!exists)
-    return exists.error();
-  if (*exists)
+  TRY(exists, state_.rows().has<conversation_row>(uid, channel));
+  if (exists)
     mark(uid, channel);
   return {};
 }
@@ -187,17 +181,12 @@ result<void> change_marks::left(const conversation_row& x) {
   report(chat_change::kind::listing, x.channel, x.uid);
   drop_rows_of(x);
   auto& rows = state_.rows();
-  auto newest = rows.list(rows_with<left_chat_row>(x.uid), 1);
-  if (!newest)
-    return newest.error();
-  const auto number = newest->empty() ? left_chat_row::first_number
-                                      : newest->front().number - 1;
+  TRY(newest, rows.list(rows_with<left_chat_row>(x.uid), 1));
+  const auto number
+    = newest.empty() ? left_chat_row::first_number : newest.front().number - 1;
   rows.put(left_chat_row{x.uid, number, x.channel, index_});
   const auto oldest_number = number + left_chat_row::kept_max;
-  auto oldest = rows.find<left_chat_row>(x.uid, oldest_number);
-  if (!oldest)
-    return oldest.error();
-  const auto& dropped = *oldest;
+  TRY(dropped, rows.find<left_chat_row>(x.uid, oldest_number));
   if (!dropped)
     return {};
   rows.drop<left_chat_row>(x.uid, oldest_number);
@@ -220,10 +209,8 @@ result<void> change_marks::forgotten(const std::string& uid,
 
 result<void> change_marks::end_cursors(std::string_view uid,
                                        std::uint64_t before) {
-  auto old = oldest_cursor_of(state_, uid);
-  if (!old)
-    return old.error();
-  if (before > *old)
+  TRY(old, oldest_cursor_of(state_, uid));
+  if (before > old)
     put_control(state_.rows(), oldest_cursor_name(uid), std::to_string(before));
   return {};
 }

@@ -1,6 +1,7 @@
 #include "storage/chat/conversations/chat_candidates.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/state/reads/state_views.hpp"
 
 #include <algorithm>
@@ -53,10 +54,8 @@ result<void> add_rest_from_changes(const fetch_chat_candidates& what, state& of,
   to.rows_read += query.only.size();
   if (query.only.empty())
     return {};
-  auto found = view_of(query, of);
-  if (!found)
-    return found.error();
-  std::ranges::move(*found, std::back_inserter(to.chats));
+  TRY(found, view_of(query, of));
+  std::ranges::move(found, std::back_inserter(to.chats));
   return {};
 }
 
@@ -71,25 +70,22 @@ candidates_of(const fetch_chat_candidates& what, state& of,
   const auto limit = what.after.empty() ? most : scanned_chats_max;
   const fetch_conversations query{
     what.uid, command::conversation_kind::chat, what.passed, limit, {}};
-  auto found = view_of(query, of);
-  if (!found)
-    return found.error();
-  chat_candidates res{.rows_read = found->size()};
-  if (found->size() == limit)
-    res.next = found->back().channel;
+  TRY(found, view_of(query, of));
+  chat_candidates res{.rows_read = found.size()};
+  if (found.size() == limit)
+    res.next = found.back().channel;
   const auto changed = [&](data_owner owner, const channel_key& x) {
     return changes.may_have_changed(owner.group_in(slots), what.after, x);
   };
   const auto own = data_owner::user(what.uid);
-  for (auto& x : *found) {
+  for (auto& x : found) {
     const auto peer = profile_channel_of(x.channel, what.uid);
     if (changed(data_owner::channel(x.channel), x.channel)
         || changed(own, x.channel) || changed(data_owner::channel(peer), peer))
       res.chats.push_back(std::move(x));
   }
   if (res.chats.size() < most)
-    if (auto done = add_rest_from_changes(what, of, changes, res); !done)
-      return done.error();
+    TRY(add_rest_from_changes(what, of, changes, res));
   if (res.chats.size() > most) {
     res.chats.resize(most);
     res.next = res.chats.back().channel;

@@ -1,5 +1,6 @@
 #include "storage/chat/conversations/listed_chats.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 
@@ -7,10 +8,8 @@ namespace jindou::storage {
 
 result<bool> has_muted(state& of, const std::string& uid,
                        const channel_key& channel) {
-  const auto row = of.rows().find<keyed::settings_row>(uid, channel);
-  if (!row)
-    return row.error();
-  return *row && (*row)->mute;
+  TRY(row, of.rows().find<keyed::settings_row>(uid, channel));
+  return row && row->mute;
 }
 
 listed_chat listed_chat_of(served_replicas& replicas, const std::string& uid,

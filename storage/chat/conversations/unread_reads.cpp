@@ -1,5 +1,6 @@
 #include "storage/chat/conversations/unread_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/card_digests.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
 #include "storage/chat/history/readable_seqs.hpp"
@@ -32,39 +33,30 @@ result<void> add_end(state& in, channel& of, const std::string& uid,
   if (!newest)
     return newest.error();
   to.facts.newest = *newest > hidden ? *newest : 0;
-  const auto no_line
-    = x.archived_until == 0
-        ? last
-        : line_runs{in, of.row, sender_digest(uid)}.skip_back(last);
-  if (!no_line)
-    return no_line.error();
-  to.facts.last_seq = *no_line;
+  TRY(no_line, x.archived_until == 0
+                 ? last
+                 : line_runs{in, of.row, sender_digest(uid)}.skip_back(last));
+  to.facts.last_seq = no_line;
   return {};
 }
 
 result<void> add_read_messages(state& in, channel& of, const std::string& uid,
                                attention_depth depth, attended_chat& to) {
-  const auto own = own_messages_of(in, of, uid, to.view.read_to);
-  if (!own)
-    return own.error();
-  to.facts.answered_to = own->answered_to;
-  const auto imported = imported_read_to(in, of.row, uid, to.view.read_to);
-  if (!imported)
-    return imported.error();
-  to.facts.imported_to = *imported;
+  TRY(own, own_messages_of(in, of, uid, to.view.read_to));
+  to.facts.answered_to = own.answered_to;
+  TRY(imported, imported_read_to(in, of.row, uid, to.view.read_to));
+  to.facts.imported_to = imported;
   const auto most = to.now();
   const auto newest = to.facts.newest;
   if (most.unread == 0)
     return {};
-  if (depth != attention_depth::unread && own->kept.empty())
+  if (depth != attention_depth::unread && own.kept.empty())
     if (const auto last = line_runs{in, of.row}.skip_back(newest);
         !last || *last == newest)
       return last ? result<void>{} : last.error();
-  const auto count
-    = readable_seqs{in, of, nullptr}.count_unread(most.read_to, newest, *own);
-  if (!count)
-    return count.error();
-  to.facts.quiet = most.unread - *count;
+  TRY(count,
+      readable_seqs{in, of, nullptr}.count_unread(most.read_to, newest, own));
+  to.facts.quiet = most.unread - count;
   return {};
 }
 
@@ -76,29 +68,22 @@ result<attended_chat> attended_chat_of(state& in, const std::string& uid,
                                        listing_rules rules) {
   attended_chat res{std::move(x)};
   const auto& key = res.view.channel;
-  const auto found = in.channels().find(key.type, key.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr) {
+  TRY(found, in.channels().find(key.type, key.id));
+  if (found == nullptr) {
     res.facts.may_read = may_read(key, uid);
     return res;
   }
-  auto& of = **found;
+  auto& of = *found;
   res.flags = of.row.flags;
-  const auto place = needs_reader_facts(key, uid)
-                       ? place_of_reader(in, of.row, uid)
-                       : reader_facts{};
-  if (!place)
-    return place.error();
-  res.facts = attention_facts_of(of.row, uid, *place);
+  TRY(place, needs_reader_facts(key, uid) ? place_of_reader(in, of.row, uid)
+                                          : reader_facts{});
+  res.facts = attention_facts_of(of.row, uid, place);
   if (depth == attention_depth::gets_alerts
       || (depth == attention_depth::is_alerting && !res.now().gets_alerts()))
     return res;
   if (rules.since_join) {
-    const auto joined = reads_after(in, key, uid, place->observer);
-    if (!joined)
-      return joined.error();
-    policy::hide_up_to_join(res.view, *joined);
+    TRY(joined, reads_after(in, key, uid, place.observer));
+    policy::hide_up_to_join(res.view, joined);
   }
   auto done = add_end(in, of, uid, rules.lifetimes, res);
   if (const auto most = res.now(); done && (most.unread != 0 || most.is_marked))

@@ -1,5 +1,6 @@
 #include "storage/chat/files/apply_files.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/files/payload_keys.hpp"
 #include "storage/chat/history/revision_rows.hpp"
@@ -32,11 +33,8 @@ bool is_revoked_by(const keyed::file_hold_row& hold,
 result<bool> is_kept_by_report(state& in, const keyed::hold_id& x) {
   if (x.holder.kind != keyed::holder_kind::report)
     return false;
-  const auto all
-    = in.rows().list(rows_with<keyed::kept_subject_row>(x.holder.id));
-  if (!all)
-    return all.error();
-  return std::ranges::any_of(*all, [&x](const auto& one) {
+  TRY(all, in.rows().list(rows_with<keyed::kept_subject_row>(x.holder.id)));
+  return std::ranges::any_of(all, [&x](const auto& one) {
     return x.key.starts_with(files_prefix_of(one.uid));
   });
 }
@@ -49,10 +47,8 @@ result<bool> has_version(state& in, channel& of, message_seq seq,
   const auto ended = expired_seqs{in.rows(), of.row}.contains(seq);
   if (!ended || *ended)
     return ended ? result<bool>{false} : ended;
-  const auto revised = in.rows().find<revision_row>(of.row.chan_no, seq);
-  if (!revised)
-    return revised.error();
-  return (*revised ? (*revised)->version : 0) == version;
+  TRY(revised, in.rows().find<revision_row>(of.row.chan_no, seq));
+  return (revised ? revised->version : 0) == version;
 }
 
 /// Two sweepers can report the same, and one can be late.
@@ -82,45 +78,36 @@ result<void> file_rules::on(const command::hold_put& x) {
   if (!is_managed_key(x.id.key) || x.id.holder.id.size() != id_bytes
       || x.added_by.size() > id_bytes || x.size > INT64_MAX)
     return refuse(errc::invalid_argument);
-  const auto old = holds_.find(x.id);
-  if (!old)
-    return old.error();
-  auto row = old->value_or(keyed::file_hold_row{
+  TRY(old, holds_.find(x.id));
+  auto row = old.value_or(keyed::file_hold_row{
     .id = x.id, .size = x.size, .created = head_.log_time});
   if (row.revoked != keyed::revocation::none)
     return refuse(errc::not_allowed);
   // Otherwise a user could make a moderator revoke the file of another user.
-  if (!*old || !row.is_live())
+  if (!old || !row.is_live())
     row.added_by = x.added_by;
   row.is_permanent = row.is_permanent || !x.is_tracked;
   // A message can arrive before the forward that gives its chat the file.
-  const auto was_sent = holds_.take_unheld_uses(row);
-  if (!was_sent)
-    return was_sent.error();
-  row.awaits_use = !*was_sent;
+  TRY(was_sent, holds_.take_unheld_uses(row));
+  row.awaits_use = !was_sent;
   row.waits_from = head_.log_time;
-  holds_.change(*old, std::move(row));
+  holds_.change(old, std::move(row));
   res_.changed = 1;
-  return x.is_upload && !*old ? count_file(keyed::hold_phase::unsent, x.size)
-                              : result<void>{};
+  return x.is_upload && !old ? count_file(keyed::hold_phase::unsent, x.size)
+                             : result<void>{};
 }
 
 result<void> file_rules::on(const command::holds_revoke& x) {
   for (const auto& id : x.ids) {
-    const auto old = holds_.find(id);
-    if (!old)
-      return old.error();
-    const auto is_kept
-      = x.is_erasure ? is_kept_by_report(state_, id) : result<bool>{false};
-    if (!is_kept)
-      return is_kept.error();
-    if (!*old || *is_kept
-        || !is_revoked_by(**old, x, state_.mark().feature_level))
+    TRY(old, holds_.find(id));
+    TRY(is_kept,
+        x.is_erasure ? is_kept_by_report(state_, id) : result<bool>{false});
+    if (!old || is_kept || !is_revoked_by(*old, x, state_.mark().feature_level))
       continue;
-    auto row = **old;
+    auto row = *old;
     row.revoked
       = x.is_erasure ? keyed::revocation::erased : keyed::revocation::revoked;
-    holds_.change(*old, std::move(row));
+    holds_.change(old, std::move(row));
     ++res_.changed;
   }
   return {};
@@ -128,16 +115,12 @@ result<void> file_rules::on(const command::holds_revoke& x) {
 
 result<void> file_rules::on(const command::holds_sweep& x) {
   for (const auto& one : x.holds) {
-    const auto found = holds_.find(one.id);
-    if (!found)
-      return found.error();
-    const auto& old = *found;
+    TRY(old, holds_.find(one.id));
     if (!old || old->version != one.version
         || !fits_phase(one.result, old->phase))
       continue;
     if (one.result == command::sweep_result::file_deleted_and_counted)
-      if (auto done = count_file(keyed::hold_phase::deleted, old->size); !done)
-        return done;
+      TRY(count_file(keyed::hold_phase::deleted, old->size));
     sweep(*old, one.result);
     ++res_.changed;
   }
@@ -145,25 +128,21 @@ result<void> file_rules::on(const command::holds_sweep& x) {
 }
 
 result<void> file_rules::on(const command::uses_recount& x) {
-  const auto found = state_.channels().find(x.chan_no);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, state_.channels().find(x.chan_no));
+  if (found == nullptr)
     return {};
-  const auto unchanged = has_version(state_, **found, x.seq, x.version);
-  if (!unchanged || !*unchanged)
-    return unchanged ? result<void>{} : unchanged.error();
+  TRY(unchanged, has_version(state_, *found, x.seq, x.version));
+  if (!unchanged)
+    return {};
   res_.changed = 1;
-  return holds_.replace_uses({keyed::file_holder::of_chat((*found)->row.key),
+  return holds_.replace_uses({keyed::file_holder::of_chat(found->row.key),
                               x.seq, x.chan_no, x.sender, x.is_from_back_end},
                              split_key_list(x.keys));
 }
 
 result<void> request_recount_of_uses(state& in) {
-  const auto has_holds = in.rows().has<keyed::file_hold_row>();
-  if (!has_holds)
-    return has_holds.error();
-  if (*has_holds)
+  TRY(has_holds, in.rows().has<keyed::file_hold_row>());
+  if (has_holds)
     put_control(in.rows(), command::recount_request_name, "1");
   return {};
 }
@@ -201,10 +180,8 @@ void file_rules::move_to(const keyed::file_hold_row& old,
 
 result<void> file_rules::count_file(keyed::hold_phase event,
                                     std::uint64_t size) {
-  const auto found = state_.rows().find<keyed::file_totals_row>(event);
-  if (!found)
-    return found.error();
-  auto row = found->value_or(keyed::file_totals_row{event});
+  TRY(found, state_.rows().find<keyed::file_totals_row>(event));
+  auto row = found.value_or(keyed::file_totals_row{event});
   ++row.files;
   row.bytes += size;
   state_.rows().put(row);

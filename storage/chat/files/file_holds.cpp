@@ -1,5 +1,6 @@
 #include "storage/chat/files/file_holds.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/files/payload_keys.hpp"
 #include "storage/chat/history/message_rows.hpp"
@@ -55,18 +56,14 @@ result<void> file_holds::replace_uses(const user& by,
                                       const std::vector<std::string>& keys) {
   if (!has_tables())
     return {};
-  const auto old = uses_of(by.holder, by.seq, by.seq);
-  if (!old)
-    return old.error();
+  TRY(old, uses_of(by.holder, by.seq, by.seq));
   for (auto key = keys.begin(); key != keys.end(); ++key)
     if (std::find(keys.begin(), key, *key) == key
-        && std::ranges::count(*old, *key, &keyed::file_use_row::key) == 0)
-      if (auto done = add_use(by, *key); !done)
-        return done;
-  for (const auto& x : *old)
+        && std::ranges::count(old, *key, &keyed::file_use_row::key) == 0)
+      TRY(add_use(by, *key));
+  for (const auto& x : old)
     if (std::ranges::count(keys, x.key) == 0)
-      if (auto done = drop_use(x); !done)
-        return done;
+      TRY(drop_use(x));
   return {};
 }
 
@@ -86,12 +83,9 @@ result<void> drop_message_rows(table_tag<keyed::file_use_row>,
 
 result<void> file_holds::drop_uses(const keyed::file_holder& of,
                                    message_seq first, message_seq last) {
-  const auto all = uses_of(of, first, last);
-  if (!all)
-    return all.error();
-  for (const auto& x : *all)
-    if (auto done = drop_use(x); !done)
-      return done;
+  TRY(all, uses_of(of, first, last));
+  for (const auto& x : all)
+    TRY(drop_use(x));
   return {};
 }
 
@@ -105,21 +99,18 @@ file_holds::uses_of(const keyed::file_holder& holder, message_seq first,
 }
 
 result<void> file_holds::add_use(const user& by, const std::string& key) {
-  const auto old = find({key, by.holder});
-  if (!old)
-    return old.error();
-  if (*old && (*old)->revoked != keyed::revocation::none)
+  TRY(old, find({key, by.holder}));
+  if (old && old->revoked != keyed::revocation::none)
     return {};
-  if (!*old || !accepts_use(**old, by))
+  if (!old || !accepts_use(*old, by))
     return add_unheld_use(by, key);
-  auto row = **old;
+  auto row = *old;
   if (!row.is_live())
-    if (auto taken = take_unheld_uses(row); !taken)
-      return taken.error();
+    TRY(take_unheld_uses(row));
   ++row.uses;
   row.awaits_use = false;
   row.chan_no = by.chan_no;
-  change(*old, std::move(row));
+  change(old, std::move(row));
   state_.rows().put(keyed::file_use_row{by.holder, by.seq, key});
   return {};
 }
@@ -129,15 +120,13 @@ result<void> file_holds::drop_use(const keyed::file_use_row& x) {
                                           x.key);
   if (auto unheld = drop_unheld_use(x); !unheld || *unheld)
     return unheld ? result<void>{} : unheld.error();
-  const auto old = find({x.key, x.holder});
-  if (!old)
-    return old.error();
+  TRY(old, find({x.key, x.holder}));
   // The sweeper deletes a revoked hold before its uses end.
-  if (!*old || (*old)->revoked != keyed::revocation::none)
+  if (!old || old->revoked != keyed::revocation::none)
     return {};
-  auto row = **old;
+  auto row = *old;
   row.uses -= std::min<std::uint64_t>(row.uses, 1);
-  change(*old, std::move(row));
+  change(old, std::move(row));
   return {};
 }
 
@@ -154,10 +143,8 @@ result<void> file_holds::add_unheld_use(const user& by,
                                         const std::string& key) {
   if (by.holder.kind != keyed::holder_kind::chat || !has_sixth_level())
     return {};
-  const auto old = find_unheld_uses({key, by.holder});
-  if (!old)
-    return old.error();
-  const auto before = *old ? (*old)->uses : 0;
+  TRY(old, find_unheld_uses({key, by.holder}));
+  const auto before = old ? old->uses : 0;
   state_.rows().put(
     keyed::unheld_uses_row{key, by.holder.id, before + 1, by.chan_no});
   state_.rows().put(keyed::file_use_row{by.holder, by.seq, key});
@@ -166,10 +153,10 @@ result<void> file_holds::add_unheld_use(const user& by,
 
 /// Returns false if a hold counts the use.
 result<bool> file_holds::drop_unheld_use(const keyed::file_use_row& x) {
-  auto found = find_unheld_uses({x.key, x.holder});
-  if (!found || !*found)
-    return found ? result<bool>{false} : found.error();
-  auto& row = **found;
+  TRY(found, find_unheld_uses({x.key, x.holder}));
+  if (!found)
+    return result<bool>{false};
+  auto& row = *found;
   if (--row.uses > 0)
     state_.rows().put(row);
   else
@@ -178,11 +165,11 @@ result<bool> file_holds::drop_unheld_use(const keyed::file_use_row& x) {
 }
 
 result<bool> file_holds::take_unheld_uses(keyed::file_hold_row& row) {
-  const auto found = find_unheld_uses(row.id);
-  if (!found || !*found)
-    return found ? result<bool>{false} : found.error();
-  row.uses += (*found)->uses;
-  row.chan_no = (*found)->chan_no;
+  TRY(found, find_unheld_uses(row.id));
+  if (!found)
+    return result<bool>{false};
+  row.uses += found->uses;
+  row.chan_no = found->chan_no;
   state_.rows().drop<keyed::unheld_uses_row>(row.id.key, row.id.holder.id);
   return true;
 }

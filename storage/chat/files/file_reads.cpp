@@ -1,5 +1,6 @@
 #include "storage/chat/files/file_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/upload_row.hpp"
 #include "messages/chat/presence/last_seen_row.hpp"
 
@@ -14,11 +15,9 @@ result<void> add_chats(std::vector<file_hold>& to, state& of) {
   for (auto& x : to) {
     if (x.chan_no == 0)
       continue;
-    const auto found = of.channels().find(x.chan_no);
-    if (!found)
-      return found.error();
-    if (*found != nullptr)
-      x.chat = (*found)->row.key;
+    TRY(found, of.channels().find(x.chan_no));
+    if (found != nullptr)
+      x.chat = found->row.key;
   }
   return {};
 }
@@ -35,14 +34,12 @@ result<std::vector<std::string>> uids_after(const std::string& after,
   auto range = rows_with<Row>();
   range.start = keyed::values_of(first);
   range.start.resize(Row::declared.key_columns);
-  const auto done = of.rows().scan(range, [&](row_values& values) {
+  TRY(of.rows().scan(range, [&](row_values& values) {
     auto uid = keyed::take_row<Row>(values).uid;
     if (res.empty() || res.back() != uid)
       res.push_back(std::move(uid));
     return ++rows < fetch_uids::rows_max;
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
@@ -73,8 +70,7 @@ result<std::vector<file_hold>> view_of(const fetch_due_holds& what, state& of) {
   using keyed::file_due_row;
   const auto limit = std::clamp<std::size_t>(what.limit, 1, fetched_holds_max);
   std::vector<keyed::hold_id> ids;
-  const auto done
-    = of.rows().scan(rows_with<file_due_row>(what.phase)
+  TRY(of.rows().scan(rows_with<file_due_row>(what.phase)
                        .from(what.since, what.from.key, what.from.holder.kind,
                              what.from.holder.id),
                      [&](row_values& values) {
@@ -83,16 +79,12 @@ result<std::vector<file_hold>> view_of(const fetch_due_holds& what, state& of) {
                          return false;
                        ids.push_back(std::move(x.id));
                        return ids.size() < limit;
-                     });
-  if (!done)
-    return done.error();
+                     }));
   std::vector<file_hold> res;
   for (const auto& id : ids) {
-    auto found = of.rows().find<keyed::file_hold_row>(id.key, id.holder.kind,
-                                                      id.holder.id);
-    if (!found)
-      return found.error();
-    if (auto& row = *found)
+    TRY(found, of.rows().find<keyed::file_hold_row>(id.key, id.holder.kind,
+                                                    id.holder.id));
+    if (auto& row = found)
       res.push_back({*std::move(row), what.group});
   }
   return res;

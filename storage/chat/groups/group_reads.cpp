@@ -1,6 +1,7 @@
 #include "storage/chat/groups/group_reads.hpp"
 
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/alert_tables.hpp"
 #include "messages/chat/groups/tables/group_version_row.hpp"
 #include "messages/chat/groups/tables/staff_row.hpp"
@@ -25,17 +26,13 @@ result<std::vector<Row>> rows_of_group(state& in, const channel_key& group) {
 
 result<void> add_group_description(state& in, const channel_key& group,
                                    group_state& to) {
-  auto profile = rows_of_group<keyed::profile_row>(in, group);
-  if (!profile)
-    return profile.error();
-  if (!profile->empty())
-    to.profile = std::move(profile->front());
+  TRY(profile, rows_of_group<keyed::profile_row>(in, group));
+  if (!profile.empty())
+    to.profile = std::move(profile.front());
   if ((to.facts.flags & command::channel_flags::labelled) == 0)
     return {};
-  auto labels = labels_of(in.rows(), group);
-  if (!labels)
-    return labels.error();
-  to.labels = *std::move(labels);
+  TRY(labels, labels_of(in.rows(), group));
+  to.labels = std::move(labels);
   return {};
 }
 
@@ -43,20 +40,16 @@ result<void> add_group_members(state& in, const fetch_group& what,
                                chan_t chan_no, group_state& to) {
   constexpr auto list = command::list::subscriber;
   constexpr auto most = fetch_group::members_max;
-  auto page = members_after(in.rows(), chan_no, list, what.after, most + 1);
-  if (!page)
-    return page.error();
-  for (auto& x : *page)
+  TRY(page, members_after(in.rows(), chan_no, list, what.after, most + 1));
+  for (auto& x : page)
     to.members.push_back(std::move(x.uid));
   if (to.members.size() <= most)
     return {};
   to.members.pop_back();
   to.page_end = to.members.back();
   for (const auto& uid : what.named) {
-    const auto has = in.rows().has<member_row>(chan_no, list, uid);
-    if (!has)
-      return has.error();
-    if (*has)
+    TRY(has, in.rows().has<member_row>(chan_no, list, uid));
+    if (has)
       to.members.push_back(uid);
   }
   std::ranges::sort(to.members);
@@ -66,22 +59,16 @@ result<void> add_group_members(state& in, const fetch_group& what,
 
 result<void> add_short_lists(state& in, const channel_row& of,
                              group_state& to) {
-  auto roles = rows_of_group<keyed::role_row>(in, of.key);
-  if (!roles)
-    return roles.error();
-  for (auto& x : *roles)
+  TRY(roles, rows_of_group<keyed::role_row>(in, of.key));
+  for (auto& x : roles)
     if (x.role == keyed::member_role::owner)
       to.owner = std::move(x.uid);
     else
       to.admins.push_back(std::move(x.uid));
-  auto observers = observers_of(in, of);
-  if (!observers)
-    return observers.error();
-  to.observers = *std::move(observers);
-  auto staff = rows_of_group<keyed::staff_row>(in, of.key);
-  if (!staff)
-    return staff.error();
-  for (auto& x : *staff)
+  TRY(observers, observers_of(in, of));
+  to.observers = std::move(observers);
+  TRY(staff, rows_of_group<keyed::staff_row>(in, of.key));
+  for (auto& x : staff)
     to.staff.push_back(std::move(x.uid));
   return {};
 }
@@ -104,24 +91,18 @@ result<void> add_group_version(state& in, const channel_key& group,
 } // namespace
 
 result<std::uint64_t> stored_version_of(state& in, const channel_key& group) {
-  const auto row = in.rows().find<keyed::group_version_row>(group);
-  if (!row)
-    return row.error();
-  return row->value_or(keyed::group_version_row{}).version;
+  TRY(row, in.rows().find<keyed::group_version_row>(group));
+  return row.value_or(keyed::group_version_row{}).version;
 }
 
 result<group_state> view_of(const fetch_group& what, state& of) {
   const auto& group = what.channel;
-  const auto facts = member_facts_of(of, group, {});
-  if (!facts)
-    return facts.error();
-  const auto found = of.channels().find(group.type, group.id);
-  if (!found)
-    return found.error();
-  group_state res{*facts};
+  TRY(facts, member_facts_of(of, group, {}));
+  TRY(found, of.channels().find(group.type, group.id));
+  group_state res{facts};
   auto done = add_group_description(of, group, res);
   done = done ? add_group_version(of, group, res) : done;
-  if (const auto* stored = *found) {
+  if (const auto* stored = found) {
     done = done ? add_group_members(of, what, stored->row.chan_no, res) : done;
     done = done ? add_short_lists(of, stored->row, res) : done;
   }

@@ -1,6 +1,7 @@
 #include "storage/chat/groups/group_removal.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/files/payload_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -128,7 +129,7 @@ group_removal::group_removal(scanned_store& store, group_id group,
 
 result<removal_step> group_removal::step() {
   removal_step res;
-  const auto done = scan_.step([&] {
+  TRY(scan_.step([&] {
     while (!ranges_left_.empty() && visit_range(ranges_left_.back(), res))
       ranges_left_.pop_back();
     while (ranges_left_.empty() && !channels_left_.empty()
@@ -137,9 +138,7 @@ result<removal_step> group_removal::step() {
       seq_ = 0;
       sender_.clear();
     }
-  });
-  if (!done)
-    return done.error();
+  }));
   // Even a Raft group without rows can have log entries that name a group and
   // its users, such as the check of a denied user's conversation.
   if (!res.commands.empty() || !busy())

@@ -1,5 +1,6 @@
 #include "storage/chat/groups/observer_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/alert_tables.hpp"
 #include "storage/chat/marks/mark_reads.hpp"
 
@@ -34,27 +35,21 @@ result<std::vector<std::string>> observers_of(state& in,
   std::vector<std::string> res;
   if (!is_observed(of))
     return res;
-  auto all = in.rows().list(rows_with<keyed::observer_row>(of.key));
-  if (!all)
-    return all.error();
-  res.reserve(all->size());
-  for (auto& x : *all)
+  TRY(all, in.rows().list(rows_with<keyed::observer_row>(of.key)));
+  res.reserve(all.size());
+  for (auto& x : all)
     res.push_back(std::move(x.uid));
   return res;
 }
 
 result<reader_facts> place_of_reader(state& in, const channel_row& of,
                                      std::string_view uid) {
-  const auto subscribed
-    = in.rows().has<member_row>(of.chan_no, command::list::subscriber, uid);
-  if (!subscribed)
-    return subscribed.error();
-  if (*subscribed)
+  TRY(subscribed,
+      in.rows().has<member_row>(of.chan_no, command::list::subscriber, uid));
+  if (subscribed)
     return reader_facts{.subscribed = true};
-  const auto observer = is_observer(in, of, uid);
-  if (!observer)
-    return observer.error();
-  return reader_facts{.observer = *observer};
+  TRY(observer, is_observer(in, of, uid));
+  return reader_facts{.observer = observer};
 }
 
 bool alerts_observers(const channel_row& x) {
@@ -71,20 +66,15 @@ result<message_seq> reads_after(state& in, const channel_key& key,
                                 const std::string& uid, bool observes) {
   if (!observes)
     return joined_after(in, key, uid);
-  const auto row = in.rows().find<keyed::observer_row>(key, uid);
-  if (!row)
-    return row.error();
-  return row->value_or(keyed::observer_row{}).after_seq;
+  TRY(row, in.rows().find<keyed::observer_row>(key, uid));
+  return row.value_or(keyed::observer_row{}).after_seq;
 }
 
 result<bool> is_announced(state& in, const channel_key& key,
                           const std::string& uid, message_seq seq) {
   if (in.mark().feature_level < eighth_feature_level)
     return false;
-  const auto found = in.rows().find<keyed::alert_row>(key, uid);
-  if (!found)
-    return found.error();
-  const auto& row = *found;
+  TRY(row, in.rows().find<keyed::alert_row>(key, uid));
   return row && row->last_seq >= seq;
 }
 
@@ -92,13 +82,10 @@ result<bool> is_new_observer(state& in, const channel_key& key,
                              std::string_view uid, std::uint64_t after) {
   if (key.type != channel_type::group)
     return false;
-  const auto found = in.channels().find(key.type, key.id);
-  if (!found || *found == nullptr)
-    return found ? result<bool>{false} : found.error();
-  const auto row = find_observer(in, (*found)->row, uid);
-  if (!row)
-    return row.error();
-  const auto& x = *row;
+  TRY(found, in.channels().find(key.type, key.id));
+  if (found == nullptr)
+    return result<bool>{false};
+  TRY(x, find_observer(in, found->row, uid));
   return x && x->position > after;
 }
 

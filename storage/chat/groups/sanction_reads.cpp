@@ -1,5 +1,6 @@
 #include "storage/chat/groups/sanction_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/commands/group_commands.hpp"
 #include "messages/chat/groups/tables/barred_row.hpp"
 #include "messages/chat/groups/tables/sanction_tables.hpp"
@@ -28,10 +29,8 @@ bool has_sanction_tables(const state& in) {
 template <class Row>
 result<std::optional<Row>> kept_row_of(state& in, const channel_key& group,
                                        std::string_view uid) {
-  const auto any = has_sanction_tables(in) ? in.rows().has<Row>(group) : false;
+  TRY(any, has_sanction_tables(in) ? in.rows().has<Row>(group) : false);
   if (!any)
-    return any.error();
-  if (!*any)
     return std::optional<Row>{};
   return in.rows().find<Row>(group, erasure_key(uid));
 }
@@ -40,17 +39,15 @@ result<std::optional<Row>> kept_row_of(state& in, const channel_key& group,
 /// has reached that level, so the time of level 11 must do.
 result<bool> may_have_left_unnoted(state& in, const channel_key& group,
                                    const keyed::membership_row& x) {
-  const auto since = control_value(in.rows(), noted_leaves_name);
-  if (!since || !*since)
-    return since ? result<bool>{false} : since.error();
-  const auto time = parse_number<std::uint64_t>(**since).value_or(0);
+  TRY(since, control_value(in.rows(), noted_leaves_name));
+  if (!since)
+    return result<bool>{false};
+  const auto time = parse_number<std::uint64_t>(*since).value_or(0);
   // The entry of a level has the time of the entry before it.
   if (x.left_at_ms > time || x.reset_id != 0)
     return false;
-  const auto facts = member_facts_of(in, group, {});
-  if (!facts)
-    return facts.error();
-  return facts->has(keyed::group_rule::members_leave);
+  TRY(facts, member_facts_of(in, group, {}));
+  return facts.has(keyed::group_rule::members_leave);
 }
 
 bool has_deny_list(const channel_row& x) {
@@ -68,16 +65,11 @@ result<bool> has_bars(state& in, const channel_key& group) {
 
 result<void> add_bar(state& in, const channel_row& group,
                      const std::string& uid, std::vector<sanctioned_user>& to) {
-  const auto bar = bar_of(in, group.key, uid);
-  if (!bar)
-    return bar.error();
-  const auto& found = *bar;
+  TRY(found, bar_of(in, group.key, uid));
   if (!found)
     return {};
-  const auto place = place_of_reader(in, group, uid);
-  if (!place)
-    return place.error();
-  if (!place->subscribed && !place->observer)
+  TRY(place, place_of_reader(in, group, uid));
+  if (!place.subscribed && !place.observer)
     to.push_back({uid, *found});
   return {};
 }
@@ -85,14 +77,12 @@ result<void> add_bar(state& in, const channel_row& group,
 result<void> add_silence(state& in, const channel_row& group,
                          const std::string& uid,
                          std::vector<sanctioned_user>& to) {
-  const auto denied
-    = in.rows().has<member_row>(group.chan_no, command::list::deny, uid);
-  if (!denied || !*denied)
-    return denied ? result<void>{} : denied.error();
-  const auto facts = member_facts_of(in, group.key, uid);
-  if (!facts)
-    return facts.error();
-  to.push_back({uid, {policy::sanction::silence, facts->denied_by_back_end}});
+  TRY(denied,
+      in.rows().has<member_row>(group.chan_no, command::list::deny, uid));
+  if (!denied)
+    return {};
+  TRY(facts, member_facts_of(in, group.key, uid));
+  to.push_back({uid, {policy::sanction::silence, facts.denied_by_back_end}});
   return {};
 }
 
@@ -118,22 +108,14 @@ result<std::vector<std::string>> barred_and_silenced(state& in,
 result<maybe_sanction> bar_of(state& in, const channel_key& group,
                               std::string_view uid) {
   constexpr auto bar = policy::sanction::bar;
-  const auto barred = in.rows().has<keyed::barred_row>(group, uid);
-  if (!barred)
-    return barred.error();
-  if (*barred) {
-    const auto by_back_end
-      = has_sanction_tables(in)
-          ? in.rows().has<keyed::back_end_bar_row>(group, uid)
-          : false;
-    if (!by_back_end)
-      return by_back_end.error();
-    return maybe_sanction{{bar, *by_back_end}};
+  TRY(barred, in.rows().has<keyed::barred_row>(group, uid));
+  if (barred) {
+    TRY(by_back_end, has_sanction_tables(in)
+                       ? in.rows().has<keyed::back_end_bar_row>(group, uid)
+                       : false);
+    return maybe_sanction{{bar, by_back_end}};
   }
-  const auto kept = kept_row_of<keyed::kept_bar_row>(in, group, uid);
-  if (!kept)
-    return kept.error();
-  const auto& row = *kept;
+  TRY(row, kept_row_of<keyed::kept_bar_row>(in, group, uid));
   return row ? maybe_sanction{{bar, row->by_back_end}} : std::nullopt;
 }
 
@@ -143,13 +125,11 @@ result<bool> is_silenced_by_back_end(state& in, const channel_key& group,
   if (is_user_group && !has_sanction_tables(in))
     return false;
   auto& rows = in.rows();
-  const auto may_be_users
-    = is_user_group ? rows.has<keyed::silenced_member_row>(group, uid)
-                    : rows.has<keyed::silence_by_user_row>(group, uid);
-  if (!may_be_users)
-    return may_be_users.error();
-  if (!is_user_group || !*may_be_users)
-    return !*may_be_users;
+  TRY(may_be_users, is_user_group
+                      ? rows.has<keyed::silenced_member_row>(group, uid)
+                      : rows.has<keyed::silence_by_user_row>(group, uid));
+  if (!is_user_group || !may_be_users)
+    return !may_be_users;
   return rows.has<keyed::back_end_silence_row>(group, uid);
 }
 
@@ -163,12 +143,12 @@ result<bool> has_removal(state& in, const channel_key& group,
 
 result<bool> has_unnamed_removal(state& in, const channel_key& group,
                                  const std::string& uid) {
-  const auto all = in.rows().list(rows_with<keyed::membership_row>(group, uid));
-  if (!all || all->empty())
-    return all ? result<bool>{false} : all.error();
+  TRY(all, in.rows().list(rows_with<keyed::membership_row>(group, uid)));
+  if (all.empty())
+    return result<bool>{false};
   auto has_left = in.rows().has<keyed::own_move_row>(group, uid);
   if (has_left && !*has_left && has_sanction_tables(in))
-    has_left = may_have_left_unnoted(in, group, all->back());
+    has_left = may_have_left_unnoted(in, group, all.back());
   return has_left ? result<bool>{!*has_left} : has_left;
 }
 
@@ -204,17 +184,13 @@ result<std::vector<sanctioned_user>>
 sanctions_among(state& in, const channel_key& group,
                 std::span<const std::string> uids) {
   std::vector<sanctioned_user> res;
-  const auto found = in.channels().find(group.type, group.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || group.type != channel_type::group)
+  TRY(found, in.channels().find(group.type, group.id));
+  if (found == nullptr || group.type != channel_type::group)
     return res;
-  const auto row = (*found)->row;
-  const auto bars = has_bars(in, group);
-  if (!bars)
-    return bars.error();
+  const auto row = found->row;
+  TRY(bars, has_bars(in, group));
   for (const auto& uid : uids) {
-    auto done = *bars ? add_bar(in, row, uid, res) : result<void>{};
+    auto done = bars ? add_bar(in, row, uid, res) : result<void>{};
     if (done && has_deny_list(row))
       done = add_silence(in, row, uid, res);
     if (!done)
@@ -225,15 +201,11 @@ sanctions_among(state& in, const channel_key& group,
 
 result<std::vector<sanctioned_user>> view_of(const fetch_sanctions& what,
                                              state& of) {
-  const auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || !what.uids.empty())
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr || !what.uids.empty())
     return sanctions_among(of, what.channel, what.uids);
-  const auto all = barred_and_silenced(of, (*found)->row);
-  if (!all)
-    return all.error();
-  return sanctions_among(of, what.channel, *all);
+  TRY(all, barred_and_silenced(of, found->row));
+  return sanctions_among(of, what.channel, all);
 }
 
 } // namespace jindou::storage

@@ -1,6 +1,7 @@
 #include "storage/chat/groups/social_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/inbox_mark_row.hpp"
 #include "messages/chat/groups/tables/group_labels_row.hpp"
 #include "messages/chat/groups/tables/join_row.hpp"
@@ -27,36 +28,25 @@ result<member_facts> with_group_facts(state& in, const channel_key& group,
                                       std::string_view uid, member_facts x) {
   if (group.type != channel_type::group)
     return x;
-  const auto marked = in.rows().has<keyed::user_group_row>(group);
-  if (!marked)
-    return marked.error();
-  x.user_group = *marked;
+  TRY(marked, in.rows().has<keyed::user_group_row>(group));
+  x.user_group = marked;
   if (!x.subscribed && !x.observer && !uid.empty()) {
-    const auto bar = bar_of(in, group, uid);
-    if (!bar)
-      return bar.error();
-    x.barred = bar->has_value();
+    TRY(bar, bar_of(in, group, uid));
+    x.barred = bar.has_value();
   }
   if (is_command_channel(group.id)
       || in.mark().feature_level < sixth_feature_level)
     return x;
-  const auto row = in.rows().find<keyed::group_rules_row>(group);
-  if (!row)
-    return row.error();
-  if (*row)
-    x.rules = (*row)->rules;
+  TRY(row, in.rows().find<keyed::group_rules_row>(group));
+  if (row)
+    x.rules = row->rules;
   x.takes_roles = !x.user_group;
-  const auto slow = slow_seconds_of(in.rows(), group, x.flags);
-  if (!slow)
-    return slow.error();
-  x.slow_seconds = *slow;
+  TRY(slow, slow_seconds_of(in.rows(), group, x.flags));
+  x.slow_seconds = slow;
   if (!x.denied)
     return x;
-  const auto by_back_end
-    = is_silenced_by_back_end(in, group, uid, x.user_group);
-  if (!by_back_end)
-    return by_back_end.error();
-  x.denied_by_back_end = *by_back_end;
+  TRY(by_back_end, is_silenced_by_back_end(in, group, uid, x.user_group));
+  x.denied_by_back_end = by_back_end;
   return x;
 }
 
@@ -80,10 +70,8 @@ result<person_view> lists_and_role(state& in, const channel_row& of,
                   of.counts[static_cast<std::size_t>(list::allow)] != 0};
   if (of.key.type != channel_type::group)
     return res;
-  const auto role = in.rows().find<keyed::role_row>(of.key, uid);
-  if (!role)
-    return role.error();
-  res.role = role->value_or(keyed::role_row{}).role;
+  TRY(role, in.rows().find<keyed::role_row>(of.key, uid));
+  res.role = role.value_or(keyed::role_row{}).role;
   return res;
 }
 
@@ -103,66 +91,51 @@ result<std::uint32_t> slow_seconds_of(keyed_tables& in,
                                       std::uint32_t flags) {
   if ((flags & command::channel_flags::slowed) == 0)
     return 0U;
-  const auto row = in.find<keyed::slow_mode_row>(group);
-  if (!row)
-    return row.error();
-  return row->value_or(keyed::slow_mode_row{}).seconds;
+  TRY(row, in.find<keyed::slow_mode_row>(group));
+  return row.value_or(keyed::slow_mode_row{}).seconds;
 }
 
 result<member_facts> member_facts_of(state& in, const channel_key& channel,
                                      std::string_view uid) {
   using command::list;
-  auto found = in.channels().find(channel.type, channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, in.channels().find(channel.type, channel.id));
+  if (found == nullptr)
     return member_facts{};
-  const auto& row = (*found)->row;
-  const auto place = place_of_reader(in, row, uid);
-  if (!place)
-    return place.error();
-  const auto lists = lists_and_role(in, row, uid);
-  if (!lists)
-    return lists.error();
-  const auto erased = last_erasure_of(in, row);
-  if (!erased)
-    return erased.error();
+  const auto& row = found->row;
+  TRY(place, place_of_reader(in, row, uid));
+  TRY(lists, lists_and_role(in, row, uid));
+  TRY(erased, last_erasure_of(in, row));
   return with_group_facts(
     in, channel, uid,
     {.flags = row.flags,
      .member_count = row.counts[static_cast<std::size_t>(list::subscriber)],
-     .subscribed = place->subscribed,
-     .role = lists->role,
-     .denied = lists->denied,
+     .subscribed = place.subscribed,
+     .role = lists.role,
+     .denied = lists.denied,
      .denied_count = row.counts[static_cast<std::size_t>(list::deny)],
-     .observer = place->observer,
-     .generation = erased->generation,
-     .allowed = lists->allowed,
-     .allows_some = lists->allows_some});
+     .observer = place.observer,
+     .generation = erased.generation,
+     .allowed = lists.allowed,
+     .allows_some = lists.allows_some});
 }
 
 result<person_view> view_of(const fetch_person& what, state& of) {
-  const auto found = of.channels().find(what.type, what.owner);
-  if (!found || *found == nullptr)
-    return found ? result<person_view>{person_view{}} : found.error();
-  return lists_and_role(of, (*found)->row, what.sender);
+  TRY(found, of.channels().find(what.type, what.owner));
+  if (found == nullptr)
+    return result<person_view>{person_view{}};
+  return lists_and_role(of, found->row, what.sender);
 }
 
 result<std::string> labels_of(keyed_tables& in, const channel_key& group) {
-  auto found = in.find<keyed::group_labels_row>(group);
-  if (!found)
-    return found.error();
-  auto& row = *found;
+  TRY(row, in.find<keyed::group_labels_row>(group));
   return row ? std::move(row->labels) : std::string{};
 }
 
 result<void> add_never_seen(state& in, std::string_view uid, user_view& to) {
   if (in.mark().feature_level < fourth_feature_level)
     return {};
-  const auto seen = in.rows().has<keyed::last_seen_row>(uid);
-  if (!seen)
-    return seen.error();
-  to.never_seen = !*seen;
+  TRY(seen, in.rows().has<keyed::last_seen_row>(uid));
+  to.never_seen = !seen;
   return {};
 }
 
@@ -176,10 +149,8 @@ result<std::vector<keyed::join_row>> visible_joins_of(state& in,
   auto res = in.rows().list(rows_with<join_row>(of));
   if (!res || in.mark().feature_level < eighth_feature_level)
     return res;
-  const auto promotions = in.rows().list(rows_with<keyed::promotion_row>(of));
-  if (!promotions)
-    return promotions.error();
-  for (const auto& x : *promotions)
+  TRY(promotions, in.rows().list(rows_with<keyed::promotion_row>(of)));
+  for (const auto& x : promotions)
     if (auto i = std::ranges::lower_bound(*res, x.uid, {}, &join_row::uid);
         i != res->end() && i->uid == x.uid)
       i->joined_at_ms = std::max(i->joined_at_ms, x.joined_at_ms);
@@ -195,26 +166,20 @@ result<std::vector<successor_candidate>> successors_of(state& in,
   using keyed::join_row;
   using keyed::role_row;
   auto& rows = in.rows();
-  const auto joins = visible_joins_of(in, group);
-  if (!joins)
-    return joins.error();
-  const auto roles = rows.list(rows_with<role_row>(group));
-  if (!roles)
-    return roles.error();
-  const auto denied = uids_on_list(rows, chan_no, command::list::deny);
-  if (!denied)
-    return denied.error();
+  TRY(joins, visible_joins_of(in, group));
+  TRY(roles, rows.list(rows_with<role_row>(group)));
+  TRY(denied, uids_on_list(rows, chan_no, command::list::deny));
   const auto by_rank = in.mark().feature_level >= fourth_feature_level;
   // Denied, has no role, the time of the join, and the uid.
   std::set<std::tuple<bool, bool, std::uint64_t, std::string>> first;
   auto add = [&](row_values& values) {
     auto x = keyed::take_row<member_row>(values);
-    if (auto i = std::ranges::lower_bound(*joins, x.uid, {}, &join_row::uid);
-        i != joins->end() && i->uid == x.uid)
+    if (auto i = std::ranges::lower_bound(joins, x.uid, {}, &join_row::uid);
+        i != joins.end() && i->uid == x.uid)
       x.since = i->joined_at_ms;
     first.emplace(
-      by_rank && std::ranges::binary_search(*denied, x.uid),
-      by_rank && !std::ranges::binary_search(*roles, x.uid, {}, &role_row::uid),
+      by_rank && std::ranges::binary_search(denied, x.uid),
+      by_rank && !std::ranges::binary_search(roles, x.uid, {}, &role_row::uid),
       x.since, x.uid);
     if (first.size() > limit)
       first.erase(std::prev(first.end()));
@@ -222,8 +187,7 @@ result<std::vector<successor_candidate>> successors_of(state& in,
   };
   const auto members
     = rows_with<member_row>(chan_no, command::list::subscriber);
-  if (auto done = rows.scan(members, add); !done)
-    return done.error();
+  TRY(rows.scan(members, add));
   std::vector<successor_candidate> res;
   res.reserve(first.size());
   for (const auto& x : first)
@@ -233,25 +197,19 @@ result<std::vector<successor_candidate>> successors_of(state& in,
 
 result<std::vector<successor_candidate>> view_of(const fetch_successors& what,
                                                  state& of) {
-  const auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  const auto facts = member_facts_of(of, what.channel, {});
-  if (!facts)
-    return facts.error();
-  if (*found == nullptr || of.mark().feature_level < fourth_feature_level
-      || !facts->has(keyed::group_rule::succession))
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  TRY(facts, member_facts_of(of, what.channel, {}));
+  if (found == nullptr || of.mark().feature_level < fourth_feature_level
+      || !facts.has(keyed::group_rule::succession))
     return std::vector<successor_candidate>{};
-  return successors_of(of, what.channel, (*found)->row.chan_no,
+  return successors_of(of, what.channel, found->row.chan_no,
                        fetch_successors::members_max);
 }
 
 result<void> add_last_claims(state& in, const channel_key& user,
                              user_view& to) {
-  auto found = in.rows().find<keyed::profile_row>(user);
-  if (!found)
-    return found.error();
-  if (auto& row = *found) {
+  TRY(found, in.rows().find<keyed::profile_row>(user));
+  if (auto& row = found) {
     to.shows_claimed_name = row->name == row->claimed_name;
     to.claimed_name = std::move(row->claimed_name);
     to.claimed_logo = std::move(row->claimed_logo);
@@ -278,8 +236,7 @@ with_inbox_marks(state& in, const std::string& uid,
     return next != all.end();
   };
   const auto range = rows_with<inbox_mark_row>(uid).from(all.front().channel);
-  if (auto done = in.rows().scan(range, add); !done)
-    return done.error();
+  TRY(in.rows().scan(range, add));
   return all;
 }
 
@@ -291,23 +248,17 @@ result<std::vector<keyed::settings_row>> view_of(const fetch_settings& what,
                                                  state& of) {
   std::vector<keyed::settings_row> res;
   // Most users have none, and each conversation sync asks.
-  auto some = of.rows().has<keyed::settings_row>(what.uid);
-  if (!some)
-    return some.error();
-  for (std::size_t i = 0; *some && i < what.channels.size(); ++i) {
-    auto row = of.rows().find<keyed::settings_row>(what.uid, what.channels[i]);
-    if (!row)
-      return row.error();
-    if (*row)
-      res.push_back(std::move(**row));
+  TRY(some, of.rows().has<keyed::settings_row>(what.uid));
+  for (std::size_t i = 0; some && i < what.channels.size(); ++i) {
+    TRY(row, of.rows().find<keyed::settings_row>(what.uid, what.channels[i]));
+    if (row)
+      res.push_back(std::move(*row));
   }
   for (auto& x : res) {
     if (x.draft.empty() || of.mark().feature_level < sixth_feature_level)
       continue;
-    const auto row = of.rows().find<keyed::draft_reply_row>(x.uid, x.channel);
-    if (!row)
-      return row.error();
-    x.draft_reply_seq = row->value_or(keyed::draft_reply_row{}).seq;
+    TRY(row, of.rows().find<keyed::draft_reply_row>(x.uid, x.channel));
+    x.draft_reply_seq = row.value_or(keyed::draft_reply_row{}).seq;
   }
   return res;
 }
@@ -337,8 +288,7 @@ result<channel_event_page> view_of(const fetch_channel_events& what,
   };
   const auto range
     = rows_with<channel_event_row>().from(what.after + 1, std::string_view{});
-  if (auto done = of.rows().scan(range, add); !done)
-    return done.error();
+  TRY(of.rows().scan(range, add));
   return res;
 }
 

@@ -1,6 +1,7 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/chat/files/file_holds.hpp"
 #include "storage/chat/groups/rules/apply_group_erasure.hpp"
@@ -92,14 +93,10 @@ result<void> add_press_results(state& in, channel& of,
                                command::applied& to) {
   if (x.reply.choice == 0)
     return {};
-  const auto run = line_runs{in, of.row}.press_run_of(of.head.last_seq);
-  if (!run)
-    return run.error();
-  to.card_sender = run->card_sender;
-  const auto press = report_press(in, of, x);
-  if (!press)
-    return press.error();
-  to.press = *press;
+  TRY(run, line_runs{in, of.row}.press_run_of(of.head.last_seq));
+  to.card_sender = run.card_sender;
+  TRY(press, report_press(in, of, x));
+  to.press = press;
   return {};
 }
 
@@ -125,24 +122,18 @@ result<void> add_rows_of_message(state& in, const record::head& head,
                                  channel& to, const command::append_message& x,
                                  command::applied& res) {
   const auto seq = to.head.last_seq;
-  if (auto done = line_runs{in, to.row}.add(seq, x); !done)
-    return done;
-  if (auto done = note_lifetime(in, head.index, to, x); !done)
-    return done;
+  TRY((line_runs{in, to.row}.add(seq, x)));
+  TRY(note_lifetime(in, head.index, to, x));
   if (!x.mentions.empty())
-    if (auto done = add_mentions(in, to, seq, x); !done)
-      return done;
+    TRY(add_mentions(in, to, seq, x));
   if (x.reply.parent_seq != 0)
-    if (auto done = add_to_thread(in, to, x); !done)
-      return done;
+    TRY(add_to_thread(in, to, x));
   add_card(in, to, x);
   add_poll(in, to, x);
   if (!x.file_keys.empty())
-    if (auto done = file_holds{in, head}.replace_uses(to.row, seq, x); !done)
-      return done;
+    TRY((file_holds{in, head}.replace_uses(to.row, seq, x)));
   if ((x.setting & wire::setting::stream) != 0)
-    if (auto done = begin_stream(in, to.row.chan_no, seq, x); !done)
-      return done;
+    TRY(begin_stream(in, to.row.chan_no, seq, x));
   return add_press_results(in, to, x, res);
 }
 
@@ -195,17 +186,12 @@ result<void> applying::on(const command::append_message& x) {
     return refuse(errc::corrupt);
   if (x.imported_seq != 0)
     return move_in(x);
-  auto found = find(x);
-  if (!found)
-    return found.error();
-  auto* to = *found;
-  if (const auto why = why_not_stored(state_, x, to); why != errc::none)
-    return refuse(why);
+  TRY(found, find(x));
+  auto* to = found;
+  REFUSE_IF(why_not_stored(state_, x, to));
   auto hash = hashes_of(x, to);
-  auto dup = to != nullptr ? is_duplicate(*to, x, hash) : result<bool>{false};
-  if (!dup)
-    return dup.error();
-  if (*dup)
+  TRY(dup, to != nullptr ? is_duplicate(*to, x, hash) : result<bool>{false});
+  if (dup)
     return {};
   // The channel actor has checked this, but perhaps before the freeze.
   if (to != nullptr && is_frozen_for(to->row, x))
@@ -215,8 +201,7 @@ result<void> applying::on(const command::append_message& x) {
                                 head_.time);
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
-  if (auto noted = note_sender_of(state_, *to, x); !noted)
-    return noted;
+  TRY(note_sender_of(state_, *to, x));
   store(*to, x, hash);
   if (stored_seq_ == 1)
     pending_.first_message(to->row.key);
@@ -268,19 +253,15 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
   if (const auto last = last_erasure_of(state_, to.row);
       !last || seq <= last->to_seq)
     return last ? result<bool>{false} : last.error();
-  auto expired = expired_seqs{state_.rows(), to.row}.contains(seq);
-  if (!expired)
-    return expired.error();
-  auto revised = state_.rows().find<revision_row>(to.row.chan_no, seq);
-  if (!revised)
-    return revised.error();
+  TRY(expired, expired_seqs{state_.rows(), to.row}.contains(seq));
+  TRY(revised, state_.rows().find<revision_row>(to.row.chan_no, seq));
   // Whether its row is still there differs from node to node.
-  if (*revised) {
+  if (revised) {
     mark_deletion(state_, head_.index);
-    repeats(to, seq, (*revised)->id);
+    repeats(to, seq, revised->id);
     return true;
   }
-  if (seq <= to.row.hidden_to || *expired) {
+  if (seq <= to.row.hidden_to || expired) {
     request_trim(state_.mark(), head_.index);
     repeats(to, seq, x.message_id);
     return true;
@@ -291,17 +272,13 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
 result<bool> applying::is_same_row(channel& to,
                                    const command::append_message& x,
                                    message_seq seq) {
-  auto at = state_.channels().locate(to, seq);
-  if (!at)
-    return at.error();
-  auto rec = state_.channels().record_at(*at);
-  if (!rec)
-    return rec.error();
-  auto first = record::read(*rec)
-                 ? command::decode_append(*rec)
+  TRY(at, state_.channels().locate(to, seq));
+  TRY(rec, state_.channels().record_at(at));
+  auto first = record::read(rec)
+                 ? command::decode_append(rec)
                  : jindou::result<command::append_message>{errc::corrupt};
   if (!first) {
-    state_.channels().pass_over(to, seq, *at);
+    state_.channels().pass_over(to, seq, at);
     repeats(to, seq, x.message_id); // nobody knows the id that it had
     return true;
   }

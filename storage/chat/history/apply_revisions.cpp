@@ -1,5 +1,6 @@
 #include "storage/chat/history/apply_revisions.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/history/change_author_row.hpp"
 #include "storage/chat/files/file_holds.hpp"
 #include "storage/chat/groups/rules/channel_status.hpp"
@@ -22,10 +23,8 @@ namespace jindou::storage {
 namespace {
 
 result<void> release_row(state& in, channel& of, message_seq seq) {
-  auto at = in.channels().locate(of, seq);
-  if (!at)
-    return at.error();
-  in.removal().drop_row(*at);
+  TRY(at, in.channels().locate(of, seq));
+  in.removal().drop_row(at);
   return {};
 }
 
@@ -96,19 +95,14 @@ void mark_deletion(state& in, raft::log_index index) {
 }
 
 result<void> release_revised_rows(state& in, raft::log_index to) {
-  auto passed = in.rows().revisions({.by = revision_range::order::entry,
-                                     .first = in.mark().keep_from + 1,
-                                     .last = to});
-  if (!passed)
-    return passed.error();
-  for (const auto& x : *passed) {
-    auto of = in.channels().find(x.chan_no);
-    if (!of)
-      return of.error();
-    if (*of == nullptr)
+  TRY(passed, in.rows().revisions({.by = revision_range::order::entry,
+                                   .first = in.mark().keep_from + 1,
+                                   .last = to}));
+  for (const auto& x : passed) {
+    TRY(of, in.channels().find(x.chan_no));
+    if (of == nullptr)
       return damaged("revision of an unknown channel");
-    if (auto done = release_row(in, **of, x.seq); !done)
-      return done;
+    TRY(release_row(in, *of, x.seq));
   }
   return {};
 }
@@ -117,11 +111,9 @@ result<void> release_revised_rows(state& in, raft::log_index to) {
 result<void> drop_message_rows(table_tag<revision_row>,
                                const leaving_messages& x) {
   const auto chan_no = x.of.row.chan_no;
-  const auto all = x.in.rows().revisions(
-    {.chan_no = chan_no, .first = x.first, .last = x.last});
-  if (!all)
-    return all.error();
-  for (const auto& one : *all)
+  TRY(all, x.in.rows().revisions(
+             {.chan_no = chan_no, .first = x.first, .last = x.last}));
+  for (const auto& one : all)
     x.in.rows().drop<revision_row>(chan_no, one.seq);
   return {};
 }
@@ -131,8 +123,7 @@ result<void> drop_message_rows(table_tag<revision_row>,
 result<void> revision_rules::revise(channel& of, revision_row x,
                                     std::uint64_t time) {
   if (x.version <= 1 && x.entry <= state_.mark().keep_from)
-    if (auto done = release_row(state_, of, x.seq); !done)
-      return done;
+    TRY(release_row(state_, of, x.seq));
   stamp_revision(x, head_.group, time);
   x.chan_no = of.row.chan_no;
   state_.rows().put(x);
@@ -144,25 +135,19 @@ result<void> revision_rules::on(const command::message_edit& x) {
   if (!body || x.message[0] != std::byte{record::format} || !is_editable(*body)
       || x.entry >= head_.index || !fits_level(*body, state_.mark()))
     return refuse(errc::invalid_argument);
-  auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  auto* in = *found;
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  auto* in = found;
   if (in == nullptr || x.seq <= in->row.hidden_to || x.seq > in->head.last_seq)
     return refuse(errc::not_found);
-  auto gone = expired_seqs{state_.rows(), in->row}.contains(x.seq);
-  if (!gone)
-    return gone.error();
-  if (*gone)
+  TRY(gone, expired_seqs{state_.rows(), in->row}.contains(x.seq));
+  if (gone)
     return refuse(errc::not_found);
   res_.chan_no = in->row.chan_no;
   res_.message_id = body->message_id;
   res_.seq = x.seq;
-  auto before
-    = state_.rows().find<edit_request_row>(res_.chan_no, x.seq, x.request_id);
-  if (!before)
-    return before.error();
-  return *before ? repeat_edit(x, **before) : edit(*in, x, *body);
+  TRY(before,
+      state_.rows().find<edit_request_row>(res_.chan_no, x.seq, x.request_id));
+  return before ? repeat_edit(x, *before) : edit(*in, x, *body);
 }
 
 result<void> revision_rules::repeat_edit(const command::message_edit& x,
@@ -182,50 +167,40 @@ result<void> revision_rules::edit(channel& in, const command::message_edit& x,
   if (const auto e = objection_to_user_change(in.row);
       by_user && e != errc::none)
     return refuse(e);
-  auto old = state_.rows().find<revision_row>(in.row.chan_no, x.seq);
-  if (!old)
-    return old.error();
-  auto version = *old ? (*old)->version : 0;
+  TRY(old, state_.rows().find<revision_row>(in.row.chan_no, x.seq));
+  auto version = old ? old->version : 0;
   if (version != x.expected_version)
     return refuse(errc::version_conflict);
   if (version >= UINT32_MAX - 1) // the last version is for a deletion
     return refuse(errc::too_large);
   using enum command::changer;
-  auto done = replace_mentions(state_, in, x.seq, body);
-  if (done)
-    done = file_holds{state_, head_}.replace_uses(in.row, x.seq, body);
-  if (done)
-    done = note_edit_of_pin(state_, head_.index, in.row.key, x.seq);
-  if (done)
-    done = edit_card(state_, in, {x.seq, version + 1, head_.time}, body);
-  if (done)
-    done = note_change_author(state_, in.row.key, x.seq,
-                              {by_user ? author : back_end});
-  if (!done)
-    return done;
+  TRY(replace_mentions(state_, in, x.seq, body));
+  TRY((file_holds{state_, head_}.replace_uses(in.row, x.seq, body)));
+  TRY(note_edit_of_pin(state_, head_.index, in.row.key, x.seq));
+  TRY(edit_card(state_, in, {x.seq, version + 1, head_.time}, body));
+  TRY(note_change_author(state_, in.row.key, x.seq,
+                         {by_user ? author : back_end}));
   res_.changed = version + 1;
   state_.rows().put(edit_request_row{in.row.chan_no, x.seq, x.request_id,
                                      x.payload_digest, res_.changed,
                                      head_.time});
   return quote_rules{state_, head_, res_}.revise(
     in,
-    {x.seq, *old ? (*old)->entry : x.entry, change_number_of(head_.index, 0),
-     false, res_.message_id, res_.changed, head_.time, x.message},
+    {x.seq, old ? old->entry : x.entry, change_number_of(head_.index, 0), false,
+     res_.message_id, res_.changed, head_.time, x.message},
     body, x.time);
 }
 
 result<void> revision_rules::on(const command::messages_delete& x) {
-  auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr)
     return refuse(errc::not_found);
-  if (const auto e = objection_to_user_change((*found)->row);
+  if (const auto e = objection_to_user_change(found->row);
       x.by_user && e != errc::none)
     return refuse(e);
-  res_.chan_no = (*found)->row.chan_no;
+  res_.chan_no = found->row.chan_no;
   for (std::size_t i = 0; i < x.messages.size(); ++i) {
-    auto done = delete_message(**found, x.messages[i], i);
+    auto done = delete_message(*found, x.messages[i], i);
     if (done && (res_.changed >> i & 1U) != 0)
       done = note_change_author(state_, x.channel, x.messages[i].seq,
                                 author_of_deletion(x, i));
@@ -243,27 +218,22 @@ result<void> revision_rules::delete_message(channel& in,
   if (x.seq <= in.row.removed_to || x.seq > in.head.last_seq
       || x.entry >= head_.index)
     return {};
-  auto old = state_.rows().find<revision_row>(in.row.chan_no, x.seq);
-  if (!old)
-    return old.error();
-  if (*old && (*old)->deleted)
-    return forget_sender(in, x, **std::move(old));
+  TRY(old, state_.rows().find<revision_row>(in.row.chan_no, x.seq));
+  if (old && old->deleted)
+    return forget_sender(in, x, *std::move(old));
   expired_seqs expired{state_.rows(), in.row};
-  auto gone = expired.contains(x.seq);
-  if (!gone || *gone)
-    return gone ? result<void>{} : gone.error();
-  if (auto done = expired.mark(x.seq, true); !done)
-    return done;
+  TRY(gone, expired.contains(x.seq));
+  if (gone)
+    return {};
+  TRY(expired.mark(x.seq, true));
   state_.channels().touch(in);
-  if (auto done = drop_rows_of({state_, head_, in, message_stage::deletion,
-                                x.seq, x.seq, std::span(&x.streamed, 1)});
-      !done)
-    return done;
+  TRY(drop_rows_of({state_, head_, in, message_stage::deletion, x.seq, x.seq,
+                    std::span(&x.streamed, 1)}));
   res_.changed |= 1U << item;
   return revise(in,
-                {x.seq, *old ? (*old)->entry : x.entry,
+                {x.seq, old ? old->entry : x.entry,
                  change_number_of(head_.index, item), true, x.message_id,
-                 *old ? (*old)->version + 1 : 1, head_.time,
+                 old ? old->version + 1 : 1, head_.time,
                  tombstone_record(in.row, x)},
                 x.time);
 }
@@ -272,8 +242,7 @@ result<void> revision_rules::delete_message(channel& in,
 result<void> revision_rules::import_deletion(channel& in,
                                              const command::append_message& x) {
   const auto seq = in.head.last_seq;
-  if (auto done = expired_seqs{state_.rows(), in.row}.mark(seq, true); !done)
-    return done;
+  TRY((expired_seqs{state_.rows(), in.row}.mark(seq, true)));
   const command::deleted_message gone{
     seq, x.message_id, head_.index, head_.time, std::string{x.from_uid}, {}};
   return revise(in,

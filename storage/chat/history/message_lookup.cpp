@@ -1,6 +1,7 @@
 #include "storage/chat/history/message_lookup.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/card_digests.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/chat/history/apply_retention.hpp"
@@ -41,16 +42,12 @@ result<void> add_candidates(const result<const position_block*>& block,
   for (; left > 0 && to.seqs.size() < candidates_max; --left, --to.rest) {
     if (!block || !wanted[(*block)->hint(left - 1)])
       continue;
-    auto gone = expired.contains(to.rest);
+    TRY(gone, expired.contains(to.rest));
     if (!gone)
-      return gone.error();
-    if (!*gone)
       to.seqs.push_back(to.rest);
   }
-  auto next = expired.last_kept(to.rest);
-  if (!next)
-    return next.error();
-  to.rest = *next;
+  TRY(next, expired.last_kept(to.rest));
+  to.rest = next;
   return {};
 }
 
@@ -72,13 +69,10 @@ result<std::vector<stream_state>> wanted_streams(const fetch_streams& what,
   const auto seq = i < what.seqs.size() ? what.seqs[i] : 0;
   if (!what.event_sender)
     return streams_of_message(in.rows(), of.chan_no, seq, number);
-  const auto name
-    = streams_name_for(in, of, {number, *what.event_sender, seq, true});
+  TRY(name, streams_name_for(in, of, {number, *what.event_sender, seq, true}));
   if (!name)
-    return name.error();
-  if (!*name)
     return std::vector<stream_state>{};
-  return streams_of(in.rows(), of.chan_no, **name);
+  return streams_of(in.rows(), of.chan_no, *name);
 }
 
 } // namespace
@@ -86,23 +80,19 @@ result<std::vector<stream_state>> wanted_streams(const fetch_streams& what,
 result<std::vector<std::vector<stream_state>>>
 view_of(const fetch_streams& what, state& of) {
   std::vector<std::vector<stream_state>> res;
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr) {
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr) {
     res.resize(what.client_msg_nos.size());
     return res;
   }
   std::size_t bytes = 0;
   std::size_t rows = 0;
   for (std::size_t i = 0; i < what.client_msg_nos.size(); ++i) {
-    auto all = wanted_streams(what, i, of, (*found)->row);
-    if (!all)
-      return all.error();
-    for (const auto& x : *all)
+    TRY(all, wanted_streams(what, i, of, found->row));
+    for (const auto& x : all)
       bytes += x.content_bytes();
-    rows += 1 + all->size();
-    res.push_back(*std::move(all));
+    rows += 1 + all.size();
+    res.push_back(std::move(all));
     if (bytes >= stream_bytes_enough || rows >= stream_rows_enough)
       break;
   }
@@ -110,20 +100,16 @@ view_of(const fetch_streams& what, state& of) {
 }
 
 result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of) {
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
     return std::vector<seq_span>(what.ids.size());
-  const auto& row = (*found)->row;
-  seq_span own{message_seq{row.moved_to} + 1, (*found)->head.last_seq};
+  const auto& row = found->row;
+  seq_span own{message_seq{row.moved_to} + 1, found->head.last_seq};
   std::vector<seq_span> res(what.ids.size(), own);
   for (std::size_t i = 0; row.moved_to != 0 && i < res.size(); ++i) {
-    auto seq = imported_seq(of.rows(), row.chan_no, what.ids[i]);
-    if (!seq)
-      return seq.error();
-    if (*seq != 0)
-      res[i] = {*seq, *seq};
+    TRY(seq, imported_seq(of.rows(), row.chan_no, what.ids[i]));
+    if (seq != 0)
+      res[i] = {seq, seq};
   }
   return res;
 }
@@ -132,25 +118,22 @@ result<number_candidates> view_of(const fetch_candidates& what,
                                   replica_store& of) {
   number_candidates res;
   const auto& key = what.channel;
-  auto found = of.channels().find(key.type, key.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(key.type, key.id));
+  if (found == nullptr)
     return res;
   hint_set wanted;
   for (const auto& x : what.client_msg_nos)
     wanted.set(number_hint(hash_of_number(key.type, key.id, x)));
-  res.rest = std::min(what.up_to, (*found)->head.last_seq);
+  res.rest = std::min(what.up_to, found->head.last_seq);
   auto enough = std::min(what.client_msg_nos.size(), candidates_max);
-  expired_seqs expired{of.rows(), (*found)->row};
+  expired_seqs expired{of.rows(), found->row};
   for (std::size_t blocks = 0;
        blocks < hint_blocks_max && res.rest > 0 && res.seqs.size() < enough;
        ++blocks) {
-    auto block = of.channels().block_of(**found, res.rest);
-    if (auto done = add_candidates(block, wanted, expired, res); !done)
-      return done.error();
+    auto block = of.channels().block_of(*found, res.rest);
+    TRY(add_candidates(block, wanted, expired, res));
   }
-  if (res.rest <= (*found)->row.hidden_to)
+  if (res.rest <= found->row.hidden_to)
     res.rest = 0;
   return res;
 }
@@ -158,24 +141,20 @@ result<number_candidates> view_of(const fetch_candidates& what,
 result<stream_owner> view_of(const fetch_stream_owner& what, replica_store& of,
                              message_lifetimes* lifetimes) {
   stream_owner res;
-  auto some = view_of(
-    fetch_candidates{what.channel, {what.client_msg_no}, what.up_to, {}}, of);
-  if (!some)
-    return some.error();
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(some,
+      view_of(
+        fetch_candidates{what.channel, {what.client_msg_no}, what.up_to, {}},
+        of));
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
     return res;
-  auto& in = **found;
+  auto& in = *found;
   res.may_be_removed = in.row.hidden_to != 0 || in.row.expired != 0;
   readable_seqs readable{of, in, lifetimes};
-  for (auto seq : some->seqs) {
+  for (auto seq : some.seqs) {
     auto same = may_have_number(of, in, seq, what.client_msg_no);
-    auto owns = same && *same ? readable.contains(seq) : same;
-    if (!owns)
-      return owns.error();
-    if (*owns) {
+    TRY(owns, same && *same ? readable.contains(seq) : same);
+    if (owns) {
       res.seq = seq;
       return res;
     }
@@ -183,41 +162,36 @@ result<stream_owner> view_of(const fetch_stream_owner& what, replica_store& of,
   }
   // If no message can be gone, an event is accepted with or without an owner.
   // So the rest of a long channel need not be searched.
-  res.rest = res.may_be_removed || readable.has_lifetimes() ? some->rest : 0;
+  res.rest = res.may_be_removed || readable.has_lifetimes() ? some.rest : 0;
   return res;
 }
 
 result<bool> view_of(const fetch_readable::message& what, state& of,
                      message_lifetimes* lifetimes) {
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || what.seq == 0 || what.seq > (*found)->head.last_seq)
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr || what.seq == 0 || what.seq > found->head.last_seq)
     return true;
-  auto revised = of.rows().revisions(
-    {.chan_no = (*found)->row.chan_no, .first = what.seq, .last = what.seq});
-  if (!revised || !revised->empty())
-    return revised ? result<bool>{false} : revised.error();
-  return readable_seqs{of, **found, lifetimes}.contains(what.seq);
+  TRY(revised,
+      of.rows().revisions(
+        {.chan_no = found->row.chan_no, .first = what.seq, .last = what.seq}));
+  if (!revised.empty())
+    return result<bool>{false};
+  return readable_seqs{of, *found, lifetimes}.contains(what.seq);
 }
 
 result<message_seq> view_of(const fetch_read_to& what, state& of,
                             message_lifetimes* lifetimes) {
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
     return message_seq{0};
-  return readable_seqs{of, **found, lifetimes}.before_unread(
-    std::min(what.last, (*found)->head.last_seq), what.unread,
+  return readable_seqs{of, *found, lifetimes}.before_unread(
+    std::min(what.last, found->head.last_seq), what.unread,
     sender_digest(what.uid));
 }
 
 result<std::string> view_of(const fetch_note& what, state& of) {
-  auto found = control_value(of.rows(), what.name);
-  if (!found)
-    return found.error();
-  return std::move(*found).value_or("");
+  TRY(found, control_value(of.rows(), what.name));
+  return std::move(found).value_or("");
 }
 
 result<retention_view> view_of(const fetch_retention& what, state& of) {

@@ -1,6 +1,7 @@
 #include "storage/chat/history/message_rows.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/chat/threads/quote_rules.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -69,10 +70,8 @@ row_range from_message(row_range x, message_seq seq) {
 }
 
 result<void> purge_by_key(keyed_tables& rows, const row_range& all) {
-  const auto first = rows.values(all, 1);
-  if (!first)
-    return first.error();
-  if (!first->empty())
+  TRY(first, rows.values(all, 1));
+  if (!first.empty())
     rows.drop_values(*all.of, all.start);
   return {};
 }
@@ -92,8 +91,7 @@ result<void> drop_by_key(const keyed::description& from,
       seqs.push_back(seq);
     return seq != number(x.last); // A poll can have 100,000 rows.
   };
-  if (auto done = rows.scan(from_message(all, x.first), add); !done)
-    return done;
+  TRY(rows.scan(from_message(all, x.first), add));
   for (const auto seq : seqs) {
     auto prefix = all.start;
     prefix.emplace_back(seq);
@@ -141,18 +139,15 @@ result<void> drop_rows_of(const leaving_messages& x) {
   static const auto& all = *new auto(tables_of_messages());
   for (const auto* of : all)
     if (is_due(*of, x))
-      if (auto done = drop_from_table(*of, x); !done)
-        return done;
+      TRY(drop_from_table(*of, x));
   return note_stale_quotes(x);
 }
 
 /// A deleted message is marked like an expired one.
 result<bool> has_message(state& in, const channel_key& channel,
                          message_seq seq) {
-  auto found = in.channels().find(channel.type, channel.id);
-  if (!found)
-    return found.error();
-  auto* of = *found;
+  TRY(found, in.channels().find(channel.type, channel.id));
+  auto* of = found;
   if (of == nullptr || seq <= of->row.hidden_to || seq > of->head.last_seq)
     return false;
   auto gone = expired_seqs{in.rows(), of->row}.contains(seq);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/feature_tables.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/state/state.hpp"
@@ -78,15 +79,13 @@ result<std::vector<Row>> rows_up_to(keyed_tables& in,
                                     const keyed::range_of<Row, Fixed>& range,
                                     message_seq last) {
   std::vector<Row> res;
-  auto done = in.scan(range, [&res, last](row_values& values) {
+  TRY(in.scan(range, [&res, last](row_values& values) {
     auto x = keyed::take_row<Row>(values);
     if (x.seq > last)
       return false;
     res.push_back(std::move(x));
     return true;
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 

@@ -1,5 +1,6 @@
 #include "storage/chat/history/readable_seqs.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/limits.hpp"
 #include "storage/state/formats/line_runs.hpp"
 
@@ -10,28 +11,22 @@ namespace jindou::storage {
 /// Returns `seq` if that message has not expired. Otherwise returns the number
 /// after a run of expired messages, which may have expired too.
 result<message_seq> readable_seqs::skip_expired(message_seq seq, bool upwards) {
-  auto marked = expired_.contains(seq);
-  if (!marked)
-    return marked.error();
-  if (*marked) {
+  TRY(marked, expired_.contains(seq));
+  if (marked) {
     auto kept = expired_.kept_to(seq);
     return kept ? expired_.nth_kept(*kept + (upwards ? 1 : 0)) : kept;
   }
   if (lifetimes_ == nullptr)
     return seq;
-  auto ended = lifetimes_->has_ended(in_, of_, seq);
-  if (!ended)
-    return ended.error();
-  return *ended ? lifetimes_->skip_ended(in_, of_, seq, upwards) : seq;
+  TRY(ended, lifetimes_->has_ended(in_, of_, seq));
+  return ended ? lifetimes_->skip_ended(in_, of_, seq, upwards) : seq;
 }
 
 result<bool> readable_seqs::contains(message_seq seq) {
   if (seq <= of_.row.hidden_to)
     return false;
-  auto next = skip_expired(seq, false);
-  if (!next)
-    return next.error();
-  return *next == seq;
+  TRY(next, skip_expired(seq, false));
+  return next == seq;
 }
 
 result<message_seq> readable_seqs::newest(message_seq after, message_seq seq) {
@@ -62,32 +57,24 @@ readable_seqs::count_by_lifetime(message_seq after, message_seq last,
   counted res{0, last};
   most = std::min<message_seq>(most, limits::history_rows_max);
   while (lifetimes_ != nullptr && res.count < most && res.rest > after) {
-    auto seq = newest(after, res.rest);
-    if (!seq)
-      return seq.error();
-    res = *seq > after ? counted{res.count + 1, *seq - 1}
-                       : counted{res.count, after};
+    TRY(seq, newest(after, res.rest));
+    res = seq > after ? counted{res.count + 1, seq - 1}
+                      : counted{res.count, after};
   }
   return res;
 }
 
 result<message_seq> readable_seqs::count(message_seq after, message_seq last) {
-  auto part = count_by_lifetime(after, last, last - after);
-  if (!part)
-    return part.error();
-  auto all = expired_.kept_to(part->rest);
-  auto before = all ? expired_.kept_to(after) : all;
-  if (!before)
-    return before;
-  return part->count + *all - *before;
+  TRY(part, count_by_lifetime(after, last, last - after));
+  auto all = expired_.kept_to(part.rest);
+  TRY(before, all ? expired_.kept_to(after) : all);
+  return part.count + *all - before;
 }
 
 result<message_seq> readable_seqs::before_newest(message_seq last,
                                                  message_seq n) {
-  auto part = count_by_lifetime(of_.row.hidden_to, last, n);
-  if (!part)
-    return part.error();
-  auto seq = expired_.last_kept(part->rest, n - part->count);
+  TRY(part, count_by_lifetime(of_.row.hidden_to, last, n));
+  auto seq = expired_.last_kept(part.rest, n - part.count);
   return seq ? newest(of_.row.hidden_to, *seq) : seq;
 }
 
@@ -126,10 +113,8 @@ result<message_seq> readable_seqs::before_unread(message_seq last,
     const auto missing = lines.count(*res, last);
     if (!missing || *missing == 0)
       return missing ? res : missing;
-    const auto next = lines.skip_back(*res);
-    if (!next)
-      return next;
-    last = *next;
+    TRY(next, lines.skip_back(*res));
+    last = next;
     res = before_newest(last, *missing);
   }
   return res;

@@ -1,6 +1,7 @@
 #include "storage/chat/history/retry_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
 #include "storage/chat/history/message_lookup.hpp"
@@ -15,39 +16,29 @@ namespace {
 result<bool> still_receives(const fetch_retries::message& x, state& in) {
   if (has_two_ends(x.channel) || is_command_channel(x.channel.id) || x.seq == 0)
     return true;
-  const auto found = in.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr
-      || ((*found)->row.flags & command::channel_flags::disband) != 0)
+  TRY(found, in.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr
+      || (found->row.flags & command::channel_flags::disband) != 0)
     return false;
-  const auto observer = find_observer(in, (*found)->row, x.uid);
-  if (!observer)
-    return observer.error();
-  if (const auto& row = *observer)
+  TRY(observer, find_observer(in, found->row, x.uid));
+  if (const auto& row = observer)
     return x.seq > row->after_seq;
-  if (auto reads = takes_part(in, x.channel, *found, x.uid); !reads || !*reads)
+  if (auto reads = takes_part(in, x.channel, found, x.uid); !reads || !*reads)
     return reads;
-  const auto joined = joined_after(in, x.channel, x.uid);
-  if (!joined)
-    return joined.error();
-  return x.seq > *joined;
+  TRY(joined, joined_after(in, x.channel, x.uid));
+  return x.seq > joined;
 }
 
 } // namespace
 
 result<retry_verdict> view_of(const fetch_retries::message& what, state& of,
                               message_lifetimes* lifetimes) {
-  const auto receives = still_receives(what, of);
+  TRY(receives, still_receives(what, of));
   if (!receives)
-    return receives.error();
-  if (!*receives)
     return retry_verdict::skip;
-  const auto same
-    = view_of(fetch_readable::message{what.channel, what.seq}, of, lifetimes);
-  if (!same)
-    return same.error();
-  return *same ? retry_verdict::as_sent : retry_verdict::changed;
+  TRY(same,
+      view_of(fetch_readable::message{what.channel, what.seq}, of, lifetimes));
+  return same ? retry_verdict::as_sent : retry_verdict::changed;
 }
 
 } // namespace jindou::storage

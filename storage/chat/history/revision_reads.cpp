@@ -1,5 +1,6 @@
 #include "storage/chat/history/revision_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/history/change_author_row.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 
@@ -18,11 +19,9 @@ constexpr std::size_t revision_page_bytes_enough = 1 << 20;
 /// Adds the revision of the `i`th message of a page of history.
 result<void> add_revision(state& in, const channel& of, std::size_t i,
                           read_rows& to) {
-  auto row = in.rows().find<revision_row>(of.row.chan_no, to.seqs[i]);
-  if (!row)
-    return row.error();
+  TRY(row, in.rows().find<revision_row>(of.row.chan_no, to.seqs[i]));
   to.positions[i] = 0;
-  auto x = *row ? message_of(**std::move(row)) : std::nullopt;
+  auto x = row ? message_of(*std::move(row)) : std::nullopt;
   if (x) {
     to.revised_bytes += x->record.size();
     to.revised.push_back(*std::move(x));
@@ -33,21 +32,17 @@ result<void> add_revision(state& in, const channel& of, std::size_t i,
 /// Returns the size of the message, or 0 if it is left out.
 result<std::size_t> add_change(state& in, const revision_key& key,
                                revision_page& to) {
-  auto of = in.channels().find(key.chan_no);
-  if (!of)
-    return of.error();
-  if (*of == nullptr)
+  TRY(of, in.channels().find(key.chan_no));
+  if (of == nullptr)
     return damaged("revision of an unknown channel");
-  if (key.seq <= (*of)->row.hidden_to && !key.deleted)
+  if (key.seq <= of->row.hidden_to && !key.deleted)
     return std::size_t{0};
-  auto row = in.rows().find<revision_row>(key.chan_no, key.seq);
-  if (!row)
-    return row.error();
-  auto x = *row ? message_of(**std::move(row)) : std::nullopt;
+  TRY(row, in.rows().find<revision_row>(key.chan_no, key.seq));
+  auto x = row ? message_of(*std::move(row)) : std::nullopt;
   if (!x)
     return std::size_t{0};
   x->body.chan_no = key.chan_no;
-  to.changes.push_back({key.change, (*of)->row.key, *std::move(x)});
+  to.changes.push_back({key.change, of->row.key, *std::move(x)});
   return to.changes.back().message.record.size();
 }
 
@@ -56,30 +51,24 @@ result<void> add_authors(state& in, revision_page& to) {
   if (in.mark().feature_level < ninth_feature_level)
     return {};
   for (auto& x : to.changes) {
-    const auto all
-      = in.rows().list(rows_with<change_author_row>(x.channel, x.message.seq));
-    if (!all)
-      return all.error();
-    x.by = keyed::author_of_change(x.message, *all);
+    TRY(all,
+        in.rows().list(rows_with<change_author_row>(x.channel, x.message.seq)));
+    x.by = keyed::author_of_change(x.message, all);
   }
   return {};
 }
 
 result<void> add_changes(state& of, revision_range range, revision_page& res) {
   auto wanted = range.limit++; // one more shows whether the page is the last
-  auto all = of.rows().revisions(range);
-  if (!all)
-    return all.error();
+  TRY(all, of.rows().revisions(range));
   std::size_t bytes = 0;
-  for (std::size_t i = 0; i < all->size(); ++i) {
+  for (std::size_t i = 0; i < all.size(); ++i) {
     if (i == wanted || bytes >= revision_page_bytes_enough) {
-      res.passed = (*all)[i - 1].change;
+      res.passed = all[i - 1].change;
       break;
     }
-    auto size = add_change(of, (*all)[i], res);
-    if (!size)
-      return size.error();
-    bytes += *size;
+    TRY(size, add_change(of, all[i], res));
+    bytes += size;
   }
   return {};
 }
@@ -87,16 +76,12 @@ result<void> add_changes(state& of, revision_range range, revision_page& res) {
 } // namespace
 
 result<byte_vector> facts_record(state& in, channel& of, message_seq seq) {
-  auto at = in.channels().locate(of, seq);
-  if (!at)
-    return at.error();
-  auto rec = in.channels().record_at(*at);
+  TRY(at, in.channels().locate(of, seq));
+  auto rec = in.channels().record_at(at);
   if (!rec || !rec->empty())
     return rec;
-  auto row = in.rows().find<revision_row>(of.row.chan_no, seq);
-  if (!row)
-    return row.error();
-  return *row ? std::move((*row)->record) : byte_vector{};
+  TRY(row, in.rows().find<revision_row>(of.row.chan_no, seq));
+  return row ? std::move(row->record) : byte_vector{};
 }
 
 result<std::optional<byte_vector>> current_record(state& in, channel& of,
@@ -104,20 +89,14 @@ result<std::optional<byte_vector>> current_record(state& in, channel& of,
   using maybe_record = std::optional<byte_vector>;
   if (seq <= of.row.hidden_to || seq < of.head.first_seq)
     return maybe_record{};
-  auto revised = in.rows().find<revision_row>(of.row.chan_no, seq);
-  if (!revised)
-    return revised.error();
-  if (auto& row = *revised)
+  TRY(revised, in.rows().find<revision_row>(of.row.chan_no, seq));
+  if (auto& row = revised)
     return maybe_record{std::move(row->record)};
-  const auto expired = expired_seqs{in.rows(), of.row}.contains(seq);
-  if (!expired)
-    return expired.error();
-  if (*expired)
+  TRY(expired, expired_seqs{in.rows(), of.row}.contains(seq));
+  if (expired)
     return maybe_record{};
-  auto rec = facts_record(in, of, seq);
-  if (!rec)
-    return rec.error();
-  return maybe_record{*std::move(rec)};
+  TRY(rec, facts_record(in, of, seq));
+  return maybe_record{std::move(rec)};
 }
 
 result<void> add_tombstones(state& in, const channel& of,
@@ -144,10 +123,8 @@ result<void> add_tombstones(state& in, const channel& of,
     range.first = std::max(range.first, seqs.front());
   else if (!seqs.empty() && seqs.size() == size)
     range.last = seqs.back();
-  auto all = in.rows().revisions(range);
-  if (!all)
-    return all.error();
-  for (const auto& key : *all)
+  TRY(all, in.rows().revisions(range));
+  for (const auto& key : all)
     seqs.push_back(key.seq);
   std::ranges::sort(seqs);
   if (auto extra = std::ssize(seqs) - static_cast<std::ptrdiff_t>(size);
@@ -164,17 +141,14 @@ result<void> add_revisions(state& in, const channel& of, read_rows& to) {
   for (std::size_t begin = 0, end = 0; begin < seqs.size(); begin = end) {
     for (++end; end < seqs.size() && seqs[end] == seqs[end - 1] + 1;)
       ++end;
-    auto all = in.rows().revisions(
-      {.chan_no = of.row.chan_no, .first = seqs[begin], .last = seqs[end - 1]});
-    if (!all)
-      return all.error();
-    for (const auto& key : *all) {
+    TRY(all, in.rows().revisions({.chan_no = of.row.chan_no,
+                                  .first = seqs[begin],
+                                  .last = seqs[end - 1]}));
+    for (const auto& key : all) {
       // The reader rejects such a page, so the rest need not be loaded.
       if (to.revised_bytes > limits::history_bytes_max)
         return {};
-      if (auto done = add_revision(in, of, begin + key.seq - seqs[begin], to);
-          !done)
-        return done;
+      TRY(add_revision(in, of, begin + key.seq - seqs[begin], to));
     }
   }
   return {};
@@ -182,17 +156,13 @@ result<void> add_revisions(state& in, const channel& of, read_rows& to) {
 
 result<message_seq> last_own_message(state& in, const channel& of,
                                      const search_own& x) {
-  auto all = in.rows().revisions({.chan_no = of.row.chan_no,
-                                  .first = std::max(x.first, x.found + 1),
-                                  .last = x.first + x.positions.size() - 1,
-                                  .descending = true});
-  if (!all)
-    return all.error();
-  for (const auto& key : *all) {
-    auto row = in.rows().find<revision_row>(key.chan_no, key.seq);
-    if (!row)
-      return row.error();
-    auto found = *row ? message_of(**std::move(row)) : std::nullopt;
+  TRY(all, in.rows().revisions({.chan_no = of.row.chan_no,
+                                .first = std::max(x.first, x.found + 1),
+                                .last = x.first + x.positions.size() - 1,
+                                .descending = true}));
+  for (const auto& key : all) {
+    TRY(row, in.rows().find<revision_row>(key.chan_no, key.seq));
+    auto found = row ? message_of(*std::move(row)) : std::nullopt;
     if (found && found->body.from_uid == x.request->range.own_of)
       return key.seq;
   }
@@ -206,12 +176,12 @@ result<revision_page> view_of(const fetch_revisions& what, state& of) {
                        .first = what.after + 1,
                        .limit = std::min(what.limit, revision_page_rows_max)};
   if (!what.channel.id.empty()) {
-    auto found = of.channels().find(what.channel.type, what.channel.id);
-    if (!found || *found == nullptr)
-      return found ? result<revision_page>{res} : found.error();
+    TRY(found, of.channels().find(what.channel.type, what.channel.id));
+    if (found == nullptr)
+      return result<revision_page>{res};
     range.by = revision_range::order::change_in_channel;
-    range.chan_no = (*found)->row.chan_no;
-    res.hidden_to = (*found)->row.hidden_to;
+    range.chan_no = found->row.chan_no;
+    res.hidden_to = found->row.hidden_to;
   }
   if (what.after >= res.latest || range.limit == 0)
     return res;

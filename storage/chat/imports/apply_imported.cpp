@@ -1,6 +1,7 @@
 #include "storage/chat/imports/apply_imported.hpp"
 
 #include "messages/basics/channel_flags.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/chat/files/file_holds.hpp"
 #include "storage/chat/groups/rules/apply_notes.hpp"
 #include "storage/chat/history/apply_retention.hpp"
@@ -25,12 +26,10 @@ result<void> drop_imported_id(state& in, const channel& of, message_seq seq,
                               message_id id) {
   if (seq > of.row.moved_to)
     return {};
-  auto named = imported_seq(in.rows(), of.row.chan_no, id);
-  if (!named)
-    return named.error();
+  TRY(named, imported_seq(in.rows(), of.row.chan_no, id));
   // Keep the mapping from id to sequence number if a later imported message has
   // reused the id.
-  if (*named == seq)
+  if (named == seq)
     in.rows().drop<moved_row>(of.row.chan_no, id);
   return {};
 }
@@ -39,10 +38,8 @@ result<void> drop_imported_id(state& in, const channel& of, message_seq seq,
 /// imported ids to sequence numbers. If the stored message or its page is
 /// corrupt, the id cannot be read. The mapping then stays, which is harmless.
 result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
-  auto rec = facts_record(in, of, seq);
-  if (!rec)
-    return rec.error();
-  auto x = command::decode_append(*rec);
+  TRY(rec, facts_record(in, of, seq));
+  auto x = command::decode_append(rec);
   return x ? drop_imported_id(in, of, seq, x->message_id) : result<void>{};
 }
 
@@ -51,8 +48,7 @@ result<void> link_imported(state& in, const record::head& head, channel& to,
                            const command::append_message& x) {
   const auto level = in.mark().feature_level;
   if (level >= tenth_feature_level && x.reply.parent_seq != 0)
-    if (auto joined = add_to_thread(in, to, x); !joined)
-      return joined;
+    TRY(add_to_thread(in, to, x));
   if (x.file_keys.empty() || level < sixth_feature_level)
     return {};
   return file_holds{in, head}.replace_uses(to.row, x.imported_seq, x);
@@ -67,12 +63,10 @@ result<void> link_imported(state& in, const record::head& head, channel& to,
 result<void> applying::move_in(const command::append_message& x) {
   if (x.channel_id.empty())
     return refuse(errc::invalid_argument);
-  auto found = find_or_make({x.channel_type, std::string{x.channel_id}});
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, find_or_make({x.channel_type, std::string{x.channel_id}}));
+  if (found == nullptr)
     return refuse(errc::unavailable);
-  auto& to = **found;
+  auto& to = *found;
   if (command::channel_flags::is_erasing(to.row.flags))
     return refuse(errc::group_erasing);
   if (is_kept_for_notes(state_, x.channel_type, x.channel_id, &to))
@@ -83,8 +77,7 @@ result<void> applying::move_in(const command::append_message& x) {
       || x.imported_seq != to.row.moved_to + 1)
     return refuse(errc::not_allowed);
   const auto keeps_all = state_.mark().feature_level >= tenth_feature_level;
-  if (auto noted = keeps_all ? note_kept_unread(state_, to, x) : done{}; !noted)
-    return noted;
+  TRY(keeps_all ? note_kept_unread(state_, to, x) : done{});
   store(to, x, hashes_of(x, &to));
   to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);
@@ -97,35 +90,27 @@ result<void> applying::move_in(const command::append_message& x) {
 /// Accepts the repeated import of a message, unless its id differs.
 result<void> applying::move_in_again(channel& to,
                                      const command::append_message& x) {
-  auto seq = imported_seq(state_.rows(), to.row.chan_no, x.message_id);
-  if (!seq)
-    return seq.error();
-  auto gone = x.imported_seq <= to.row.removed_to
-                ? result<bool>{true}
-                : expired_seqs{state_.rows(), to.row}.contains(x.imported_seq);
-  if (!gone)
-    return gone.error();
+  TRY(seq, imported_seq(state_.rows(), to.row.chan_no, x.message_id));
+  TRY(gone, x.imported_seq <= to.row.removed_to
+              ? result<bool>{true}
+              : expired_seqs{state_.rows(), to.row}.contains(x.imported_seq));
   // The id of a removed or expired message is no longer stored, so it cannot
   // be compared.
-  if (*seq != x.imported_seq && !*gone)
+  if (seq != x.imported_seq && !gone)
     return refuse(errc::not_allowed);
-  auto revised
-    = state_.rows().find<revision_row>(to.row.chan_no, x.imported_seq);
-  if (!revised)
-    return revised.error();
-  if (*revised)
+  TRY(revised,
+      state_.rows().find<revision_row>(to.row.chan_no, x.imported_seq));
+  if (revised)
     mark_deletion(state_, head_.index);
-  else if (*gone || x.imported_seq <= to.row.hidden_to)
+  else if (gone || x.imported_seq <= to.row.hidden_to)
     request_trim(state_.mark(), head_.index);
   repeats(to, x.imported_seq, x.message_id);
   return {};
 }
 
 result<void> import_rules::on(const command::import_extend& x) {
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  auto* to = *found;
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  auto* to = found;
   if (to == nullptr || x.first > message_seq{to->row.moved_to} + 1
       || x.last > to->head.last_seq)
     return refuse(errc::not_allowed);
@@ -145,8 +130,7 @@ result<void> drop_message_rows(table_tag<moved_row>,
     return drop_imported_id(x.in, x.of, x.first, x.id);
   const auto last = std::min<message_seq>(x.last, x.of.row.moved_to);
   for (auto seq = x.first; seq <= last; ++seq)
-    if (auto done = drop_imported_id(x.in, x.of, seq); !done)
-      return done;
+    TRY(drop_imported_id(x.in, x.of, seq));
   return {};
 }
 

@@ -1,6 +1,7 @@
 #include "storage/chat/imports/imported_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/imports/imported_reading_row.hpp"
 #include "messages/text/number_list.hpp"
 #include "storage/state/reads/table_reads.hpp"
@@ -27,11 +28,8 @@ result<message_seq> imported_read_to(state& in, const channel_row& of,
   if (of.moved_to <= above || in.mark().feature_level < tenth_feature_level)
     return message_seq{0};
   for (const auto name : {uid, std::string_view{}}) {
-    const auto found
-      = in.rows().find<keyed::imported_reading_row>(of.key, name);
-    if (!found)
-      return found.error();
-    if (const auto& row = *found)
+    TRY(found, in.rows().find<keyed::imported_reading_row>(of.key, name));
+    if (const auto& row = found)
       return message_seq{row->counts_as_read ? of.moved_to : 0};
   }
   return message_seq{0};
@@ -43,10 +41,8 @@ void request_search_for_reversed_chats(state& in) {
 }
 
 result<std::optional<reversed_chats>> next_reversed_chats(state& in) {
-  const auto stored = control_value(in.rows(), reversed_chats::position_name);
-  if (!stored)
-    return stored.error();
-  const auto position = stored->value_or("");
+  TRY(stored, control_value(in.rows(), reversed_chats::position_name));
+  const auto position = stored.value_or("");
   std::uint64_t number = 0;
   if (std::string_view text = position; !take_number(text, number))
     return std::optional<reversed_chats>{};
@@ -54,11 +50,9 @@ result<std::optional<reversed_chats>> next_reversed_chats(state& in) {
   const auto end = std::min<std::uint64_t>(number + fetch_repairs::rows_max,
                                            in.mark().next_chan);
   for (; number < end && res.chats.size() < res.chats_max; ++number) {
-    const auto found = in.channels().find(static_cast<chan_t>(number));
-    if (!found)
-      return found.error();
-    if (*found != nullptr && is_reversed_import(**found))
-      res.chats.push_back((*found)->row.key);
+    TRY(found, in.channels().find(static_cast<chan_t>(number)));
+    if (found != nullptr && is_reversed_import(*found))
+      res.chats.push_back(found->row.key);
   }
   if (number < in.mark().next_chan)
     res.next = std::to_string(number);

@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/chat/groups/rules/apply_joins.hpp"
 #include "storage/chat/groups/social_reads.hpp"
@@ -17,12 +18,10 @@ using keyed::join_request_row;
 
 result<errc> objection_to_inviter(state& in, const channel_key& group,
                                   const std::string& by) {
-  const auto facts = member_facts_of(in, group, by);
-  if (!facts)
-    return facts.error();
-  if ((facts->flags & command::channel_flags::notes) != 0)
+  TRY(facts, member_facts_of(in, group, by));
+  if ((facts.flags & command::channel_flags::notes) != 0)
     return errc::reserved_for_notes;
-  return may_invite(by, *facts);
+  return may_invite(by, facts);
 }
 
 errc objection_to_link(const invite_view& x, const std::string& uid,
@@ -39,14 +38,10 @@ result<void> drop_unused_ban_counts(state& in, const channel_key& group) {
   using keyed::invite_bans_row;
   if (in.mark().feature_level < eleventh_feature_level)
     return {};
-  const auto all = in.rows().list(rows_with<invite_bans_row>(group));
-  if (!all)
-    return all.error();
-  for (const auto& x : *all) {
-    const auto is_used = in.rows().has<invite_row>(group, x.secret);
+  TRY(all, in.rows().list(rows_with<invite_bans_row>(group)));
+  for (const auto& x : all) {
+    TRY(is_used, in.rows().has<invite_row>(group, x.secret));
     if (!is_used)
-      return is_used.error();
-    if (!*is_used)
       in.rows().drop<invite_bans_row>(group, x.secret);
   }
   return {};
@@ -56,12 +51,10 @@ result<void> drop_unused_ban_counts(state& in, const channel_key& group) {
 /// declined one goes too.
 result<void> make_room_for_request(state& in, const channel_key& group,
                                    std::uint64_t now) {
-  auto all = in.rows().list(rows_with<join_request_row>(group));
-  if (!all)
-    return all.error();
-  std::ranges::stable_sort(*all, {}, &join_request_row::time);
-  auto count = all->size();
-  for (const auto& x : *all)
+  TRY(all, in.rows().list(rows_with<join_request_row>(group)));
+  std::ranges::stable_sort(all, {}, &join_request_row::time);
+  auto count = all.size();
+  for (const auto& x : all)
     if (x.has_expired(now)
         || (x.declined
             && count >= join_request_row::declared.rows_per_owner_max)) {
@@ -77,35 +70,25 @@ result<void> make_room_for_request(state& in, const channel_key& group,
 
 result<void> drop_ended_links(state& in, const channel_key& group,
                               std::uint64_t now) {
-  const auto all = in.rows().list(rows_with<invite_row>(group));
-  if (!all)
-    return all.error();
-  for (const auto& x : *all) {
-    const auto is_live = is_live_link(in, x, now);
+  TRY(all, in.rows().list(rows_with<invite_row>(group)));
+  for (const auto& x : all) {
+    TRY(is_live, is_live_link(in, x, now));
     if (!is_live)
-      return is_live.error();
-    if (!*is_live)
       in.rows().drop<invite_row>(group, x.secret);
   }
   return {};
 }
 
 result<void> join_rules::on(const command::invite_put& x) {
-  if (const auto e = objection_to_inviter(state_, x.channel, x.by);
-      !e || *e != errc::none)
-    return e ? refuse(*e) : e.error();
-  if (auto done = drop_ended_links(state_, x.channel, head_.time); !done)
-    return done;
-  if (auto done = drop_unused_ban_counts(state_, x.channel); !done)
-    return done;
+  REFUSE_IF(objection_to_inviter(state_, x.channel, x.by));
+  TRY(drop_ended_links(state_, x.channel, head_.time));
+  TRY(drop_unused_ban_counts(state_, x.channel));
   return table_rules{state_, head_, res_}.on(keyed::put_row(invite_row{
     x.channel, x.secret, x.by, x.tenant, x.expires_at, x.needs_approval}));
 }
 
 result<void> join_rules::on(const command::invite_drop& x) {
-  if (const auto e = objection_to_inviter(state_, x.channel, x.by);
-      !e || *e != errc::none)
-    return e ? refuse(*e) : e.error();
+  REFUSE_IF(objection_to_inviter(state_, x.channel, x.by));
   auto& rows = state_.rows();
   const auto exists = rows.has<invite_row>(x.channel, x.secret);
   auto requests = rows.list(rows_with<join_request_row>(x.channel));
@@ -125,11 +108,9 @@ result<void> join_rules::on(const command::invite_drop& x) {
 }
 
 result<void> join_rules::on(const command::invite_join& x) {
-  const auto now = view_of(fetch_invites{x.channel, x.uid, head_.time}, state_);
-  if (!now)
-    return now.error();
-  if (const auto e = objection_to_link(*now, x.uid, x.secret, false);
-      e != errc::none || now->facts.subscribed)
+  TRY(now, view_of(fetch_invites{x.channel, x.uid, head_.time}, state_));
+  if (const auto e = objection_to_link(now, x.uid, x.secret, false);
+      e != errc::none || now.facts.subscribed)
     return refuse(e);
   return admit(x.channel, x.uid, x.uid);
 }
@@ -137,11 +118,9 @@ result<void> join_rules::on(const command::invite_join& x) {
 // -- requests -----------------------------------------------------------------
 
 result<void> join_rules::on(const command::join_request_put& x) {
-  const auto now = view_of(fetch_invites{x.channel, x.uid, head_.time}, state_);
-  if (!now)
-    return now.error();
-  if (const auto e = objection_to_link(*now, x.uid, x.secret, true);
-      e != errc::none || now->facts.subscribed || !now->requests.empty())
+  TRY(now, view_of(fetch_invites{x.channel, x.uid, head_.time}, state_));
+  if (const auto e = objection_to_link(now, x.uid, x.secret, true);
+      e != errc::none || now.facts.subscribed || !now.requests.empty())
     return refuse(e);
   auto done = make_room_for_request(state_, x.channel, head_.time);
   if (done)
@@ -157,23 +136,18 @@ result<void> join_rules::on(const command::join_request_put& x) {
 }
 
 result<void> join_rules::on(const command::join_request_end& x) {
-  if (const auto e = objection_to_inviter(state_, x.channel, x.by);
-      !e || *e != errc::none)
-    return e ? refuse(*e) : e.error();
+  REFUSE_IF(objection_to_inviter(state_, x.channel, x.by));
   if (x.uid.empty())
     return refuse(errc::not_found);
-  auto now = view_of(fetch_invites{x.channel, x.uid, head_.time}, state_);
-  if (!now)
-    return now.error();
+  TRY(now, view_of(fetch_invites{x.channel, x.uid, head_.time}, state_));
   // The answer can be a retry.
-  const auto is_done = x.approved ? now->facts.subscribed : now->is_barred;
-  if (now->requests.empty())
+  const auto is_done = x.approved ? now.facts.subscribed : now.is_barred;
+  if (now.requests.empty())
     return refuse(is_done ? errc::none : errc::not_found);
-  if (const auto e = may_enter(now->facts, now->is_barred);
+  if (const auto e = may_enter(now.facts, now.is_barred);
       x.approved && e != errc::none)
     return refuse(e);
-  if (auto done = notify_administrators(x.channel); !done)
-    return done;
+  TRY(notify_administrators(x.channel));
   if (x.approved)
     return admit(x.channel, x.uid, x.by);
   state_.rows().put(join_request_row{x.channel, x.uid, {}, head_.time, true});
@@ -184,10 +158,8 @@ result<void> join_rules::on(const command::join_request_end& x) {
 
 /// The other members get no notice, because it would make each of them call.
 result<void> join_rules::notify_administrators(const channel_key& of) {
-  const auto roles = state_.rows().list(rows_with<keyed::role_row>(of));
-  if (!roles)
-    return roles.error();
-  for (const auto& x : *roles)
+  TRY(roles, state_.rows().list(rows_with<keyed::role_row>(of)));
+  for (const auto& x : roles)
     marks_.observer(chat_change::kind::profile, of, x.uid);
   return {};
 }

@@ -1,5 +1,6 @@
 #include "storage/chat/invites/invite_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/chat/groups/sanction_reads.hpp"
 #include "storage/chat/groups/social_reads.hpp"
 
@@ -12,14 +13,10 @@ namespace {
 using keyed::join_request_row;
 
 result<void> add_links(state& in, const fetch_invites& what, invite_view& to) {
-  auto all = in.rows().list(rows_with<keyed::invite_row>(what.channel));
-  if (!all)
-    return all.error();
-  for (auto& x : *all) {
-    const auto works = is_live_link(in, x, what.now);
-    if (!works)
-      return works.error();
-    if (*works)
+  TRY(all, in.rows().list(rows_with<keyed::invite_row>(what.channel)));
+  for (auto& x : all) {
+    TRY(works, is_live_link(in, x, what.now));
+    if (works)
       to.links.push_back(std::move(x));
   }
   return {};
@@ -30,29 +27,21 @@ result<void> add_links(state& in, const fetch_invites& what, invite_view& to) {
 result<void> add_waiting_requests(state& in, const fetch_invites& what,
                                   invite_view& to) {
   const auto& group = what.channel;
-  auto all = in.rows().list(rows_with<join_request_row>(group));
-  if (!all)
-    return all.error();
-  std::erase_if(*all, [&what](const join_request_row& x) {
+  TRY(all, in.rows().list(rows_with<join_request_row>(group)));
+  std::erase_if(all, [&what](const join_request_row& x) {
     return x.declined || x.has_expired(what.now);
   });
-  if (all->empty())
+  if (all.empty())
     return {};
-  const auto found = in.channels().find(group.type, group.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, in.channels().find(group.type, group.id));
+  if (found == nullptr)
     return {};
-  const auto chan_no = (*found)->row.chan_no;
-  for (auto& x : *all) {
-    const auto is_member
-      = in.rows().has<member_row>(chan_no, command::list::subscriber, x.uid);
-    if (!is_member)
-      return is_member.error();
-    const auto sanctions = sanctions_among(in, group, {&x.uid, 1});
-    if (!sanctions)
-      return sanctions.error();
-    if (!*is_member && sanctions->empty())
+  const auto chan_no = found->row.chan_no;
+  for (auto& x : all) {
+    TRY(is_member,
+        in.rows().has<member_row>(chan_no, command::list::subscriber, x.uid));
+    TRY(sanctions, sanctions_among(in, group, {&x.uid, 1}));
+    if (!is_member && sanctions.empty())
       to.requests.push_back(std::move(x));
   }
   return {};
@@ -79,31 +68,24 @@ result<bool> is_live_link(state& in, const keyed::invite_row& x,
                           std::uint64_t now) {
   if (x.expires_at <= now)
     return false;
-  const auto maker = member_facts_of(in, x.channel, x.maker);
-  if (!maker)
-    return maker.error();
+  TRY(maker, member_facts_of(in, x.channel, x.maker));
   if (in.mark().feature_level >= eleventh_feature_level
-      && (maker->is_disbanded()
-          || (maker->user_group && maker->member_count == 0)))
+      && (maker.is_disbanded()
+          || (maker.user_group && maker.member_count == 0)))
     return false;
   return x.maker.empty()
-         || (maker->role != keyed::member_role::member
-             && maker->has(keyed::group_rule::admins_change_members));
+         || (maker.role != keyed::member_role::member
+             && maker.has(keyed::group_rule::admins_change_members));
 }
 
 result<invite_view> view_of(const fetch_invites& what, state& of) {
-  const auto facts = member_facts_of(of, what.channel, what.uid);
-  if (!facts)
-    return facts.error();
-  invite_view res{*facts};
+  TRY(facts, member_facts_of(of, what.channel, what.uid));
+  invite_view res{facts};
   if (of.mark().feature_level < tenth_feature_level)
     return res;
-  auto done = add_links(of, what, res);
-  if (done)
-    done = what.uid.empty() ? add_waiting_requests(of, what, res)
-                            : add_applicant(of, what, res);
-  if (!done)
-    return done.error();
+  TRY(add_links(of, what, res));
+  TRY(what.uid.empty() ? add_waiting_requests(of, what, res)
+                       : add_applicant(of, what, res));
   return res;
 }
 

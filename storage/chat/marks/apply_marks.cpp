@@ -1,5 +1,6 @@
 #include "storage/chat/marks/apply_marks.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/marks/receipt_tables.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/chat/history/apply_retention.hpp"
@@ -12,11 +13,9 @@ namespace jindou::storage {
 
 result<void> mark_rules::on(const command::marks_put& x) {
   for (const auto& one : x.receipts)
-    if (auto done = raise(one); !done)
-      return done;
+    TRY(raise(one));
   for (const auto& one : x.conversations)
-    if (auto done = raise(one); !done)
-      return done;
+    TRY(raise(one));
   trim_if_due();
   return {};
 }
@@ -31,40 +30,35 @@ void mark_rules::trim_if_due() {
 }
 
 result<void> mark_rules::raise(const command::receipt_mark& x) {
-  auto found = x.chan_no != 0 && x.chan_no < state_.mark().next_chan
-                 ? state_.channels().find(x.chan_no)
-                 : nullptr;
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
-  const auto& key = (*found)->row.key;
-  auto readable = takes_part(state_, key, *found, x.uid);
-  if (!readable || !*readable)
-    return readable ? result<void>{} : readable.error();
-  auto old = receipt_of(state_, key, x.uid);
-  if (!old)
-    return old.error();
-  const auto last = last_markable(**found);
-  auto now = *old;
+  TRY(found, x.chan_no != 0 && x.chan_no < state_.mark().next_chan
+               ? state_.channels().find(x.chan_no)
+               : nullptr);
+  if (found == nullptr)
+    return {};
+  const auto& key = found->row.key;
+  TRY(readable, takes_part(state_, key, found, x.uid));
+  if (!readable)
+    return {};
+  TRY(old, receipt_of(state_, key, x.uid));
+  const auto last = last_markable(*found);
+  auto now = old;
   now.read_seq
-    = std::max(old->read_seq, std::min<message_seq>(x.read_seq, last));
-  now.delivered_seq = std::max({old->delivered_seq, now.read_seq,
+    = std::max(old.read_seq, std::min<message_seq>(x.read_seq, last));
+  now.delivered_seq = std::max({old.delivered_seq, now.read_seq,
                                 std::min<message_seq>(x.delivered_seq, last)});
-  if (now == *old)
+  if (now == old)
     return {};
   state_.rows().put(
     keyed::receipt_row{key, x.uid, now.read_seq, now.delivered_seq});
   ++res_.changed;
-  marks_.receipt(key, {std::move(now), old->read_seq, old->delivered_seq});
+  marks_.receipt(key, {std::move(now), old.read_seq, old.delivered_seq});
   return {};
 }
 
 result<void> mark_rules::raise(const command::conversation_mark& x) {
   if (x.uid.empty() || x.channel.id.empty())
     return {};
-  auto found = state_.rows().find<conversation_row>(x.uid, x.channel);
-  if (!found)
-    return found.error();
-  auto& row = *found;
+  TRY(row, state_.rows().find<conversation_row>(x.uid, x.channel));
   if (!row && x.opens)
     row = {.uid = x.uid, .channel = x.channel, .created = head_.time};
   if (!row || x.read_seq <= row->read_to)

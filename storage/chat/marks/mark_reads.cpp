@@ -1,6 +1,7 @@
 #include "storage/chat/marks/mark_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/join_row.hpp"
 #include "messages/chat/groups/tables/observer_row.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
@@ -42,11 +43,9 @@ result<std::set<std::string>> readers_of(state& in, const channel_key& key,
     res.emplace(visitor);
   if (found == nullptr)
     return res;
-  auto all
-    = uids_on_list(in.rows(), found->row.chan_no, command::list::subscriber);
-  if (!all)
-    return all.error();
-  res.insert(all->begin(), all->end());
+  TRY(all,
+      uids_on_list(in.rows(), found->row.chan_no, command::list::subscriber));
+  res.insert(all.begin(), all.end());
   return res;
 }
 
@@ -54,15 +53,11 @@ result<std::set<std::string>> readers_of(state& in, const channel_key& key,
 /// position that covers only such messages becomes 0. A former observer looks
 /// like a user who has joined at the promotion.
 result<receipt> since_join(state& in, const channel_key& key, receipt x) {
-  const auto joined = joined_after(in, key, x.uid);
-  if (!joined)
-    return joined.error();
-  x.joined_after = *joined;
+  TRY(joined, joined_after(in, key, x.uid));
+  x.joined_after = joined;
   if (in.mark().feature_level >= eighth_feature_level && !has_two_ends(key)) {
-    const auto promotion = in.rows().find<keyed::promotion_row>(key, x.uid);
-    if (!promotion)
-      return promotion.error();
-    if (const auto& row = *promotion)
+    TRY(promotion, in.rows().find<keyed::promotion_row>(key, x.uid));
+    if (const auto& row = promotion)
       x.joined_after = std::max(x.joined_after, row->after_seq);
   }
   for (auto* seq : {&x.read_seq, &x.delivered_seq})
@@ -89,11 +84,9 @@ public:
       const auto [known, is_new] = senders_.try_emplace(seq);
       if (is_new)
         known->second = in_.channels().recent_sender(of_, seq);
-      auto rec = is_new && known->second.empty() ? facts_record(in_, of_, seq)
-                                                 : byte_vector{};
-      if (!rec)
-        return rec.error();
-      if (const auto x = command::decode_append(*rec))
+      TRY(rec, is_new && known->second.empty() ? facts_record(in_, of_, seq)
+                                               : byte_vector{});
+      if (const auto x = command::decode_append(rec))
         known->second = x->from_uid;
       to.insert(known->second);
     }
@@ -106,14 +99,10 @@ private:
 
   result<void> add_writers_since(message_seq after, std::set<std::string>& to) {
     if (last_sent_.empty()) {
-      auto all = readers_of(in_, of_.row.key, &of_);
-      if (!all)
-        return all.error();
-      for (const auto& uid : *all) {
-        auto last = in_.channels().last_of(of_, uid);
-        if (!last)
-          return last.error();
-        last_sent_.emplace_back(uid, last->seq);
+      TRY(all, readers_of(in_, of_.row.key, &of_));
+      for (const auto& uid : all) {
+        TRY(last, in_.channels().last_of(of_, uid));
+        last_sent_.emplace_back(uid, last.seq);
       }
     }
     for (const auto& [uid, seq] : last_sent_)
@@ -134,21 +123,16 @@ receipts_by_sender(const fetch_receipt_senders& what, state& in, channel& of) {
   std::map<std::string, std::vector<receipt>> res;
   sender_finder finder{in, of};
   for (const auto& x : what.raised) {
-    const auto now = what.since_join ? since_join(in, what.channel, x.now)
-                                     : result<receipt>{x.now};
-    if (!now)
-      return now.error();
+    TRY(now, what.since_join ? since_join(in, what.channel, x.now)
+                             : result<receipt>{x.now});
     std::set<std::string> senders;
-    auto done = finder.add(std::max(x.read_before, now->joined_after),
-                           now->read_seq, senders);
-    if (done)
-      done = finder.add(std::max(x.delivered_before, now->joined_after),
-                        now->delivered_seq, senders);
-    if (!done)
-      return done.error();
+    TRY(finder.add(std::max(x.read_before, now.joined_after), now.read_seq,
+                   senders));
+    TRY(finder.add(std::max(x.delivered_before, now.joined_after),
+                   now.delivered_seq, senders));
     senders.erase(x.now.uid);
     for (const auto& uid : senders)
-      res[uid].push_back(*now);
+      res[uid].push_back(now);
   }
   return res;
 }
@@ -159,19 +143,17 @@ result<bool> is_reader(state& in, const channel_key& key, const channel* found,
                        const std::string& uid) {
   if (found == nullptr || !needs_reader_facts(key, uid))
     return may_read(key, uid);
-  const auto place = place_of_reader(in, found->row, uid);
-  return place ? result<bool>{may_read(key, uid, *place)} : place.error();
+  TRY(place, place_of_reader(in, found->row, uid));
+  return result<bool>{may_read(key, uid, place)};
 }
 
 result<bool> takes_part(state& in, const channel_key& key, const channel* found,
                         const std::string& uid) {
   if (found == nullptr || !needs_reader_facts(key, uid))
     return may_read(key, uid);
-  const auto row = in.rows().find<member_row>(found->row.chan_no,
-                                              command::list::subscriber, uid);
-  if (!row)
-    return row.error();
-  return may_read(key, uid, {.subscribed = row->has_value()});
+  TRY(row, in.rows().find<member_row>(found->row.chan_no,
+                                      command::list::subscriber, uid));
+  return may_read(key, uid, {.subscribed = row.has_value()});
 }
 
 result<message_seq> joined_after(state& in, const channel_key& key,
@@ -179,10 +161,7 @@ result<message_seq> joined_after(state& in, const channel_key& key,
   if (in.mark().feature_level < third_feature_level
       || !needs_reader_facts(key, uid))
     return message_seq{0};
-  const auto row = in.rows().find<keyed::join_row>(key, uid);
-  if (!row)
-    return row.error();
-  const auto& x = *row;
+  TRY(x, in.rows().find<keyed::join_row>(key, uid));
   return x ? x->after_seq : 0;
 }
 
@@ -192,10 +171,7 @@ message_seq last_markable(const channel& x) {
 
 result<receipt> receipt_of(state& in, const channel_key& channel,
                            const std::string& uid) {
-  auto row = in.rows().find<keyed::receipt_row>(channel, uid);
-  if (!row)
-    return row.error();
-  const auto& x = *row;
+  TRY(x, in.rows().find<keyed::receipt_row>(channel, uid));
   return x ? receipt{uid, x->read_seq, x->delivered_seq} : receipt{uid};
 }
 
@@ -203,66 +179,46 @@ result<mark_facts> mark_facts_of(state& in, const chat_of_user& what,
                                  std::uint32_t members_max,
                                  std::optional<message_seq> read_to) {
   const auto& key = what.channel;
-  auto found = in.channels().find(key.type, key.id);
-  if (!found)
-    return found.error();
-  auto readable = is_reader(in, key, *found, what.uid);
-  if (!readable)
-    return readable.error();
-  if (!*readable || *found == nullptr)
-    return mark_facts{*readable};
-  const auto& of = **found;
-  auto denied = read_to ? false
-                        : in.rows().has<member_row>(
-                            of.row.chan_no, command::list::deny, what.uid);
-  if (!denied)
-    return denied.error();
-  mark_facts res{true, of.row.chan_no, last_markable(of), read_to, *denied};
-  const auto observes = is_observer(in, of.row, what.uid);
-  if (!observes)
-    return observes.error();
-  if (*observes || !has_receipts(key, &of, members_max))
+  TRY(found, in.channels().find(key.type, key.id));
+  TRY(readable, is_reader(in, key, found, what.uid));
+  if (!readable || found == nullptr)
+    return mark_facts{readable};
+  const auto& of = *found;
+  TRY(denied, read_to ? false
+                      : in.rows().has<member_row>(
+                          of.row.chan_no, command::list::deny, what.uid));
+  mark_facts res{true, of.row.chan_no, last_markable(of), read_to, denied};
+  TRY(observes, is_observer(in, of.row, what.uid));
+  if (observes || !has_receipts(key, &of, members_max))
     return res;
-  auto stored = receipt_of(in, key, what.uid);
-  if (!stored)
-    return stored.error();
-  res.stored = *std::move(stored);
+  TRY(stored, receipt_of(in, key, what.uid));
+  res.stored = std::move(stored);
   return res;
 }
 
 result<std::optional<fully_read>> fully_read_of(state& in,
                                                 const conversation_row& x) {
-  const auto chat
-    = attended_chat_of(in, x.uid, {x.channel, x.read_to, x.deleted_at},
-                       attention_depth::is_unread);
-  if (!chat)
-    return chat.error();
+  TRY(chat, attended_chat_of(in, x.uid, {x.channel, x.read_to, x.deleted_at},
+                             attention_depth::is_unread));
   std::optional<fully_read> res;
-  if (const auto now = chat->now(); chat->facts.may_read && now.unread == 0)
+  if (const auto now = chat.now(); chat.facts.may_read && now.unread == 0)
     res = {now.read_to, x.deleted_at};
   return res;
 }
 
 result<bool> has_new_receipts(state& in, const channel_key& channel,
                               std::uint64_t after) {
-  auto row = in.rows().find<keyed::receipt_change_row>(channel);
-  if (!row)
-    return row.error();
-  const auto& last = *row;
+  TRY(last, in.rows().find<keyed::receipt_change_row>(channel));
   return last && last->position > after;
 }
 
 result<receipt_list> view_of(const fetch_receipts& what, state& of) {
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (!has_receipts(what.channel, *found, what.members_max))
-    return receipt_list{{}, subscriber_count(*found), true};
-  auto members = readers_of(of, what.channel, *found);
-  if (!members)
-    return members.error();
-  receipt_list res{{}, members->size()};
-  for (const auto& uid : *members) {
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (!has_receipts(what.channel, found, what.members_max))
+    return receipt_list{{}, subscriber_count(found), true};
+  TRY(members, readers_of(of, what.channel, found));
+  receipt_list res{{}, members.size()};
+  for (const auto& uid : members) {
     auto one = receipt_of(of, what.channel, uid);
     if (one && what.since_join)
       one = since_join(of, what.channel, *std::move(one));
@@ -276,26 +232,18 @@ result<receipt_list> view_of(const fetch_receipts& what, state& of) {
 result<std::vector<sender_receipts>> view_of(const fetch_receipt_senders& what,
                                              state& of) {
   std::vector<sender_receipts> res;
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
     return res;
   if (what.hides_members && !has_two_ends(what.channel)) {
-    auto shown = of.rows().has<keyed::user_group_row>(what.channel);
+    TRY(shown, of.rows().has<keyed::user_group_row>(what.channel));
     if (!shown)
-      return shown.error();
-    if (!*shown)
       return res;
   }
-  auto all = receipts_by_sender(what, of, **found);
-  if (!all)
-    return all.error();
-  for (auto& [sender, receipts] : *all) {
-    auto readable = is_reader(of, what.channel, *found, sender);
-    if (!readable)
-      return readable.error();
-    if (*readable)
+  TRY(all, receipts_by_sender(what, of, *found));
+  for (auto& [sender, receipts] : all) {
+    TRY(readable, is_reader(of, what.channel, found, sender));
+    if (readable)
       res.push_back({sender, std::move(receipts)});
   }
   return res;

@@ -1,5 +1,6 @@
 #include "storage/chat/marks/marked_chats.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/privacy_tables.hpp"
 #include "storage/chat/marks/mark_reads.hpp"
 
@@ -14,13 +15,11 @@ namespace {
 template <class T>
 jindou::result<T> read_marked_chat(served_replicas& all, const std::string& uid,
                                    const channel_key& channel, auto read) {
-  const auto row = all.read(data_owner::user(uid), [&](state& of) {
+  TRY(row, all.read(data_owner::user(uid), [&](state& of) {
     return of.rows().find<conversation_row>(uid, channel);
-  });
-  if (!row)
-    return row.error();
+  }));
   return all.read(data_owner::channel(channel),
-                  [&](state& of) -> result<T> { return read(of, *row); });
+                  [&](state& of) -> result<T> { return read(of, row); });
 }
 
 jindou::result<bool> hides_read_marks(served_replicas& all,
@@ -28,10 +27,8 @@ jindou::result<bool> hides_read_marks(served_replicas& all,
   return all.read(data_owner::user(uid), [&](state& of) -> result<bool> {
     if (of.mark().feature_level < fourth_feature_level)
       return false;
-    const auto row = of.rows().find<keyed::privacy_row>(uid);
-    if (!row)
-      return row.error();
-    return row->value_or(keyed::privacy_row{}).hide_read_marks;
+    TRY(row, of.rows().find<keyed::privacy_row>(uid));
+    return row.value_or(keyed::privacy_row{}).hide_read_marks;
   });
 }
 

@@ -1,5 +1,6 @@
 #include "storage/chat/pins/apply_pins.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/chat/groups/rules/channel_status.hpp"
 #include "storage/chat/history/message_rows.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -24,10 +25,8 @@ void raise_pin_version(state& in, raft::log_index index,
 
 /// Ascending by their messages.
 result<std::vector<pin_row>> pins_of(state& in, const channel_key& channel) {
-  const auto now = pin_state_of(in, channel);
-  if (!now)
-    return now.error();
-  if (now->version == 0)
+  TRY(now, pin_state_of(in, channel));
+  if (now.version == 0)
     return std::vector<pin_row>{};
   return in.rows().list(rows_with<pin_row>(channel));
 }
@@ -37,63 +36,51 @@ result<std::vector<pin_row>> pins_of(state& in, const channel_key& channel) {
 result<void> pin_rules::on(const command::pin_put& x) {
   if (x.uid.empty())
     return change(x);
-  const auto why = check_not_frozen(state_, x.channel);
-  if (!why)
-    return why.error();
-  return *why == errc::none ? change(x) : refuse(*why);
+  TRY(why, check_not_frozen(state_, x.channel));
+  return why == errc::none ? change(x) : refuse(why);
 }
 
 result<void> pin_rules::change(const command::pin_put& x) {
-  auto now = pin_state_of(state_, x.channel);
-  if (!now)
-    return now.error();
-  const auto old = state_.rows().find<pin_row>(x.channel, x.seq);
-  if (!old)
-    return old.error();
-  const auto is_pinned = old->has_value();
+  TRY(now, pin_state_of(state_, x.channel));
+  TRY(old, state_.rows().find<pin_row>(x.channel, x.seq));
+  const auto is_pinned = old.has_value();
   const auto takes_over = is_pinned && x.pinned
                           && is_protected(x.channel, x.uid)
-                          && !(*old)->uid.empty();
+                          && !old->uid.empty();
   if (is_pinned == x.pinned && !takes_over) {
     res_.duplicate = true;
     return {};
   }
-  if (!x.pinned && !may_remove(x, **old))
+  if (!x.pinned && !may_remove(x, *old))
     return refuse(errc::vetoed);
   if (!x.pinned)
     state_.rows().drop<pin_row>(x.channel, x.seq);
   else if (takes_over)
     store(x);
-  else if (const auto why = add(x); !why || *why != errc::none)
-    return why ? refuse(*why) : why.error();
+  else
+    REFUSE_IF(add(x));
   res_.changed = 1;
-  raise_pin_version(state_, head_.index, *std::move(now));
+  raise_pin_version(state_, head_.index, std::move(now));
   return {};
 }
 
 /// Returns why the pin is rejected. A deleted message is marked like an expired
 /// one.
 result<errc> pin_rules::add(const command::pin_put& x) {
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  auto* in = *found;
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  auto* in = found;
   if (in == nullptr || x.seq <= in->row.hidden_to || x.seq > in->head.last_seq)
     return errc::not_found;
   if ((in->row.flags & command::channel_flags::disband) != 0)
     return errc::disbanded;
-  const auto gone = expired_seqs{state_.rows(), in->row}.contains(x.seq);
-  if (!gone)
-    return gone.error();
-  if (*gone)
+  TRY(gone, expired_seqs{state_.rows(), in->row}.contains(x.seq));
+  if (gone)
     return errc::not_found;
-  const auto all = pins_of(state_, x.channel);
-  if (!all)
-    return all.error();
-  if (all->size() >= pin_row::per_channel_max) {
+  TRY(all, pins_of(state_, x.channel));
+  if (all.size() >= pin_row::per_channel_max) {
     const auto oldest = std::ranges::find_if(
-      *all, [&](const pin_row& one) { return may_remove(x, one); });
-    if (oldest == all->end() || oldest->seq > x.hidden_to)
+      all, [&](const pin_row& one) { return may_remove(x, one); });
+    if (oldest == all.end() || oldest->seq > x.hidden_to)
       return errc::too_large;
     state_.rows().drop<pin_row>(x.channel, oldest->seq);
   }
@@ -120,28 +107,22 @@ result<keyed::pin_state_row> pin_state_of(state& in,
                                           const channel_key& channel) {
   if (in.mark().feature_level < sixth_feature_level)
     return keyed::pin_state_row{channel};
-  auto found = in.rows().find<keyed::pin_state_row>(channel);
-  if (!found)
-    return found.error();
-  return std::move(*found).value_or(keyed::pin_state_row{channel});
+  TRY(found, in.rows().find<keyed::pin_state_row>(channel));
+  return std::move(found).value_or(keyed::pin_state_row{channel});
 }
 
 result<void> note_changed_pins(state& in, raft::log_index index,
                                const channel_key& channel) {
-  auto now = pin_state_of(in, channel);
-  if (!now)
-    return now.error();
-  if (now->version != 0)
-    raise_pin_version(in, index, *std::move(now));
+  TRY(now, pin_state_of(in, channel));
+  if (now.version != 0)
+    raise_pin_version(in, index, std::move(now));
   return {};
 }
 
 result<void> note_edit_of_pin(state& in, raft::log_index index,
                               const channel_key& channel, message_seq seq) {
-  const auto all = pins_of(in, channel);
-  if (!all)
-    return all.error();
-  return std::ranges::binary_search(*all, seq, {}, &pin_row::seq)
+  TRY(all, pins_of(in, channel));
+  return std::ranges::binary_search(all, seq, {}, &pin_row::seq)
            ? note_changed_pins(in, index, channel)
            : result<void>{};
 }
@@ -149,14 +130,12 @@ result<void> note_edit_of_pin(state& in, raft::log_index index,
 result<void> drop_pins(state& in, raft::log_index index,
                        const channel_key& channel, message_seq first,
                        message_seq last) {
-  auto all = pins_of(in, channel);
-  if (!all)
-    return all.error();
-  std::erase_if(*all,
+  TRY(all, pins_of(in, channel));
+  std::erase_if(all,
                 [=](const auto& x) { return x.seq < first || x.seq > last; });
-  for (const auto& x : *all)
+  for (const auto& x : all)
     in.rows().drop<pin_row>(channel, x.seq);
-  return all->empty() ? result<void>{} : note_changed_pins(in, index, channel);
+  return all.empty() ? result<void>{} : note_changed_pins(in, index, channel);
 }
 
 result<void> drop_message_rows(table_tag<pin_row>, const leaving_messages& x) {

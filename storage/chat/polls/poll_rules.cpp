@@ -1,6 +1,7 @@
 #include "storage/chat/polls/poll_rules.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/history/revision.hpp"
 #include "messages/chat/polls/poll.hpp"
 #include "messages/policy/read_rule.hpp"
@@ -41,12 +42,10 @@ void unlist_poll(keyed_tables& rows, const poll_row& x) {
 /// If the channel has no reaction number left, the feed misses the change.
 result<void> poll_rules::store(poll_row x) {
   auto& rows = state_.rows();
-  const auto number = take_reaction_number(state_, head_.index, x.channel);
-  if (!number)
-    return number.error();
-  if (*number != 0) {
+  TRY(number, take_reaction_number(state_, head_.index, x.channel));
+  if (number != 0) {
     rows.drop<keyed::reaction_feed_row>(x.channel, x.number);
-    x.number = *number;
+    x.number = number;
     rows.put(keyed::reaction_feed_row{x.channel, x.number, x.seq});
   }
   rows.put(x);
@@ -55,22 +54,15 @@ result<void> poll_rules::store(poll_row x) {
 }
 
 result<void> poll_rules::on(const command::vote_put& x) {
-  const auto why = objection_to_feedback(state_, x.channel, x.seq, x.by_user);
-  if (!why || *why != errc::none)
-    return why ? refuse(*why) : why.error();
+  REFUSE_IF(objection_to_feedback(state_, x.channel, x.seq, x.by_user));
   auto& rows = state_.rows();
-  auto found = rows.find<poll_row>(x.channel, x.seq);
-  if (!found)
-    return found.error();
-  auto& poll = *found;
+  TRY(poll, rows.find<poll_row>(x.channel, x.seq));
   if (!poll)
     return refuse(errc::not_found);
   if (x.uid.empty() || !offers(poll->terms, x.choice))
     return refuse(errc::invalid_argument);
-  const auto old = rows.find<vote_row>(x.channel, x.seq, x.uid);
-  if (!old)
-    return old.error();
-  const auto before = old->value_or(vote_row{}).own_choice();
+  TRY(old, rows.find<vote_row>(x.channel, x.seq, x.uid));
+  const auto before = old.value_or(vote_row{}).own_choice();
   // The retry of a vote succeeds also after the close.
   res_.duplicate = before == x.choice;
   if (res_.duplicate)
@@ -89,14 +81,9 @@ result<void> poll_rules::on(const command::vote_put& x) {
 
 /// A hidden poll closes too, because only that takes it off its list.
 result<void> poll_rules::on(const command::poll_close& x) {
-  const auto why = x.by_user ? check_not_frozen(state_, x.channel)
-                             : result<errc>{errc::none};
-  if (!why || *why != errc::none)
-    return why ? refuse(*why) : why.error();
-  auto found = state_.rows().find<poll_row>(x.channel, x.seq);
-  if (!found)
-    return found.error();
-  auto& poll = *found;
+  REFUSE_IF(x.by_user ? check_not_frozen(state_, x.channel)
+                     : result<errc>{errc::none});
+  TRY(poll, state_.rows().find<poll_row>(x.channel, x.seq));
   if (!poll)
     return refuse(errc::not_found);
   res_.duplicate = poll->close_event != 0;
@@ -114,10 +101,7 @@ result<void> poll_rules::on_erased(row_values vote) {
   // The whole chat of two users goes, and a new row would name the erased one.
   if (has_two_ends(x.channel))
     return {};
-  auto found = state_.rows().find<poll_row>(x.channel, x.seq);
-  if (!found)
-    return found.error();
-  auto& poll = *found;
+  TRY(poll, state_.rows().find<poll_row>(x.channel, x.seq));
   if (!poll)
     return {};
   // A change of the result would reveal the erased vote.
@@ -141,11 +125,9 @@ void add_poll(state& in, const channel& of, const command::append_message& x) {
 
 result<void> drop_message_rows(table_tag<poll_row>, const leaving_messages& x) {
   auto& rows = x.in.rows();
-  const auto all
-    = rows_up_to(rows, rows_with<poll_row>(x.of.row.key).from(x.first), x.last);
-  if (!all)
-    return all.error();
-  for (const auto& poll : *all) {
+  TRY(all, rows_up_to(rows, rows_with<poll_row>(x.of.row.key).from(x.first),
+                      x.last));
+  for (const auto& poll : all) {
     unlist_poll(rows, poll);
     rows.drop<keyed::reaction_feed_row>(poll.channel, poll.number);
     rows.drop<poll_row>(poll.channel, poll.seq);
@@ -158,20 +140,16 @@ result<listed_polls> view_of(const fetch_polls& what, state& of) {
   if (of.mark().feature_level < tenth_feature_level)
     return res;
   const auto limit = std::min(what.limit, fetch_polls::polls_max);
-  const auto places
-    = of.rows().list(rows_with<poll_list_row>(what.closed)
+  TRY(places,
+      of.rows().list(rows_with<poll_list_row>(what.closed)
                        .from(what.after + 1, channel_key{}, message_seq{0}),
-                     limit);
-  if (!places)
-    return places.error();
-  for (const auto& x : *places) {
+                     limit));
+  for (const auto& x : places) {
     // The erasure of a chat deletes the two rows one after the other.
-    auto found = of.rows().find<poll_row>(x.channel, x.seq);
-    if (!found)
-      return found.error();
-    if (auto& poll = *found)
+    TRY(found, of.rows().find<poll_row>(x.channel, x.seq));
+    if (auto& poll = found)
       res.polls.push_back(*std::move(poll));
-    res.full_at = places->size() == limit ? x.position : 0;
+    res.full_at = places.size() == limit ? x.position : 0;
   }
   return res;
 }

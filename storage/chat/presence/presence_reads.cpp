@@ -1,6 +1,7 @@
 #include "storage/chat/presence/presence_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/chat/presence/last_seen_row.hpp"
 #include "messages/chat/users/erasure_job.hpp"
@@ -16,23 +17,15 @@ namespace {
 
 result<void> add_facts_of_chat(const presence_question& x, state& of,
                                presence_facts& to) {
-  const auto found = of.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || is_command_channel(x.channel.id))
+  TRY(found, of.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr || is_command_channel(x.channel.id))
     return {};
-  const auto watcher = is_reader(of, x.channel, *found, x.watcher);
-  if (!watcher)
-    return watcher.error();
-  const auto user = takes_part(of, x.channel, *found, x.uid);
-  if (!user)
-    return user.error();
-  const auto sent = of.channels().last_of(**found, x.uid);
-  if (!sent)
-    return sent.error();
-  to.watcher_may_read = *watcher;
-  to.user_may_read = *user;
-  to.has_written = sent->exact && sent->seq != 0;
+  TRY(watcher, is_reader(of, x.channel, found, x.watcher));
+  TRY(user, takes_part(of, x.channel, found, x.uid));
+  TRY(sent, of.channels().last_of(*found, x.uid));
+  to.watcher_may_read = watcher;
+  to.user_may_read = user;
+  to.has_written = sent.exact && sent.seq != 0;
   return {};
 }
 
@@ -40,42 +33,29 @@ result<void> add_privacy_settings(const presence_question& x, state& of,
                                   presence_facts& to) {
   constexpr auto deny = command::list::deny;
   const channel_key user{channel_type::person, x.uid};
-  const auto profile = of.rows().find<keyed::profile_row>(user);
-  if (!profile)
-    return profile.error();
-  to.hidden = *profile && (*profile)->hide_presence;
-  const auto lists = of.channels().find(user.type, user.id);
-  if (!lists)
-    return lists.error();
-  if (*lists == nullptr
-      || (*lists)->row.counts[static_cast<std::size_t>(deny)] == 0)
+  TRY(profile, of.rows().find<keyed::profile_row>(user));
+  to.hidden = profile && profile->hide_presence;
+  TRY(lists, of.channels().find(user.type, user.id));
+  if (lists == nullptr
+      || lists->row.counts[static_cast<std::size_t>(deny)] == 0)
     return {};
-  const auto denied
-    = of.rows().has<member_row>((*lists)->row.chan_no, deny, x.watcher);
-  if (!denied)
-    return denied.error();
-  to.denied = *denied;
+  TRY(denied, of.rows().has<member_row>(lists->row.chan_no, deny, x.watcher));
+  to.denied = denied;
   return {};
 }
 
 result<void> add_presence_times(const presence_question& x, state& of,
                                 presence_facts& to) {
-  const auto seen = of.rows().find<keyed::last_seen_row>(x.uid);
-  if (!seen)
-    return seen.error();
-  to.offline_s = *seen ? (*seen)->offline_s : 0;
-  const auto running = has_running_erasure(of.rows(), x.uid);
-  if (!running)
-    return running.error();
-  const auto finished = control_value(
-    of.rows(), std::string{finished_erasure_prefix} + erasure_key(x.uid));
-  if (!finished)
-    return finished.error();
-  if (*running)
+  TRY(seen, of.rows().find<keyed::last_seen_row>(x.uid));
+  to.offline_s = seen ? seen->offline_s : 0;
+  TRY(running, has_running_erasure(of.rows(), x.uid));
+  TRY(finished, control_value(of.rows(), std::string{finished_erasure_prefix}
+                                           + erasure_key(x.uid)));
+  if (running)
     to.erased_s = INT64_MAX;
-  else if (*finished)
+  else if (finished)
     to.erased_s = static_cast<std::int64_t>(
-      finished_erasure_in(**finished).finished / 1'000);
+      finished_erasure_in(*finished).finished / 1'000);
   return {};
 }
 

@@ -1,5 +1,6 @@
 #include "storage/chat/push/push_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/presence/last_seen_row.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "storage/state/formats/rows.hpp"
@@ -11,40 +12,34 @@
 namespace jindou::storage {
 
 result<keyed::push_owner_row> view_of(const fetch_push_owner& what, state& of) {
-  const auto found = of.rows().find<keyed::push_owner_row>(what.id);
-  if (!found)
-    return found.error();
-  return found->value_or(keyed::push_owner_row{what.id});
+  TRY(found, of.rows().find<keyed::push_owner_row>(what.id));
+  return found.value_or(keyed::push_owner_row{what.id});
 }
 
 result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of) {
   constexpr auto page = fetch_old_push_rows::rows_max;
   const auto& from = what.from;
-  const auto registrations
-    = of.rows().list(rows_with<keyed::push_registration_row>().after(
+  TRY(registrations,
+      of.rows().list(rows_with<keyed::push_registration_row>().after(
                        from.uid, from.registration_id),
-                     page);
-  if (!registrations)
-    return registrations.error();
-  const auto owners = of.rows().list(
-    rows_with<keyed::push_owner_row>().after(from.owner_id), page);
-  if (!owners)
-    return owners.error();
+                     page));
+  TRY(owners, of.rows().list(
+                rows_with<keyed::push_owner_row>().after(from.owner_id), page));
   old_push_rows res;
   const auto add_old = [&](const auto& rows) {
     for (const auto& x : rows)
       if (x.registered <= what.until)
         res.drops.push_back({x.id, x.uid, what.until});
   };
-  add_old(*registrations);
-  add_old(*owners);
-  for (const auto& x : *registrations)
+  add_old(registrations);
+  add_old(owners);
+  for (const auto& x : registrations)
     if (x.registered > what.until)
       res.providers.insert(x.provider);
-  if (registrations->size() == page)
-    res.next = {registrations->back().uid, registrations->back().id};
-  if (owners->size() == page)
-    res.next.owner_id = owners->back().id;
+  if (registrations.size() == page)
+    res.next = {registrations.back().uid, registrations.back().id};
+  if (owners.size() == page)
+    res.next.owner_id = owners.back().id;
   return res;
 }
 
@@ -55,9 +50,7 @@ result<due_reminders> view_of(const fetch_due_reminders& what, state& of) {
     return res.rows.back().due_ms <= what.until_ms
            && res.rows.size() < fetch_due_reminders::rows_max;
   };
-  if (auto done = of.rows().scan(rows_with<keyed::reminder_due_row>(), add);
-      !done)
-    return done.error();
+  TRY(of.rows().scan(rows_with<keyed::reminder_due_row>(), add));
   return res;
 }
 
@@ -70,27 +63,21 @@ view_of(const fetch_reminder_page& what, state& of) {
 
 result<std::vector<push_registration>>
 stored_registrations_of(state& of, const std::string& uid) {
-  auto rows = of.rows().list(rows_with<keyed::push_registration_row>(uid));
-  if (!rows)
-    return rows.error();
+  TRY(rows, of.rows().list(rows_with<keyed::push_registration_row>(uid)));
   std::vector<push_registration> res;
-  res.reserve(rows->size());
-  for (auto& x : *rows) {
-    const auto more = of.rows().find<keyed::push_options_row>(uid, x.id);
-    if (!more)
-      return more.error();
+  res.reserve(rows.size());
+  for (auto& x : rows) {
+    TRY(more, of.rows().find<keyed::push_options_row>(uid, x.id));
     res.push_back(
-      {std::move(x), more->value_or(keyed::push_options_row{}).options});
+      {std::move(x), more.value_or(keyed::push_options_row{}).options});
   }
   return res;
 }
 
 result<bool> has_finished_erasure(state& of, std::string_view uid) {
-  const auto found = control_values_with(
-    of.rows(), std::string{finished_erasure_prefix} + erasure_key(uid));
-  if (!found)
-    return found.error();
-  return !found->empty();
+  TRY(found, control_values_with(of.rows(), std::string{finished_erasure_prefix}
+                                              + erasure_key(uid)));
+  return !found.empty();
 }
 
 /// A registration, a login or a token shows a new user. A `user_row` does not,
@@ -100,19 +87,15 @@ result<bool> is_erased_receiver(state& of, const std::string& uid) {
   if (!running || *running)
     return running;
   // This lookup is cached, and spares most receivers the scan below.
-  const auto is_registered = of.rows().has<keyed::push_changes_row>(uid);
-  if (!is_registered || *is_registered)
-    return is_registered ? result<bool>{false} : is_registered.error();
+  TRY(is_registered, of.rows().has<keyed::push_changes_row>(uid));
+  if (is_registered)
+    return result<bool>{false};
   auto finished = has_finished_erasure(of, uid);
   if (!finished || !*finished)
     return finished;
-  auto is_used = of.rows().has<keyed::last_seen_row>(uid);
-  if (!is_used)
-    return is_used;
-  const auto devices = of.rows().list(rows_with<device_row>(uid));
-  if (!devices)
-    return devices.error();
-  return !*is_used && std::ranges::all_of(*devices, [](const device_row& x) {
+  TRY(is_used, of.rows().has<keyed::last_seen_row>(uid));
+  TRY(devices, of.rows().list(rows_with<device_row>(uid)));
+  return !is_used && std::ranges::all_of(devices, [](const device_row& x) {
     return x.token.empty();
   });
 }

@@ -1,6 +1,7 @@
 #include "storage/chat/push/push_views.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/push/push_tables.hpp"
 #include "messages/chat/reactions/reaction_tables.hpp"
 #include "storage/chat/conversations/listed_chats.hpp"
@@ -21,52 +22,40 @@ namespace {
 
 result<void> add_registrations(const push_question& x, state& of,
                                push_facts& to) {
-  auto found = stored_registrations_of(of, x.uid);
-  if (!found)
-    return found.error();
-  to.registrations = *std::move(found);
+  TRY(found, stored_registrations_of(of, x.uid));
+  to.registrations = std::move(found);
   return {};
 }
 
 result<void> add_receiver_facts(const push_question& x, state& of,
                                 push_facts& to) {
-  const auto chat = of.rows().find<conversation_row>(x.uid, x.channel);
-  if (!chat)
-    return chat.error();
-  if (const auto& row = *chat) {
+  TRY(chat, of.rows().find<conversation_row>(x.uid, x.channel));
+  if (const auto& row = chat) {
     to.read_to = std::max(row->read_to, row->deleted_at);
     to.deleted_to = row->deleted_at;
     to.marked_ms = static_cast<std::int64_t>(row->updated);
   }
-  const auto muted = has_muted(of, x.uid, x.channel);
-  if (!muted)
-    return muted.error();
-  to.muted = *muted;
-  const auto erased = is_erased_receiver(of, x.uid);
-  if (!erased)
-    return erased.error();
-  to.erased = *erased;
+  TRY(muted, has_muted(of, x.uid, x.channel));
+  to.muted = muted;
+  TRY(erased, is_erased_receiver(of, x.uid));
+  to.erased = erased;
   return {};
 }
 
 result<void> add_ban_and_blocks(const push_question& x, state& of,
                                 push_facts& to) {
   constexpr auto deny = command::list::deny;
-  const auto found = of.channels().find(channel_type::person, x.uid);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(channel_type::person, x.uid));
+  if (found == nullptr)
     return {};
-  const auto& row = (*found)->row;
+  const auto& row = found->row;
   to.banned = (row.flags & command::channel_flags::ban) != 0;
   if (row.counts[static_cast<std::size_t>(deny)] == 0)
     return {};
   for (std::size_t i = 0; i < x.items.size(); ++i) {
-    const auto denied
-      = of.rows().has<member_row>(row.chan_no, deny, x.items[i].from_uid);
-    if (!denied)
-      return denied.error();
-    to.items[i].blocked = *denied;
+    TRY(denied,
+        of.rows().has<member_row>(row.chan_no, deny, x.items[i].from_uid));
+    to.items[i].blocked = denied;
   }
   return {};
 }
@@ -77,12 +66,10 @@ result<void> add_current_emojis(const push_question& x, state& of,
     const auto& one = x.items[i];
     if (!one.is_reaction)
       continue;
-    const auto row = of.rows().find<keyed::reaction_row>(x.channel, one.seq,
-                                                         false, one.from_uid);
-    if (!row)
-      return row.error();
-    if (*row)
-      to.items[i].emoji = (*row)->emoji;
+    TRY(row, of.rows().find<keyed::reaction_row>(x.channel, one.seq, false,
+                                                 one.from_uid));
+    if (row)
+      to.items[i].emoji = row->emoji;
   }
   return {};
 }
@@ -100,36 +87,26 @@ bool needs_announcement(const push_question& x, const push_facts& facts) {
 
 result<void> add_announced_history(const push_question& x, state& of,
                                    push_facts& to) {
-  const auto announced = is_announced(of, x.channel, x.uid, to.joined_after);
-  if (!announced)
-    return announced.error();
-  if (*announced)
+  TRY(announced, is_announced(of, x.channel, x.uid, to.joined_after));
+  if (announced)
     to.joined_after = 0;
   return {};
 }
 
 result<void> add_membership_facts(const push_question& x, state& of,
                                   push_facts& to) {
-  const auto found = of.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr)
     return {};
-  const auto chat
-    = attended_chat_of(of, x.uid, {x.channel}, attention_depth::gets_alerts);
-  if (!chat)
-    return chat.error();
-  to.may_read = chat->now().gets_alerts();
-  to.only_observes = chat->now().why == policy::no_alert::observer;
-  const auto joined
-    = reads_after(of, x.channel, x.uid, chat->facts.observer && to.may_read);
-  if (!joined)
-    return joined.error();
-  to.joined_after = *joined;
-  const auto own = own_messages_of(of, **found, x.uid, to.read_to);
-  if (!own)
-    return own.error();
-  to.read_to = std::max(to.read_to, own->answered_to);
+  TRY(chat,
+      attended_chat_of(of, x.uid, {x.channel}, attention_depth::gets_alerts));
+  to.may_read = chat.now().gets_alerts();
+  to.only_observes = chat.now().why == policy::no_alert::observer;
+  TRY(joined,
+      reads_after(of, x.channel, x.uid, chat.facts.observer && to.may_read));
+  to.joined_after = joined;
+  TRY(own, own_messages_of(of, *found, x.uid, to.read_to));
+  to.read_to = std::max(to.read_to, own.answered_to);
   return add_current_emojis(x, of, to);
 }
 

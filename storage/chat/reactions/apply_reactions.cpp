@@ -1,5 +1,6 @@
 #include "storage/chat/reactions/apply_reactions.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/mentions.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "storage/chat/groups/rules/channel_status.hpp"
@@ -28,12 +29,10 @@ void put_reaction(keyed_tables& rows, const keyed::reaction_row& x) {
 
 result<void> raise_last_mention(state& in, const channel_key& channel,
                                 message_seq seq) {
-  auto row = reaction_state_of(in, channel);
-  if (!row)
-    return row.error();
-  if (seq > row->last_mention) {
-    row->last_mention = seq;
-    in.rows().put(*row);
+  TRY(row, reaction_state_of(in, channel));
+  if (seq > row.last_mention) {
+    row.last_mention = seq;
+    in.rows().put(row);
   }
   return {};
 }
@@ -42,12 +41,11 @@ result<void> drop_mentions(keyed_tables& rows, const channel_key& channel,
                            message_seq first, message_seq last) {
   using keyed::mention_row;
   using keyed::mentioned_user_row;
-  const auto all = rows_up_to(
-    rows, rows_with<mentioned_user_row>(channel).from(first, std::string{}),
-    last);
-  if (!all)
-    return all.error();
-  for (const auto& x : *all) {
+  TRY(all,
+      rows_up_to(
+        rows, rows_with<mentioned_user_row>(channel).from(first, std::string{}),
+        last));
+  for (const auto& x : all) {
     rows.drop<mention_row>(channel, x.uid, mention_row::rank_of(x.seq));
     rows.drop<mentioned_user_row>(channel, x.seq, x.uid);
   }
@@ -58,15 +56,10 @@ result<void> drop_reactions_of(state& in, const channel_key& channel,
                                message_seq seq) {
   using keyed::reaction_row;
   auto& rows = in.rows();
-  const auto tallied = reaction_tally{in, channel, seq}.is_tallied();
-  if (!tallied)
-    return tallied.error();
-  const auto in_feed
-    = *tallied ? rows.list(rows_with<reaction_row>(channel, seq, true))
-               : rows.list(rows_with<reaction_row>(channel, seq));
-  if (!in_feed)
-    return in_feed.error();
-  for (const auto& x : *in_feed)
+  TRY(tallied, reaction_tally{in, channel, seq}.is_tallied());
+  TRY(in_feed, tallied ? rows.list(rows_with<reaction_row>(channel, seq, true))
+                       : rows.list(rows_with<reaction_row>(channel, seq)));
+  for (const auto& x : in_feed)
     rows.drop<keyed::reaction_feed_row>(channel, x.number);
   rows.drop<reaction_row>(channel, seq);
   rows.drop<keyed::reaction_count_row>(channel, seq);
@@ -76,14 +69,13 @@ result<void> drop_reactions_of(state& in, const channel_key& channel,
 result<void> drop_reactions(state& in, const channel_key& channel,
                             message_seq first, message_seq last) {
   for (auto seq = first; seq <= last; ++seq) {
-    const auto next = in.rows().list(
-      rows_with<keyed::reaction_row>(channel).from(seq, false, std::string{}),
-      1);
-    if (!next || next->empty() || next->front().seq > last)
-      return next ? result<void>{} : next.error();
-    seq = next->front().seq;
-    if (auto done = drop_reactions_of(in, channel, seq); !done)
-      return done;
+    TRY(next, in.rows().list(rows_with<keyed::reaction_row>(channel).from(
+                               seq, false, std::string{}),
+                             1));
+    if (next.empty() || next.front().seq > last)
+      return {};
+    seq = next.front().seq;
+    TRY(drop_reactions_of(in, channel, seq));
   }
   return {};
 }
@@ -95,24 +87,20 @@ result<errc> objection_to_feedback(state& in, const channel_key& channel,
   auto why = by_user ? check_not_frozen(in, channel) : result<errc>{errc::none};
   if (!why || *why != errc::none)
     return why;
-  const auto exists = has_message(in, channel, seq);
-  if (!exists)
-    return exists.error();
-  return *exists ? errc::none : errc::not_found;
+  TRY(exists, has_message(in, channel, seq));
+  return exists ? errc::none : errc::not_found;
 }
 
 result<std::uint32_t> take_reaction_number(state& in, raft::log_index index,
                                            const channel_key& channel) {
-  auto row = reaction_state_of(in, channel);
-  if (!row)
-    return row.error();
-  if (row->number >= keyed::reaction_state_row::number_max)
+  TRY(row, reaction_state_of(in, channel));
+  if (row.number >= keyed::reaction_state_row::number_max)
     return 0U;
-  ++row->number;
-  row->position = index;
-  in.rows().put(*row);
-  change_marks{in, index}.reactions(channel, row->number);
-  return row->number;
+  ++row.number;
+  row.position = index;
+  in.rows().put(row);
+  change_marks{in, index}.reactions(channel, row.number);
+  return row.number;
 }
 
 // -- reactions ----------------------------------------------------------------
@@ -128,10 +116,8 @@ reaction_rules::find(const channel_key& channel, message_seq seq,
 
 result<std::uint32_t> reaction_rules::users_of(const reaction& x) {
   using keyed::reaction_count_row;
-  const auto row = state_.rows().find<reaction_count_row>(x.channel, x.seq);
-  if (!row)
-    return row.error();
-  return row->value_or(reaction_count_row{}).users;
+  TRY(row, state_.rows().find<reaction_count_row>(x.channel, x.seq));
+  return row.value_or(reaction_count_row{}).users;
 }
 
 /// Adds -1, 0 or 1 to the users of the message of `x`.
@@ -139,24 +125,20 @@ result<void> reaction_rules::count(const reaction& x, int more) {
   using keyed::reaction_count_row;
   if (more == 0)
     return {};
-  const auto users = users_of(x);
-  if (!users)
-    return users.error();
-  if (more < 0 && *users <= 1)
+  TRY(users, users_of(x));
+  if (more < 0 && users <= 1)
     state_.rows().drop<reaction_count_row>(x.channel, x.seq);
   else
     state_.rows().put(
-      reaction_count_row{x.channel, x.seq, more > 0 ? *users + 1 : *users - 1});
+      reaction_count_row{x.channel, x.seq, more > 0 ? users + 1 : users - 1});
   return {};
 }
 
 /// Replaces the row that says "read this message again". `change` has its time
 /// and its number.
 result<void> reaction_rules::note_without_user(const reaction& change) {
-  const auto earlier = find(change.channel, change.seq, {});
-  if (!earlier)
-    return earlier.error();
-  if (const auto& x = *earlier)
+  TRY(earlier, find(change.channel, change.seq, {}));
+  if (const auto& x = earlier)
     drop_reaction(state_.rows(), *x);
   put_reaction(state_.rows(), {.channel = change.channel,
                                .seq = change.seq,
@@ -189,24 +171,21 @@ result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
   const auto more
     = static_cast<int>(!x.removed) - static_cast<int>(old && !old->removed);
   const auto users = users_of(x);
-  const auto tallied = users ? totals.is_tallied() : users.error();
-  if (!tallied)
-    return tallied.error();
+  TRY(tallied, users ? totals.is_tallied() : users.error());
   const auto overflows
     = more > 0 && *users >= keyed::reaction_count_row::listed_max;
   if (overflows && !totals.is_possible())
     return refuse(errc::too_large);
-  const auto number = take_reaction_number(state_, head_.index, x.channel);
-  if (!number || *number == 0)
-    return number ? refuse(errc::too_large) : number.error();
-  if (auto done = count(x, more); !done)
-    return done;
+  TRY(number, take_reaction_number(state_, head_.index, x.channel));
+  if (number == 0)
+    return refuse(errc::too_large);
+  TRY(count(x, more));
   if (old)
     drop_reaction(state_.rows(), *old);
-  x.number = res_.changed = *number;
+  x.number = res_.changed = number;
   x.time = head_.time;
-  if (*tallied || overflows)
-    return tally(old, x, *tallied);
+  if (tallied || overflows)
+    return tally(old, x, tallied);
   put_reaction(state_.rows(), x);
   return {};
 }
@@ -214,13 +193,8 @@ result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
 result<void> reaction_rules::on(const command::reaction_put& x) {
   if (x.uid.empty() || x.emoji.size() > reaction::emoji_bytes_max)
     return refuse(errc::invalid_argument);
-  const auto why = objection_to_feedback(state_, x.channel, x.seq, x.by_user);
-  if (!why || *why != errc::none)
-    return why ? refuse(*why) : why.error();
-  const auto found = find(x.channel, x.seq, x.uid);
-  if (!found)
-    return found.error();
-  const auto& old = *found;
+  REFUSE_IF(objection_to_feedback(state_, x.channel, x.seq, x.by_user));
+  TRY(old, find(x.channel, x.seq, x.uid));
   if (old ? old->emoji == x.emoji : x.emoji.empty()) {
     res_.duplicate = true;
     res_.changed = old ? old->number : 0;
@@ -236,31 +210,25 @@ result<void> reaction_rules::remove(const reaction& x) {
   if (x.removed)
     return {};
   reaction_tally totals{state_, x.channel, x.seq};
-  const auto tallied = totals.is_tallied();
-  if (!tallied)
-    return tallied.error();
-  auto done = *tallied ? totals.add(x.emoji, -1) : result<void>{};
+  TRY(tallied, totals.is_tallied());
+  auto done = tallied ? totals.add(x.emoji, -1) : result<void>{};
   return done ? count(x, -1) : done;
 }
 
 result<void> reaction_rules::on(const command::reaction_drop& x) {
-  auto found = find(x.channel, x.seq, x.uid);
-  if (!found)
-    return found.error();
-  auto& old = *found;
+  TRY(old, find(x.channel, x.seq, x.uid));
   if (!old)
     return {};
   res_.changed = 1;
-  if (auto done = remove(*old); !done)
-    return done;
+  TRY(remove(*old));
   // A new row of a chat of two users would name the erased one.
   if (has_two_ends(x.channel) || x.uid.empty())
     return {};
   // The erasure succeeds even if no reaction number is left.
-  const auto number = take_reaction_number(state_, head_.index, x.channel);
-  if (!number || *number == 0)
-    return number ? result<void>{} : number.error();
-  old->number = *number;
+  TRY(number, take_reaction_number(state_, head_.index, x.channel));
+  if (number == 0)
+    return {};
+  old->number = number;
   old->time = head_.time;
   // A device that was away can also show a reaction that is removed by now.
   return note_without_user(*old);
@@ -275,10 +243,8 @@ result<void> add_mentions(state& in, channel& of, message_seq seq,
   auto has_rows = false;
   for (const auto name : split_mentions(x.mentions)) {
     const std::string uid{name};
-    const auto counts = uid.empty() ? true : is_reader(in, key, &of, uid);
+    TRY(counts, uid.empty() ? true : is_reader(in, key, &of, uid));
     if (!counts)
-      return counts.error();
-    if (!*counts)
       continue;
     in.rows().put(
       mention_row{key, uid, mention_row::rank_of(seq), seq, x.message_id});
@@ -303,12 +269,12 @@ result<void> drop_message_rows(table_tag<keyed::reaction_row>,
                                const leaving_messages& x) {
   auto& rows = x.in.rows();
   const auto& channel = x.of.row.key;
-  const auto now = rows.find<keyed::reaction_state_row>(channel);
-  if (!now || !*now)
-    return now ? result<void>{} : now.error();
+  TRY(now, rows.find<keyed::reaction_state_row>(channel));
+  if (!now)
+    return {};
   if (x.stage != message_stage::purge)
-    return (*now)->number != 0 ? drop_reactions(x.in, channel, x.first, x.last)
-                               : result<void>{};
+    return now->number != 0 ? drop_reactions(x.in, channel, x.first, x.last)
+                            : result<void>{};
   rows.drop<keyed::reaction_row>(channel);
   rows.drop<keyed::reaction_feed_row>(channel);
   rows.drop<keyed::reaction_count_row>(channel);
@@ -319,11 +285,11 @@ result<void> drop_message_rows(table_tag<keyed::mentioned_user_row>,
                                const leaving_messages& x) {
   auto& rows = x.in.rows();
   const auto& channel = x.of.row.key;
-  const auto now = rows.find<keyed::reaction_state_row>(channel);
-  if (!now || !*now)
-    return now ? result<void>{} : now.error();
+  TRY(now, rows.find<keyed::reaction_state_row>(channel));
+  if (!now)
+    return {};
   if (x.stage != message_stage::purge)
-    return (*now)->last_mention >= x.first
+    return now->last_mention >= x.first
              ? drop_mentions(rows, channel, x.first, x.last)
              : result<void>{};
   rows.drop<keyed::mention_row>(channel);

@@ -1,6 +1,7 @@
 #include "storage/chat/reactions/reaction_news.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
 #include "storage/chat/reactions/reaction_reads.hpp"
@@ -37,26 +38,22 @@ struct unfiltered_news {
 result<void> add_group_readers(const fetch_reaction_news& what, state& of,
                                unfiltered_news& to) {
   constexpr auto list = command::list::subscriber;
-  const auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
-  const auto& row = (*found)->row;
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
+    return {};
+  const auto& row = found->row;
   const auto count = row.counts[static_cast<std::size_t>(list)];
   if (count > fetch_reaction_news::members_max)
     return {};
   if (what.after_member.empty()) {
-    auto observers = observers_of(of, row);
-    if (!observers)
-      return observers.error();
-    to.readers = *std::move(observers);
+    TRY(observers, observers_of(of, row));
+    to.readers = std::move(observers);
   }
-  auto members = members_after(of.rows(), row.chan_no, list, what.after_member,
-                               fetch_reaction_news::page_size);
-  if (!members)
-    return members.error();
-  if (members->size() == fetch_reaction_news::page_size)
-    to.news.next = members->back().uid;
-  for (auto& x : *members)
+  TRY(members, members_after(of.rows(), row.chan_no, list, what.after_member,
+                             fetch_reaction_news::page_size));
+  if (members.size() == fetch_reaction_news::page_size)
+    to.news.next = members.back().uid;
+  for (auto& x : members)
     to.readers.push_back(std::move(x.uid));
   to.news.members = count;
   to.news.fits = true;
@@ -68,19 +65,16 @@ result<unfiltered_news> unfiltered_news_of(const fetch_reaction_news& what,
                                            message_lifetimes* lifetimes) {
   const fetch_reaction_feed feed{
     what.channel, what.after, fetch_reaction_news::rows_max, 0, {}};
-  auto page = view_of(feed, of, lifetimes);
-  if (!page)
-    return page.error();
+  TRY(page, view_of(feed, of, lifetimes));
   // The row of an erasure or of a tallied message says too little.
   const auto is_erasure = [](const auto& x) { return x.uid.empty(); };
-  if (page->passed < page->latest || what.after > page->latest
-      || std::ranges::any_of(page->rows, is_erasure))
+  if (page.passed < page.latest || what.after > page.latest
+      || std::ranges::any_of(page.rows, is_erasure))
     return unfiltered_news{};
   unfiltered_news res{
-    {.latest = page->latest}, std::move(page->rows), std::move(page->polls)};
+    {.latest = page.latest}, std::move(page.rows), std::move(page.polls)};
   if (what.channel.type == channel_type::group) {
-    if (auto done = add_group_readers(what, of, res); !done)
-      return done.error();
+    TRY(add_group_readers(what, of, res));
   } else if (const auto ends = split_channel_id(what.channel.id);
              ends && has_two_ends(what.channel)) {
     res.readers.emplace_back(ends->first);
@@ -96,18 +90,14 @@ result<reaction_mask> blocked_reactions(state& of, const std::string& uid,
                                         const changed_reactions& all) {
   constexpr auto deny = command::list::deny;
   reaction_mask res = 0;
-  const auto found = of.channels().find(channel_type::person, uid);
-  if (!found)
-    return found.error();
-  if (*found == nullptr
-      || (*found)->row.counts[static_cast<std::size_t>(deny)] == 0)
+  TRY(found, of.channels().find(channel_type::person, uid));
+  if (found == nullptr
+      || found->row.counts[static_cast<std::size_t>(deny)] == 0)
     return res;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    const auto blocked
-      = of.rows().has<member_row>((*found)->row.chan_no, deny, all[i].uid);
-    if (!blocked)
-      return blocked.error();
-    res |= *blocked ? 1U << i : 0U;
+    TRY(blocked,
+        of.rows().has<member_row>(found->row.chan_no, deny, all[i].uid));
+    res |= blocked ? 1U << i : 0U;
   }
   return res;
 }
@@ -118,10 +108,8 @@ jindou::result<reaction_mask> hidden_reactions(const fetch_reaction_news& what,
                                                const unfiltered_news& all,
                                                served_replicas& replicas) {
   const fetch_reader_ranges query{uid, {what.channel}, what.since_join, {}};
-  const auto ranges = reader_ranges_of(query, replicas);
-  if (!ranges)
-    return ranges.error();
-  const auto& range = ranges->front();
+  TRY(ranges, reader_ranges_of(query, replicas));
+  const auto& range = ranges.front();
   if (range.access != errc::none)
     return range.access;
   reaction_mask res = 0;
@@ -136,12 +124,11 @@ jindou::result<reaction_mask> hidden_reactions(const fetch_reaction_news& what,
   hide_old(all.polls);
   if (!what.with_blocks)
     return res;
-  const auto blocked = replicas.read(
-    data_owner::channel(channel_type::person, uid),
-    [&](state& of) { return blocked_reactions(of, uid, all.rows); });
-  if (!blocked)
-    return blocked.error();
-  return res | *blocked;
+  TRY(blocked, replicas.read(data_owner::channel(channel_type::person, uid),
+                             [&](state& of) {
+                               return blocked_reactions(of, uid, all.rows);
+                             }));
+  return res | blocked;
 }
 
 template <class Row>
@@ -161,30 +148,28 @@ jindou::result<reaction_news> reaction_news_of(const fetch_reaction_news& what,
                                                served_replicas& replicas,
                                                message_lifetimes* lifetimes) {
   const auto held = replicas.hold();
-  auto found = replicas.read_once(owner_of(what), [&](state& of) {
+  TRY(found, replicas.read_once(owner_of(what), [&](state& of) {
     return unfiltered_news_of(what, of, lifetimes);
-  });
-  if (!found)
-    return found.error();
+  }));
   std::map<reaction_mask, std::vector<std::string>> by_hidden;
   auto masks = replicas.each(
-    found->readers, [&](const auto& uid) -> jindou::result<reaction_mask> {
+    found.readers, [&](const auto& uid) -> jindou::result<reaction_mask> {
       if (!what.is_online(uid))
         return errc::not_subscribed;
-      return hidden_reactions(what, uid, *found, replicas);
+      return hidden_reactions(what, uid, found, replicas);
     });
   for (std::size_t i = 0; i < masks.size(); ++i)
     if (masks[i])
-      by_hidden[*masks[i]].push_back(std::move(found->readers[i]));
+      by_hidden[*masks[i]].push_back(std::move(found.readers[i]));
     else if (masks[i].error() != errc::not_subscribed)
       return masks[i].error();
   for (auto& [hidden, uids] : by_hidden) {
-    auto& to = found->news.audiences.emplace_back();
+    auto& to = found.news.audiences.emplace_back();
     to.uids = std::move(uids);
-    to.rows = not_hidden(found->rows, hidden);
-    to.polls = not_hidden(found->polls, hidden >> found->rows.size());
+    to.rows = not_hidden(found.rows, hidden);
+    to.polls = not_hidden(found.polls, hidden >> found.rows.size());
   }
-  return std::move(found->news);
+  return std::move(found.news);
 }
 
 } // namespace jindou::storage

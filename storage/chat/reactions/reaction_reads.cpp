@@ -1,5 +1,6 @@
 #include "storage/chat/reactions/reaction_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/reactions/reaction_totals.hpp"
 #include "storage/chat/history/readable_seqs.hpp"
 #include "storage/chat/history/revision_reads.hpp"
@@ -39,8 +40,7 @@ result<message_seq> add_reactions_of(state& of, const channel_key& channel,
   };
   const auto range
     = rows_with<reaction_row>(channel).from(seq, false, std::string{});
-  if (auto done = of.rows().scan(range, add); !done)
-    return done.error();
+  TRY(of.rows().scan(range, add));
   return next;
 }
 
@@ -65,13 +65,9 @@ result<bool> is_from_blocked(const fetch_mentions& what, state& of,
                              message_seq seq) {
   if (!what.blocked)
     return false;
-  const auto in = of.channels().find(what.channel.type, what.channel.id);
-  if (!in)
-    return in.error();
-  const auto rec = facts_record(of, **in, seq);
-  if (!rec)
-    return rec.error();
-  const auto message = command::decode_append(*rec);
+  TRY(in, of.channels().find(what.channel.type, what.channel.id));
+  TRY(rec, facts_record(of, *in, seq));
+  const auto message = command::decode_append(rec);
   return message
          && std::binary_search(what.blocked->begin(), what.blocked->end(),
                                message->from_uid);
@@ -79,10 +75,8 @@ result<bool> is_from_blocked(const fetch_mentions& what, state& of,
 
 result<bool> omits_mention(const fetch_mentions& what, state& of,
                            readable_seqs& readable, message_seq seq) {
-  const auto shown = readable.contains(seq);
-  if (!shown)
-    return shown.error();
-  return *shown ? is_from_blocked(what, of, seq) : true;
+  TRY(shown, readable.contains(seq));
+  return shown ? is_from_blocked(what, of, seq) : true;
 }
 
 /// Considers `limit` mentions of the user, and as many of all members.
@@ -92,18 +86,15 @@ newest_mentions(const fetch_mentions& what, state& of, readable_seqs& readable,
   using keyed::mention_row;
   std::vector<mention_row> all;
   for (const auto& uid : {what.uid, std::string{}})
-    if (auto done = add_mentions_of(of, what, uid, limit, all); !done)
-      return done.error();
+    TRY(add_mentions_of(of, what, uid, limit, all));
   std::ranges::sort(all, std::greater{}, &mention_row::seq);
   all.erase(std::ranges::unique(all, {}, &mention_row::seq).begin(), all.end());
   // Beyond that, one of the two lists can lack rows.
   all.resize(std::min(all.size(), limit));
   std::vector<mention_row> res;
   for (auto& x : all) {
-    const auto omitted = omits_mention(what, of, readable, x.seq);
+    TRY(omitted, omits_mention(what, of, readable, x.seq));
     if (!omitted)
-      return omitted.error();
-    if (!*omitted)
       res.push_back(std::move(x));
     if (res.size() == fetch_mentions::messages_max)
       return res;
@@ -119,16 +110,12 @@ result<message_seq> add_rows_or_totals(const fetch_reactions& what, state& of,
                                        message_seq seq, message_seq& tallied,
                                        message_reactions& to) {
   const reaction_tally tally{of, what.channel, seq};
-  const auto next = tallied < seq ? tally.next_tallied() : tallied;
-  if (!next)
-    return next.error();
-  tallied = *next;
+  TRY(next, tallied < seq ? tally.next_tallied() : tallied);
+  tallied = next;
   if (tallied != seq)
     return add_reactions_of(of, what.channel, seq, to.rows);
-  auto totals = tally.totals(what.reader);
-  if (!totals)
-    return totals.error();
-  to.totals.push_back(*std::move(totals));
+  TRY(totals, tally.totals(what.reader));
+  to.totals.push_back(std::move(totals));
   return seq + 1;
 }
 
@@ -152,22 +139,19 @@ public:
     page.passed = page.latest = numbers->number;
     if (*found == nullptr || after == page.latest)
       return page;
-    const auto all
-      = state_.rows().list(rows_with<keyed::reaction_feed_row>(channel_).after(
+    TRY(all,
+        state_.rows().list(rows_with<keyed::reaction_feed_row>(channel_).after(
                              after > page.latest ? 0 : after),
-                           most + 1);
-    if (!all)
-      return all.error();
+                           most + 1));
     readable_seqs readable{state_, **found, lifetimes};
-    for (std::size_t i = 0; i < all->size(); ++i) {
-      const auto& x = (*all)[i];
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      const auto& x = all[i];
       if (i == most || is_full()) {
         page.passed = x.number - 1;
         break;
       }
       const auto shown = readable.contains(x.seq);
-      if (auto done = add_if(shown, x, add); !done)
-        return done.error();
+      TRY(add_if(shown, x, add));
     }
     return std::move(page);
   }
@@ -179,8 +163,8 @@ public:
     auto done = add_found(page.rows, x.seq, x.removed, x.uid);
     if (!done || !x.uid.empty())
       return done;
-    const auto tallied = add_stored_totals(x.seq);
-    return tallied ? result<void>{} : tallied.error();
+    TRY(add_stored_totals(x.seq));
+    return {};
   }
 
   /// The same, but with the totals of its message instead of a reaction.
@@ -189,12 +173,11 @@ public:
       return add_found(page.polls, x.seq);
     if (std::ranges::count(page.totals, x.seq, &reaction_totals::seq) != 0)
       return {};
-    const auto tallied = add_stored_totals(x.seq);
-    if (!tallied || *tallied)
-      return tallied ? result<void>{} : tallied.error();
+    TRY(tallied, add_stored_totals(x.seq));
+    if (tallied)
+      return {};
     std::vector<keyed::reaction_row> rows;
-    if (auto next = add_reactions_of(state_, channel_, x.seq, rows); !next)
-      return next.error();
+    TRY(add_reactions_of(state_, channel_, x.seq, rows));
     counted_rows += rows.size();
     std::ranges::sort(rows, {}, &keyed::reaction_row::number);
     auto& totals = page.totals.emplace_back(totals_of(rows, reader_));
@@ -221,10 +204,8 @@ private:
 
   template <class Row>
   result<void> add_found(std::vector<Row>& to, const auto&... key) {
-    auto found = state_.rows().find<Row>(channel_, key...);
-    if (!found)
-      return found.error();
-    if (auto& row = *found)
+    TRY(found, state_.rows().find<Row>(channel_, key...));
+    if (auto& row = found)
       to.push_back(*std::move(row));
     return {};
   }
@@ -235,10 +216,8 @@ private:
     auto tallied = tally.is_tallied();
     if (!tallied || !*tallied)
       return tallied;
-    auto totals = tally.totals(reader_);
-    if (!totals)
-      return totals.error();
-    page.totals.push_back(*std::move(totals));
+    TRY(totals, tally.totals(reader_));
+    page.totals.push_back(std::move(totals));
     return true;
   }
 
@@ -251,10 +230,8 @@ private:
 
 result<keyed::reaction_state_row>
 reaction_state_of(state& in, const channel_key& channel) {
-  auto row = in.rows().find<keyed::reaction_state_row>(channel);
-  if (!row)
-    return row.error();
-  return std::move(*row).value_or(keyed::reaction_state_row{channel});
+  TRY(row, in.rows().find<keyed::reaction_state_row>(channel));
+  return std::move(row).value_or(keyed::reaction_state_row{channel});
 }
 
 /// One scan also finds the next message with reactions, so the messages without
@@ -271,10 +248,8 @@ result<message_reactions> view_of(const fetch_reactions& what, state& of) {
               + (res.totals.size() * reaction_totals::top_max)
             < reaction_rows_enough;
        ++scans) {
-    const auto next = add_rows_or_totals(what, of, *wanted, tallied, res);
-    if (!next)
-      return next.error();
-    wanted = std::lower_bound(wanted + 1, what.seqs.end(), *next);
+    TRY(next, add_rows_or_totals(what, of, *wanted, tallied, res));
+    wanted = std::lower_bound(wanted + 1, what.seqs.end(), next);
   }
   res.covered = static_cast<std::size_t>(wanted - what.seqs.begin());
   return res;
@@ -310,12 +285,10 @@ result<reaction_page> view_of(const fetch_changed_totals& what, state& of,
 
 result<std::vector<keyed::mention_row>>
 view_of(const fetch_mentions& what, state& of, message_lifetimes* lifetimes) {
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
     return std::vector<keyed::mention_row>{};
-  readable_seqs readable{of, **found, lifetimes};
+  readable_seqs readable{of, *found, lifetimes};
   return newest_mentions(what, of, readable, fetch_mentions::messages_max);
 }
 

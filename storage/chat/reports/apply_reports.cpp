@@ -1,5 +1,6 @@
 #include "storage/chat/reports/apply_reports.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/payload_keys.hpp"
 #include "messages/chat/history/revision.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -77,26 +78,22 @@ result<void> report_rules::on(const command::report_put& x) {
     return refuse(errc::invalid_argument);
   const auto parts = report_parts_with_id(x);
   auto& rows = state_.rows();
-  const auto old = rows.find<keyed::report_row>(x.id);
-  if (!old)
-    return old.error();
-  if (*old && (*old)->state == report_state::open)
+  TRY(old, rows.find<keyed::report_row>(x.id));
+  if (old && old->state == report_state::open)
     return {};
-  const auto keeps = *old ? keeps_evidence(x) : result<bool>{false};
-  if (!keeps)
-    return keeps.error();
+  TRY(keeps, old ? keeps_evidence(x) : result<bool>{false});
   if (const auto admitted = charge(x); !admitted || !*admitted)
     return admitted ? refuse(errc::too_large) : admitted.error();
-  if (*old)
-    unlist(**old);
-  if (*keeps)
+  if (old)
+    unlist(*old);
+  if (keeps)
     rows.drop<keyed::report_part_row>(x.id,
                                       keyed::report_place::moderator_note);
-  else if (auto done = replace_report_parts(state_, head_, x.id, parts); !done)
-    return done;
+  else
+    TRY(replace_report_parts(state_, head_, x.id, parts));
   rows.put(filed_row_of(x, head_.time));
   list({x.id, x.kind, x.reason, x.message_id, x.seq,
-        *keeps ? (*old)->copied : head_.time, head_.time,
+        keeps ? old->copied : head_.time, head_.time,
         change_number_of(head_.index, 0)});
   return {};
 }
@@ -104,21 +101,16 @@ result<void> report_rules::on(const command::report_put& x) {
 result<void> report_rules::on(const command::report_file& x) {
   if (!is_valid_report(x))
     return refuse(errc::invalid_argument);
-  const auto old = state_.rows().find<keyed::report_row>(x.report.id);
-  if (!old)
-    return old.error();
+  TRY(old, state_.rows().find<keyed::report_row>(x.report.id));
   stored_evidence evidence{state_, head_, x.report.id};
-  const auto is_new = evidence.accepts(x.filing);
-  if (!is_new)
-    return is_new.error();
-  const auto is_open = *old && (*old)->state == report_state::open;
-  if (is_open && !*is_new)
+  TRY(is_new, evidence.accepts(x.filing));
+  const auto is_open = old && old->state == report_state::open;
+  if (is_open && !is_new)
     return {};
   if (const auto admitted = charge(x.report); !admitted || !*admitted)
     return admitted ? refuse(errc::too_large) : admitted.error();
-  if (auto done = *is_new ? evidence.add(x) : result<void>{}; !done)
-    return done;
-  return is_open ? result<void>{} : open(x.report, *old);
+  TRY(is_new ? evidence.add(x) : result<void>{});
+  return is_open ? result<void>{} : open(x.report, old);
 }
 
 /// Files or reopens a report, and leaves its evidence alone.
@@ -139,14 +131,12 @@ result<void> report_rules::open(const command::report_put& x,
 
 result<void> report_rules::on(const command::report_erase& x) {
   auto& rows = state_.rows();
-  const auto found = rows.find<keyed::report_row>(x.id);
-  if (!found || !*found || x.uid.empty())
-    return found ? result<void>{} : found.error();
+  TRY(found, rows.find<keyed::report_row>(x.id));
+  if (!found || x.uid.empty())
+    return {};
   stored_evidence evidence{state_, head_, x.id};
-  const auto is_subject = evidence.is_subject(x.uid);
-  if (!is_subject)
-    return is_subject.error();
-  if (*is_subject && (*found)->state == report_state::open) {
+  TRY(is_subject, evidence.is_subject(x.uid));
+  if (is_subject && found->state == report_state::open) {
     rows.put(keyed::kept_subject_row{x.id, x.uid});
     return {};
   }
@@ -158,10 +148,8 @@ result<void> report_rules::on(const command::report_erase& x) {
 /// It uses `time`, because `log_time` would stay on one day for long after a
 /// clock was set too far.
 result<bool> report_rules::charge(const command::report_put& x) {
-  const auto found = state_.rows().find<keyed::daily_reports_row>(x.reporter);
-  if (!found)
-    return found.error();
-  auto row = found->value_or(keyed::daily_reports_row{x.reporter});
+  TRY(found, state_.rows().find<keyed::daily_reports_row>(x.reporter));
+  auto row = found.value_or(keyed::daily_reports_row{x.reporter});
   if (!row.charge(x.reason, head_.time))
     return false;
   state_.rows().put(row);
@@ -175,26 +163,21 @@ result<bool> report_rules::keeps_evidence(const command::report_put& x) {
   const auto now = std::ranges::find(x.parts, place, &report_part_row::place);
   if (now == x.parts.end() || !now->is_recalled)
     return false;
-  const auto old = state_.rows().find<report_part_row>(x.id, place);
-  if (!old)
-    return old.error();
-  return *old && !(*old)->is_recalled;
+  TRY(old, state_.rows().find<report_part_row>(x.id, place));
+  return old && !old->is_recalled;
 }
 
 result<void> report_rules::on(const command::report_close& x) {
   if (x.note.size() > report_note_bytes_max)
     return refuse(errc::invalid_argument);
-  auto found = state_.rows().find<keyed::report_row>(x.id);
-  if (!found || !*found)
-    return found ? result<void>{} : found.error();
-  const auto notes = notes_after(x);
-  if (!notes)
-    return notes.error();
-  if (notes->size() > keyed::report_part_row::text_bytes_max)
+  TRY(found, state_.rows().find<keyed::report_row>(x.id));
+  if (!found)
+    return {};
+  TRY(notes, notes_after(x));
+  if (notes.size() > keyed::report_part_row::text_bytes_max)
     return refuse(errc::too_large);
-  if (auto done = store_notes(x.id, *notes); !done)
-    return done;
-  auto& row = **found;
+  TRY(store_notes(x.id, notes));
+  auto& row = *found;
   const auto was_open = row.state == report_state::open;
   unlist(row);
   row.state = report_state::closed;
@@ -209,13 +192,11 @@ result<void> report_rules::on(const command::report_close& x) {
 result<std::string> report_rules::notes_after(const command::report_close& x) {
   if (x.note.empty() || state_.mark().feature_level < tenth_feature_level)
     return x.note;
-  const auto old = state_.rows().find<keyed::report_part_row>(
-    x.id, keyed::report_place::moderator_note);
-  if (!old)
-    return old.error();
-  if (!*old || (*old)->text.empty())
+  TRY(old, state_.rows().find<keyed::report_part_row>(
+             x.id, keyed::report_place::moderator_note));
+  if (!old || old->text.empty())
     return x.note;
-  const auto lines = (*old)->text + '\n';
+  const auto lines = old->text + '\n';
   if (('\n' + lines).find('\n' + x.note + '\n') != std::string::npos)
     return std::string{};
   return lines + x.note;
@@ -227,11 +208,9 @@ result<void> report_rules::store_notes(const std::string& id,
   using keyed::report_part_row;
   if (text.empty())
     return {};
-  const auto target
-    = state_.rows().find<report_part_row>(id, keyed::report_place::target);
-  if (!target)
-    return target.error();
-  auto note = target->value_or(report_part_row{});
+  TRY(target,
+      state_.rows().find<report_part_row>(id, keyed::report_place::target));
+  auto note = target.value_or(report_part_row{});
   note.id = id;
   note.place = keyed::report_place::moderator_note;
   note.text = text;
@@ -241,20 +220,18 @@ result<void> report_rules::store_notes(const std::string& id,
 
 result<void> report_rules::on(const command::report_expire& x) {
   auto& rows = state_.rows();
-  const auto found = rows.find<keyed::report_row>(x.id);
-  if (!found || !*found || (*found)->expires() > x.time)
-    return found ? result<void>{} : found.error();
-  auto row = **found;
+  TRY(found, rows.find<keyed::report_row>(x.id));
+  if (!found || found->expires() > x.time)
+    return {};
+  auto row = *found;
   unlist(row);
   stored_evidence evidence{state_, head_, x.id};
   const auto has_ended
     = row.state == report_state::closed
       && row.closed + keyed::report_row::kept_after_closing_ms <= x.time;
-  const auto oldest = evidence.expire(has_ended ? UINT64_MAX : x.time);
-  if (!oldest)
-    return oldest.error();
-  row.copied = *oldest;
-  if (*oldest != 0) {
+  TRY(oldest, evidence.expire(has_ended ? UINT64_MAX : x.time));
+  row.copied = oldest;
+  if (oldest != 0) {
     list(row);
     res_.changed = 0;
     return {};

@@ -1,5 +1,7 @@
 #include "storage/chat/search/index_file.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <utility>
 
 namespace jindou::storage {
@@ -40,11 +42,8 @@ index_file::index_file(connection db) : db_(std::move(db)) {
 
 result<std::unique_ptr<index_file>>
 index_file::open(const std::string& path, std::string_view identity) {
-  auto db
-    = connection::open({.path = path, .create = true, .cache_kib = 4'096});
-  if (!db)
-    return db.error();
-  auto res = std::make_unique<index_file>(*std::move(db));
+  TRY(db, connection::open({.path = path, .create = true, .cache_kib = 4'096}));
+  auto res = std::make_unique<index_file>(std::move(db));
   res->prepare(identity);
   res->load_progress();
   if (res->failure_)

@@ -1,6 +1,7 @@
 #include "storage/chat/search/message_scanner.hpp"
 
 #include "messages/basics/id_generator.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "storage/log/log_scan.hpp"
 
@@ -40,12 +41,10 @@ public:
     end_ = *last + 1;
     at_.below = std::min(at_.below, end_);
     if (wanted_.id != 0 && at_ == message_scan_cursor{})
-      if (auto done = try_time_of_id(); !done)
-        return done.error();
+      TRY(try_time_of_id());
     for (auto more = true; more && !is_complete() && !is_full();
          more = has_time_())
-      if (auto done = at_.below == 0 ? read_revisions() : read_log(); !done)
-        return done.error();
+      TRY(at_.below == 0 ? read_revisions() : read_log());
     note_progress();
     return std::move(page_);
   }
@@ -106,33 +105,29 @@ private:
   result<slice> read_slice(position first, position end) {
     slice res;
     std::size_t bytes = 0;
-    auto next
-      = scan_log_rows(db_, first, end - 1, [&](position pos, byte_span rec) {
+    TRY(next,
+        scan_log_rows(db_, first, end - 1, [&](position pos, byte_span rec) {
           if (res.oldest_ms == 0 && record::has_head(rec))
             res.oldest_ms = record::peek(rec).log_time;
           if (const auto x = match(pos, rec))
             res.hits.push_back(*x);
           bytes += rec.size();
           return bytes < slice_bytes_max;
-        });
-    if (!next)
-      return next.error();
-    res.end = *next;
+        }));
+    res.end = next;
     return res;
   }
 
   result<void> read_log() {
     const auto first = at_.below - std::min(rows_, at_.below - first_);
-    auto part = read_slice(first, at_.below);
-    if (!part)
-      return part.error();
-    if (part->end < at_.below) {
+    TRY(part, read_slice(first, at_.below));
+    if (part.end < at_.below) {
       // The newest rows are missing. A single row always fits.
-      rows_ = std::max<position>(1, (part->end - first) / 2);
+      rows_ = std::max<position>(1, (part.end - first) / 2);
       return read_log();
     }
-    for (; !part->hits.empty(); part->hits.pop_back()) {
-      const auto& x = part->hits.back();
+    for (; !part.hits.empty(); part.hits.pop_back()) {
+      const auto& x = part.hits.back();
       add(x);
       if (is_full()) {
         at_.below = x.pos;
@@ -142,8 +137,8 @@ private:
     }
     at_.below = first;
     rows_ = std::min(rows_ + 1 + (rows_ / 8), slice_rows_max);
-    if (part->oldest_ms != 0)
-      page_.reached_ms = part->oldest_ms;
+    if (part.oldest_ms != 0)
+      page_.reached_ms = part.oldest_ms;
     return {};
   }
 
@@ -153,15 +148,13 @@ private:
     for (auto high = end_; low < high;) {
       const auto middle = low + ((high - low) / 2);
       auto earlier = false;
-      auto next
-        = scan_log_rows(db_, middle, high - 1, [&](position, byte_span rec) {
+      TRY(next,
+          scan_log_rows(db_, middle, high - 1, [&](position, byte_span rec) {
             earlier = !record::has_head(rec) || record::peek(rec).log_time < ms;
             return false;
-          });
-      if (!next)
-        return next.error();
+          }));
       if (earlier)
-        low = *next;
+        low = next;
       else
         high = middle;
     }
@@ -172,36 +165,31 @@ private:
   /// messages, and can miss rows that came with a snapshot.
   result<void> try_time_of_id() {
     at_.seq = 1; // This is before all revisions. No later page tries again.
-    auto middle = position_at(
-      static_cast<std::uint64_t>(id_generator::milliseconds_of(wanted_.id)));
-    if (!middle)
-      return middle.error();
+    TRY(middle, position_at(static_cast<std::uint64_t>(
+                  id_generator::milliseconds_of(wanted_.id))));
     // The rows after `middle` come first, because they are more likely.
-    const auto before = *middle - std::min(*middle, id_distance_max);
-    auto done = find_id_in(*middle, *middle + id_distance_max);
-    return done ? find_id_in(before, *middle) : done;
+    const auto before = middle - std::min(middle, id_distance_max);
+    auto done = find_id_in(middle, middle + id_distance_max);
+    return done ? find_id_in(before, middle) : done;
   }
 
   result<void> find_id_in(position first, position end) {
     while (first < end && !has_id_ && has_time_()) {
-      auto part = read_slice(first, std::min(end, first + slice_rows_max));
-      if (!part)
-        return part.error();
-      for (const auto& x : part->hits)
+      TRY(part, read_slice(first, std::min(end, first + slice_rows_max)));
+      for (const auto& x : part.hits)
         if (x.by_id && !is_full())
           add(x);
-      first = part->end;
+      first = part.end;
     }
     return {};
   }
 
   result<void> read_revisions() {
     // A store of format 6 has no such table.
-    auto exists = db_.number(
-      "SELECT count(*) FROM sqlite_schema WHERE name = 'revision'");
-    if (!exists)
-      return exists.error();
-    auto more = *exists != 0 ? read_some_revisions() : false;
+    TRY(
+      exists,
+      db_.number("SELECT count(*) FROM sqlite_schema WHERE name = 'revision'"));
+    auto more = exists != 0 ? read_some_revisions() : false;
     if (!more && !is_malformed_page(more.error()))
       return more.error();
     if (!more || !*more)

@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/chat/history/message_rows.hpp"
 #include "storage/chat/streams/finished_streams.hpp"
@@ -151,34 +152,26 @@ bool mark_private(stream_state& x) {
 result<void> applying::on(const command::event_put& x) {
   if (x.channel.id.empty() || x.client_msg_no.empty() || x.event.key.empty())
     return refuse(errc::invalid_argument);
-  auto to = find_or_make(x.channel);
-  if (!to)
-    return to.error();
-  if (*to == nullptr)
+  TRY(to, find_or_make(x.channel));
+  if (to == nullptr)
     return refuse(errc::unavailable);
-  res_.chan_no = (*to)->row.chan_no;
-  auto lost = has_lost_owner(state_, **to, x);
-  if (!lost)
-    return lost.error();
-  if (*lost)
+  res_.chan_no = to->row.chan_no;
+  TRY(lost, has_lost_owner(state_, *to, x));
+  if (lost)
     return refuse(errc::not_found);
   if (state_.mark().feature_level < third_feature_level)
-    return add_event((*to)->row, x, x.client_msg_no);
-  const auto name = streams_name_for(
-    state_, (*to)->row, {x.client_msg_no, x.from_uid, x.owner_seq});
-  if (!name)
-    return name.error();
-  return *name ? add_event((*to)->row, x, **name) : refuse(errc::not_found);
+    return add_event(to->row, x, x.client_msg_no);
+  TRY(name, streams_name_for(state_, to->row,
+                             {x.client_msg_no, x.from_uid, x.owner_seq}));
+  return name ? add_event(to->row, x, *name) : refuse(errc::not_found);
 }
 
 /// Applies a stream event to the streams `name` of a channel.
 result<void> applying::add_event(const channel_row& of,
                                  const command::event_put& x,
                                  const std::string& name) {
-  auto stored = streams_of(state_.rows(), res_.chan_no, name);
-  if (!stored)
-    return stored.error();
-  message_streams all{*std::move(stored), x.event.key};
+  TRY(stored, streams_of(state_.rows(), res_.chan_no, name));
+  message_streams all{std::move(stored), x.event.key};
   const auto level = state_.mark().feature_level;
   if (has_lost_race(x, all, level)) {
     res_.duplicate = true;
@@ -212,15 +205,12 @@ result<void> drop_message_rows(table_tag<stream_row>,
     x.in.rows().drop<stream_row>(chan_no);
     return {};
   }
-  const auto held = release_streams(x.in, chan_no, x.first, x.last);
-  if (!held)
-    return held.error();
+  TRY(held, release_streams(x.in, chan_no, x.first, x.last));
   // The shared streams with the number of a holder are another message's.
-  if (*held != 0 && x.stage != message_stage::removal)
+  if (held != 0 && x.stage != message_stage::removal)
     return {};
   for (const auto& client_msg_no : x.streamed)
-    if (auto done = drop_shared_streams(x.in, chan_no, client_msg_no); !done)
-      return done;
+    TRY(drop_shared_streams(x.in, chan_no, client_msg_no));
   return {};
 }
 

@@ -1,5 +1,6 @@
 #include "storage/chat/streams/finished_streams.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/history/revision.hpp"
 #include "messages/chat/streams/stream_result.hpp"
 #include "storage/chat/conversations/change_marks.hpp"
@@ -16,11 +17,9 @@ using keyed::stream_change_row;
 result<void> drop_finished_streams(keyed_tables& rows,
                                    const channel_key& channel,
                                    message_seq first, message_seq last) {
-  const auto all
-    = rows_up_to(rows, rows_with<stream_change_row>(channel).from(first), last);
-  if (!all)
-    return all.error();
-  for (const auto& x : *all) {
+  TRY(all, rows_up_to(rows, rows_with<stream_change_row>(channel).from(first),
+                      last));
+  for (const auto& x : all) {
     rows.drop<finished_stream_row>(channel, x.change);
     rows.drop<stream_change_row>(channel, x.seq);
   }
@@ -35,22 +34,19 @@ result<void> note_stream_end(state& in, const record::head& head,
   if (in.mark().feature_level < third_feature_level
       || x.effect == event_effect::restore)
     return {};
-  const auto all = streams_of(in.rows(), of.chan_no, name);
-  if (!all)
-    return all.error();
-  const auto* shown = result_among(*all);
+  TRY(all, streams_of(in.rows(), of.chan_no, name));
+  const auto* shown = result_among(all);
   // `stream.finish` adds nothing to a stream that has ended before.
   if (shown == nullptr
       || x.event.key != (has_ended(shown->status) ? shown->key : finish_stream))
     return {};
-  const auto seq = message_of_streams(in.rows(), of.chan_no, name, x.owner_seq);
-  if (!seq || *seq == 0)
-    return seq ? result<void>{} : seq.error();
-  if (auto done = drop_finished_streams(in.rows(), of.key, *seq, *seq); !done)
-    return done;
+  TRY(seq, message_of_streams(in.rows(), of.chan_no, name, x.owner_seq));
+  if (seq == 0)
+    return {};
+  TRY(drop_finished_streams(in.rows(), of.key, seq, seq));
   const auto change = change_number_of(head.index, 0);
-  in.rows().put(finished_stream_row{of.key, change, *seq, head.time});
-  in.rows().put(stream_change_row{of.key, *seq, change});
+  in.rows().put(finished_stream_row{of.key, change, seq, head.time});
+  in.rows().put(stream_change_row{of.key, seq, change});
   return change_marks{in, head.index}.extras(of.key);
 }
 

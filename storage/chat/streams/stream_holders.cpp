@@ -1,6 +1,7 @@
 #include "storage/chat/streams/stream_holders.hpp"
 
 #include "messages/basics/little_endian.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/wire/sha256.hpp"
 #include "storage/chat/streams/stream_origins.hpp"
@@ -60,10 +61,8 @@ struct name_holders {
 
 result<name_holders> holders_of(keyed_tables& in, chan_t chan_no,
                                 std::string_view name) {
-  const auto row = control_value(in, holder_count_row(chan_no, name));
-  if (!row)
-    return row.error();
-  const auto bytes = row->value_or("");
+  TRY(row, control_value(in, holder_count_row(chan_no, name)));
+  const auto bytes = row.value_or("");
   le_reader fields{as_bytes(bytes)};
   return name_holders{fields.number<std::uint32_t>(),
                       fields.number<std::uint32_t>()};
@@ -95,10 +94,8 @@ std::string sender_hash(std::string_view uid) {
 
 result<bool> has_released(keyed_tables& in, chan_t chan_no,
                           const event_address& x) {
-  const auto row = control_value(in, released_row(chan_no, x.client_msg_no));
-  if (!row)
-    return row.error();
-  return *row && (*row)->find(sender_hash(x.from_uid)) != std::string::npos;
+  TRY(row, control_value(in, released_row(chan_no, x.client_msg_no)));
+  return row && row->find(sender_hash(x.from_uid)) != std::string::npos;
 }
 
 /// Remembers the sender for as long as another one holds the same number.
@@ -110,75 +107,57 @@ result<void> note_release(keyed_tables& in, chan_t chan_no,
     is_held = keyed::take_row<control_row>(values).name.starts_with(prefix);
     return false;
   };
-  if (auto done = in.scan(rows_with<control_row>().from(prefix), check); !done)
-    return done;
+  TRY(in.scan(rows_with<control_row>().from(prefix), check));
   const auto name = released_row(chan_no, x.number);
-  const auto row = control_value(in, name);
-  if (!row)
-    return row.error();
+  TRY(row, control_value(in, name));
   if (is_held) {
-    const auto all = sender_hash(x.sender) + row->value_or("");
+    const auto all = sender_hash(x.sender) + row.value_or("");
     put_control(in, name, all.substr(0, released_bytes_max));
-  } else if (*row) {
+  } else if (row) {
     in.drop<control_row>(name);
   }
   return {};
 }
 
 result<void> release_name(state& in, chan_t chan_no, const std::string& name) {
-  const auto holders = holders_of(in.rows(), chan_no, name);
-  if (!holders)
-    return holders.error();
-  if (holders->count > 1) {
-    put_holders(in.rows(), chan_no, name, {holders->count - 1, holders->last});
+  TRY(holders, holders_of(in.rows(), chan_no, name));
+  if (holders.count > 1) {
+    put_holders(in.rows(), chan_no, name, {holders.count - 1, holders.last});
     return {};
   }
   in.rows().drop<control_row>(holder_count_row(chan_no, name));
   in.rows().drop<stream_row>(chan_no, name);
   const held_name_parts parts{name};
-  if (auto noted = note_release(in.rows(), chan_no, parts); !noted)
-    return noted;
-  const auto sender = origin_sender(in.rows(), chan_no, parts.number);
-  if (!sender)
-    return sender.error();
-  return *sender == parts.sender ? drop_stream_origin(in, chan_no, parts.number)
-                                 : result<void>{};
+  TRY(note_release(in.rows(), chan_no, parts));
+  TRY(sender, origin_sender(in.rows(), chan_no, parts.number));
+  return sender == parts.sender ? drop_stream_origin(in, chan_no, parts.number)
+                                : result<void>{};
 }
 
 /// Returns the name that the origin's sender or else the newest message holds.
 result<std::optional<std::string>>
 name_of_likely_holder(keyed_tables& in, chan_t chan_no,
                       const event_address& x) {
-  const auto sender = origin_sender(in, chan_no, x.client_msg_no);
+  TRY(sender, origin_sender(in, chan_no, x.client_msg_no));
   if (!sender)
-    return sender.error();
-  if (!*sender)
     return control_value(in, holder_row(chan_no, x.newest));
-  auto name = held_name(**sender, x.client_msg_no);
-  const auto holders = holders_of(in, chan_no, name);
-  if (!holders)
-    return holders.error();
-  return holders->count != 0 ? std::optional{std::move(name)} : std::nullopt;
+  auto name = held_name(*sender, x.client_msg_no);
+  TRY(holders, holders_of(in, chan_no, name));
+  return holders.count != 0 ? std::optional{std::move(name)} : std::nullopt;
 }
 
 result<void> hold_streams(state& in, chan_t chan_no, message_seq seq,
                           const command::append_message& x) {
   const auto name = held_name(x.from_uid, x.client_msg_no);
-  const auto holders = holders_of(in.rows(), chan_no, name);
-  if (!holders)
-    return holders.error();
-  const auto shared = has_shared_streams(in.rows(), chan_no, x.client_msg_no);
-  if (!shared)
-    return shared.error();
-  if (*shared && holders->count == 0) {
-    const auto sender = origin_sender(in.rows(), chan_no, x.client_msg_no);
-    if (!sender)
-      return sender.error();
-    if (!*sender || **sender == x.from_uid)
+  TRY(holders, holders_of(in.rows(), chan_no, name));
+  TRY(shared, has_shared_streams(in.rows(), chan_no, x.client_msg_no));
+  if (shared && holders.count == 0) {
+    TRY(sender, origin_sender(in.rows(), chan_no, x.client_msg_no));
+    if (!sender || *sender == x.from_uid)
       return {};
   }
   put_holders(in.rows(), chan_no, name,
-              {holders->count + 1, static_cast<std::uint32_t>(seq)});
+              {holders.count + 1, static_cast<std::uint32_t>(seq)});
   put_control(in.rows(), holder_row(chan_no, seq), name);
   return {};
 }
@@ -195,8 +174,7 @@ result<void> begin_stream(state& in, chan_t chan_no, message_seq seq,
   if (x.client_msg_no.empty())
     return {};
   if (level >= third_feature_level)
-    if (auto held = hold_streams(in, chan_no, seq, x); !held)
-      return held;
+    TRY(hold_streams(in, chan_no, seq, x));
   // Only messages from the HTTP API get an origin, so that a client cannot take
   // over the number of a message from the back end.
   // Without it, the HTTP call stores the origin in a note.
@@ -224,13 +202,10 @@ result<std::size_t> release_streams(state& in, chan_t chan_no,
     return true;
   };
   const auto range = rows_with<control_row>().from(holder_row(chan_no, first));
-  if (auto done = in.rows().scan(range, add); !done)
-    return done.error();
+  TRY(in.rows().scan(range, add));
   for (const auto& x : found) {
     in.rows().drop<control_row>(x.name);
-    if (auto done = release_name(in, chan_no, std::string{as_text(x.bytes)});
-        !done)
-      return done.error();
+    TRY(release_name(in, chan_no, std::string{as_text(x.bytes)}));
   }
   return found.size();
 }
@@ -248,26 +223,20 @@ result<void> drop_shared_streams(state& in, chan_t chan_no,
 result<std::vector<stream_state>>
 streams_of_message(keyed_tables& in, chan_t chan_no, message_seq seq,
                    std::string_view client_msg_no) {
-  const auto name = control_value(in, holder_row(chan_no, seq));
-  if (!name)
-    return name.error();
-  if (!*name && !can_name_shared_streams(client_msg_no))
+  TRY(name, control_value(in, holder_row(chan_no, seq)));
+  if (!name && !can_name_shared_streams(client_msg_no))
     return std::vector<stream_state>{};
-  return streams_of(in, chan_no, *name ? **name : client_msg_no);
+  return streams_of(in, chan_no, name ? *name : client_msg_no);
 }
 
 result<message_seq> message_of_streams(keyed_tables& in, chan_t chan_no,
                                        const std::string& name,
                                        message_seq newest) {
-  const auto holders = holders_of(in, chan_no, name);
-  if (!holders)
-    return holders.error();
-  for (const auto seq : {message_seq{holders->last}, newest}) {
-    const auto held = control_value(in, holder_row(chan_no, seq));
-    if (!held)
-      return held.error();
+  TRY(holders, holders_of(in, chan_no, name));
+  for (const auto seq : {message_seq{holders.last}, newest}) {
+    TRY(held, control_value(in, holder_row(chan_no, seq)));
     // A message that holds no streams shows the shared ones.
-    if (seq != 0 && (*held ? **held == name : can_name_shared_streams(name)))
+    if (seq != 0 && (held ? *held == name : can_name_shared_streams(name)))
       return message_seq{seq};
   }
   return message_seq{0};
@@ -277,18 +246,14 @@ result<std::optional<std::string>>
 streams_name_for(state& in, const channel_row& of, const event_address& x) {
   using found = std::optional<std::string>;
   auto own = held_name(x.from_uid, x.client_msg_no);
-  const auto holders = holders_of(in.rows(), of.chan_no, own);
-  if (!holders)
-    return holders.error();
-  if (holders->count != 0)
+  TRY(holders, holders_of(in.rows(), of.chan_no, own));
+  if (holders.count != 0)
     return found{std::move(own)};
   if (!can_name_shared_streams(x.client_msg_no))
     return found{};
-  const auto shared = in.rows().has<stream_row>(of.chan_no, x.client_msg_no);
-  if (!shared)
-    return shared.error();
+  TRY(shared, in.rows().has<stream_row>(of.chan_no, x.client_msg_no));
   auto other
-    = *shared ? found{} : name_of_likely_holder(in.rows(), of.chan_no, x);
+    = shared ? found{} : name_of_likely_holder(in.rows(), of.chan_no, x);
   if (!other)
     return other;
   if (!*other)
@@ -296,10 +261,8 @@ streams_name_for(state& in, const channel_row& of, const event_address& x) {
   if (x.reads)
     return other;
   // A late event for a removed message must not reach that of another user.
-  const auto late = has_released(in.rows(), of.chan_no, x);
-  if (!late)
-    return late.error();
-  return *late ? found{} : other;
+  TRY(late, has_released(in.rows(), of.chan_no, x));
+  return late ? found{} : other;
 }
 
 } // namespace jindou::storage

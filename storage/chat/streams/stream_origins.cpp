@@ -1,6 +1,7 @@
 #include "storage/chat/streams/stream_origins.hpp"
 
 #include "messages/basics/little_endian.hpp"
+#include "messages/basics/try.hpp"
 
 #include <string>
 #include <utility>
@@ -27,18 +28,14 @@ void put_stream_origin(state& in, chan_t chan_no,
 
 result<std::optional<stream_origin>>
 stream_origin_of(state& in, std::string_view client_msg_no) {
-  auto row = control_value(in.rows(), origin_row_name(client_msg_no));
-  if (!row)
-    return row.error();
-  auto bytes = std::move(*row).value_or("");
+  TRY(row, control_value(in.rows(), origin_row_name(client_msg_no)));
+  auto bytes = std::move(row).value_or("");
   le_reader fields{as_bytes(bytes)};
-  auto found = in.channels().find(fields.number<chan_t>());
-  if (!found)
-    return found.error();
+  TRY(found, in.channels().find(fields.number<chan_t>()));
   std::optional<stream_origin> res;
-  if (*found != nullptr) {
+  if (found != nullptr) {
     auto id = fields.number<message_id>();
-    res = {(*found)->row.key, std::string{fields.text(fields.left())}, id};
+    res = {found->row.key, std::string{fields.text(fields.left())}, id};
   }
   return res;
 }
@@ -58,10 +55,8 @@ origin_sender(keyed_tables& in, chan_t chan_no,
 
 result<void> drop_stream_origin(state& in, chan_t chan_no,
                                 std::string_view client_msg_no) {
-  const auto sender = origin_sender(in.rows(), chan_no, client_msg_no);
-  if (!sender)
-    return sender.error();
-  if (*sender)
+  TRY(sender, origin_sender(in.rows(), chan_no, client_msg_no));
+  if (sender)
     in.rows().drop<control_row>(origin_row_name(client_msg_no));
   return {};
 }

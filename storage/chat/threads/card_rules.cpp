@@ -1,5 +1,6 @@
 #include "storage/chat/threads/card_rules.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/card.hpp"
 #include "messages/chat/threads/card_state.hpp"
 #include "messages/chat/threads/card_terms.hpp"
@@ -45,10 +46,7 @@ bool offers_text(state& in) {
 }
 
 result<maybe_card> stored_card(state& in, const channel& of, message_seq seq) {
-  const auto row = in.rows().find<keyed::card_row>(of.row.key, seq);
-  if (!row)
-    return row.error();
-  const auto& found = *row;
+  TRY(found, in.rows().find<keyed::card_row>(of.row.key, seq));
   return found ? card_state::decode(found->state) : std::nullopt;
 }
 
@@ -68,20 +66,15 @@ result<maybe_card> earlier_card(state& in, const channel& of, message_seq seq,
   const auto digests = message ? digests_of_card(*message) : std::nullopt;
   if (!digests)
     return maybe_card{};
-  const auto revision = in.rows().find<revision_row>(of.row.chan_no, seq);
-  if (!revision)
-    return revision.error();
-  const auto& edited = *revision;
+  TRY(edited, in.rows().find<revision_row>(of.row.chan_no, seq));
   auto res
     = card_state::of(*digests, edited ? edited->version : 0, judged_after);
   if (edited)
     distrust_labels(in.rows(), {of.row.key, seq}, *digests);
   for (const auto& x : digests->buttons) {
-    const auto row = in.rows().find<first_press_row>(of.row.key, seq,
-                                                     std::string{}, x.choice);
-    if (!row)
-      return row.error();
-    if (const auto& first = *row)
+    TRY(row, in.rows().find<first_press_row>(of.row.key, seq, std::string{},
+                                             x.choice));
+    if (const auto& first = row)
       res.note_valid(x.choice, first->press);
   }
   return maybe_card{std::move(res)};
@@ -93,18 +86,12 @@ result<void> drop_hidden_first(state& in, channel& of, message_seq seq,
                                card_state& card) {
   if (card.first == 0 || card.first > card.judged_after)
     return {};
-  const auto rec = current_record(in, of, card.first);
-  if (!rec)
-    return rec.error();
-  const auto& bytes = *rec;
+  TRY(bytes, current_record(in, of, card.first));
   const auto press = bytes ? intact_message(*bytes) : std::nullopt;
   if (!press)
     return {};
-  const auto joined
-    = joined_after(in, of.row.key, std::string{press->from_uid});
-  if (!joined)
-    return joined.error();
-  if (seq <= *joined && *joined < card.first)
+  TRY(joined, joined_after(in, of.row.key, std::string{press->from_uid}));
+  if (seq <= joined && joined < card.first)
     card.first = card.first_choice = 0;
   return {};
 }
@@ -114,10 +101,8 @@ result<std::vector<card_clue>> find_clues(keyed_tables& rows,
                                           std::span<const std::uint64_t> all) {
   std::vector<card_clue> res;
   for (const auto clue : all) {
-    const auto row = rows.find<card_clue_row>(card.channel, card.seq, clue);
-    if (!row)
-      return row.error();
-    if (const auto& x = *row)
+    TRY(row, rows.find<card_clue_row>(card.channel, card.seq, clue));
+    if (const auto& x = row)
       res.push_back({clue, x->offer, x->text});
   }
   return res;
@@ -136,11 +121,9 @@ bool takes_new_clue(const card_state& old, std::uint64_t clue) {
 result<void> keep_clues(keyed_tables& rows, const keyed::card_row& card,
                         const card_state& old) {
   for (auto x : old.clues()) {
-    const auto found = find_clues(rows, card, std::span(&x.clue, 1));
-    if (!found)
-      return found.error();
-    if (!found->empty())
-      x = x.merged_with(found->front());
+    TRY(found, find_clues(rows, card, std::span(&x.clue, 1)));
+    if (!found.empty())
+      x = x.merged_with(found.front());
     else if (!takes_new_clue(old, x.clue))
       continue;
     rows.put(card_clue_row{card.channel, card.seq, x.clue, x.offer, x.text});
@@ -156,35 +139,26 @@ result<press_judgement> judge_press(state& in, channel& of,
     return press_judgement{press_verdict::no_user};
   // The quote of another press reveals the id of a hidden card.
   if ((x.details.flags & history_since_join) != 0) {
-    const auto joined = joined_after(in, of.row.key, std::string{x.from_uid});
-    if (!joined)
-      return joined.error();
-    if (x.reply.parent_seq <= *joined)
+    TRY(joined, joined_after(in, of.row.key, std::string{x.from_uid}));
+    if (x.reply.parent_seq <= joined)
       return press_judgement{press_verdict::hidden_card};
   }
-  const auto terms = load_terms(in, of, x.reply.parent_seq, card);
-  if (!terms)
-    return terms.error();
-  if (!may_press(*terms, x.from_uid))
+  TRY(terms, load_terms(in, of, x.reply.parent_seq, card));
+  if (!may_press(terms, x.from_uid))
     return press_judgement{press_verdict::not_named};
   if ((x.details.flags & names_version) != 0)
     return judge_named_version(in, of, x, card);
-  const auto earlier = find_clues(
-    in.rows(), {of.row.key, x.reply.parent_seq},
-    clues_of_press(x.reply.choice, x.details.label, x.details.quote));
-  if (!earlier)
-    return earlier.error();
-  return card.judge(x.reply.choice, x.details, *earlier);
+  TRY(earlier, find_clues(in.rows(), {of.row.key, x.reply.parent_seq},
+                          clues_of_press(x.reply.choice, x.details.label,
+                                         x.details.quote)));
+  return card.judge(x.reply.choice, x.details, earlier);
 }
 
 /// Stores `x`, unless its user has pressed that button after `ended_to`.
 result<void> note_first_press(keyed_tables& rows, const first_press_row& x,
                               message_seq ended_to) {
-  const auto found
-    = rows.find<first_press_row>(x.channel, x.seq, x.uid, x.choice);
-  if (!found)
-    return found.error();
-  if (const auto& earlier = *found; !earlier || earlier->press <= ended_to)
+  TRY(found, rows.find<first_press_row>(x.channel, x.seq, x.uid, x.choice));
+  if (const auto& earlier = found; !earlier || earlier->press <= ended_to)
     rows.put(x);
   return {};
 }
@@ -203,12 +177,10 @@ result<void> add_press_of_level_7(state& in, const channel& of,
       return {};
   }
   for (const auto& uid : {std::string{x.from_uid}, std::string{}})
-    if (auto done = note_first_press(in.rows(),
-                                     {of.row.key, x.reply.parent_seq, uid,
-                                      x.reply.choice, of.head.last_seq},
-                                     0);
-        !done)
-      return done;
+    TRY(note_first_press(
+      in.rows(),
+      {of.row.key, x.reply.parent_seq, uid, x.reply.choice, of.head.last_seq},
+      0));
   return {};
 }
 
@@ -235,12 +207,10 @@ result<bool> has_known_label(keyed_tables& rows, const channel_key& channel,
                              const card_state& card) {
   if (shows_label(card, x.reply.choice, x.details, false))
     return true;
-  auto had
-    = rows.has<card_clue_row>(channel, message_seq{x.reply.parent_seq},
-                              label_clue(x.reply.choice, x.details.label));
-  if (!had)
-    return had;
-  return shows_label(card, x.reply.choice, x.details, *had);
+  TRY(had,
+      rows.has<card_clue_row>(channel, message_seq{x.reply.parent_seq},
+                              label_clue(x.reply.choice, x.details.label)));
+  return shows_label(card, x.reply.choice, x.details, had);
 }
 
 /// True if the valid press `x` shows only a label that its button has had.
@@ -263,9 +233,9 @@ result<void> note_if_quiet(state& in, channel& of,
   if (of.row.key.type != channel_type::group
       || of.row.counts[members] <= members_who_follow_presses_max)
     return {};
-  const auto is_plain = is_plain_press(in.rows(), of.row.key, x, card);
-  if (!is_plain || !*is_plain)
-    return is_plain ? result<void>{} : is_plain.error();
+  TRY(is_plain, is_plain_press(in.rows(), of.row.key, x, card));
+  if (!is_plain)
+    return {};
   return line_runs{in, of.row}.add_press(of.head.last_seq, card.sender);
 }
 
@@ -273,10 +243,7 @@ result<void> note_if_quiet(state& in, channel& of,
 result<std::pair<std::string, message_seq>>
 sender_and_parent(state& in, channel& of, message_seq seq) {
   std::pair<std::string, message_seq> res;
-  const auto rec = current_record(in, of, seq);
-  if (!rec)
-    return rec.error();
-  const auto& bytes = *rec;
+  TRY(bytes, current_record(in, of, seq));
   if (const auto x = bytes ? intact_message(*bytes) : std::nullopt)
     res = {std::string{x->from_uid}, x->reply.parent_seq};
   return res;
@@ -312,27 +279,22 @@ result<void> edit_card(state& in, channel& of, const message_version& edit,
   if (before && !*before) {
     if (!now)
       return {};
-    const auto rec = current_record(in, of, seq);
-    if (!rec)
-      return rec.error();
-    before = earlier_card(in, of, seq, rec->value_or(byte_vector{}), last);
+    TRY(rec, current_record(in, of, seq));
+    before = earlier_card(in, of, seq, rec.value_or(byte_vector{}), last);
   }
   if (!before)
     return before.error();
   auto old = before->value_or(card_state{.judged_after = last});
-  auto terms = load_terms(in, of, seq, old);
-  if (!terms)
-    return terms.error();
-  if (auto done = keep_clues(in.rows(), {of.row.key, seq}, old); !done)
-    return done;
+  TRY(terms, load_terms(in, of, seq, old));
+  TRY(keep_clues(in.rows(), {of.row.key, seq}, old));
   auto card = old;
   card.edit({now.value_or(card_digests{}), edit.version, last, x.details.flags,
              offers_text(in)});
   in.rows().put(keyed::card_row{of.row.key, seq, card.encode()});
   if (has_card_terms(in)) {
-    note_card_edit(*terms, old, card);
-    terms->pressers = encode_pressers(x.payload);
-    in.rows().put(*terms);
+    note_card_edit(terms, old, card);
+    terms.pressers = encode_pressers(x.payload);
+    in.rows().put(terms);
     store_edit_of_card(in, of, edit, card);
   }
   return {};
@@ -352,48 +314,36 @@ result<void> add_press(state& in, channel& of, const command::append_message& x,
   if (!card)
     return {};
   if ((x.details.flags & command::detail_flags::history_since_join) != 0)
-    if (auto done = drop_hidden_first(in, of, x.reply.parent_seq, *card); !done)
-      return done;
-  const auto judged = judge_press(in, of, x, *card);
-  if (!judged)
-    return judged.error();
-  if (is_valid(judged->verdict))
-    if (auto done = note_if_quiet(in, of, x, *card); !done)
-      return done;
+    TRY(drop_hidden_first(in, of, x.reply.parent_seq, *card));
+  TRY(judged, judge_press(in, of, x, *card));
+  if (is_valid(judged.verdict))
+    TRY(note_if_quiet(in, of, x, *card));
   return store_verdict(in.rows(),
-                       {of.row.key, x.reply.parent_seq, seq, judged->verdict,
-                        x.reply.choice, card->first, judged->seen_text},
+                       {of.row.key, x.reply.parent_seq, seq, judged.verdict,
+                        x.reply.choice, card->first, judged.seen_text},
                        std::string{x.from_uid}, *card);
 }
 
 result<judged_press> report_press(state& in, const channel& of,
                                   const command::append_message& x) {
-  const auto verdict = verdict_on(in, of, of.head.last_seq, x);
-  if (!verdict)
-    return verdict.error();
-  if (!is_valid(*verdict))
-    return judged_press{*verdict};
-  const auto card = stored_card(in, of, x.reply.parent_seq);
-  if (!card)
-    return card.error();
-  const auto is_label
-    = has_known_label(in.rows(), of.row.key, x, card->value_or(card_state{}));
-  if (!is_label)
-    return is_label.error();
-  return judged_press{*verdict, !*is_label};
+  TRY(verdict, verdict_on(in, of, of.head.last_seq, x));
+  if (!is_valid(verdict))
+    return judged_press{verdict};
+  TRY(card, stored_card(in, of, x.reply.parent_seq));
+  TRY(is_label,
+      has_known_label(in.rows(), of.row.key, x, card.value_or(card_state{})));
+  return judged_press{verdict, !is_label};
 }
 
 result<std::optional<std::string>>
 sender_of_pressed_card(state& in, channel& of, message_seq press) {
   using maybe_uid = std::optional<std::string>;
-  const auto run = line_runs{in, of.row}.press_run_of(press);
-  if (!run || run->card_sender == 0)
-    return run ? result<maybe_uid>{maybe_uid{}} : run.error();
+  TRY(run, line_runs{in, of.row}.press_run_of(press));
+  if (run.card_sender == 0)
+    return result<maybe_uid>{maybe_uid{}};
   const auto own = sender_and_parent(in, of, press);
-  const auto card = own ? sender_and_parent(in, of, own->second) : own;
-  if (!card)
-    return card.error();
-  return maybe_uid{card->first == well_known::system_uid ? "" : card->first};
+  TRY(card, own ? sender_and_parent(in, of, own->second) : own);
+  return maybe_uid{card.first == well_known::system_uid ? "" : card.first};
 }
 
 } // namespace jindou::storage

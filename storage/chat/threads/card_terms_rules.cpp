@@ -1,5 +1,6 @@
 #include "storage/chat/threads/card_terms_rules.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/card_terms.hpp"
 #include "storage/chat/history/revision_reads.hpp"
 
@@ -33,10 +34,9 @@ result<card_terms_row> load_terms(state& in, channel& of, message_seq seq,
   card_terms_row res{of.row.key, seq};
   if (!has_card_terms(in))
     return res;
-  auto stored = in.rows().find<card_terms_row>(of.row.key, seq);
-  if (!stored || *stored)
-    return stored ? result<card_terms_row>{**std::move(stored)}
-                  : stored.error();
+  TRY(stored, in.rows().find<card_terms_row>(of.row.key, seq));
+  if (stored)
+    return result<card_terms_row>{*std::move(stored)};
   const auto rec = current_record(in, of, seq);
   const auto revision = in.rows().find<revision_row>(of.row.chan_no, seq);
   if (!rec || !revision)
@@ -62,11 +62,9 @@ result<press_judgement> judge_named_version(state& in, const channel& of,
   if (!has_card_terms(in) || x.details.card_version == 0
       || !is_valid(res.verdict))
     return res;
-  const auto found = in.rows().find<keyed::card_edit_row>(
-    of.row.key, message_seq{x.reply.parent_seq}, x.details.card_version);
-  if (!found)
-    return found.error();
-  const auto& edit = *found;
+  TRY(edit,
+      in.rows().find<keyed::card_edit_row>(
+        of.row.key, message_seq{x.reply.parent_seq}, x.details.card_version));
   return edit && has_seen_lost_edit(card, x.reply.choice, x.details, *edit)
            ? press_judgement{press_verdict::card_changed}
            : res;

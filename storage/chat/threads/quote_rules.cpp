@@ -1,5 +1,6 @@
 #include "storage/chat/threads/quote_rules.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/look_up.hpp"
 #include "messages/chat/threads/reply_claim.hpp"
 #include "messages/text/number_list.hpp"
@@ -37,10 +38,7 @@ result<bool> is_gone_parent(state& in, channel& of, const quoted_message& x) {
   auto left = has_left(in, of, x.seq);
   if (!left || !*left || x.id == 0 || x.seq <= of.row.hidden_to)
     return left;
-  const auto found = in.rows().find<revision_row>(of.row.chan_no, x.seq);
-  if (!found)
-    return found.error();
-  const auto& row = *found;
+  TRY(row, in.rows().find<revision_row>(of.row.chan_no, x.seq));
   return !row || static_cast<double>(row->id) == static_cast<double>(x.id);
 }
 
@@ -58,11 +56,9 @@ result<std::vector<quote_row>> quotes_between(state& in, const channel_key& of,
 
 result<void> note_first_stale(state& in, const channel_key& of,
                               seq_span parents) {
-  const auto first = quotes_between(in, of, parents, 1);
-  if (!first)
-    return first.error();
-  if (!first->empty())
-    in.rows().put(stale_quotes_row{of, first->front().parent_seq});
+  TRY(first, quotes_between(in, of, parents, 1));
+  if (!first.empty())
+    in.rows().put(stale_quotes_row{of, first.front().parent_seq});
   return {};
 }
 
@@ -72,15 +68,13 @@ result<void> add_stale_quotes(state& in, const stale_quotes_row& x,
   if (!to.empty() && to.back().channel == x.channel
       && to.back().parent_seq >= x.parent_seq)
     return {};
-  const auto of = in.channels().find(x.channel.type, x.channel.id);
-  if (!of || *of == nullptr)
-    return of ? damaged("quote of an unknown channel") : of.error();
-  const auto last = std::max<message_seq>(x.parent_seq, (*of)->row.hidden_to);
-  const auto all = quotes_between(in, x.channel, {x.parent_seq, last},
-                                  fetch_stale_quotes::rows_max - to.size());
-  if (!all)
-    return all.error();
-  to.insert(to.end(), all->begin(), all->end());
+  TRY(of, in.channels().find(x.channel.type, x.channel.id));
+  if (of == nullptr)
+    return damaged("quote of an unknown channel");
+  const auto last = std::max<message_seq>(x.parent_seq, of->row.hidden_to);
+  TRY(all, quotes_between(in, x.channel, {x.parent_seq, last},
+                          fetch_stale_quotes::rows_max - to.size()));
+  to.insert(to.end(), all.begin(), all.end());
   return {};
 }
 
@@ -91,38 +85,30 @@ result<void> quote_rules::on(const command::quote_put& x) {
     return refuse(errc::invalid_argument);
   if (const auto has = has_message(state_, x.channel, x.seq); !has || !*has)
     return has ? result<void>{} : has.error();
-  const auto has_parent = has_message(state_, x.channel, x.parent_seq);
-  if (!has_parent)
-    return has_parent.error();
+  TRY(has_parent, has_message(state_, x.channel, x.parent_seq));
   state_.rows().put(quote_row{x.channel, x.parent_seq, x.seq, x.parent_id});
-  if (!*has_parent)
+  if (!has_parent)
     state_.rows().put(stale_quotes_row{x.channel, x.parent_seq});
   return {};
 }
 
 result<void> quote_rules::on(const command::quote_drop& x) {
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found || *found == nullptr)
-    return found ? refuse(errc::not_found) : found.error();
-  auto& of = **found;
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr)
+    return refuse(errc::not_found);
+  auto& of = *found;
   if (!x.message.empty())
-    if (auto done = release_entry(of, x.parent_seq); !done)
-      return done;
-  const auto noted
-    = state_.rows().find<quote_row>(x.channel, x.parent_seq, x.seq);
-  if (!noted)
-    return noted.error();
-  return *noted ? drop_noted(of, **noted, x) : result<void>{};
+    TRY(release_entry(of, x.parent_seq));
+  TRY(noted, state_.rows().find<quote_row>(x.channel, x.parent_seq, x.seq));
+  return noted ? drop_noted(of, *noted, x) : result<void>{};
 }
 
 result<void> quote_rules::drop_noted(channel& of, const quote_row& row,
                                      const command::quote_drop& x) {
   if (const auto left = has_left(state_, of, x.parent_seq); !left || !*left)
     return left ? result<void>{} : left.error();
-  const auto gone = is_gone_parent(state_, of, {x.parent_seq, row.parent_id});
-  if (!gone)
-    return gone.error();
-  if (*gone && !x.message.empty())
+  TRY(gone, is_gone_parent(state_, of, {x.parent_seq, row.parent_id}));
+  if (gone && !x.message.empty())
     if (auto done = replace(of, x); !done || res_.error != errc::none)
       return done;
   return forget(of, row);
@@ -136,10 +122,8 @@ result<void> quote_rules::replace(channel& of, const command::quote_drop& x) {
     return refuse(errc::invalid_argument);
   if (const auto left = has_left(state_, of, x.seq); !left || *left)
     return left ? result<void>{} : left.error();
-  auto old = state_.rows().find<revision_row>(of.row.chan_no, x.seq);
-  if (!old)
-    return old.error();
-  auto next = std::move(*old).value_or(revision_row{
+  TRY(old, state_.rows().find<revision_row>(of.row.chan_no, x.seq));
+  auto next = std::move(old).value_or(revision_row{
     .seq = x.seq, .entry = x.entry, .id = body->message_id, .record = {}});
   if (next.version != x.version)
     return {};
@@ -148,18 +132,17 @@ result<void> quote_rules::replace(channel& of, const command::quote_drop& x) {
   res_.message_id = next.id;
   res_.seq = x.seq;
   res_.changed = 1;
-  auto done = file_holds{state_, head_}.replace_uses(of.row, x.seq, *body);
-  if (done)
-    done = note_edit_of_pin(state_, head_.index, of.row.key, x.seq);
-  return done ? revise(of, std::move(next), *body, x.time) : done;
+  TRY((file_holds{state_, head_}.replace_uses(of.row, x.seq, *body)));
+  TRY(note_edit_of_pin(state_, head_.index, of.row.key, x.seq));
+  return revise(of, std::move(next), *body, x.time);
 }
 
 result<void> quote_rules::forget(const channel& of, const quote_row& x) {
   auto& rows = state_.rows();
   rows.drop<quote_row>(x.channel, x.parent_seq, x.seq);
-  const auto has_more = rows.has<quote_row>(x.channel, x.parent_seq);
-  if (!has_more || *has_more)
-    return has_more ? result<void>{} : has_more.error();
+  TRY(has_more, rows.has<quote_row>(x.channel, x.parent_seq));
+  if (has_more)
+    return {};
   rows.drop<stale_quotes_row>(x.channel, x.parent_seq);
   return note_first_stale(state_, x.channel, {0, of.row.hidden_to});
 }
@@ -167,13 +150,11 @@ result<void> quote_rules::forget(const channel& of, const quote_row& x) {
 /// A quote leaves the disk as fast as its parent. So retention still waits for
 /// an absent member as long as `retention.member-wait`.
 result<void> quote_rules::release_entry(const channel& of, message_seq parent) {
-  const auto deleted = state_.rows().revisions({.chan_no = of.row.chan_no,
-                                                .first = parent,
-                                                .last = parent,
-                                                .only_deleted = true});
-  if (!deleted)
-    return deleted.error();
-  if (deleted->empty())
+  TRY(deleted, state_.rows().revisions({.chan_no = of.row.chan_no,
+                                        .first = parent,
+                                        .last = parent,
+                                        .only_deleted = true}));
+  if (deleted.empty())
     request_trim(state_.mark(), head_.index);
   else
     mark_deletion(state_, head_.index);
@@ -183,14 +164,12 @@ result<void> quote_rules::release_entry(const channel& of, message_seq parent) {
 result<void> quote_rules::on_stored(const command::append_message& x) {
   if (!removes_quotes(state_) || !may_reply(x.payload))
     return {};
-  const auto found = state_.channels().find(res_.chan_no);
-  if (!found)
-    return found.error();
-  if (auto done = note_quotes(**found, res_.seq, x);
+  TRY(found, state_.channels().find(res_.chan_no));
+  if (auto done = note_quotes(*found, res_.seq, x);
       !done || res_.removed_quotes == 0)
     return done;
   return store(
-    **found,
+    *found,
     {.seq = res_.seq, .entry = head_.index, .id = x.message_id, .record = {}},
     x, head_.time);
 }
@@ -199,8 +178,7 @@ result<void> quote_rules::revise(channel& of, revision_row next,
                                  const command::append_message& x,
                                  std::uint64_t time) {
   if (removes_quotes(state_))
-    if (auto done = note_quotes(of, next.seq, x); !done)
-      return done;
+    TRY(note_quotes(of, next.seq, x));
   return store(of, std::move(next), x, time);
 }
 
@@ -211,13 +189,10 @@ result<void> quote_rules::note_quotes(channel& of, message_seq seq,
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (all[i].seq >= seq)
       continue;
-    const auto gone = is_gone_parent(state_, of, all[i]);
-    if (!gone)
-      return gone.error();
-    if (*gone) {
+    TRY(gone, is_gone_parent(state_, of, all[i]));
+    if (gone) {
       res_.removed_quotes |= quote_set{1} << i;
-      if (auto done = release_entry(of, all[i].seq); !done)
-        return done;
+      TRY(release_entry(of, all[i].seq));
     } else {
       state_.rows().put(quote_row{of.row.key, all[i].seq, seq, all[i].id});
     }
@@ -232,10 +207,7 @@ result<void> quote_rules::store(channel& of, revision_row next,
                    ? byte_vector{}
                    : record_without_quotes(x, res_.removed_quotes);
   if (const auto body = command::decode_append(emptied)) {
-    if (auto done
-        = file_holds{state_, head_}.replace_uses(of.row, next.seq, *body);
-        !done)
-      return done;
+    TRY((file_holds{state_, head_}.replace_uses(of.row, next.seq, *body)));
     next.record = std::move(emptied);
   }
   if (next.record.empty())
@@ -269,20 +241,15 @@ void request_quote_scan(state& in, raft::log_index index) {
 result<stale_quotes> view_of(const fetch_stale_quotes& what, state& of) {
   if (!removes_quotes(of))
     return stale_quotes{};
-  const auto scan = control_value(of.rows(), keyed::quote_scan_name);
-  if (!scan)
-    return scan.error();
+  TRY(scan, control_value(of.rows(), keyed::quote_scan_name));
   constexpr auto most = fetch_stale_quotes::rows_max;
-  const auto parents
-    = what.channel.id.empty()
+  TRY(parents,
+      what.channel.id.empty()
         ? of.rows().list(rows_with<stale_quotes_row>(), most)
-        : of.rows().list(rows_with<stale_quotes_row>(what.channel), most);
-  if (!parents)
-    return parents.error();
-  stale_quotes res{{}, scan->value_or("")};
-  for (const auto& x : *parents)
-    if (auto done = add_stale_quotes(of, x, res.rows); !done)
-      return done.error();
+        : of.rows().list(rows_with<stale_quotes_row>(what.channel), most));
+  stale_quotes res{{}, scan.value_or("")};
+  for (const auto& x : parents)
+    TRY(add_stale_quotes(of, x, res.rows));
   return res;
 }
 

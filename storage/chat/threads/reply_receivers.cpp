@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/thread_tables.hpp"
 #include "storage/chat/history/revision_reads.hpp"
 #include "storage/chat/threads/card_rules.hpp"
@@ -32,10 +33,7 @@ struct written_reply {
 
 result<written_reply> written_reply_at(state& in, channel& of,
                                        message_seq seq) {
-  const auto found = current_record(in, of, seq);
-  if (!found)
-    return found.error();
-  const auto& rec = *found;
+  TRY(rec, current_record(in, of, seq));
   if (!rec)
     return written_reply{};
   const auto x = command::decode_append(*rec);
@@ -58,12 +56,9 @@ public:
     end_ = seq;
     for (message_seq span = 32; end_ > root_ + 1 && !is_done(); span *= 2) {
       const auto first = end_ - std::min(span, end_ - root_ - 1);
-      const auto seqs = replies_from(first);
-      if (!seqs)
-        return seqs.error();
-      for (const auto one : std::views::reverse(*seqs))
-        if (auto done = add(one, sender); !done)
-          return done.error();
+      TRY(seqs, replies_from(first));
+      for (const auto one : std::views::reverse(seqs))
+        TRY(add(one, sender));
       end_ = std::min(end_, first);
     }
     return std::move(uids_);
@@ -78,16 +73,14 @@ private:
   result<std::vector<message_seq>> replies_from(message_seq first) {
     using keyed::thread_reply_row;
     std::vector<message_seq> res;
-    const auto done = in_.rows().scan(
+    TRY(in_.rows().scan(
       rows_with<thread_reply_row>(of_.row.key, root_).from(first),
       [&](row_values& x) {
         const auto seq = keyed::take_row<thread_reply_row>(x).seq;
         if (seq < end_)
           res.push_back(seq);
         return seq < end_ && ++rows_ <= writer_rows_max;
-      });
-    if (!done)
-      return done.error();
+      }));
     return res;
   }
 
@@ -95,24 +88,20 @@ private:
     if (seq >= end_ || is_done())
       return {};
     ++records_;
-    auto x = written_reply_at(in_, of_, seq);
-    if (!x)
-      return x.error();
-    if (x->is_press)
+    TRY(x, written_reply_at(in_, of_, seq));
+    if (x.is_press)
       return skip_run_of(seq);
-    if (!x->from_uid.empty() && x->from_uid != sender
-        && std::ranges::count(uids_, x->from_uid) == 0)
-      uids_.push_back(std::move(x->from_uid));
+    if (!x.from_uid.empty() && x.from_uid != sender
+        && std::ranges::count(uids_, x.from_uid) == 0)
+      uids_.push_back(std::move(x.from_uid));
     return {};
   }
 
   /// Otherwise the presses of a poll would hide all writers before them.
   result<void> skip_run_of(message_seq press) {
-    const auto run = line_runs{in_, of_.row}.press_run_of(press);
-    if (!run)
-      return run.error();
-    if (run->card_sender != 0)
-      end_ = run->first;
+    TRY(run, line_runs{in_, of_.row}.press_run_of(press));
+    if (run.card_sender != 0)
+      end_ = run.first;
     return {};
   }
 
@@ -129,44 +118,30 @@ private:
 result<reply_receivers> receivers_in_thread(state& in, channel& of,
                                             message_seq seq,
                                             const written_reply& reply) {
-  const auto root = thread_root_of(in, of.row.key, seq);
-  if (!root)
-    return root.error();
-  if (*root == seq)
+  TRY(root, thread_root_of(in, of.row.key, seq));
+  if (root == seq)
     return reply_receivers{};
-  auto author = written_reply_at(in, of, *root);
-  if (!author)
-    return author.error();
-  auto res = reply.is_press
-               ? std::vector<std::string>{}
-               : last_writers{in, of, *root}.before(seq, reply.from_uid);
-  if (!res)
-    return res.error();
-  if (!author->from_uid.empty()
-      && std::ranges::count(*res, author->from_uid) == 0)
-    res->push_back(std::move(author->from_uid));
-  return reply_receivers{*std::move(res)};
+  TRY(author, written_reply_at(in, of, root));
+  TRY(res, reply.is_press
+             ? std::vector<std::string>{}
+             : last_writers{in, of, root}.before(seq, reply.from_uid));
+  if (!author.from_uid.empty() && std::ranges::count(res, author.from_uid) == 0)
+    res.push_back(std::move(author.from_uid));
+  return reply_receivers{std::move(res)};
 }
 
 } // namespace
 
 result<reply_receivers> view_of(const fetch_reply_receivers& what, state& of) {
-  const auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || of.mark().feature_level < seventh_feature_level)
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr || of.mark().feature_level < seventh_feature_level)
     return reply_receivers{};
-  auto& in = **found;
-  const auto reply = written_reply_at(of, in, what.seq);
-  if (!reply)
-    return reply.error();
-  auto quiet = reply->is_press ? sender_of_pressed_card(of, in, what.seq)
-                               : std::optional<std::string>{};
-  if (!quiet)
-    return quiet.error();
-  auto& card_sender = *quiet;
+  auto& in = *found;
+  TRY(reply, written_reply_at(of, in, what.seq));
+  TRY(card_sender, reply.is_press ? sender_of_pressed_card(of, in, what.seq)
+                            : std::optional<std::string>{});
   if (!card_sender)
-    return receivers_in_thread(of, in, what.seq, *reply);
+    return receivers_in_thread(of, in, what.seq, reply);
   reply_receivers res{.is_quiet = true};
   if (!card_sender->empty())
     res.uids.push_back(*std::move(card_sender));

@@ -1,5 +1,6 @@
 #include "storage/chat/threads/thread_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/card_tables.hpp"
 #include "messages/chat/threads/thread_tables.hpp"
 #include "storage/chat/history/readable_seqs.hpp"
@@ -32,35 +33,24 @@ public:
   }
 
   result<thread_role> role_of(message_seq seq) {
-    if (auto done = advance(next_reply_, seq); !done)
-      return done.error();
+    TRY(advance(next_reply_, seq));
     if (next_reply_.seq == seq)
       return thread_role{seq, next_reply_.root};
-    if (auto done = advance(next_root_, seq); !done)
-      return done.error();
+    TRY(advance(next_root_, seq));
     if (next_root_.seq != seq)
       return thread_role{seq};
-    const auto replies = count(next_root_);
-    if (!replies)
-      return replies.error();
-    return thread_role{seq, 0, *replies, next_root_.last_reply};
+    TRY(replies, count(next_root_));
+    return thread_role{seq, 0, replies, next_root_.last_reply};
   }
 
   result<thread_page> page_of(const fetch_thread& what) {
-    const auto root = what.seq > hidden_to_
-                        ? thread_root_of(in_, key_, what.seq)
-                        : result<message_seq>{what.seq};
-    if (!root)
-      return root.error();
-    const auto role = role_of(*root);
-    if (!role)
-      return role.error();
-    const auto rows = replies_of(*root, what.after, what.limit + 1);
-    if (!rows)
-      return rows.error();
-    thread_page res{*root, role->replies, {}, rows->size() > what.limit};
-    for (std::size_t i = 0; i < std::min(rows->size(), what.limit); ++i)
-      res.seqs.push_back((*rows)[i].seq);
+    TRY(root, what.seq > hidden_to_ ? thread_root_of(in_, key_, what.seq)
+                                    : result<message_seq>{what.seq});
+    TRY(role, role_of(root));
+    TRY(rows, replies_of(root, what.after, what.limit + 1));
+    thread_page res{root, role.replies, {}, rows.size() > what.limit};
+    for (std::size_t i = 0; i < std::min(rows.size(), what.limit); ++i)
+      res.seqs.push_back(rows[i].seq);
     return res;
   }
 
@@ -74,10 +64,8 @@ private:
     if (row.seq >= seq)
       return {};
     rows_read_ += rows_per_scan;
-    auto next = in_.rows().list(rows_with<Row>(key_).from(seq), 1);
-    if (!next)
-      return next.error();
-    row = next->empty() ? Row{{}, ~message_seq{0}} : std::move(next->front());
+    TRY(next, in_.rows().list(rows_with<Row>(key_).from(seq), 1));
+    row = next.empty() ? Row{{}, ~message_seq{0}} : std::move(next.front());
     return {};
   }
 
@@ -93,18 +81,14 @@ private:
   result<std::size_t> count(const keyed::thread_row& x) {
     if (x.seq > hidden_to_ && !(x.can_expire && readable_.has_lifetimes()))
       return std::size_t{x.replies};
-    const auto all = replies_of(x.seq, 0, thread_rows_enough);
-    if (!all)
-      return all.error();
-    rows_read_ += all->size();
+    TRY(all, replies_of(x.seq, 0, thread_rows_enough));
+    rows_read_ += all.size();
     if (!x.can_expire)
-      return all->size();
+      return all.size();
     std::size_t res = 0;
-    for (const auto& one : *all) {
-      const auto shown = readable_.contains(one.seq);
-      if (!shown)
-        return shown.error();
-      res += *shown ? 1U : 0U;
+    for (const auto& one : all) {
+      TRY(shown, readable_.contains(one.seq));
+      res += shown ? 1U : 0U;
     }
     return res;
   }
@@ -131,51 +115,39 @@ result<bool> has_replies(state& in, const channel_key& channel) {
 
 result<message_seq> thread_root_of(state& in, const channel_key& channel,
                                    message_seq seq) {
-  const auto found = in.rows().find<keyed::reply_root_row>(channel, seq);
-  if (!found)
-    return found.error();
-  const auto& row = *found;
+  TRY(row, in.rows().find<keyed::reply_root_row>(channel, seq));
   return row ? row->root : seq;
 }
 
 result<thread_roles> view_of(const fetch_thread_roles& what, state& of,
                              message_lifetimes* lifetimes) {
-  const auto in = of.channels().find(what.channel.type, what.channel.id);
-  if (!in)
-    return in.error();
-  if (*in == nullptr || of.mark().feature_level < seventh_feature_level)
+  TRY(in, of.channels().find(what.channel.type, what.channel.id));
+  if (in == nullptr || of.mark().feature_level < seventh_feature_level)
     return thread_roles{{}, what.seqs.size()};
-  thread_reader reader{of, **in, lifetimes, 0};
+  thread_reader reader{of, *in, lifetimes, 0};
   thread_roles res;
   while (res.covered < what.seqs.size() && !reader.has_read_enough()) {
-    const auto role = reader.role_of(what.seqs[res.covered++]);
-    if (!role)
-      return role.error();
-    if (role->root != 0 || role->replies != 0)
-      res.all.push_back(*role);
+    TRY(role, reader.role_of(what.seqs[res.covered++]));
+    if (role.root != 0 || role.replies != 0)
+      res.all.push_back(role);
   }
   return res;
 }
 
 result<thread_page> view_of(const fetch_thread& what, state& of,
                             message_lifetimes* lifetimes) {
-  const auto in = of.channels().find(what.channel.type, what.channel.id);
-  if (!in)
-    return in.error();
-  if (*in == nullptr)
+  TRY(in, of.channels().find(what.channel.type, what.channel.id));
+  if (in == nullptr)
     return thread_page{what.seq};
-  return thread_reader{of, **in, lifetimes, what.hidden_to}.page_of(what);
+  return thread_reader{of, *in, lifetimes, what.hidden_to}.page_of(what);
 }
 
 result<press_verdict> verdict_on(state& in, const channel& of, message_seq seq,
                                  const command::append_message& x) {
   if (x.reply.choice == 0 || in.mark().feature_level < eighth_feature_level)
     return press_verdict::no_card;
-  const auto found = in.rows().find<keyed::press_row>(
-    of.row.key, message_seq{x.reply.parent_seq}, seq);
-  if (!found)
-    return found.error();
-  const auto& row = *found;
+  TRY(row, in.rows().find<keyed::press_row>(
+               of.row.key, message_seq{x.reply.parent_seq}, seq));
   return row ? row->verdict : press_verdict::no_card;
 }
 

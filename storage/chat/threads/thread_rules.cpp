@@ -1,5 +1,6 @@
 #include "storage/chat/threads/thread_rules.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/chat/history/message_rows.hpp"
 #include "storage/chat/history/revision_reads.hpp"
 #include "storage/chat/threads/card_rules.hpp"
@@ -19,10 +20,8 @@ bool is_claimed_parent(const command::reply_link& x, byte_span rec) {
 
 result<void> join_thread(keyed_tables& rows, const keyed::reply_root_row& x,
                          bool can_expire) {
-  const auto found = rows.find<keyed::thread_row>(x.channel, x.root);
-  if (!found)
-    return found.error();
-  auto thread = found->value_or(keyed::thread_row{x.channel, x.root});
+  TRY(found, rows.find<keyed::thread_row>(x.channel, x.root));
+  auto thread = found.value_or(keyed::thread_row{x.channel, x.root});
   ++thread.replies;
   thread.last_reply = x.seq;
   thread.can_expire = thread.can_expire || can_expire;
@@ -34,15 +33,12 @@ result<void> join_thread(keyed_tables& rows, const keyed::reply_root_row& x,
 
 /// Does nothing for a reply that has left at an earlier stage.
 result<void> leave_thread(keyed_tables& rows, const keyed::reply_root_row& x) {
-  const auto listed
-    = rows.find<keyed::thread_reply_row>(x.channel, x.root, x.seq);
-  if (!listed || !*listed)
-    return listed ? result<void>{} : listed.error();
+  TRY(listed, rows.find<keyed::thread_reply_row>(x.channel, x.root, x.seq));
+  if (!listed)
+    return {};
   rows.drop<keyed::thread_reply_row>(x.channel, x.root, x.seq);
-  auto found = rows.find<keyed::thread_row>(x.channel, x.root);
-  if (!found)
-    return found.error();
-  if (auto& thread = *found; thread && thread->replies > 1) {
+  TRY(found, rows.find<keyed::thread_row>(x.channel, x.root));
+  if (auto& thread = found; thread && thread->replies > 1) {
     --thread->replies;
     rows.put(*thread);
   } else {
@@ -59,19 +55,13 @@ result<void> add_to_thread(state& in, channel& of,
   const auto seq = of.head.last_seq;
   if (x.reply.parent_seq >= seq)
     return {};
-  const auto found = current_record(in, of, x.reply.parent_seq);
-  if (!found)
-    return found.error();
-  const auto& parent = *found;
+  TRY(parent, current_record(in, of, x.reply.parent_seq));
   if (!parent || !is_claimed_parent(x.reply, *parent))
     return {};
   if (x.reply.choice != 0)
-    if (auto done = add_press(in, of, x, *parent); !done)
-      return done;
-  const auto root = thread_root_of(in, key, x.reply.parent_seq);
-  if (!root)
-    return root.error();
-  auto done = join_thread(in.rows(), {key, seq, *root}, x.expire != 0);
+    TRY(add_press(in, of, x, *parent));
+  TRY(root, thread_root_of(in, key, x.reply.parent_seq));
+  auto done = join_thread(in.rows(), {key, seq, root}, x.expire != 0);
   return done ? add_feature_mark(in, key) : done;
 }
 
@@ -86,13 +76,11 @@ result<void> drop_message_rows(table_tag<keyed::thread_reply_row>,
     rows.drop<keyed::thread_row>(channel);
     return {};
   }
-  const auto all = rows_up_to(
-    rows, rows_with<keyed::reply_root_row>(channel).from(x.first), x.last);
-  if (!all)
-    return all.error();
-  for (const auto& one : *all)
-    if (auto done = leave_thread(rows, one); !done)
-      return done;
+  TRY(all,
+      rows_up_to(rows, rows_with<keyed::reply_root_row>(channel).from(x.first),
+                 x.last));
+  for (const auto& one : all)
+    TRY(leave_thread(rows, one));
   return {};
 }
 

@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/applying.hpp"
 
@@ -15,22 +16,18 @@ result<bool> has_lost_sender(state& in, channel& of, message_seq seq) {
   auto gone = expired_seqs{in.rows(), of.row}.contains(seq);
   if (!gone || !*gone)
     return gone;
-  auto tombstone = in.rows().find<revision_row>(of.row.chan_no, seq);
+  TRY(tombstone, in.rows().find<revision_row>(of.row.chan_no, seq));
   if (!tombstone)
-    return tombstone.error();
-  if (!*tombstone)
     return true;
-  auto body = command::decode_append((*tombstone)->record);
+  auto body = command::decode_append(tombstone->record);
   return !body || body->from_uid.empty();
 }
 
 } // namespace
 
 result<void> applying::on(const command::user_drop& x) {
-  auto found = state_.rows().find<user_row>(x.uid);
+  TRY(found, state_.rows().find<user_row>(x.uid));
   if (!found)
-    return found.error();
-  if (!*found)
     return {};
   res_.changed = 1;
   user_changed(x.uid);
@@ -43,32 +40,24 @@ result<void> applying::on(const command::user_drop& x) {
 /// the next scan finds the channel by this row. The result does not say so: for
 /// messages from before store format 4, the rows differ from node to node.
 result<void> applying::on(const command::sender_drop& x) {
-  auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || (*found)->head.last_seq == 0 || x.uid.empty())
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr || found->head.last_seq == 0 || x.uid.empty())
     return {};
-  auto last = state_.channels().last_of(**found, x.uid);
-  if (!last)
-    return last.error();
-  auto lost = last->exact ? has_lost_sender(state_, **found, last->seq)
-                          : result<bool>{true};
-  if (!lost)
-    return lost.error();
-  if (*lost)
-    state_.channels().drop_sender(**found, x.uid);
+  TRY(last, state_.channels().last_of(*found, x.uid));
+  TRY(lost, last.exact ? has_lost_sender(state_, *found, last.seq)
+                       : result<bool>{true});
+  if (lost)
+    state_.channels().drop_sender(*found, x.uid);
   return {};
 }
 
 result<void> applying::on(const command::allowed_drop& x) {
   constexpr auto allow = command::list::allow;
-  auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr)
     return {};
-  res_.chan_no = (*found)->row.chan_no;
-  if ((*found)->row.counts[static_cast<std::size_t>(allow)] <= 1)
+  res_.chan_no = found->row.chan_no;
+  if (found->row.counts[static_cast<std::size_t>(allow)] <= 1)
     return {};
   return on(command::members_remove{x.channel, allow, {x.uid}});
 }
@@ -77,10 +66,8 @@ result<void> applying::on(const command::allowed_drop& x) {
 result<void> applying::on(const command::control_drop& x) {
   if (head_.group == 0)
     return refuse(errc::not_allowed);
-  auto found = control_value(state_.rows(), x.name);
+  TRY(found, control_value(state_.rows(), x.name));
   if (!found)
-    return found.error();
-  if (!*found)
     return {};
   state_.rows().drop<control_row>(x.name);
   res_.changed = 1;

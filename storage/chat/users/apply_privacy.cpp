@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/chat/groups/rules/apply_social.hpp"
 #include "storage/state/rules/apply_tables.hpp"
@@ -27,17 +28,12 @@ result<void> social_rules::on(const command::block_put& x) {
     return refuse(errc::invalid_argument);
   if (!x.blocked)
     return lists_.on(command::members_remove{x.channel(), deny, {x.target}});
-  const auto found = state_.channels().find(channel_type::person, x.uid);
-  if (!found)
-    return found.error();
-  if (const auto* of = *found;
+  TRY(found, state_.channels().find(channel_type::person, x.uid));
+  if (const auto* of = found;
       of != nullptr
       && of->row.counts[static_cast<std::size_t>(deny)] >= x.entries_max) {
-    const auto listed
-      = state_.rows().has<member_row>(of->row.chan_no, deny, x.target);
+    TRY(listed, state_.rows().has<member_row>(of->row.chan_no, deny, x.target));
     if (!listed)
-      return listed.error();
-    if (!*listed)
       return refuse(errc::too_large);
   }
   return lists_.on(command::members_add{x.channel(), deny, false, {x.target}});
@@ -48,17 +44,15 @@ result<void> table_rules::on(const command::contacts_charge& x) {
   std::set<std::string> fresh{x.peers.begin(), x.peers.end()};
   if (x.uid.empty() || fresh.contains(""))
     return refuse(errc::invalid_argument);
-  auto known = state_.rows().list(rows_with<new_contact_row>(x.uid));
-  if (!known)
-    return known.error();
+  TRY(known, state_.rows().list(rows_with<new_contact_row>(x.uid)));
   const auto day = day_of_charge(head_.time);
-  if (!known->empty() && known->front().day != day) {
+  if (!known.empty() && known.front().day != day) {
     state_.rows().drop<new_contact_row>(x.uid);
-    known->clear();
+    known.clear();
   }
-  for (const auto& one : *known)
+  for (const auto& one : known)
     fresh.erase(one.peer);
-  if (!fresh.empty() && known->size() + fresh.size() > x.contacts_max)
+  if (!fresh.empty() && known.size() + fresh.size() > x.contacts_max)
     return refuse(errc::too_many_contacts);
   for (const auto& peer : fresh)
     state_.rows().put(new_contact_row{x.uid, peer, day});
@@ -72,20 +66,15 @@ result<void> table_rules::on(const command::invitations_charge& x) {
   if (x.uid.empty() || x.group.id.empty() || peers.contains(""))
     return refuse(errc::invalid_argument);
   const auto day = day_of_charge(head_.time);
-  const auto first = state_.rows().list(rows_with<invitation_row>(x.uid), 1);
-  if (!first)
-    return first.error();
-  if (!first->empty() && first->front().day != day)
+  TRY(first, state_.rows().list(rows_with<invitation_row>(x.uid), 1));
+  if (!first.empty() && first.front().day != day)
     state_.rows().drop<invitation_row>(x.uid);
   std::vector<invitation_row> fresh;
   for (const auto& peer : peers) {
-    const auto known
-      = state_.rows().list(rows_with<invitation_row>(x.uid, peer));
-    if (!known)
-      return known.error();
-    if (std::ranges::count(*known, x.group, &invitation_row::channel) != 0)
+    TRY(known, state_.rows().list(rows_with<invitation_row>(x.uid, peer)));
+    if (std::ranges::count(known, x.group, &invitation_row::channel) != 0)
       continue;
-    if (known->size() >= x.groups_max)
+    if (known.size() >= x.groups_max)
       return refuse(errc::too_many_contacts);
     fresh.push_back({x.uid, peer, x.group, day});
   }

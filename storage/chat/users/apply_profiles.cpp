@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/back_end_extra_row.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/chat/files/file_holds.hpp"
@@ -28,19 +29,12 @@ void note_author_of_extra(state& in, const command::profile_put& x) {
 } // namespace
 
 result<void> social_rules::on(const command::profile_put& x) {
-  auto rights = check_profile_rights(x);
-  if (!rights)
-    return rights.error();
-  if (*rights != errc::none)
-    return refuse(*rights);
-  auto visible = store_profile(x);
+  REFUSE_IF(check_profile_rights(x));
+  TRY(visible, store_profile(x));
+  res_.changed = visible ? 1 : 0;
   if (!visible)
-    return visible.error();
-  res_.changed = *visible ? 1 : 0;
-  if (!*visible)
     return {};
-  if (auto done = marks_.profile(x.channel); !done)
-    return done;
+  TRY(marks_.profile(x.channel));
   return add_event(
     {.channel = x.channel, .kind = "profile_changed", .operator_uid = x.by},
     {});
@@ -48,32 +42,25 @@ result<void> social_rules::on(const command::profile_put& x) {
 
 result<void> social_rules::on(const command::labels_put& x) {
   using keyed::group_labels_row;
-  const auto group = member_facts_of(state_, x.channel, {});
-  if (!group)
-    return group.error();
-  const auto old = labels_of(state_.rows(), x.channel);
-  if (!old)
-    return old.error();
-  if (!group->user_group && !group->takes_roles)
+  TRY(group, member_facts_of(state_, x.channel, {}));
+  TRY(old, labels_of(state_.rows(), x.channel));
+  if (!group.user_group && !group.takes_roles)
     return refuse(errc::unsupported);
-  if (x.labels == *old)
+  if (x.labels == old)
     return {};
   if (auto done = table_rules{state_, head_, res_}.on(
         keyed::put_row(group_labels_row{x.channel, x.labels}));
       !done || res_.error != errc::none)
     return done;
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  auto& flags = (*found)->row.flags;
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  auto& flags = found->row.flags;
   flags |= command::channel_flags::labelled;
   if (x.labels.empty()) {
     flags &= ~command::channel_flags::labelled;
     state_.rows().drop<group_labels_row>(x.channel);
   }
-  state_.channels().touch(**found);
-  if (auto done = marks_.profile(x.channel); !done)
-    return done;
+  state_.channels().touch(*found);
+  TRY(marks_.profile(x.channel));
   return add_event({.channel = x.channel, .kind = "settings_changed"}, {});
 }
 
@@ -81,41 +68,31 @@ result<errc> social_rules::check_profile_rights(const command::profile_put& x) {
   if (x.by.empty())
     return errc::none;
   if (x.channel.type != channel_type::person) {
-    auto facts = rights_of(x.channel, x.by);
-    if (!facts)
-      return facts.error();
-    if (const auto why = may_change_profile(*facts); why != errc::none)
+    TRY(facts, rights_of(x.channel, x.by));
+    if (const auto why = may_change_profile(facts); why != errc::none)
       return why;
   } else if (x.channel.id != x.by) {
     return errc::not_allowed;
   }
   if (!x.change.extra || state_.mark().feature_level < tenth_feature_level)
     return errc::none;
-  const auto is_kept = state_.rows().has<keyed::back_end_extra_row>(x.channel);
-  if (!is_kept)
-    return is_kept.error();
-  return *is_kept ? errc::vetoed : errc::none;
+  TRY(is_kept, state_.rows().has<keyed::back_end_extra_row>(x.channel));
+  return is_kept ? errc::vetoed : errc::none;
 }
 
 /// Returns true if a field that clients see has changed.
 result<bool> social_rules::store_profile(const command::profile_put& x) {
-  auto found = state_.rows().find<keyed::profile_row>(x.channel);
-  if (!found)
-    return found.error();
-  const auto old = found->value_or(keyed::profile_row{x.channel});
+  TRY(found, state_.rows().find<keyed::profile_row>(x.channel));
+  const auto old = found.value_or(keyed::profile_row{x.channel});
   const auto row = changed_profile(old, x);
   if (row != old)
-    if (auto done = table_rules{state_, head_, res_}.on(keyed::put_row(row));
-        !done)
-      return done.error();
+    TRY((table_rules{state_, head_, res_}.on(keyed::put_row(row))));
   if (res_.error != errc::none)
     return false;
   note_author_of_extra(state_, x);
   if (row.logo != old.logo)
-    if (auto done = file_holds{state_, head_}.replace_uses(
-          {keyed::file_holder::of_profile(x.channel)}, {row.logo});
-        !done)
-      return done.error();
+    TRY((file_holds{state_, head_}.replace_uses(
+      {keyed::file_holder::of_profile(x.channel)}, {row.logo})));
   return row.name != old.name || row.logo != old.logo || row.extra != old.extra
          || row.hide_presence != old.hide_presence;
 }
@@ -129,11 +106,9 @@ result<void> social_rules::store_draft_reply(const command::draft_put& x) {
   const auto& of = x.settings;
   if (!of.draft || state_.mark().feature_level < sixth_feature_level)
     return {};
-  const auto old = state_.rows().find<draft_reply_row>(of.uid, of.channel);
-  if (!old)
-    return old.error();
+  TRY(old, state_.rows().find<draft_reply_row>(of.uid, of.channel));
   const auto seq = of.draft->empty() ? 0 : x.reply_seq;
-  if (seq == old->value_or(draft_reply_row{}).seq)
+  if (seq == old.value_or(draft_reply_row{}).seq)
     return {};
   if (seq == 0)
     state_.rows().drop<draft_reply_row>(of.uid, of.channel);
@@ -148,21 +123,19 @@ result<void> social_rules::on(const command::draft_put& change) {
   const auto& x = change.settings;
   if (x.channel.id.empty())
     return refuse(errc::invalid_argument);
-  auto found = state_.rows().find<settings_row>(x.uid, x.channel);
-  if (!found)
-    return found.error();
+  TRY(found, state_.rows().find<settings_row>(x.uid, x.channel));
   const settings_row none{x.uid, x.channel};
-  auto row = found->value_or(none);
+  auto row = found.value_or(none);
   row.mute = x.mute.value_or(row.mute);
   row.stick = x.stick.value_or(row.stick);
   row.draft = x.draft.value_or(row.draft);
-  if (row == none && *found && !(*found)->draft.empty())
+  if (row == none && found && !found->draft.empty())
     mark_deletion(state_, head_.index);
   table_rules tables{state_, head_, res_};
   auto done = row == none
                 ? tables.on(keyed::drop_rows<settings_row>(x.uid, x.channel))
                 : tables.on(keyed::put_row(row));
-  if (res_.changed != 0 && row.mute != found->value_or(none).mute)
+  if (res_.changed != 0 && row.mute != found.value_or(none).mute)
     pending_changes{state_, head_}.muted(x.channel, x.uid);
   if (done && res_.error == errc::none)
     done = store_draft_reply(change);

@@ -1,5 +1,6 @@
 #include "storage/state/applier/applier_requests.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/scheduling/run_progress.hpp"
 #include "storage/state/applier/applier_team.hpp"
@@ -215,11 +216,9 @@ std::optional<channel_key> applier_requests::key_of(group_id group,
                                                     std::uint32_t chan_no) {
   std::optional<channel_key> res;
   replicas_.try_read(data_owner::group(group), [&](state& in) -> result<void> {
-    const auto found = in.channels().find(chan_no);
-    if (!found)
-      return found.error();
-    if (*found != nullptr)
-      res = (*found)->row.key;
+    TRY(found, in.channels().find(chan_no));
+    if (found != nullptr)
+      res = found->row.key;
     return {};
   });
   return res;

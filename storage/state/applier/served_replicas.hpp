@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/basics/try.hpp"
 #include "messages/log/queries/data_owner.hpp"
 #include "storage/state/applier/applier_options.hpp"
 #include "storage/state/applier/query_progress.hpp"
@@ -98,8 +99,8 @@ public:
   /// error.
   template <class F>
   errc try_read(data_owner owner, F f) {
-    const auto done = read(owner, std::move(f));
-    return done ? errc::none : done.error();
+    TRY(read(owner, std::move(f)));
+    return errc::none;
   }
 
   /// Returns the results of `f` for independent items. Each query with many

@@ -1,5 +1,6 @@
 #include "storage/state/formats/expired_seqs.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/varint.hpp"
 
 #include <algorithm>
@@ -52,16 +53,14 @@ std::uint64_t decode_counts(byte_span bytes, std::uint64_t most,
 result<bool> expired_seqs::contains(message_seq seq) {
   if (of_.expired == 0)
     return false;
-  if (auto done = load_path(seq - 1); !done)
-    return done.error();
+  TRY(load_path(seq - 1));
   return path_[0].counts[child_at(0, seq - 1)] != 0;
 }
 
 result<message_seq> expired_seqs::kept_to(message_seq seq) {
   if (of_.expired == 0)
     return seq;
-  if (auto done = load_path(seq); !done)
-    return done.error();
+  TRY(load_path(seq));
   auto res = seq;
   for (unsigned level = 0; level < levels; ++level) {
     auto before = std::span{path_[level].counts}.first(child_at(level, seq));
@@ -76,8 +75,7 @@ result<message_seq> expired_seqs::nth_kept(message_seq n) {
   std::uint64_t index = 0;
   std::uint64_t total = of_.expired;
   for (auto level = levels; level-- > 0 && total != 0;) {
-    if (auto done = load(level, index, total); !done)
-      return done.error();
+    TRY(load(level, index, total));
     auto width = seqs_per_child(level);
     for (auto count : path_[level].counts) {
       total = count;
@@ -92,16 +90,13 @@ result<message_seq> expired_seqs::nth_kept(message_seq n) {
 
 result<message_seq> expired_seqs::last_kept(message_seq seq,
                                             message_seq skipped) {
-  auto n = kept_to(seq);
-  if (!n)
-    return n;
-  return nth_kept(*n - std::min(*n, skipped));
+  TRY(n, kept_to(seq));
+  return nth_kept(n - std::min(n, skipped));
 }
 
 result<void> expired_seqs::mark(message_seq seq, bool expired) {
   auto index = seq - 1;
-  if (auto done = load_path(index); !done)
-    return done;
+  TRY(load_path(index));
   if ((path_[0].counts[child_at(0, index)] != 0) == expired)
     return {};
   auto total = expired ? ++of_.expired : --of_.expired;
@@ -123,11 +118,9 @@ result<void> expired_seqs::load(unsigned level, std::uint64_t index,
     return {};
   to.no = UINT32_MAX;
   if (needs_row(level, total)) {
-    auto row = tables_.find<expired_row>(ix_key(0, of_.chan_no, no));
-    if (!row)
-      return row.error();
-    if (!*row
-        || decode_counts((*row)->counts, seqs_per_child(level), to.counts)
+    TRY(row, tables_.find<expired_row>(ix_key(0, of_.chan_no, no)));
+    if (!row
+        || decode_counts(row->counts, seqs_per_child(level), to.counts)
              != total)
       return damaged("counts of expired messages");
   } else {
@@ -140,8 +133,7 @@ result<void> expired_seqs::load(unsigned level, std::uint64_t index,
 result<void> expired_seqs::load_path(std::uint64_t index) {
   std::uint64_t total = of_.expired;
   for (auto level = levels; level-- > 0;) {
-    if (auto done = load(level, index, total); !done)
-      return done;
+    TRY(load(level, index, total));
     total = path_[level].counts[child_at(level, index)];
   }
   return {};

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/reactions/reaction_tables.hpp"
 #include "storage/state/state.hpp"
 
@@ -9,15 +10,13 @@
 namespace jindou::storage {
 
 inline result<bool> has_feature_mark(state& in, const channel_key& channel) {
-  const auto row = in.rows().find<keyed::reaction_state_row>(channel);
-  return row ? result<bool>{row->has_value()} : row.error();
+  TRY(row, in.rows().find<keyed::reaction_state_row>(channel));
+  return result<bool>{row.has_value()};
 }
 
 inline result<void> add_feature_mark(state& in, const channel_key& channel) {
-  const auto exists = has_feature_mark(in, channel);
+  TRY(exists, has_feature_mark(in, channel));
   if (!exists)
-    return exists.error();
-  if (!*exists)
     in.rows().put(keyed::reaction_state_row{channel});
   return {};
 }

@@ -1,5 +1,6 @@
 #include "storage/state/formats/line_runs.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/group_line_type.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/feature_mark.hpp"
@@ -26,10 +27,8 @@ result<message_seq> count_in_runs(const result<std::vector<Run>>& runs,
     if (x.first > last)
       break;
     const auto to = expired.kept_to(std::min(x.last, last));
-    const auto from = to ? expired.kept_to(std::max(x.first - 1, after)) : to;
-    if (!from)
-      return from;
-    res += *to - std::min(*from, *to);
+    TRY(from, to ? expired.kept_to(std::max(x.first - 1, after)) : to);
+    res += *to - std::min(from, *to);
   }
   return res;
 }
@@ -61,17 +60,14 @@ result<void> line_runs::add(message_seq seq, const command::append_message& x) {
   if (!is_quiet_line(x) || !takes(x))
     return {};
   if (of_.key.type == channel_type::person)
-    if (auto done = add_feature_mark(in_, of_.key); !done)
-      return done;
+    TRY(add_feature_mark(in_, of_.key));
   return extend(seq);
 }
 
 result<void> line_runs::add_press(message_seq seq, std::uint64_t card_sender) {
-  const auto before = in_.rows().find<press_run_row>(of_.key, seq - 1);
-  if (!before)
-    return before.error();
+  TRY(before, in_.rows().find<press_run_row>(of_.key, seq - 1));
   press_run_row run{of_.key, seq, seq, card_sender};
-  if (const auto& x = *before; x && x->card_sender == card_sender) {
+  if (const auto& x = before; x && x->card_sender == card_sender) {
     run.first = x->first;
     in_.rows().drop<press_run_row>(of_.key, seq - 1);
   }
@@ -82,12 +78,9 @@ result<void> line_runs::add_press(message_seq seq, std::uint64_t card_sender) {
 result<press_run_row> line_runs::press_run_of(message_seq seq) {
   if (!can_have_presses())
     return press_run_row{};
-  const auto next
-    = in_.rows().list(rows_with<press_run_row>(of_.key).from(seq), 1);
-  if (!next)
-    return next.error();
-  return next->empty() || next->front().first > seq ? press_run_row{}
-                                                    : next->front();
+  TRY(next, in_.rows().list(rows_with<press_run_row>(of_.key).from(seq), 1));
+  return next.empty() || next.front().first > seq ? press_run_row{}
+                                                  : next.front();
 }
 
 result<std::vector<press_run_row>>
@@ -102,12 +95,10 @@ line_runs::presses_for_reader(message_seq after) {
 }
 
 result<void> line_runs::extend(message_seq seq) {
-  const auto before = in_.rows().find<line_run_row>(of_.key, seq - 1);
-  if (!before)
-    return before.error();
-  if (*before)
+  TRY(before, in_.rows().find<line_run_row>(of_.key, seq - 1));
+  if (before)
     in_.rows().drop<line_run_row>(of_.key, seq - 1);
-  in_.rows().put(line_run_row{of_.key, seq, *before ? (*before)->first : seq});
+  in_.rows().put(line_run_row{of_.key, seq, before ? before->first : seq});
   return {};
 }
 
@@ -131,17 +122,12 @@ result<message_seq> line_runs::count(message_seq after, message_seq last) {
 result<message_seq> line_runs::skip_back(message_seq seq) {
   if (const auto any = can_exist(); !any || !*any)
     return any ? result<message_seq>{seq} : any.error();
-  const auto next
-    = in_.rows().list(rows_with<line_run_row>(of_.key).from(seq), 1);
-  if (!next)
-    return next.error();
-  if (next->empty() || next->front().first > seq)
+  TRY(next, in_.rows().list(rows_with<line_run_row>(of_.key).from(seq), 1));
+  if (next.empty() || next.front().first > seq)
     return seq;
-  auto res = next->front().first - 1;
-  const auto presses = presses_for_reader(res);
-  if (!presses)
-    return presses.error();
-  for (const auto& x : *presses)
+  auto res = next.front().first - 1;
+  TRY(presses, presses_for_reader(res));
+  for (const auto& x : presses)
     if (x.first <= seq)
       res = std::min(x.last, seq);
   return res;

@@ -1,5 +1,6 @@
 #include "storage/state/formats/own_messages.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/kept_unread_row.hpp"
 #include "messages/chat/threads/card_digests.hpp"
 #include "messages/text/number_list.hpp"
@@ -33,20 +34,16 @@ result<own_messages> own_messages_of(state& in, channel& of,
                                      std::string_view uid, message_seq above) {
   if (of.head.last_seq <= above)
     return own_messages{};
-  const auto last = in.channels().last_of(of, uid);
-  if (!last)
-    return last.error();
-  const auto sender = last->seq != 0 ? sender_digest(uid) : 0;
-  if (!last->exact || last->seq <= above)
+  TRY(last, in.channels().last_of(of, uid));
+  const auto sender = last.seq != 0 ? sender_digest(uid) : 0;
+  if (!last.exact || last.seq <= above)
     return own_messages{.sender = sender};
   if (!can_keep_unread(in))
-    return own_messages{last->seq, {}, sender};
-  const auto row = in.rows().find<kept_unread_row>(of.row.key, uid);
-  if (!row)
-    return row.error();
-  auto res = *row ? own_messages_in(**row) : own_messages{};
-  if (res.kept.empty() || res.kept.back().last != last->seq)
-    res = {last->seq};
+    return own_messages{last.seq, {}, sender};
+  TRY(row, in.rows().find<kept_unread_row>(of.row.key, uid));
+  auto res = row ? own_messages_in(*row) : own_messages{};
+  if (res.kept.empty() || res.kept.back().last != last.seq)
+    res = {last.seq};
   res.sender = sender;
   return res;
 }
@@ -57,14 +54,10 @@ result<void> note_kept_unread(state& in, channel& of,
       || !can_keep_unread(in))
     return {};
   // The replicas must agree, but know different senders up to these messages.
-  const auto unnoted = in.channels().last_unnoted(of);
-  if (!unnoted)
-    return unnoted.error();
-  auto own = own_messages_of(in, of, x.from_uid,
-                             std::max<message_seq>(*unnoted, of.row.hidden_to));
-  if (!own)
-    return own.error();
-  auto& runs = own->kept;
+  TRY(unnoted, in.channels().last_unnoted(of));
+  TRY(own, own_messages_of(in, of, x.from_uid,
+                           std::max<message_seq>(unnoted, of.row.hidden_to)));
+  auto& runs = own.kept;
   const message_seq seq = of.head.last_seq + 1;
   if (!runs.empty() && runs.back().last + 1 == seq)
     runs.back().last = seq;
@@ -72,7 +65,7 @@ result<void> note_kept_unread(state& in, channel& of,
     runs.push_back({seq, seq});
   if (runs.size() > kept_unread_row::runs_max)
     runs.erase(runs.begin());
-  kept_unread_row row{of.row.key, std::string{x.from_uid}, own->answered_to};
+  kept_unread_row row{of.row.key, std::string{x.from_uid}, own.answered_to};
   for (const auto& one : runs)
     append_numbers(row.runs, one.first, one.last);
   in.rows().put(row);

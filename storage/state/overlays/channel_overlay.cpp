@@ -1,6 +1,7 @@
 #include "storage/state/overlays/channel_overlay.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/schema/columns.hpp"
 
 #include <algorithm>
@@ -70,11 +71,9 @@ result<channel*> channel_overlay::take(result<std::optional<channel_row>> row) {
   // The cache has this channel number under another key, so a row is corrupt.
   if (cache_.find((*row)->chan_no))
     return damaged("row of a channel");
-  auto head = shared_.tables->head(mark_.rep, (*row)->chan_no);
-  if (!head)
-    return head.error();
+  TRY(head, shared_.tables->head(mark_.rep, (*row)->chan_no));
   auto& res
-    = cache_.add(std::move(**row), std::move(*head).value_or(channel_head{}));
+    = cache_.add(std::move(**row), std::move(head).value_or(channel_head{}));
   cache_.used(res);
   return &res;
 }
@@ -156,10 +155,8 @@ result<message_seq> channel_overlay::last_unnoted(channel& of) {
     // Start the binary search at sequence number 1, because most channels have
     // no message from the time before the store recorded senders.
     auto middle = low == 0 ? 1 : high - (high - low) / 2;
-    auto at = locate(x, middle);
-    if (!at)
-      return at.error();
-    if (*at <= unnoted_to_)
+    TRY(at, locate(x, middle));
+    if (at <= unnoted_to_)
       low = middle;
     else
       high = middle - 1;
@@ -209,12 +206,10 @@ result<const position_block*> channel_overlay::block_of(channel& x,
 result<const position_block*> channel_overlay::stored_block(std::int64_t key) {
   if (key == memo_key_)
     return &memo_;
-  auto block = shared_.tables->block(key);
-  if (!block)
-    return block.error();
-  if (!*block || !(*block)->full())
+  TRY(block, shared_.tables->block(key));
+  if (!block || !block->full())
     return damaged("position block is missing");
-  memo_ = std::move(**block);
+  memo_ = std::move(*block);
   memo_key_ = key;
   return &memo_;
 }
@@ -302,12 +297,9 @@ void channel_overlay::done() {
 // -- loading ------------------------------------------------------------------
 
 result<void> channel_overlay::load() {
-  if (auto checked = check_channels(); !checked)
-    return checked;
-  auto unnoted_to = shared_.tables->unnoted_to(mark_.rep);
-  if (!unnoted_to)
-    return unnoted_to.error();
-  unnoted_to_ = *unnoted_to;
+  TRY(check_channels());
+  TRY(unnoted_to, shared_.tables->unnoted_to(mark_.rep));
+  unnoted_to_ = unnoted_to;
   auto add = [this](const state_tables::journal_row& row) -> result<void> {
     if (row.cut_no > mark_.cut_no)
       return damaged("journal");
@@ -323,10 +315,8 @@ result<void> channel_overlay::load() {
 /// is saved together with the channels, and channels are never deleted. With a
 /// counter that is too low, a new channel would overwrite an existing one.
 result<void> channel_overlay::check_channels() const {
-  auto last = shared_.tables->last_channel(mark_.rep);
-  if (!last)
-    return last.error();
-  if (*last + 1 != mark_.next_chan)
+  TRY(last, shared_.tables->last_channel(mark_.rep));
+  if (last + 1 != mark_.next_chan)
     return damaged("number of channels in the cut row");
   return {};
 }
@@ -338,10 +328,8 @@ result<void> channel_overlay::replay(const journal& from) {
   cached_channel* x = nullptr;
   for (auto& entry : from.entries) {
     if (x == nullptr || x->row.chan_no != entry.chan_no) {
-      auto found = await_compaction(entry.chan_no);
-      if (!found)
-        return found.error();
-      x = *found;
+      TRY(found, await_compaction(entry.chan_no));
+      x = found;
     }
     auto& head = x->head;
     if (entry.seq <= head.last_seq)
@@ -358,12 +346,10 @@ result<void> channel_overlay::replay(const journal& from) {
 }
 
 result<cached_channel*> channel_overlay::await_compaction(chan_t chan_no) {
-  auto found = find(chan_no);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, find(chan_no));
+  if (found == nullptr)
     return damaged("channel of a journal entry is missing");
-  auto& x = cached(**found);
+  auto& x = cached(*found);
   compaction_.await(x);
   return &x;
 }
@@ -372,8 +358,7 @@ result<void> channel_overlay::replay_senders(const journal& from) {
   for (auto& sender : from.senders) {
     compaction_.left().has_dropped_sender |= sender.seq == 0;
     if (sender.seq == 0)
-      if (auto found = await_compaction(sender.chan_no); !found)
-        return found.error();
+      TRY(await_compaction(sender.chan_no));
     auto* x = cache_.find(sender.chan_no);
     if (x == nullptr || !x->awaits_fold)
       return damaged("journal names a sender without a message");

@@ -1,5 +1,6 @@
 // The reads of `channel_overlay` that spare a query of a message's sender.
 
+#include "messages/basics/try.hpp"
 #include "storage/state/overlays/channel_overlay.hpp"
 
 #include <array>
@@ -17,15 +18,11 @@ result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
   if (c.senders)
     if (auto* note = c.senders->find(uid))
       return *note == dropped_sender ? last_sent{} : *note;
-  auto row = stored_sender(c.row.chan_no, uid);
-  if (!row)
-    return row.error();
-  if (*row)
-    return **row;
-  auto seq = last_unnoted(c);
-  if (!seq)
-    return seq.error();
-  return last_sent{*seq, *seq == 0};
+  TRY(row, stored_sender(c.row.chan_no, uid));
+  if (row)
+    return *row;
+  TRY(seq, last_unnoted(c));
+  return last_sent{seq, seq == 0};
 }
 
 /// Shape: the sender has no note.

@@ -1,5 +1,7 @@
 #include "storage/state/overlays/dedupe_rows.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 
 namespace jindou::storage {
@@ -22,10 +24,8 @@ constexpr std::size_t dedupe_row_short = 256;
 result<void> dedupe_rows::load(state_tables& tables, const cut_row& mark) {
   ring_.restart(mark.dd_first);
   sealed_ = mark.dd_next;
-  auto done = tables.each_dedupe(
-    rep_, [&](auto first, auto bytes) { return take(first, bytes, mark); });
-  if (!done)
-    return done;
+  TRY(tables.each_dedupe(
+    rep_, [&](auto first, auto bytes) { return take(first, bytes, mark); }));
   if (ring_.next() != mark.dd_next)
     return damaged("duplicate records are missing");
   return {};

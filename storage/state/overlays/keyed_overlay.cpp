@@ -1,6 +1,7 @@
 #include "storage/state/overlays/keyed_overlay.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/rows.hpp"
@@ -132,13 +133,11 @@ result<bool> keyed_overlay::scan_cached(const row_range& x,
   std::vector<row_values> rows;
   std::size_t bytes = 0;
   const row_range all{x.of, {prefix.begin(), prefix.end()}, x.fixed};
-  const auto done = scan_uncached(all, [&](row_values& row) {
+  TRY(scan_uncached(all, [&](row_values& row) {
     bytes += row_cache::bytes_of(row, x.fixed);
     rows.push_back(std::move(row));
     return bytes <= row_cache::rows_bytes_max;
-  });
-  if (!done)
-    return done.error();
+  }));
   in.prefix_sizes |= 1U << x.fixed;
   cache_->add(in.number, prefix, rows);
   if (bytes > row_cache::rows_bytes_max)
@@ -182,10 +181,8 @@ result<bool> keyed_overlay::may_have_controls(std::string_view prefix) {
   if (const auto known = control_kinds_.find(kind);
       known != control_kinds_.end())
     return known->second;
-  const auto first = list(rows_with<control_row>().from(kind), 1);
-  if (!first)
-    return first.error();
-  const auto res = !first->empty() && first->front().name.starts_with(kind);
+  TRY(first, list(rows_with<control_row>().from(kind), 1));
+  const auto res = !first.empty() && first.front().name.starts_with(kind);
   control_kinds_.emplace(kind, res);
   return res;
 }
@@ -211,8 +208,7 @@ result<void> keyed_overlay::scan_uncached(const row_range& x,
     merge.find_earlier_deletions();
   if (is_on_disk && !merge.hides_all_stored_rows()) {
     auto add = [&merge](row_values& row) { return merge.add_stored(row); };
-    if (auto done = scan_durable(x, add); !done)
-      return done;
+    TRY(scan_durable(x, add));
   }
   merge.add_remaining_changes();
   return {};
@@ -263,11 +259,9 @@ result<bool> keyed_overlay::may_have_revisions(chan_t chan_no) {
   const auto see = [&res](row_values&) { return res = true; };
   if (cache_->find(revised_, key, see) == row_cache::outcome::visited)
     return res;
-  const auto first = read_revisions({.chan_no = chan_no, .limit = 1});
-  if (!first)
-    return first.error();
-  cache_->add(revised_, key, std::vector<row_values>(first->size(), {key[0]}));
-  return !first->empty();
+  TRY(first, read_revisions({.chan_no = chan_no, .limit = 1}));
+  cache_->add(revised_, key, std::vector<row_values>(first.size(), {key[0]}));
+  return !first.empty();
 }
 
 result<std::vector<revision_key>>

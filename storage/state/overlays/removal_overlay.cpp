@@ -1,5 +1,6 @@
 #include "storage/state/overlays/removal_overlay.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/state/formats/erasure_row.hpp"
 #include "storage/state/replica_store.hpp"
 
@@ -9,10 +10,8 @@ namespace jindou::storage {
 
 result<void> removal_overlay::drop_messages(channel& x, message_seq to) {
   for (auto seq = message_seq{x.row.removed_to} + 1; seq <= to; ++seq) {
-    auto at = of_.channels().locate(x, seq);
-    if (!at)
-      return at.error();
-    drop_row(*at);
+    TRY(at, of_.channels().locate(x, seq));
+    drop_row(at);
   }
   // Delete the position blocks (index rows that locate 64 messages each) that
   // cover only removed messages. Always start at block 0, because a journal

@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "messages/catalog/feature_tables.hpp"
 #include "storage/state/reads/state_views.hpp"
 
@@ -14,10 +15,8 @@ result<keyed::channel_rows> cached_rows_of(const channel_key& key, state& of) {
     if (!x->cached_by_channel || (has_bars && key.type != channel_type::group))
       continue;
     const row_range owned{x, {column_value(key.type), column_value(key.id)}, 2};
-    auto found = view_of(fetch_rows{owned, fetch_rows::rows_max, {}}, of);
-    if (!found)
-      return found.error();
-    for (auto& row : *found)
+    TRY(found, view_of(fetch_rows{owned, fetch_rows::rows_max, {}}, of));
+    for (auto& row : found)
       res.values.emplace_back(x->id, std::move(row));
   }
   return res;

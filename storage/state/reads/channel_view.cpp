@@ -1,3 +1,4 @@
+#include "messages/basics/try.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
 #include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
@@ -20,16 +21,12 @@ result<void> add_lists_of_channel(state& of, const channel_row& row,
   for (std::size_t i = 0; i < row.counts.size(); ++i) {
     if (row.counts[i] == 0)
       continue;
-    auto uids
-      = uids_on_list(of.rows(), row.chan_no, static_cast<command::list>(i));
-    if (!uids)
-      return uids.error();
-    *lists[i] = std::move(*uids);
+    TRY(uids,
+        uids_on_list(of.rows(), row.chan_no, static_cast<command::list>(i)));
+    *lists[i] = std::move(uids);
   }
-  auto observers = observers_of(of, row);
-  if (!observers)
-    return observers.error();
-  to.observers = *std::move(observers);
+  TRY(observers, observers_of(of, row));
+  to.observers = std::move(observers);
   return {};
 }
 
@@ -38,33 +35,24 @@ result<void> add_lists_of_channel(state& of, const channel_row& row,
 result<channel_view> view_of(const fetch_channel& what, state& of) {
   channel_view res;
   if (what.with_lists) {
-    auto rows = cached_rows_of(what.channel, of);
-    if (!rows)
-      return rows.error();
-    res.rows = *std::move(rows);
+    TRY(rows, cached_rows_of(what.channel, of));
+    res.rows = std::move(rows);
   }
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
     return res;
-  auto& row = (*found)->row;
+  auto& row = found->row;
   res.flags = row.flags;
   res.chan_no = row.chan_no;
-  res.last_seq = (*found)->head.last_seq;
+  res.last_seq = found->head.last_seq;
   res.list_version = row.list_version;
   if (!what.with_lists)
     return res;
-  const auto marked = has_roles(of, what.channel);
-  if (!marked)
-    return marked.error();
-  res.has_roles = *marked;
-  const auto slow = slow_seconds_of(of.rows(), what.channel, row.flags);
-  if (!slow)
-    return slow.error();
-  res.slow_seconds = *slow;
-  if (auto done = add_lists_of_channel(of, row, res); !done)
-    return done.error();
+  TRY(marked, has_roles(of, what.channel));
+  res.has_roles = marked;
+  TRY(slow, slow_seconds_of(of.rows(), what.channel, row.flags));
+  res.slow_seconds = slow;
+  TRY(add_lists_of_channel(of, row, res));
   return res;
 }
 

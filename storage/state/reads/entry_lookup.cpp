@@ -1,5 +1,7 @@
 #include "storage/state/reads/entry_lookup.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 
 namespace jindou::storage {
@@ -22,10 +24,8 @@ result<void> locate_term_before(replica_store& of, entry_places& to) {
     return {};
   if (index == of.mark().keep_from)
     return error{fault::not_found, 0, 0, "no entry in front"};
-  auto block = of.log_block_of(index);
-  if (!block)
-    return block.error();
-  to.before = block->at(place_in_block(index));
+  TRY(block, of.log_block_of(index));
+  to.before = block.at(place_in_block(index));
   return {};
 }
 
@@ -49,8 +49,7 @@ result<entry_places> locate_entries(replica_store& of, raft::log_index first,
     return error{fault::not_found, 0, 0, "the log does not rebuild the state"};
   last = std::min(last, first + located_entries_max - 1);
   entry_places res{of.group(), first};
-  if (auto done = locate_term_before(of, res); !done)
-    return done.error();
+  TRY(locate_term_before(of, res));
   res.positions.reserve(last - first + 1);
   for (auto index = first; index <= last;) {
     auto block = of.log_block_of(index);

@@ -1,5 +1,7 @@
 #include "storage/state/reads/first_names.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <iterator>
 
@@ -51,8 +53,7 @@ result<void> first_names::add_sorted(const scan& source) {
   while (next && !is_beyond(*next)) {
     const auto from = *next;
     next.reset();
-    if (auto done = source(from, visit); !done)
-      return done;
+    TRY(source(from, visit));
   }
   return {};
 }

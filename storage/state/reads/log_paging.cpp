@@ -1,5 +1,6 @@
 #include "storage/state/reads/log_paging.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/observer_row.hpp"
 #include "storage/chat/history/readable_seqs.hpp"
 #include "storage/chat/threads/thread_reads.hpp"
@@ -38,13 +39,11 @@ result<void> add_announcements(state& of, const log_cursor& at,
       || of.mark().feature_level < eighth_feature_level)
     return {};
   x.drop_announcements_after(at); // A blocked step can have added them.
-  auto rows = of.rows().list(rows_with<keyed::announcement_row>().from(
-                               at.passed + 1, std::string_view{}),
-                             most);
-  if (!rows)
-    return rows.error();
-  last = rows->size() == most ? rows->back().position - 1 : at.applied;
-  for (auto& one : *rows)
+  TRY(rows, of.rows().list(rows_with<keyed::announcement_row>().from(
+                             at.passed + 1, std::string_view{}),
+                           most));
+  last = rows.size() == most ? rows.back().position - 1 : at.applied;
+  for (auto& one : rows)
     x.page.announcements.push_back(
       {at.group, one.position, std::move(one.what)});
   return {};
@@ -67,8 +66,7 @@ result<void> pass_block(replica_store& of, log_cursor& at, log_page_request& x,
   if (!block) {
     if (!is_damage(block.error()))
       return block.error();
-    if (auto done = add_announcements(of, at, x, last); !done)
-      return done;
+    TRY(add_announcements(of, at, x, last));
     at.passed += position_block::capacity - i;
     ++x.page.damaged;
     return {};
@@ -76,8 +74,8 @@ result<void> pass_block(replica_store& of, log_cursor& at, log_page_request& x,
   for (; i < block->size() && can_pass_more(at, x, last); ++i) {
     if (block->hint(i) != 0)
       x.rows.push_back({at.group, at.passed + 1, block->at(i), block->hint(i)});
-    else if (auto done = add_announcements(of, at, x, last); !done)
-      return done;
+    else
+      TRY(add_announcements(of, at, x, last));
     ++at.passed;
   }
   return {};
@@ -86,10 +84,8 @@ result<void> pass_block(replica_store& of, log_cursor& at, log_page_request& x,
 result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
                         std::size_t& blocks) {
   if (!x.value_name.empty()) {
-    auto kept = control_value(of.rows(), x.value_name);
-    if (!kept)
-      return kept.error();
-    at.value = kept->value_or("");
+    TRY(kept, control_value(of.rows(), x.value_name));
+    at.value = kept.value_or("");
   }
   at.applied = of.mark().applied;
   at.rep = of.mark().rep;
@@ -99,8 +95,7 @@ result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
       x.page.more = true;
       break;
     }
-    if (auto done = pass_block(of, at, x, last); !done)
-      return done;
+    TRY(pass_block(of, at, x, last));
   }
   return {};
 }
@@ -113,10 +108,8 @@ result<message_seq> seq_of_row(state& of, channel& in,
                                const log_page_request::row& x) {
   auto seq = in.head.last_seq - (in.head.last_seq - x.seq_hint) % seqs_per_hint;
   for (; seq >= in.head.first_seq + seqs_per_hint; seq -= seqs_per_hint) {
-    auto pos = of.channels().locate(in, seq);
-    if (!pos)
-      return pos.error();
-    if (*pos <= x.pos)
+    TRY(pos, of.channels().locate(in, seq));
+    if (pos <= x.pos)
       break;
   }
   return seq;
@@ -131,17 +124,13 @@ result<void> add_to_page(state& of, channel& in, logged_message x,
                          log_page_request& to) {
   if (x.stored.deleted && x.stored.seq <= in.row.hidden_to)
     return {};
-  auto kept = to.only_kept && !x.stored.deleted
-                ? readable_seqs{of, in, nullptr}.contains(x.stored.seq)
-                : true;
+  TRY(kept, to.only_kept && !x.stored.deleted
+              ? readable_seqs{of, in, nullptr}.contains(x.stored.seq)
+              : true);
   if (!kept)
-    return kept.error();
-  if (!*kept)
     return {};
-  const auto verdict = verdict_on(of, in, x.stored.seq, x.stored.body);
-  if (!verdict)
-    return verdict.error();
-  x.verdict = *verdict;
+  TRY(verdict, verdict_on(of, in, x.stored.seq, x.stored.body));
+  x.verdict = verdict;
   to.page.messages.push_back(std::move(x));
   return {};
 }
@@ -156,22 +145,18 @@ result<void> name_row(state& of, const log_page_request::row& x,
   }
   if (!is_wanted(*body, request))
     return {};
-  auto in = body->chan_no != 0
-              ? of.channels().find(body->chan_no)
-              : of.channels().find(body->channel_type, body->channel_id);
-  if (!in)
-    return in.error();
-  if (*in == nullptr || (*in)->head.last_seq < x.seq_hint) {
+  TRY(in, body->chan_no != 0
+            ? of.channels().find(body->chan_no)
+            : of.channels().find(body->channel_type, body->channel_id));
+  if (in == nullptr || in->head.last_seq < x.seq_hint) {
     ++to.damaged;
     return {};
   }
-  auto seq = seq_of_row(of, **in, x);
-  if (!seq)
-    return seq.error();
-  body->chan_no = (*in)->row.chan_no;
+  TRY(seq, seq_of_row(of, *in, x));
+  body->chan_no = in->row.chan_no;
   auto time = record::peek(x.record.span()).time;
   return add_to_page(
-    of, **in, {x.group, x.index, (*in)->row.key, {x.record, *body, *seq, time}},
+    of, *in, {x.group, x.index, in->row.key, {x.record, *body, seq, time}},
     request);
 }
 
@@ -181,20 +166,14 @@ result<std::size_t> name_revised(state& of, const revision_key& key,
                                  group_id group, log_page_request& to) {
   if (key.deleted && !to.with_deleted)
     return std::size_t{0};
-  auto row = of.rows().find<revision_row>(key.chan_no, key.seq);
-  if (!row)
-    return row.error();
-  auto in = of.channels().find(key.chan_no);
-  if (!in)
-    return in.error();
-  auto x = *row && *in != nullptr ? message_of(**std::move(row)) : std::nullopt;
+  TRY(row, of.rows().find<revision_row>(key.chan_no, key.seq));
+  TRY(in, of.channels().find(key.chan_no));
+  auto x = row && in != nullptr ? message_of(*std::move(row)) : std::nullopt;
   to.page.damaged += x ? 0U : 1U;
   if (!x || !is_wanted(x->body, to))
     return std::size_t{0};
   x->body.chan_no = key.chan_no;
-  auto done = add_to_page(of, **in, {group, key.entry, (*in)->row.key, *x}, to);
-  if (!done)
-    return done.error();
+  TRY(add_to_page(of, *in, {group, key.entry, in->row.key, *x}, to));
   return x->record.size();
 }
 
@@ -205,22 +184,18 @@ result<void> name_group(state& of, log_page_request& x, std::size_t& next) {
   auto end = next;
   while (end < x.rows.size() && x.rows[end].group == group)
     ++end;
-  auto revised = of.rows().revisions({.by = revision_range::order::entry,
-                                      .first = x.rows[next].index,
-                                      .last = x.rows[end - 1].index});
-  if (!revised)
-    return revised.error();
+  TRY(revised, of.rows().revisions({.by = revision_range::order::entry,
+                                    .first = x.rows[next].index,
+                                    .last = x.rows[end - 1].index}));
   auto& at = *std::ranges::find(x.page.cursors, group, &log_cursor::group);
   for (std::size_t bytes = 0; next < end && bytes < revised_bytes_enough;
        ++next) {
     const auto& row = x.rows[next];
     auto key
-      = std::ranges::lower_bound(*revised, row.index, {}, &revision_key::entry);
-    if (key != revised->end() && key->entry == row.index) {
-      auto size = name_revised(of, *key, group, x);
-      if (!size)
-        return size.error();
-      bytes += *size;
+      = std::ranges::lower_bound(revised, row.index, {}, &revision_key::entry);
+    if (key != revised.end() && key->entry == row.index) {
+      TRY(size, name_revised(of, *key, group, x));
+      bytes += size;
     } else if (auto done = name_row(of, row, x); !done) {
       return done;
     }

@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/groups/tables/group_tables.hpp"
 #include "messages/chat/groups/tables/staff_row.hpp"
@@ -28,15 +29,11 @@ using change_list = std::vector<pending_change_row>;
 
 result<change_list> next_pending(const fetch_repairs& what, state& in,
                                  repair_page& to) {
-  const auto sweep
-    = in.rows().has<pending_change_row>(pending_change_row::sweep_position);
-  if (!sweep)
-    return sweep.error();
-  to.needs_sweep = *sweep;
-  auto reversed = next_reversed_chats(in);
-  if (!reversed)
-    return reversed.error();
-  to.reversed = *std::move(reversed);
+  TRY(sweep,
+      in.rows().has<pending_change_row>(pending_change_row::sweep_position));
+  to.needs_sweep = sweep;
+  TRY(reversed, next_reversed_chats(in));
+  to.reversed = std::move(reversed);
   auto res = in.rows().list(
     rows_with<pending_change_row>().after(what.after.number, what.after.uid),
     fetch_repairs::rows_max);
@@ -55,13 +52,11 @@ result<bool> add_subscriber_checks(state& in, chan_t chan_no,
                                    const Rows& subscribers, change_list& to) {
   if (subscribers.empty())
     return false;
-  const auto found = in.channels().find(chan_no);
-  if (!found)
-    return found.error();
-  if (!*found || !lists_all_subscribers((*found)->row.key))
+  TRY(found, in.channels().find(chan_no));
+  if (!found || !lists_all_subscribers(found->row.key))
     return false;
   for (const auto& x : subscribers)
-    to.push_back({pending_change_row::sweep_position, x.uid, (*found)->row.key,
+    to.push_back({pending_change_row::sweep_position, x.uid, found->row.key,
                   pending_check::subscriber_listed});
   return true;
 }
@@ -76,15 +71,11 @@ result<change_list> next_subscribers(state& in, repair_cursor& at) {
     }
     const auto chan_no = static_cast<chan_t>(at.number);
     const auto limit = fetch_repairs::rows_max - res.size();
-    const auto some = members_after(in.rows(), chan_no,
-                                    command::list::subscriber, at.uid, limit);
-    if (!some)
-      return some.error();
-    const auto wanted = add_subscriber_checks(in, chan_no, *some, res);
-    if (!wanted)
-      return wanted.error();
-    if (*wanted && some->size() == limit)
-      at.uid = some->back().uid;
+    TRY(some, members_after(in.rows(), chan_no, command::list::subscriber,
+                            at.uid, limit));
+    TRY(wanted, add_subscriber_checks(in, chan_no, some, res));
+    if (wanted && some.size() == limit)
+      at.uid = some.back().uid;
     else
       at = {at.in, at.number + 1};
   }
@@ -99,12 +90,10 @@ result<change_list> next_tickets(state& in, repair_page& to) {
   const auto end = std::min<std::uint64_t>(number + fetch_repairs::rows_max,
                                            in.mark().next_chan);
   for (; number < end; ++number) {
-    const auto found = in.channels().find(static_cast<chan_t>(number));
-    if (!found)
-      return found.error();
-    if (*found == nullptr)
+    TRY(found, in.channels().find(static_cast<chan_t>(number)));
+    if (found == nullptr)
       continue;
-    const auto& row = (*found)->row;
+    const auto& row = found->row;
     if ((row.flags & command::channel_flags::has_notes) != 0
         && row.counts[static_cast<std::size_t>(deny)] != 0)
       to.repairs.push_back({data_owner::channel(row.key),
@@ -116,11 +105,9 @@ result<change_list> next_tickets(state& in, repair_page& to) {
 
 /// The row that has requested the sweep says what it checks.
 result<change_list> next_channels(state& in, repair_page& to) {
-  const auto sweep = in.rows().find<pending_change_row>(
-    pending_change_row::sweep_position, std::string_view{});
-  if (!sweep)
-    return sweep.error();
-  return sweep->value_or(pending_change_row{}).check == pending_check::unlisted
+  TRY(sweep, in.rows().find<pending_change_row>(
+               pending_change_row::sweep_position, std::string_view{}));
+  return sweep.value_or(pending_change_row{}).check == pending_check::unlisted
            ? next_tickets(in, to)
            : next_subscribers(in, to.next);
 }
@@ -171,10 +158,8 @@ result<message_seq> start_in_notes(state& in, const channel_key& group,
   const channel_key ticket{group.type, std::string{ticket_of_notes(group)}};
   if (ticket.id.empty() || in.mark().feature_level < eighth_feature_level)
     return message_seq{0};
-  const auto row = in.rows().find<keyed::staff_row>(ticket, uid);
-  if (!row)
-    return row.error();
-  return row->value_or(keyed::staff_row{}).after_seq;
+  TRY(row, in.rows().find<keyed::staff_row>(ticket, uid));
+  return row.value_or(keyed::staff_row{}).after_seq;
 }
 
 /// Compares the two Raft groups of one change.
@@ -192,14 +177,11 @@ public:
   result<void> add_repair(std::vector<repair>& to) {
     if (x_.check == pending_check::mute_copied)
       return copy_mute(to);
-    const auto old
-      = find_(user_)->rows().find<conversation_row>(x_.uid, chat());
-    if (!old)
-      return old.error();
+    TRY(old, find_(user_)->rows().find<conversation_row>(x_.uid, chat()));
     if (x_.check != pending_check::unlisted)
-      return *old ? result<void>{} : open_conversation(to);
+      return old ? result<void>{} : open_conversation(to);
     // A later call can have created the conversation on purpose.
-    if (!*old || (*old)->created >= x_.time)
+    if (!old || old->created >= x_.time)
       return {};
     const auto stays = should_list();
     if (stays && !*stays)
@@ -219,30 +201,28 @@ private:
   result<bool> should_list() {
     using command::list;
     auto& in = *find_(channel_);
-    const auto found = in.channels().find(x_.channel.type, x_.channel.id);
-    if (!found || *found == nullptr)
-      return found ? result<bool>{false} : found.error();
-    chan_no_ = (*found)->row.chan_no;
+    TRY(found, in.channels().find(x_.channel.type, x_.channel.id));
+    if (found == nullptr)
+      return result<bool>{false};
+    chan_no_ = found->row.chan_no;
     if (x_.check == pending_check::friend_listed)
       return in.rows().has<member_row>(chan_no_, list::allow, x_.uid);
-    const auto denied = is_shut_out(in, (*found)->row, x_.uid);
+    const auto denied = is_shut_out(in, found->row, x_.uid);
     if (!denied || *denied)
       return denied ? result<bool>{false} : denied;
-    const auto place = place_of_reader(in, (*found)->row, x_.uid);
-    if (!place)
-      return place.error();
+    TRY(place, place_of_reader(in, found->row, x_.uid));
     if (x_.check == pending_check::subscriber_listed)
-      return place->subscribed || place->observer;
-    return may_read(x_.channel, x_.uid, *place);
+      return place.subscribed || place.observer;
+    return may_read(x_.channel, x_.uid, place);
   }
 
   /// False if /import/conversations_remove may have removed the conversation.
   /// From feature level 3 on, a removal ends the user's catch-up cursors. An
   /// earlier one has left no trace, so the member must have joined later.
   result<bool> was_never_removed(bool has_join_row) const {
-    const auto removal = oldest_cursor_of(*find_(user_), x_.uid);
-    if (!removal || *removal != 0 || has_join_row)
-      return removal ? result<bool>{*removal == 0} : removal.error();
+    TRY(removal, oldest_cursor_of(*find_(user_), x_.uid));
+    if (removal != 0 || has_join_row)
+      return result<bool>{removal == 0};
     // The first members of a channel have no such row at any level.
     auto& rows = find_(channel_)->rows();
     const auto imported = rows.has<moved_row>(chan_no_);
@@ -255,38 +235,30 @@ private:
 
   /// Returns the read position of a new conversation.
   result<message_seq> first_position(const keyed::join_row& join) {
-    const auto observer
-      = find_(channel_)->rows().find<keyed::observer_row>(x_.channel, x_.uid);
-    if (!observer)
-      return observer.error();
-    const auto gained = start_in_notes(*find_(channel_), x_.channel, x_.uid);
-    if (!gained)
-      return gained.error();
-    const auto& row = *observer;
-    return std::max(row ? row->after_seq : join.after_seq, *gained);
+    TRY(observer,
+        find_(channel_)->rows().find<keyed::observer_row>(x_.channel, x_.uid));
+    TRY(gained, start_in_notes(*find_(channel_), x_.channel, x_.uid));
+    const auto& row = observer;
+    return std::max(row ? row->after_seq : join.after_seq, gained);
   }
 
   result<void> open_conversation(std::vector<repair>& to) {
-    const auto wanted = should_list();
-    if (!wanted || !*wanted)
-      return wanted ? result<void>{} : wanted.error();
+    TRY(wanted, should_list());
+    if (!wanted)
+      return {};
     command::conversation_put put{x_.uid, chat()};
     if (x_.check == pending_check::friend_listed) {
       to.push_back({user_, {put}});
       return {};
     }
-    const auto join
-      = find_(channel_)->rows().find<keyed::join_row>(x_.channel, x_.uid);
-    if (!join)
-      return join.error();
+    TRY(join,
+        find_(channel_)->rows().find<keyed::join_row>(x_.channel, x_.uid));
     if (x_.position == pending_change_row::sweep_position)
-      if (const auto lost = was_never_removed(join->has_value());
+      if (const auto lost = was_never_removed(join.has_value());
           !lost || !*lost)
         return lost ? result<void>{} : lost.error();
-    const auto start = first_position(join->value_or(keyed::join_row{}));
-    if (!start)
-      return start.error();
-    put.read_to = *start;
+    TRY(start, first_position(join.value_or(keyed::join_row{})));
+    put.read_to = start;
     const command::pending_put again{x_.channel, x_.uid,
                                      pending_check::unlisted};
     to.push_back({user_, {put, again}});
@@ -295,18 +267,13 @@ private:
 
   result<void> copy_mute(std::vector<repair>& to) {
     using keyed::muted_row;
-    const auto settings
-      = find_(user_)->rows().find<keyed::settings_row>(x_.uid, x_.channel);
-    if (!settings)
-      return settings.error();
-    const auto copy
-      = find_(channel_)->rows().has<muted_row>(x_.channel, x_.uid);
-    if (!copy)
-      return copy.error();
-    if (*copy == settings->value_or(keyed::settings_row{}).mute)
+    TRY(settings,
+        find_(user_)->rows().find<keyed::settings_row>(x_.uid, x_.channel));
+    TRY(copy, find_(channel_)->rows().has<muted_row>(x_.channel, x_.uid));
+    if (copy == settings.value_or(keyed::settings_row{}).mute)
       return {};
     const command::pending_put again{x_.channel, x_.uid, x_.check};
-    if (*copy)
+    if (copy)
       to.push_back(
         {channel_, {keyed::drop_rows<muted_row>(x_.channel, x_.uid), again}});
     else
@@ -331,16 +298,14 @@ result<void> add_repair_of_notes(pending_change_row x,
       || x.check == pending_check::mute_copied)
     return {};
   auto& in = *find(data_owner::channel(x.channel));
-  const auto ticket = in.channels().find(x.channel.type, x.channel.id);
-  if (!ticket || *ticket == nullptr)
-    return ticket ? result<void>{} : ticket.error();
-  if (((*ticket)->row.flags & command::channel_flags::has_notes) == 0)
+  TRY(ticket, in.channels().find(x.channel.type, x.channel.id));
+  if (ticket == nullptr)
     return {};
-  const auto is_staff = in.rows().has<keyed::staff_row>(x.channel, x.uid);
-  if (!is_staff)
-    return is_staff.error();
+  if ((ticket->row.flags & command::channel_flags::has_notes) == 0)
+    return {};
+  TRY(is_staff, in.rows().has<keyed::staff_row>(x.channel, x.uid));
   x.channel = notes_channel_of(x.channel);
-  x.check = *is_staff && x.check != pending_check::unlisted
+  x.check = is_staff && x.check != pending_check::unlisted
               ? pending_check::subscriber_listed
               : pending_check::unlisted;
   return change_check{x, find}.add_repair(to);
@@ -353,10 +318,8 @@ result<void> add_due_alert(const pending_change_row& x,
   if (x.channel.type != channel_type::group
       || in.mark().feature_level < ninth_feature_level)
     return {};
-  auto found = in.rows().find<keyed::due_alert_row>(x.channel, x.uid);
-  if (!found)
-    return found.error();
-  if (auto& row = *found; row && row->position == x.position) {
+  TRY(found, in.rows().find<keyed::due_alert_row>(x.channel, x.uid));
+  if (auto& row = found; row && row->position == x.position) {
     to.due_alerts.push_back(*std::move(row));
     const command::pending_put again{x.channel, x.uid, pending_check::unlisted};
     to.repairs.push_back({data_owner::user(x.uid), {again}});
@@ -369,11 +332,9 @@ result<void> add_due_alert(const pending_change_row& x,
 result<repair_page> find_repairs(const fetch_repairs& what, state& own,
                                  const state_of_owner& find) {
   repair_page res;
-  const auto changes = next_changes(what, own, res);
-  if (!changes)
-    return changes.error();
-  res.rows = changes->size();
-  for (const auto& x : *changes) {
+  TRY(changes, next_changes(what, own, res));
+  res.rows = changes.size();
+  for (const auto& x : changes) {
     change_check check{x, find};
     if (!check.is_possible()) {
       res.skipped = true;

@@ -1,5 +1,6 @@
 #include "storage/state/reads/state_views.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/revocation.hpp"
 #include "messages/policy/attention.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
@@ -42,14 +43,12 @@ seqs_in(const history_range& x, const channel& in, readable_seqs& readable) {
   auto downwards = x.which == history_range::order::newest;
   res.reserve(size);
   for (auto from = downwards ? last : first; res.size() < size;) {
-    auto seq = downwards ? readable.newest(first - 1, from)
-                         : readable.oldest(from, last);
-    if (!seq)
-      return seq.error();
-    if (*seq < first || *seq > last)
+    TRY(seq, downwards ? readable.newest(first - 1, from)
+                       : readable.oldest(from, last));
+    if (seq < first || seq > last)
       break;
-    res.push_back(*seq);
-    from = downwards ? *seq - 1 : *seq + 1;
+    res.push_back(seq);
+    from = downwards ? seq - 1 : seq + 1;
   }
   if (downwards)
     std::ranges::reverse(res);
@@ -61,30 +60,21 @@ seqs_in(const history_range& x, const channel& in, readable_seqs& readable) {
 result<void> add_reading(state& of, channel& in, readable_seqs& readable,
                          read_rows& to) {
   const auto& range = to.request->range;
-  const auto own = own_messages_of(of, in, range.own_of, range.own_above);
-  if (!own)
-    return own.error();
-  to.own_seq = own->answered_to > range.own_above ? own->answered_to : 0;
+  TRY(own, own_messages_of(of, in, range.own_of, range.own_above));
+  to.own_seq = own.answered_to > range.own_above ? own.answered_to : 0;
   auto& page = to.request->so_far;
-  page.own_kept_seq = own->kept.empty() ? 0 : own->kept.back().last;
-  const auto imported
-    = imported_read_to(of, in.row, range.own_of, range.own_above);
-  if (!imported)
-    return imported.error();
-  page.imported_to = *imported;
+  page.own_kept_seq = own.kept.empty() ? 0 : own.kept.back().last;
+  TRY(imported, imported_read_to(of, in.row, range.own_of, range.own_above));
+  page.imported_to = imported;
   auto read_to
-    = std::max({range.own_above, to.own_seq, page.hidden_to, *imported});
+    = std::max({range.own_above, to.own_seq, page.hidden_to, imported});
   auto begun = !page.messages.empty() || !page.missing.empty();
   if (begun || to.seqs.empty() || to.seqs.back() <= read_to)
     return {};
-  auto unread = readable.count(read_to, to.seqs.back());
-  if (!unread)
-    return unread.error();
-  page.expired_unread = to.seqs.back() - read_to - *unread;
-  const auto lines = readable.count_quiet(read_to, to.seqs.back(), *own);
-  if (!lines)
-    return lines.error();
-  page.quiet_lines = *lines;
+  TRY(unread, readable.count(read_to, to.seqs.back()));
+  page.expired_unread = to.seqs.back() - read_to - unread;
+  TRY(lines, readable.count_quiet(read_to, to.seqs.back(), own));
+  page.quiet_lines = lines;
   return {};
 }
 
@@ -93,44 +83,31 @@ result<void> add_facts_of_row(state& of, const channel_row& in,
                               history_request& to) {
   if ((in.flags & command::channel_flags::labelled) != 0
       && !to.range.own_of.empty()) {
-    auto labels = labels_of(of.rows(), in.key);
-    if (!labels)
-      return labels.error();
-    to.so_far.labels = *std::move(labels);
+    TRY(labels, labels_of(of.rows(), in.key));
+    to.so_far.labels = std::move(labels);
   }
   if (!to.range.with_reaction_state)
     return {};
-  const auto row = reaction_state_of(of, in.key);
-  if (!row)
-    return row.error();
-  to.so_far.last_reaction = row->number;
-  to.so_far.last_mention = row->last_mention;
-  const auto observes = is_observer(of, in, to.range.own_of);
-  if (!observes)
-    return observes.error();
-  to.so_far.observes = *observes;
-  to.so_far.alerted = *observes && alerts_observers(in);
-  const auto replies = has_replies(of, in.key);
-  if (!replies)
-    return replies.error();
-  to.so_far.has_replies = *replies;
-  const auto sanctions = has_sanctions(of, in);
-  if (!sanctions)
-    return sanctions.error();
-  to.so_far.may_hide_senders = *sanctions;
+  TRY(row, reaction_state_of(of, in.key));
+  to.so_far.last_reaction = row.number;
+  to.so_far.last_mention = row.last_mention;
+  TRY(observes, is_observer(of, in, to.range.own_of));
+  to.so_far.observes = observes;
+  to.so_far.alerted = observes && alerts_observers(in);
+  TRY(replies, has_replies(of, in.key));
+  to.so_far.has_replies = replies;
+  TRY(sanctions, has_sanctions(of, in));
+  to.so_far.may_hide_senders = sanctions;
   return {};
 }
 
 /// Adds where each message of a page is: in a log row, or in a revision.
 result<void> add_places(state& of, channel& in, read_rows& to) {
   if (to.request->range.with_deleted)
-    if (auto done = add_tombstones(of, in, to.request->range, to.seqs); !done)
-      return done;
+    TRY(add_tombstones(of, in, to.request->range, to.seqs));
   for (auto seq : to.seqs) {
-    auto pos = of.channels().locate(in, seq);
-    if (!pos)
-      return pos.error();
-    to.positions.push_back(*pos);
+    TRY(pos, of.channels().locate(in, seq));
+    to.positions.push_back(pos);
   }
   return add_revisions(of, in, to);
 }
@@ -142,11 +119,9 @@ result<std::int64_t> revocation_time(keyed_tables& in, std::string_view uid) {
     return any ? result<std::int64_t>{res} : any.error();
   for (const auto& prefix :
        {revocations_of(uid), std::string{revocations_of_all}}) {
-    const auto first = in.list(rows_with<control_row>().from(prefix), 1);
-    if (!first)
-      return first.error();
-    if (!first->empty() && first->front().name.starts_with(prefix))
-      res = std::max(res, revoked_at(first->front().name));
+    TRY(first, in.list(rows_with<control_row>().from(prefix), 1));
+    if (!first.empty() && first.front().name.starts_with(prefix))
+      res = std::max(res, revoked_at(first.front().name));
   }
   return res;
 }
@@ -156,17 +131,12 @@ result<std::vector<conversation_view>>
 named_conversations(const fetch_conversations& what, state& of) {
   std::vector<conversation_view> res;
   for (const auto& key : what.only) {
-    const auto row = of.rows().find<conversation_row>(what.uid, key);
-    if (!row)
-      return row.error();
-    const auto& x = *row;
+    TRY(x, of.rows().find<conversation_row>(what.uid, key));
     if (!x || x->kind != what.kind)
       continue;
-    auto one = with_inbox_marks(of, what.uid,
-                                {{key, x->read_to, x->deleted_at, x->updated}});
-    if (!one)
-      return one;
-    res.push_back(std::move(one->front()));
+    TRY(one, with_inbox_marks(of, what.uid,
+                              {{key, x->read_to, x->deleted_at, x->updated}}));
+    res.push_back(std::move(one.front()));
   }
   return res;
 }
@@ -176,10 +146,8 @@ result<void> add_jwt_facts(const fetch_user& what, replica_store& mine,
                            user_view& to) {
   if (!what.with_revocation)
     return {};
-  const auto revoked = revocation_time(mine.rows(), what.uid);
-  if (!revoked)
-    return revoked.error();
-  to.revoked_s = *revoked;
+  TRY(revoked, revocation_time(mine.rows(), what.uid));
+  to.revoked_s = revoked;
   return to.exists ? result<void>{} : add_never_seen(mine, what.uid, to);
 }
 
@@ -187,26 +155,19 @@ result<void> add_jwt_facts(const fetch_user& what, replica_store& mine,
 
 result<user_view> view_of(const fetch_user& what, replica_store& mine) {
   user_view res;
-  auto user = mine.rows().find<user_row>(what.uid);
-  if (!user)
-    return user.error();
-  res.exists = user->has_value();
+  TRY(user, mine.rows().find<user_row>(what.uid));
+  res.exists = user.has_value();
   if (what.device_flag >= 0 && what.device_flag <= 255) {
     auto flag = static_cast<std::uint8_t>(what.device_flag);
-    auto device = mine.rows().find<device_row>(what.uid, flag);
-    if (!device)
-      return device.error();
-    if (auto& x = *device)
+    TRY(device, mine.rows().find<device_row>(what.uid, flag));
+    if (auto& x = device)
       res.asked_device = user_view::device{x->level, std::move(x->token)};
   }
-  if (auto done = add_jwt_facts(what, mine, res); !done)
-    return done.error();
+  TRY(add_jwt_facts(what, mine, res));
   if (!what.with_tokens || !res.exists)
     return res;
-  auto devices = mine.rows().list(rows_with<device_row>(what.uid));
-  if (!devices)
-    return devices.error();
-  for (auto& x : *devices) {
+  TRY(devices, mine.rows().list(rows_with<device_row>(what.uid)));
+  for (auto& x : devices) {
     if (x.token.empty())
       continue;
     res.tokens.push_back(std::move(x.token));
@@ -219,23 +180,19 @@ result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
                                                state& of) {
   if (!what.only.empty())
     return named_conversations(what, of);
-  auto rows = conversations_after(of.rows(), what.uid, what.kind, what.after,
-                                  what.limit);
-  if (!rows)
-    return rows.error();
+  TRY(rows, conversations_after(of.rows(), what.uid, what.kind, what.after,
+                                what.limit));
   std::vector<conversation_view> res;
-  for (auto& x : *rows)
+  for (auto& x : rows)
     res.push_back({std::move(x.channel), x.read_to, x.deleted_at, x.updated});
   return with_inbox_marks(of, what.uid, std::move(res));
 }
 
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of) {
-  auto found = of.channels().find(what.channel.type, what.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(what.channel.type, what.channel.id));
+  if (found == nullptr)
     return std::vector<list_member>{};
-  return members_after(of.rows(), (*found)->row.chan_no, what.list, what.after,
+  return members_after(of.rows(), found->row.chan_no, what.list, what.after,
                        what.limit);
 }
 
@@ -243,10 +200,8 @@ result<std::vector<std::string>> view_of(const fetch_unopened& what,
                                          state& of) {
   std::vector<std::string> res;
   for (auto& uid : what.uids) {
-    auto row = of.rows().find<conversation_row>(uid, what.channel);
+    TRY(row, of.rows().find<conversation_row>(uid, what.channel));
     if (!row)
-      return row.error();
-    if (!*row)
       res.push_back(uid);
   }
   return res;
@@ -259,55 +214,42 @@ result<std::vector<row_values>> view_of(const fetch_rows& what, state& of) {
 
 result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
                                      std::string_view id, state& of) {
-  auto found = of.channels().find(type, id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(type, id));
+  if (found == nullptr)
     return reader_facts{.addressed = by.of_commands};
-  const auto& row = (*found)->row;
-  const auto place = place_of_reader(of, row, by.uid);
-  if (!place)
-    return place.error();
+  const auto& row = found->row;
+  TRY(place, place_of_reader(of, row, by.uid));
   const auto takes_observer
     = !by.without_observed
       || (by.with_alerted
-          && policy::attention_of({}, attention_facts_of(row, by.uid, *place))
+          && policy::attention_of({}, attention_facts_of(row, by.uid, place))
                .gets_alerts());
-  return reader_facts{place->subscribed,
-                      by.of_commands && row.list_version == 0,
-                      place->observer && takes_observer};
+  return reader_facts{place.subscribed, by.of_commands && row.list_version == 0,
+                      place.observer && takes_observer};
 }
 
 result<channel_end> end_of(const channel_key& key, state& of,
                            message_lifetimes* lifetimes, last_ids ids) {
-  auto found = of.channels().find(key.type, key.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || (*found)->head.last_seq == 0)
+  TRY(found, of.channels().find(key.type, key.id));
+  if (found == nullptr || found->head.last_seq == 0)
     return channel_end{};
-  auto& in = **found;
+  auto& in = *found;
   channel_end res{in.head.last_seq};
-  auto seq
-    = readable_seqs{of, in, lifetimes}.newest(in.row.hidden_to, res.last_seq);
-  if (!seq)
-    return seq.error();
-  res.expired = res.last_seq - *seq;
-  if (*seq <= in.row.hidden_to)
+  TRY(seq,
+      readable_seqs{of, in, lifetimes}.newest(in.row.hidden_to, res.last_seq));
+  res.expired = res.last_seq - seq;
+  if (seq <= in.row.hidden_to)
     return res;
-  auto last_at = of.channels().locate(in, *seq);
-  if (!last_at)
-    return last_at.error();
-  res.last_at = *last_at;
+  TRY(last_at, of.channels().locate(in, seq));
+  res.last_at = last_at;
   if (ids == last_ids::left_out)
     return res;
   res.last_id = res.expired == 0 ? in.last_id : 0;
   if (res.last_id == 0) {
-    auto rec = facts_record(of, in, *seq);
-    if (!rec)
-      return rec.error();
+    TRY(rec, facts_record(of, in, seq));
     // The checksum is not verified, so that a corrupt payload does not change
     // the conversation's place in the conversation list.
-    if (auto last = command::decode_append(*rec))
+    if (auto last = command::decode_append(rec))
       res.last_id = last->message_id;
   }
   if (res.expired == 0)
@@ -320,26 +262,19 @@ result<read_rows_ptr> resolve(const history_request_ptr& what, state& of,
   auto res = std::make_shared<read_rows>();
   res->request = what;
   auto& key = what->range.channel;
-  auto found = of.channels().find(key.type, key.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, of.channels().find(key.type, key.id));
+  if (found == nullptr)
     return res;
-  auto& from = **found;
+  auto& from = *found;
   res->last_seq = from.head.last_seq;
   what->so_far.hidden_to = from.row.hidden_to;
-  if (auto done = add_facts_of_row(of, from.row, *what); !done)
-    return done.error();
+  TRY(add_facts_of_row(of, from.row, *what));
   readable_seqs readable{of, from, lifetimes};
-  auto seqs = seqs_in(what->range, from, readable);
-  if (!seqs)
-    return seqs.error();
-  res->seqs = *std::move(seqs);
+  TRY(seqs, seqs_in(what->range, from, readable));
+  res->seqs = std::move(seqs);
   if (!what->range.own_of.empty())
-    if (auto done = add_reading(of, from, readable, *res); !done)
-      return done.error();
-  if (auto done = add_places(of, from, *res); !done)
-    return done.error();
+    TRY(add_reading(of, from, readable, *res));
+  TRY(add_places(of, from, *res));
   return res;
 }
 
@@ -349,27 +284,19 @@ result<search_own_ptr> search_for(const history_request_ptr& what, state& of) {
   if (uid.empty())
     return search_own_ptr{};
   auto& key = what->range.channel;
-  auto found = of.channels().find(key.type, key.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || (*found)->head.last_seq <= above)
+  TRY(found, of.channels().find(key.type, key.id));
+  if (found == nullptr || found->head.last_seq <= above)
     return search_own_ptr{};
-  auto own = of.channels().last_of(**found, uid);
-  if (!own)
-    return own.error();
-  if (own->exact || own->seq <= above)
+  TRY(own, of.channels().last_of(*found, uid));
+  if (own.exact || own.seq <= above)
     return search_own_ptr{};
-  auto last = expired_seqs{of.rows(), (*found)->row}.last_kept(own->seq);
-  if (!last)
-    return last.error();
+  TRY(last, expired_seqs{of.rows(), found->row}.last_kept(own.seq));
   auto res = std::make_shared<search_own>();
   res->request = what;
-  res->first = std::max(above, *last - std::min(*last, search_max)) + 1;
-  for (auto seq = res->first; seq <= *last; ++seq) {
-    auto pos = of.channels().locate(**found, seq);
-    if (!pos)
-      return pos.error();
-    res->positions.push_back(*pos);
+  res->first = std::max(above, last - std::min(last, search_max)) + 1;
+  for (auto seq = res->first; seq <= last; ++seq) {
+    TRY(pos, of.channels().locate(*found, seq));
+    res->positions.push_back(pos);
   }
   return res;
 }

@@ -1,5 +1,6 @@
 #include "storage/state/reads/table_reads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 
 #include <utility>
@@ -13,11 +14,9 @@ result<std::vector<std::string>> uids_on_list(keyed_tables& in, chan_t chan_no,
   std::vector<std::string> res;
   for (auto more = true; more;) {
     auto after = res.empty() ? std::string{} : res.back(); // no uid is empty
-    auto next = members_after(in, chan_no, which, after, page_rows);
-    if (!next)
-      return next.error();
-    more = next->size() == page_rows;
-    for (auto& x : *next)
+    TRY(next, members_after(in, chan_no, which, after, page_rows));
+    more = next.size() == page_rows;
+    for (auto& x : next)
       res.push_back(std::move(x.uid));
   }
   return res;
@@ -45,29 +44,23 @@ result<std::vector<stream_state>> streams_of(keyed_tables& in, chan_t chan_no,
 
 result<message_seq> imported_seq(keyed_tables& in, chan_t chan_no,
                                  message_id id) {
-  auto row = in.find<moved_row>(chan_no, id);
-  if (!row)
-    return row.error();
-  return row->value_or(moved_row{}).seq;
+  TRY(row, in.find<moved_row>(chan_no, id));
+  return row.value_or(moved_row{}).seq;
 }
 
 result<std::optional<std::string>> control_value(keyed_tables& in,
                                                  std::string_view name) {
-  auto row = in.find<control_row>(name);
+  TRY(row, in.find<control_row>(name));
   if (!row)
-    return row.error();
-  if (!*row)
     return std::optional<std::string>{};
-  return std::optional<std::string>{as_text((*row)->bytes)};
+  return std::optional<std::string>{as_text(row->bytes)};
 }
 
 result<std::map<std::string, std::string>>
 control_values_with(keyed_tables& in, std::string_view prefix) {
   std::map<std::string, std::string> res;
-  const auto any = in.may_have_controls(prefix);
+  TRY(any, in.may_have_controls(prefix));
   if (!any)
-    return any.error();
-  if (!*any)
     return res;
   auto add = [&res, prefix](row_values& values) {
     auto x = keyed::take_row<control_row>(values);
@@ -76,8 +69,7 @@ control_values_with(keyed_tables& in, std::string_view prefix) {
     res.emplace(std::move(x.name), as_text(x.bytes));
     return true;
   };
-  if (auto done = in.scan(rows_with<control_row>().from(prefix), add); !done)
-    return done.error();
+  TRY(in.scan(rows_with<control_row>().from(prefix), add));
   return res;
 }
 
@@ -85,11 +77,9 @@ result<bool> has_running_erasure(keyed_tables& in, std::string_view uid) {
   auto any = in.may_have_controls(running_erasure_prefix);
   if (!any || !*any)
     return any;
-  const auto own = control_values_with(in, std::string{running_erasure_prefix}
-                                             + erasure_key(uid));
-  if (!own)
-    return own.error();
-  return !own->empty();
+  TRY(own, control_values_with(in, std::string{running_erasure_prefix}
+                                     + erasure_key(uid)));
+  return !own.empty();
 }
 
 void put_control(keyed_tables& in, std::string_view name, std::string_view x) {

@@ -2,6 +2,7 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/state.hpp"
 
@@ -15,11 +16,9 @@ namespace jindou::storage {
 result<void> row_journal::load(keyed_queries& from) {
   if (mark_.feature_level < ninth_feature_level)
     return {};
-  auto stored = from.journal_rows(mark_.rep);
-  if (!stored)
-    return stored.error();
+  TRY(stored, from.journal_rows(mark_.rep));
   std::vector<byte_vector> runs;
-  for (auto& x : *stored) {
+  for (auto& x : stored) {
     if (x.cut_no > mark_.cut_no || x.after > mark_.applied)
       return damaged("row journal");
     if (runs.empty())

@@ -1,5 +1,7 @@
 #include "storage/state/row_journal/row_layer.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <string_view>
 #include <utility>
@@ -162,10 +164,8 @@ private:
 result<void> row_layer::add(std::vector<byte_vector> runs) {
   std::vector<std::vector<row_entry>> lists;
   for (const auto& run : runs) {
-    auto entries = entries_of_run(run);
-    if (!entries)
-      return entries.error();
-    lists.push_back(*std::move(entries));
+    TRY(entries, entries_of_run(run));
+    lists.push_back(std::move(entries));
   }
   if (lists.empty())
     return {};
@@ -192,10 +192,7 @@ result<void> row_layer::scan(const row_range& x, const older_rows& older,
   if (merge.changes_nothing())
     return older(visit);
   if (!merge.hides_all_older_rows())
-    if (auto done
-        = older([&merge](row_values& row) { return merge.add_older(row); });
-        !done)
-      return done;
+    TRY(older([&merge](row_values& row) { return merge.add_older(row); }));
   merge.add_remaining_entries();
   return {};
 }

@@ -1,6 +1,7 @@
 #include "storage/state/rules/apply_tables.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/staff_row.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/chat/files/file_holds.hpp"
@@ -76,20 +77,17 @@ result<void> table_rules::on(const command::table_put& x) {
   auto row = keyed::decode_values(*in, x.row);
   if (!row || row->size() != in->column_count)
     return refuse(errc::invalid_argument);
-  if (auto why = keyed::check_limits(*in, *row); why != errc::none)
-    return refuse(why);
+  REFUSE_IF(keyed::check_limits(*in, *row));
   if (const auto fits = can_be_dropped_later(state_, *in, *row);
       !fits || !*fits)
     return fits ? refuse(errc::not_found) : fits.error();
-  auto old = state_.rows().values(rows_like(*in, *row, in->key_columns), 1);
-  if (!old)
-    return old.error();
-  if (old->empty())
+  TRY(old, state_.rows().values(rows_like(*in, *row, in->key_columns), 1));
+  if (old.empty())
     return add(*in, *std::move(row));
   // The log entry that has written the old text must be erased too.
-  if (merge_with_old(*in, x.kept, old->front(), *row))
+  if (merge_with_old(*in, x.kept, old.front(), *row))
     mark_deletion(state_, head_.index);
-  if (*row != old->front())
+  if (*row != old.front())
     store(*in, *std::move(row));
   return {};
 }
@@ -97,10 +95,8 @@ result<void> table_rules::on(const command::table_put& x) {
 result<void> table_rules::add(const keyed::description& to, row_values row) {
   if (const auto most = to.rows_per_owner_max; most != 0) {
     std::size_t count = 0;
-    auto done = state_.rows().scan(rows_like(to, row, to.owner_columns()),
-                                   [&](row_values&) { return ++count < most; });
-    if (!done)
-      return done;
+    TRY(state_.rows().scan(rows_like(to, row, to.owner_columns()),
+                           [&](row_values&) { return ++count < most; }));
     if (count == most)
       return refuse(errc::too_large);
   }
@@ -126,14 +122,12 @@ result<void> table_rules::on(const command::table_drop& x) {
   if (!prefix || prefix->size() < in->owner_columns()
       || prefix->size() > in->key_columns)
     return refuse(errc::invalid_argument);
-  auto old = state_.rows().values(rows_like(*in, *prefix, prefix->size()), 1);
-  if (!old)
-    return old.error();
-  if (old->empty())
+  TRY(old, state_.rows().values(rows_like(*in, *prefix, prefix->size()), 1));
+  if (old.empty())
     return {};
   state_.rows().drop_values(*in, *std::move(prefix));
   res_.changed = 1;
-  return after_drop(*in, old->front());
+  return after_drop(*in, old.front());
 }
 
 /// Updates what depends on the deleted rows, of which `row` was the first.

@@ -1,6 +1,7 @@
 #include "storage/state/rules/pending_changes.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/tables/group_tables.hpp"
 #include "messages/chat/groups/tables/sanction_tables.hpp"
@@ -77,8 +78,7 @@ result<void> pending_changes::on(const command::pending_drop& x) {
   };
   const auto range
     = rows_with<pending_change_row>().from(x.first, std::string_view{});
-  if (auto done = state_.rows().scan(range, collect); !done)
-    return done;
+  TRY(state_.rows().scan(range, collect));
   for (const auto at : positions)
     state_.rows().drop<pending_change_row>(at);
   return {};
@@ -139,10 +139,8 @@ void pending_changes::observer_removed(const channel_key& from,
 result<void> pending_changes::notes_changed(const channel_key& notes,
                                             const std::string& uid,
                                             bool gains) {
-  const auto has_row = state_.rows().has<pending_change_row>(head_.index, uid);
+  TRY(has_row, state_.rows().has<pending_change_row>(head_.index, uid));
   if (!has_row)
-    return has_row.error();
-  if (!*has_row)
     add(gains ? pending_check::subscriber_listed : pending_check::unlisted,
         notes, uid);
   return {};
@@ -156,10 +154,8 @@ result<void> pending_changes::before_clear(const channel_row& of,
                                            command::list list) {
   if (list != command::list::deny || !are_kept())
     return {};
-  const auto uids = uids_on_list(state_.rows(), of.chan_no, list);
-  if (!uids)
-    return uids.error();
-  for (const auto& uid : *uids)
+  TRY(uids, uids_on_list(state_.rows(), of.chan_no, list));
+  for (const auto& uid : uids)
     removed(of.key, list, uid);
   return {};
 }

@@ -1,8 +1,19 @@
 #pragma once
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "storage/chat/conversations/change_marks.hpp"
 #include "storage/state/state.hpp"
+
+/// Ends a rule if the argument, an `errc` or a `result<errc>`, objects. An
+/// objection becomes the rejection of the command, and enters the digest. An
+/// error of the store is returned instead, and never does.
+#define REFUSE_IF(...)                                                         \
+  do {                                                                         \
+    TRY(jindou_objection, result<errc>{__VA_ARGS__});                          \
+    if (jindou_objection != errc::none)                                        \
+      return refuse(jindou_objection);                                         \
+  } while (false)
 
 namespace jindou::storage {
 

@@ -7,6 +7,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/labels.hpp"
 #include "messages/policy/attention.hpp"
 
@@ -122,10 +123,8 @@ waiting<result<void>> count_some_chats(http_call& call,
                                        tab_counter& to) {
   const conversation_sync_request unfiltered;
   std::erase_if(some, [&](auto& x) { return is_left_out(x, unfiltered); });
-  auto all = co_await keep_labelled(call, std::move(some), by.sets);
-  if (!all)
-    co_return all.error();
-  for (std::span left{*all}; !left.empty();) {
+  CO_TRY(all, co_await keep_labelled(call, std::move(some), by.sets));
+  for (std::span left{all}; !left.empty();) {
     const auto part
       = left.first(std::min(fetch_listed_chats::chats_max, left.size()));
     left = left.subspan(part.size());
@@ -133,11 +132,9 @@ waiting<result<void>> count_some_chats(http_call& call,
     query.chats.reserve(part.size());
     for (const auto& x : part)
       query.chats.push_back(x.of);
-    const auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
+    CO_TRY(found, co_await call.read(std::move(query)));
     for (std::size_t i = 0; i < part.size(); ++i)
-      to.add(std::move(part[i]), (*found)[i]);
+      to.add(std::move(part[i]), found[i]);
   }
   co_return result<void>{};
 }

@@ -11,6 +11,7 @@
 #include "actors/http/api/render_aside.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/labels.hpp"
 
 #include <algorithm>
@@ -135,16 +136,13 @@ void add_labels_to_row(std::string_view list, std::string& out) {
 waiting<errc> add_reaction_state(http_call& call, std::string_view uid,
                                  const conversation_view& of,
                                  const history& found, std::string& out) {
-  const auto mentions
-    = co_await read_mentions(call, std::string{uid}, of, found);
-  if (!mentions)
-    co_return mentions.error();
+  CO_TRY(mentions, co_await read_mentions(call, std::string{uid}, of, found));
   out.pop_back();
   if (found.last_reaction != 0)
     out.append(R"(,"reaction_seq":)")
       .append(std::to_string(found.last_reaction));
-  if (!mentions->empty())
-    out.append(R"(,"mentions":)").append(*mentions);
+  if (!mentions.empty())
+    out.append(R"(,"mentions":)").append(mentions);
   out += '}';
   co_return errc::none;
 }
@@ -178,21 +176,19 @@ waiting<result<std::string>> row_of(http_call& call, std::string_view uid,
       > scaled_to_memory(messages_bytes_max, call.options.memory->limit()))
     show.count = 0;
   const auto details = details_of_page(found, show.brief, true);
-  auto streams = co_await prepare_messages(call, x.of.channel,
-                                           recents_in(found, show), details);
-  if (!streams)
-    co_return streams.error();
+  CO_TRY(streams, co_await prepare_messages(call, x.of.channel,
+                                            recents_in(found, show), details));
   if (!x.changes.empty())
     show.count
-      = newest_that_fit(recents_in(found, show), *streams, recents_bytes_max);
+      = newest_that_fit(recents_in(found, show), streams, recents_bytes_max);
   result<std::string> res = errc::lost;
   if (const auto shown = recents_in(found, show);
       is_large_conversation(shown) || is_large_for_user(call, shown)) {
     large_conversation all{std::string{uid}, x.of, found, show,
-                           *std::move(streams)};
+                           std::move(streams)};
     res = co_await large_conversation_json(call, std::move(all));
   } else {
-    res = conversation_json(uid, x.of, found, show, *streams);
+    res = conversation_json(uid, x.of, found, show, streams);
   }
   if (res && !x.changes.empty())
     add_changes(x, found, *res);
@@ -243,20 +239,16 @@ waiting<errc> add_wave(http_call& call, rows_of_user of,
                        std::span<const shown_conversation> wave, row_list& to) {
   constexpr std::size_t short_row_bytes_max = 32 << 10;
   call.renew_deadline();
-  auto found = co_await read_wave(call, of.uid, wave, of.empty);
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await read_wave(call, of.uid, wave, of.empty));
   for (std::size_t i = 0; i < wave.size() && !is_full_page(to, of.empty);
        ++i, ++to.count) {
-    auto& one = (*found)[i];
+    auto& one = found[i];
     if (is_dropped(one, of.empty))
       continue;
-    auto row = co_await row_of(call, of.uid, wave[i], one, to.bytes);
-    if (!row)
-      co_return row.error();
-    add_settings(*of.settings, wave[i].of, one, *row);
-    add_labels_to_row(one.labels, *row);
-    const auto bytes = to.rows.emplace_back(*std::move(row)).size();
+    CO_TRY(row, co_await row_of(call, of.uid, wave[i], one, to.bytes));
+    add_settings(*of.settings, wave[i].of, one, row);
+    add_labels_to_row(one.labels, row);
+    const auto bytes = to.rows.emplace_back(std::move(row)).size();
     to.channels.push_back(wave[i].of.channel);
     to.bytes += bytes + 1;
     // After a long row of a user, other calls run first.
@@ -278,11 +270,9 @@ waiting<errc> drop_unreadable_rows(http_call& call, rows_of_user of,
         ? allowed_for_reader(call, std::move(uid), std::move(all.channels))
         : readable_among(call, std::move(uid), command::conversation_kind::chat,
                          std::move(all.channels));
-  const auto readable = co_await std::move(checking);
-  if (!readable)
-    co_return readable.error();
+  CO_TRY(readable, co_await std::move(checking));
   for (std::size_t i = 0; i < all.rows.size(); ++i)
-    if (!(*readable)[i])
+    if (!readable[i])
       all.rows[i].clear();
   const auto lost = std::erase(all.rows, "");
   co_return lost != 0 && of.empty == empty_rows::kept_or_error
@@ -296,11 +286,9 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
   std::vector<channel_key> channels(all.size());
   std::ranges::transform(all, channels.begin(),
                          [](const auto& x) { return x.of.channel; });
-  const auto settings = co_await read_settings(call, uid, std::move(channels));
-  if (!settings)
-    co_return settings.error();
+  CO_TRY(settings, co_await read_settings(call, uid, std::move(channels)));
   const auto is_page = empty == empty_rows::kept_or_error;
-  const rows_of_user of{uid, &*settings, empty};
+  const rows_of_user of{uid, &settings, empty};
   row_list res;
   while (res.count < all.size() && !is_full_page(res, empty)) {
     // The waves of a page grow, so that it reads little more than it can show.
@@ -318,10 +306,8 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
       e != errc::none)
     co_return e;
   const auto count = res.count;
-  auto json = co_await join_rows(call, std::move(res));
-  if (!json)
-    co_return json.error();
-  co_return rendered_rows{*std::move(json), count};
+  CO_TRY(json, co_await join_rows(call, std::move(res)));
+  co_return rendered_rows{std::move(json), count};
 }
 
 } // namespace
@@ -329,10 +315,9 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
 waiting<result<std::string>>
 conversation_rows(http_call& call, std::string uid,
                   std::vector<shown_conversation> all, empty_rows empty) {
-  auto rows = co_await render_rows(call, std::move(uid), std::move(all), empty);
-  if (!rows)
-    co_return rows.error();
-  co_return std::move(rows->json);
+  CO_TRY(rows,
+         co_await render_rows(call, std::move(uid), std::move(all), empty));
+  co_return std::move(rows.json);
 }
 
 waiting<result<rendered_rows>>

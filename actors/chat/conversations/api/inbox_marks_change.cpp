@@ -3,6 +3,7 @@
 #include "actors/chat/conversations/api/archived_chats.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
@@ -19,14 +20,11 @@ waiting<result<message_seq>> end_of_archive(http_call& call,
   using keyed::inbox_mark_row;
   auto query
     = keyed::query_rows(keyed::row_with<inbox_mark_row>(x.uid, x.channel));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read(std::move(query)));
   std::vector<conversation_view> one{{x.channel}};
-  for (const auto& row : keyed::rows_as<inbox_mark_row>(*std::move(found)))
+  for (const auto& row : keyed::rows_as<inbox_mark_row>(std::move(found)))
     one.front().archived_until = row.archived_until;
-  if (auto done = co_await skip_system_lines(call, x.uid, one); !done)
-    co_return done.error();
+  CO_TRY(co_await skip_system_lines(call, x.uid, one));
   co_return one.front().archived_until;
 }
 
@@ -36,15 +34,11 @@ waiting<result<message_seq>>
 count_unseen(http_call& call, const settings_request& x, message_seq last) {
   if (!x.seen || *x.seen >= last)
     co_return message_seq{0};
-  const auto hidden = co_await hidden_up_to(call, x.put.channel);
-  if (!hidden)
-    co_return hidden.error();
+  CO_TRY(hidden, co_await hidden_up_to(call, x.put.channel));
   const std::vector<conversation_view> one{{x.put.channel}};
-  const auto ends = co_await read_ends(call, one);
-  if (!ends)
-    co_return ends.error();
-  const auto& end = ends->front();
-  const auto seen = std::max(*x.seen, *hidden);
+  CO_TRY(ends, co_await read_ends(call, one));
+  const auto& end = ends.front();
+  const auto seen = std::max(*x.seen, hidden);
   co_return end.last_at == 0 || end.newest() <= seen
     ? 0
     : last - std::min(seen, last);
@@ -58,24 +52,18 @@ inbox_marks_change_of(http_call& call, const settings_request& x) {
   if (!x.archived && !x.unread && !x.put.mute)
     co_return res;
   // This read comes first, so that the next one covers all lines up to it.
-  const auto view = co_await fetch_view(call, x.put.channel);
-  if (!view)
-    co_return view.error();
+  CO_TRY(view, co_await fetch_view(call, x.put.channel));
   auto archived = x.archived;
   if (!archived) {
-    const auto end = co_await end_of_archive(call, x.put);
-    if (!end)
-      co_return end.error();
-    if (*end == 0 && !x.unread)
+    CO_TRY(end, co_await end_of_archive(call, x.put));
+    if (end == 0 && !x.unread)
       co_return res;
     // The rule cannot know that only system lines have followed the mark.
-    if (view->last_seq < *end)
+    if (view.last_seq < end)
       archived = true;
   }
-  const auto unseen = co_await count_unseen(call, x, view->last_seq);
-  if (!unseen)
-    co_return unseen.error();
-  res = {x.put.uid, x.put.channel, view->last_seq, archived, x.unread, *unseen};
+  CO_TRY(unseen, co_await count_unseen(call, x, view.last_seq));
+  res = {x.put.uid, x.put.channel, view.last_seq, archived, x.unread, unseen};
   co_return res;
 }
 

@@ -3,6 +3,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <string>
 #include <utility>
@@ -38,12 +39,11 @@ find_misnamed_chats_of(node_call& call, std::string uid, channel_key named) {
   constexpr std::size_t page_rows = 500;
   std::vector<channel_key> res;
   for (channel_key after{named.type, {}}; after.type == named.type;) {
-    auto page = co_await read_conversations(
-      call, uid, command::conversation_kind::chat, after, page_rows);
-    if (!page)
-      co_return page.error();
-    after = page->size() < page_rows ? channel_key{} : page->back().channel;
-    for (auto& x : *page)
+    CO_TRY(page, co_await read_conversations(call, uid,
+                                             command::conversation_kind::chat,
+                                             after, page_rows));
+    after = page.size() < page_rows ? channel_key{} : page.back().channel;
+    for (auto& x : page)
       if (is_shown_alike(x.channel, named, uid))
         res.push_back(std::move(x.channel));
   }
@@ -58,10 +58,8 @@ find_misnamed_chats(node_call& call, channel_key named) {
   if (named.id.find("\ufffd") == std::string::npos)
     co_return res;
   for (const auto& uid : users_in_id(named)) {
-    const auto found = co_await find_misnamed_chats_of(call, uid, named);
-    if (!found)
-      co_return found.error();
-    res.insert(res.end(), found->begin(), found->end());
+    CO_TRY(found, co_await find_misnamed_chats_of(call, uid, named));
+    res.insert(res.end(), found.begin(), found.end());
   }
   co_return res;
 }

@@ -6,6 +6,7 @@
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -55,10 +56,8 @@ waiting<result<std::vector<settings_row>>>
 read_settings_after(http_call& call, const std::string& uid, channel_key last) {
   auto query = keyed::query_rows(
     keyed::rows_with<settings_row>(uid).after(last), settings_at_once);
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  co_return keyed::rows_as<settings_row>(*std::move(found));
+  CO_TRY(found, co_await call.read(std::move(query)));
+  co_return keyed::rows_as<settings_row>(std::move(found));
 }
 
 /// Returns some of the channels for which the user has settings, but which the
@@ -68,19 +67,15 @@ find_left_channels(http_call& call, const std::string& uid) {
   std::vector<channel_key> res;
   channel_key last{channel_type::group, {}};
   for (auto more = true; more && res.empty();) {
-    auto rows = co_await read_settings_after(call, uid, last);
-    if (!rows)
-      co_return rows.error();
-    more = rows->size() == settings_at_once;
-    std::vector<channel_key> channels(rows->size());
-    std::ranges::transform(*rows, channels.begin(), &settings_row::channel);
-    const auto readable = co_await readable_among(
-      call, uid, command::conversation_kind::chat, channels);
-    if (!readable)
-      co_return readable.error();
+    CO_TRY(rows, co_await read_settings_after(call, uid, last));
+    more = rows.size() == settings_at_once;
+    std::vector<channel_key> channels(rows.size());
+    std::ranges::transform(rows, channels.begin(), &settings_row::channel);
+    CO_TRY(readable, co_await readable_among(
+                       call, uid, command::conversation_kind::chat, channels));
     for (std::size_t i = 0; i < channels.size(); ++i) {
       last = channels[i];
-      if (!(*readable)[i])
+      if (!readable[i])
         res.push_back(last);
     }
   }
@@ -102,11 +97,11 @@ waiting<result<void>> store_settings(http_call& call,
   const auto done = co_await propose_for(call, x.uid, all);
   if (done || done.error() != errc::too_large)
     co_return done;
-  const auto left = co_await find_left_channels(call, x.uid);
-  if (!left || left->empty())
-    co_return left ? done : left.error();
+  CO_TRY(left, co_await find_left_channels(call, x.uid));
+  if (left.empty())
+    co_return done;
   all.clear();
-  for (const auto& channel : *left)
+  for (const auto& channel : left)
     all.emplace_back(command::settings_put{x.uid, channel, false, false, ""});
   all.push_back(settings_command(request));
   co_return co_await propose_for(call, x.uid, std::move(all));
@@ -143,14 +138,12 @@ waiting<result<std::vector<settings_row>>> read_drafts(http_call& call,
                                                        std::size_t limit) {
   std::vector<settings_row> res;
   for (auto more = true; more && res.size() < limit;) {
-    auto rows = co_await read_settings_after(call, uid, last);
-    if (!rows)
-      co_return rows.error();
-    std::erase_if(*rows, [](const settings_row& x) {
+    CO_TRY(rows, co_await read_settings_after(call, uid, last));
+    std::erase_if(rows, [](const settings_row& x) {
       return x.channel.type != channel_type::person;
     });
-    more = rows->size() == settings_at_once;
-    for (auto& x : *rows) {
+    more = rows.size() == settings_at_once;
+    for (auto& x : rows) {
       last = x.channel;
       if (!x.draft.empty() && res.size() < limit)
         res.push_back(std::move(x));
@@ -170,8 +163,7 @@ std::string draft_json(const settings_row& x) {
 } // namespace
 
 json_response put_settings(http_call& call, settings_request x) {
-  if (const auto done = co_await store_inbox_marks(call, x); !done)
-    co_return done.error();
+  CO_TRY(co_await store_inbox_marks(call, x));
   if ((x.archived || x.unread) && !x.put.mute && !x.put.stick && !x.put.draft)
     co_return ok_json();
   if (const auto done = co_await store_settings(call, x); !done)

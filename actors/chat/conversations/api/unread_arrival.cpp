@@ -4,6 +4,7 @@
 #include "actors/chat/groups/social_reads.hpp"
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/options.hpp"
 
 #include <algorithm>
@@ -26,11 +27,9 @@ read_non_members(http_call& call, channel_key group,
   queries.reserve(named.size());
   for (const auto& uid : named)
     queries.push_back({group, uid, {}});
-  const auto facts = co_await call.read_each(std::move(queries));
-  if (!facts)
-    co_return facts.error();
+  CO_TRY(facts, co_await call.read_each(std::move(queries)));
   std::vector<arriving_reader> res;
-  auto next = facts->begin();
+  auto next = facts.begin();
   for (const auto& uid : named)
     if (const auto& x = *next++; !x.subscribed
                                  && !command::channel_flags::is_erasing(x.flags)
@@ -50,44 +49,34 @@ observer_among(const std::vector<keyed::observer_row>& all,
 } // namespace
 
 waiting<result<void>> open_unread(http_call& call, command::members_assign x) {
-  auto all = co_await read_non_members(call, x.channel, std::move(x.uids));
-  if (!all)
-    co_return all.error();
+  CO_TRY(all, co_await read_non_members(call, x.channel, std::move(x.uids)));
   if (is_since_join(*call.options.config)) {
-    const auto observers = co_await read_observers(call, x.channel);
-    if (!observers)
-      co_return observers.error();
+    CO_TRY(observers, co_await read_observers(call, x.channel));
     std::vector<arriving_reader> promoted;
-    for (const auto& one : *all)
-      if (const auto* row = observer_among(*observers, one.uid))
+    for (const auto& one : all)
+      if (const auto* row = observer_among(observers, one.uid))
         promoted.push_back({one.uid, row->after_seq});
-    *all = std::move(promoted);
+    all = std::move(promoted);
   }
-  co_return co_await put_unread(call, std::move(x.channel), *std::move(all));
+  co_return co_await put_unread(call, std::move(x.channel), std::move(all));
 }
 
 waiting<result<void>> open_unread(http_call& call, command::observers_add x) {
-  const auto group = co_await read_member_facts(call, x.channel, {});
-  if (!group)
-    co_return group.error();
+  CO_TRY(group, co_await read_member_facts(call, x.channel, {}));
   // The system lines need the same facts, and then read nothing.
   call.access = {{}, x.channel};
-  call.access.add(*group);
-  if (!group->alerts_observers() || is_since_join(*call.options.config))
+  call.access.add(group);
+  if (!group.alerts_observers() || is_since_join(*call.options.config))
     co_return result<void>{};
-  const auto old = co_await read_observers(call, x.channel);
-  if (!old)
-    co_return old.error();
+  CO_TRY(old, co_await read_observers(call, x.channel));
   std::erase_if(x.uids, [&old](const std::string& uid) {
-    return observer_among(*old, uid) != nullptr;
+    return observer_among(old, uid) != nullptr;
   });
-  auto all = co_await read_non_members(call, x.channel, std::move(x.uids));
-  if (!all)
-    co_return all.error();
+  CO_TRY(all, co_await read_non_members(call, x.channel, std::move(x.uids)));
   // The command will fail then.
-  if (old->size() + all->size() > keyed::observer_row::observers_max)
-    all->clear();
-  co_return co_await put_unread(call, std::move(x.channel), *std::move(all));
+  if (old.size() + all.size() > keyed::observer_row::observers_max)
+    all.clear();
+  co_return co_await put_unread(call, std::move(x.channel), std::move(all));
 }
 
 } // namespace jindou::actors::http

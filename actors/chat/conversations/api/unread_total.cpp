@@ -5,6 +5,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/labels.hpp"
 #include "messages/chat/groups/notes_json.hpp"
 #include "messages/policy/attention.hpp"
@@ -83,23 +84,19 @@ waiting<result<unread_sum>> sum_unread(http_call& call,
   by.only_new = true;
   by.only_unread = true;
   by.with_counts = true;
-  const auto all = co_await find_conversations(call, by);
-  if (!all)
-    co_return all.error();
-  std::vector<channel_key> channels(all->size());
-  std::ranges::transform(*all, channels.begin(),
+  CO_TRY(all, co_await find_conversations(call, by));
+  std::vector<channel_key> channels(all.size());
+  std::ranges::transform(all, channels.begin(),
                          [](const auto& x) { return x.of.channel; });
   call.renew_deadline();
-  const auto settings = co_await read_settings(call, uid, std::move(channels));
-  if (!settings)
-    co_return settings.error();
+  CO_TRY(settings, co_await read_settings(call, uid, std::move(channels)));
   unread_sum res;
-  for (const auto& x : *all)
+  for (const auto& x : all)
     if (const auto id = ticket_of_notes(x.of.channel); !id.empty())
       res.tickets.emplace(id, false);
-  for (const auto& x : *all) {
-    const auto own = settings->find(x.of.channel);
-    add_unread_chat(uid, x, own != settings->end() && own->second.mute, res);
+  for (const auto& x : all) {
+    const auto own = settings.find(x.of.channel);
+    add_unread_chat(uid, x, own != settings.end() && own->second.mute, res);
   }
   co_return res;
 }

@@ -5,6 +5,7 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/numbers.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -78,15 +79,13 @@ waiting<result<browsed>> browse_all_conversations(shell_call& call,
   browsed res;
   query.limit = browsed_rows_max;
   while (res.conversations.size() < sorted_conversations_max) {
-    const auto page = co_await call.read(query);
-    if (!page)
-      co_return page.error();
-    res.users = page->users;
-    res.partial = res.partial || page->partial;
+    CO_TRY(page, co_await call.read(query));
+    res.users = page.users;
+    res.partial = res.partial || page.partial;
     res.conversations.insert(res.conversations.end(),
-                             page->conversations.begin(),
-                             page->conversations.end());
-    res.next = page->next;
+                             page.conversations.begin(),
+                             page.conversations.end());
+    res.next = page.next;
     if (!res.next)
       break;
     query.after = *res.next;
@@ -98,12 +97,10 @@ waiting<result<newest_chats>>
 sort_conversations(shell_call& call, std::vector<browsed_conversation> all) {
   std::vector<conversation_view> views(all.size());
   std::ranges::transform(all, views.begin(), &browsed_conversation::view);
-  const auto ends = co_await read_ends(call, views);
-  if (!ends)
-    co_return ends.error();
+  CO_TRY(ends, co_await read_ends(call, views));
   newest_chats res;
   for (std::size_t i = 0; i < all.size(); ++i)
-    res.emplace(fmt::format("{:0{}}-{}", (*ends)[i].last_id, message_id_digits,
+    res.emplace(fmt::format("{:0{}}-{}", ends[i].last_id, message_id_digits,
                             cursor_text({all[i].kind, views[i].channel})),
                 all[i]);
   co_return res;

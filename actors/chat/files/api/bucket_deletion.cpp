@@ -1,5 +1,6 @@
 #include "actors/chat/files/api/bucket_deletion.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 
 #include <algorithm>
@@ -34,12 +35,10 @@ list_in_bucket(const option_sections::files& files, const key_range& range,
                std::int64_t now_ms, const send_probe_fun& send) {
   if (!parse_bucket_url(files.delete_url))
     return std::string{no_delete_url};
-  auto page = s3_client{files, now_ms, send}.list_some(
-    range.prefix, range.after, listed_files_max);
-  if (!page)
-    return page.error();
-  file_page res{{}, page->has_more};
-  for (auto& x : page->objects)
+  TRY(page, s3_client{files, now_ms, send}.list_some(range.prefix, range.after,
+                                                     listed_files_max));
+  file_page res{{}, page.has_more};
+  for (auto& x : page.objects)
     if (is_file_key(x.key) && x.key > range.after)
       res.keys.push_back(std::move(x.key));
   std::ranges::sort(res.keys);

@@ -1,6 +1,7 @@
 #include "actors/chat/files/api/chat_files.hpp"
 
 #include "actors/chat/files/hold_reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -24,18 +25,14 @@ waiting<result<sized_files>> files_of_channel(node_call& call,
       queries.push_back(keyed::query_rows(
         keyed::rows_with<forwarded_file_row>(channel, key), 1));
   }
-  auto holds = co_await first_live_holds(call, std::move(places));
-  if (!holds)
-    co_return holds.error();
-  for (auto& x : *holds)
+  CO_TRY(holds, co_await first_live_holds(call, std::move(places)));
+  for (auto& x : holds)
     if (x)
       res.emplace(std::move(x->id.key), x->size);
   if (queries.empty())
     co_return res;
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
-  for (auto& rows : *found)
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
+  for (auto& rows : found)
     for (auto& row : keyed::rows_as<forwarded_file_row>(std::move(rows)))
       res.try_emplace(std::move(row.key));
   co_return res;

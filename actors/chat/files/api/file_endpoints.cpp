@@ -12,6 +12,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/access/read_access.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/system/crypto.hpp"
@@ -53,8 +54,7 @@ file_check need_file_access(http_call& call, const std::string& uid,
 /// A forward has the size 0 and no type.
 file_check check_upload(http_call& call, const upload_request& x) {
   const auto& files = call.options.config->files;
-  if (auto ok = co_await need_file_access(call, x.uid, x.channel); !ok)
-    co_return ok;
+  CO_TRY(co_await need_file_access(call, x.uid, x.channel));
   if (x.size > files.bytes_max) {
     call.options.counters->add(counter::file_limits_reached);
     co_return api_error{413, "file_too_large",
@@ -64,13 +64,11 @@ file_check check_upload(http_call& call, const upload_request& x) {
   // A rejected upload must not count toward the quota.
   if (acts_for_user(x.uid)) {
     call.attempt(policy::action::upload, x.uid, x.channel);
-    if (auto ok = co_await need_right(call, call.action); !ok)
-      co_return ok;
+    CO_TRY(co_await need_right(call, call.action));
   }
   // This comes after the rights, because its failure raises an alert.
   if (!x.content_type.empty())
-    if (auto ok = need_disk_space(call, x.size); !ok)
-      co_return ok;
+    CO_TRY(need_disk_space(call, x.size));
   if (!acts_for_user(x.uid) || !x.key.empty())
     co_return result<void, api_error>{};
   co_return co_await charge_upload(call, x);
@@ -95,8 +93,7 @@ waiting<result<std::string>> add_file(http_call& call,
   std::vector<command::any> one;
   one.emplace_back(
     command::hold_put{at.id, x.size, user_hash_of(x.uid), x.is_tracked, true});
-  if (auto done = first_error(co_await call.propose(at.owner, one)); !done)
-    co_return done.error();
+  CO_TRY(first_error(co_await call.propose(at.owner, one)));
   call.options.node.note_new_upload(at.id.key, x.size);
   co_return std::string{at.id.key};
 }
@@ -104,8 +101,7 @@ waiting<result<std::string>> add_file(http_call& call,
 prepared<upload_request> prepare_upload(http_call& call, upload_request x) {
   if (auto ok = co_await check_earlier_key(call, x); !ok)
     co_return social_failure(call, ok.error());
-  if (auto ok = co_await admit_upload(call, x); !ok)
-    co_return ok.error();
+  CO_TRY(co_await admit_upload(call, x));
   co_return x;
 }
 
@@ -135,8 +131,7 @@ json_response sign_upload(http_call& call, upload_request x) {
 /// Any sender can write a wrong key into a message. That must not hide the
 /// other files of the chat, so such a key does not fail the call.
 json_response sign_links(http_call& call, link_request x) {
-  if (auto ok = co_await need_file_access(call, x.uid, x.channel, true); !ok)
-    co_return ok.error();
+  CO_TRY(co_await need_file_access(call, x.uid, x.channel, true));
   std::vector<std::string> keys;
   keys.reserve(x.files.size());
   for (const auto& file : x.files)
@@ -177,8 +172,7 @@ api_error no_source_file() {
 /// Returns the size of a file without any hold, or nothing if `x.from` has it.
 waiting<result<std::optional<std::uint64_t>, api_error>>
 need_source_file(http_call& call, const file_forward_request& x) {
-  if (auto ok = co_await need_file_access(call, x.uid, x.from); !ok)
-    co_return ok.error();
+  CO_TRY(co_await need_file_access(call, x.uid, x.from));
   std::vector<std::string> keys{x.key};
   const auto known = co_await files_of_channel(call, x.from, std::move(keys));
   if (!known)
@@ -231,13 +225,10 @@ file_check forward_older_file(http_call& call, const file_forward_request& x) {
 /// The store gets no copy, so the call counts as an upload of 0 bytes.
 prepared<file_forward_request> prepare_forward(http_call& call,
                                                file_forward_request x) {
-  const auto unheld_size = co_await need_source_file(call, x);
-  if (!unheld_size)
-    co_return unheld_size.error();
+  CO_TRY(unheld_size, co_await need_source_file(call, x));
   const upload_request as_upload{x.uid, x.to};
-  if (auto ok = co_await admit_upload(call, as_upload); !ok)
-    co_return ok.error();
-  x.unheld_size = *unheld_size;
+  CO_TRY(co_await admit_upload(call, as_upload));
+  x.unheld_size = unheld_size;
   co_return x;
 }
 
@@ -246,8 +237,7 @@ json_response forward_file(http_call& call, file_forward_request x) {
     = is_managed_key(x.key) ? forward_managed_file : forward_older_file;
   auto done = x.unheld_size ? forward_unheld_file(call, x, *x.unheld_size)
                             : forward(call, x);
-  if (auto ok = co_await std::move(done); !ok)
-    co_return ok.error();
+  CO_TRY(co_await std::move(done));
   co_return json_object{}.text("key", x.key).end();
 }
 
@@ -261,14 +251,10 @@ waiting<result<std::size_t>> revoke_file(http_call& call,
   }
   std::size_t res = 0;
   for (hold_pages pages{x.key}; !pages.ended();) {
-    auto page = co_await pages.next(call);
-    if (!page)
-      co_return page.error();
-    std::erase_if(*page, [&x](const auto& y) { return y.id.key != x.key; });
-    const auto changed = co_await revoke_holds(call, *std::move(page));
-    if (!changed)
-      co_return changed.error();
-    res += *changed;
+    CO_TRY(page, co_await pages.next(call));
+    std::erase_if(page, [&x](const auto& y) { return y.id.key != x.key; });
+    CO_TRY(changed, co_await revoke_holds(call, std::move(page)));
+    res += changed;
   }
   co_return res;
 }

@@ -2,6 +2,7 @@
 
 #include "actors/chat/files/hold_reads.hpp"
 #include "actors/node_api/side_thread.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/files/file_keys.hpp"
 
@@ -40,10 +41,8 @@ bool allows_recovery(const file_hold& x, const keyed::hold_id& target,
 waiting<result<bool>> is_unheld(http_call& call, keyed::hold_id target) {
   const auto now = static_cast<std::uint64_t>(call.options.port->cluster_ms());
   for (hold_pages pages{target.key}; !pages.ended();) {
-    const auto page = co_await pages.next(call);
-    if (!page)
-      co_return page.error();
-    if (std::ranges::any_of(*page, [&](const file_hold& x) {
+    CO_TRY(page, co_await pages.next(call));
+    if (std::ranges::any_of(page, [&](const file_hold& x) {
           return x.id.key == target.key && !allows_recovery(x, target, now);
         }))
       co_return false;

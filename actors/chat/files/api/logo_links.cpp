@@ -3,6 +3,7 @@
 #include "actors/chat/files/api/call_addresses.hpp"
 #include "actors/chat/files/hold_writes.hpp"
 #include "actors/chat/groups/social_reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 
 #include <utility>
@@ -39,13 +40,11 @@ read_logo_links(http_call& call, const std::vector<keyed::profile_row>& all) {
   for (std::size_t i = 0; i < all.size(); ++i)
     if (is_managed_key(all[i].logo))
       places[i] = places_of_logo(all[i].channel, all[i].logo);
-  const auto holds = co_await first_live_holds(call, std::move(places));
-  if (!holds)
-    co_return holds.error();
+  CO_TRY(holds, co_await first_live_holds(call, std::move(places)));
   const auto signer = download_signer_for(call);
   for (std::size_t i = 0; i < all.size(); ++i) {
     const auto& x = all[i];
-    if (const auto& hold = (*holds)[i])
+    if (const auto& hold = holds[i])
       res.links[x.channel] = {signer.url_of(x.logo), hold->size};
     else if (!x.logo.empty()
              && shown_type_of(x.logo, files_channel_of(x.channel)))
@@ -59,17 +58,14 @@ waiting<result<void>> hold_logo(http_call& call, channel_key profile,
   if (!is_managed_key(logo))
     co_return result<void>{};
   std::vector<channel_key> one{profile};
-  const auto old = co_await read_profiles(call, std::move(one));
-  if (!old || old->front().logo == logo)
-    co_return old ? result<void>{} : old.error();
+  CO_TRY(old, co_await read_profiles(call, std::move(one)));
+  if (old.front().logo == logo)
+    co_return result<void>{};
   std::vector<hold_copy> copies;
   copies.push_back(
     {places_of_logo(profile, logo), hold_place::in_profile(profile, logo).id});
-  const auto done
-    = co_await copy_holds(call, data_owner::channel(profile), copies);
-  if (!done)
-    co_return done.error();
-  co_return done->front() == errc::none ? result<void>{} : errc::not_found;
+  CO_TRY(done, co_await copy_holds(call, data_owner::channel(profile), copies));
+  co_return done.front() == errc::none ? result<void>{} : errc::not_found;
 }
 
 } // namespace jindou::actors::http

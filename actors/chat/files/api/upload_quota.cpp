@@ -6,6 +6,7 @@
 #include "actors/chat/files/transfers/transfer_rules.hpp"
 #include "actors/chat/groups/api/social/social_actions.hpp"
 #include "actors/http/api/daily_limit.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
@@ -135,11 +136,9 @@ waiting<result<void>> check_earlier_key(http_call& call, upload_request& x) {
   std::vector<hold_place> places;
   if (stores_once && has_own_key(x))
     places.push_back(hold_place::in_chat(x.channel, x.key));
-  const auto found = co_await read_holds(call, std::move(places));
-  if (!found)
-    co_return found.error();
-  if (found->empty() || !found->front()
-      || !continues_upload(x, *found->front(), call.options.port->cluster_ms()))
+  CO_TRY(found, co_await read_holds(call, std::move(places)));
+  if (found.empty() || !found.front()
+      || !continues_upload(x, *found.front(), call.options.port->cluster_ms()))
     x.key.clear();
   co_return result<void>{};
 }

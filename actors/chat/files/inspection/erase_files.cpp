@@ -9,6 +9,7 @@
 #include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/side_thread.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -36,14 +37,10 @@ read_erasure_of(node_call& call, std::string_view prefix,
 /// removes all of these.
 waiting<result<bool>> is_uid_in_use(node_call& call, std::string uid) {
   const browse query{browse::subject::user, {0, uid}};
-  const auto user = co_await call.read(query);
-  if (!user)
-    co_return user.error();
+  CO_TRY(user, co_await call.read(query));
   auto rows = keyed::query_rows(keyed::row_with<keyed::upload_row>(uid));
-  const auto uploads = co_await call.read(std::move(rows));
-  if (!uploads)
-    co_return uploads.error();
-  co_return !user->users.empty() || !uploads->empty();
+  CO_TRY(uploads, co_await call.read(std::move(rows)));
+  co_return !user.users.empty() || !uploads.empty();
 }
 
 /// Returns why the files of `uid` must stay, or "".
@@ -61,15 +58,11 @@ why_files_stay(node_call& call, const node_parts& of, std::string uid) {
   if (done->empty())
     co_return std::string{"no erasure of this user is known. If it was long "
                           "ago, call /user/erase again."};
-  const auto in_use = co_await is_uid_in_use(call, uid);
-  if (!in_use)
-    co_return in_use.error();
-  if (*in_use || !of.online.devices(uid).empty())
+  CO_TRY(in_use, co_await is_uid_in_use(call, uid));
+  if (in_use || !of.online.devices(uid).empty())
     co_return std::string{"the uid is in use again since its erasure."};
-  const auto pause = co_await read_deletion_pause(call, of.config);
-  if (!pause)
-    co_return pause.error();
-  co_return deletion_pause_note(*pause);
+  CO_TRY(pause, co_await read_deletion_pause(call, of.config));
+  co_return deletion_pause_note(pause);
 }
 
 /// Returns those of the sorted `keys` that have a hold in any phase. The
@@ -81,10 +74,8 @@ held_keys_among(node_call& call, std::string prefix,
   if (std::ranges::none_of(keys, is_managed_key))
     co_return res;
   for (hold_pages pages{std::move(prefix)}; !pages.ended();) {
-    const auto some = co_await pages.next(call);
-    if (!some)
-      co_return some.error();
-    for (const auto& x : *some)
+    CO_TRY(some, co_await pages.next(call));
+    for (const auto& x : some)
       if (std::ranges::binary_search(keys, x.id.key))
         res.insert(x.id.key);
   }

@@ -1,6 +1,7 @@
 #include "actors/chat/files/inspection/top_uploaders.hpp"
 
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/numbers.hpp"
 
 #include <optional>
@@ -59,10 +60,8 @@ table pause_ranking(const request& asked, space_ranking x, open_rankings& to) {
 template <class Query>
 waiting<result<void>> feed_ranking(shell_call& call, Query query,
                                    space_ranking& to) {
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  to.add(*std::move(found));
+  CO_TRY(found, co_await call.read(std::move(query)));
+  to.add(std::move(found));
   co_return result<void>{};
 }
 

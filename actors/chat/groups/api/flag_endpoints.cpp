@@ -8,6 +8,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -60,10 +61,8 @@ result<std::vector<command::any>> commands_for(const group_request& x) {
     res.emplace_back(command::flags_put{x.channel, mask, x.flags_on & mask});
   if (res.size() < 2 || x.channel.type != channel_type::group)
     return res;
-  auto entry = command::with_steps({x.channel}, res);
-  if (!entry)
-    return entry.error();
-  return std::vector<command::any>{*std::move(entry)};
+  TRY(entry, command::with_steps({x.channel}, res));
+  return std::vector<command::any>{std::move(entry)};
 }
 
 /// Returns the flags after the change.
@@ -71,30 +70,23 @@ waiting<result<std::uint32_t>> change_flags(http_call& call,
                                             const group_request& x) {
   const auto& channel = x.channel;
   const auto is_user = channel.type == channel_type::person;
-  auto commands = commands_for(x);
-  if (!commands)
-    co_return commands.error();
+  CO_TRY(commands, commands_for(x));
   if (is_user && x.flags_off != 0)
-    if (const auto lifted
-        = co_await lift_kept_bans(call, channel.id, x.flags_off);
-        !lifted)
-      co_return lifted.error();
+    CO_TRY(co_await lift_kept_bans(call, channel.id, x.flags_off));
   channel_order order{
-    channel, event_type::channel_update, *std::move(commands), {}};
+    channel, event_type::channel_update, std::move(commands), {}};
   auto done = co_await carry_out(call, std::move(order));
   if (done && is_user && (x.flags_on & flags::ban) != 0)
     done = co_await end_banned_sessions(call, channel.id);
   if (!done)
     co_return done.error();
-  const auto view = co_await fetch_view(call, channel);
-  if (!view)
-    co_return view.error();
+  CO_TRY(view, co_await fetch_view(call, channel));
   result<std::uint32_t> kept = 0U;
   if (is_user)
     kept = co_await read_kept_bans(call, channel.id);
   if (!kept)
     co_return kept.error();
-  co_return view->flags | *kept;
+  co_return view.flags | *kept;
 }
 
 json_response put_flags(http_call& call, group_request x) {

@@ -9,6 +9,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <array>
@@ -35,15 +36,14 @@ waiting<result<group_state>> read_for_request(http_call& call,
   auto res = co_await call.read(query);
   if (!res || !needs_all || res->page_end.empty())
     co_return res;
-  auto all = co_await read_members(call, x.channel, command::list::subscriber);
-  if (!all)
-    co_return all.error();
-  const auto later = co_await call.read(query);
-  if (!later || later->stored_version != res->stored_version)
-    co_return later ? errc::version_conflict : later.error();
+  CO_TRY(all,
+         co_await read_members(call, x.channel, command::list::subscriber));
+  CO_TRY(later, co_await call.read(query));
+  if (later.stored_version != res->stored_version)
+    co_return errc::version_conflict;
   res->page_end.clear();
   res->members.clear();
-  for (auto& one : *all)
+  for (auto& one : all)
     res->members.push_back(std::move(one.uid));
   co_return res;
 }
@@ -185,10 +185,8 @@ waiting<api_result> set_whole_group(http_call& call, group_request request) {
     call.note_change(data_owner::channel(request.channel));
   group_setter setter{call, request};
   for (std::int64_t round = 1; round <= rounds_max; ++round) {
-    auto done = co_await setter.run_round();
-    if (!done)
-      co_return done.error();
-    if (auto& answer = *done)
+    CO_TRY(done, co_await setter.run_round());
+    if (auto& answer = done)
       co_return *std::move(answer);
     co_await call.pause(
       std::chrono::microseconds{steady_ns() % (round * pause_us_per_round)});

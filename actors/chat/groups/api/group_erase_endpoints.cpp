@@ -3,6 +3,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <string>
 #include <utility>
@@ -31,21 +32,19 @@ std::string_view state_of_erasure(const group_erasure_status& x) {
 
 waiting<result<std::string>> group_erasure_json(http_call& call,
                                                 std::string id) {
-  const auto found = co_await read_group_erasure(call, id);
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await read_group_erasure(call, id));
   json_object res;
   res.number("status", 200)
-    .text("state", state_of_erasure(*found))
-    .number("generation", found->last.generation)
+    .text("state", state_of_erasure(found))
+    .number("generation", found.last.generation)
     .array("pending_nodes",
-           found->job ? found->job->pending(call.options.node.data_holders())
-                      : std::vector<node_id>{},
+           found.job ? found.job->pending(call.options.node.data_holders())
+                     : std::vector<node_id>{},
            [](node_id x) { return std::to_string(x); });
-  if (found->last.generation == 0)
+  if (found.last.generation == 0)
     co_return res.end();
-  res.text("started_at", time_text(found->last.time));
-  if (found->job && found->job->is_hiding())
+  res.text("started_at", time_text(found.last.time));
+  if (found.job && found.job->is_hiding())
     co_return res.end();
   // Another Raft group without a leader must not hide the state.
   if (const auto files = co_await count_files_of_erased(call, std::move(id)))

@@ -6,6 +6,7 @@
 #include "actors/chat/groups/notes.hpp"
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command_traits.hpp"
 #include "messages/chat/groups/tables/group_version_row.hpp"
 #include "messages/options.hpp"
@@ -52,10 +53,8 @@ waiting<result<group_state>> with_successor(http_call& call, channel_key group,
                                             group_state x) {
   if (!x.owner.empty() || !x.facts.has(keyed::group_rule::succession))
     co_return x;
-  const auto roles = co_await read_roles(call, std::move(group));
-  if (!roles)
-    co_return roles.error();
-  for (const auto& one : *roles)
+  CO_TRY(roles, co_await read_roles(call, std::move(group)));
+  for (const auto& one : roles)
     if (one.role == keyed::member_role::owner)
       x.owner = one.uid;
   std::erase(x.admins, x.owner);
@@ -106,8 +105,7 @@ waiting<result<void>> write_steps(http_call& call, channel_key group,
       != command::notifies::channel)
     co_return first_error(
       co_await call.propose(data_owner::channel(group), steps));
-  if (auto done = co_await open_unread_for_step(call, first); !done)
-    co_return done;
+  CO_TRY(co_await open_unread_for_step(call, first));
   channel_order order{group, event_type::channel_update, std::move(steps), {}};
   co_return co_await carry_out_with_lines(call, std::move(order));
 }
@@ -176,8 +174,7 @@ waiting<result<group_state>> write_in_steps(http_call& call, channel_key group,
         : done.error();
   }
   if (plan.alerts_again)
-    if (auto done = co_await announce_due_alerts(call, group); !done)
-      co_return done.error();
+    CO_TRY(co_await announce_due_alerts(call, group));
   fetch_group query{std::move(group)};
   co_return co_await call.read(std::move(query));
 }

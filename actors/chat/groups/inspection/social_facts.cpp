@@ -8,6 +8,7 @@
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/group_rule_names.hpp"
 #include "messages/chat/users/revocation.hpp"
 
@@ -87,10 +88,8 @@ waiting<result<std::int64_t>> read_last_logout(shell_call& call,
   fetch_named_values query;
   query.prefix = revocations_of(uid);
   query.group = call.group_of(data_owner::user(uid));
-  const auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  co_return found->empty() ? std::int64_t{0} : revoked_at(found->front().name);
+  CO_TRY(found, co_await call.read(std::move(query)));
+  co_return found.empty() ? std::int64_t{0} : revoked_at(found.front().name);
 }
 
 } // namespace
@@ -186,11 +185,9 @@ read_hidden_marks(node_call& call, std::vector<std::string> uids) {
   queries.reserve(uids.size());
   for (const auto& x : uids)
     queries.push_back(keyed::query_rows(keyed::row_with<privacy_row>(x)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   std::vector<bool> res;
-  for (auto& rows : *found)
+  for (auto& rows : found)
     res.push_back(!rows.empty()
                   && keyed::take_row<privacy_row>(rows[0]).hide_read_marks);
   co_return res;

@@ -8,6 +8,7 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -32,22 +33,18 @@ waiting<result<block_page>> read_blocks(shell_call& call, std::string uid,
   using keyed::blocked_group_row;
   block_page res;
   if (query.after.key.type == 0) {
-    const auto users = co_await call.read(query);
-    if (!users)
-      co_return users.error();
-    for (const auto& x : users->members)
+    CO_TRY(users, co_await call.read(query));
+    for (const auto& x : users.members)
       res.entries.push_back({{0, x.uid}, x.since});
-    res.more = users->next.has_value();
+    res.more = users.next.has_value();
   }
   const auto left = query.limit - res.entries.size();
   auto range = keyed::query_rows(
     keyed::rows_with<blocked_group_row>(uid).after(query.after.key), left + 1);
-  auto groups = co_await call.read(std::move(range));
-  if (!groups)
-    co_return groups.error();
-  res.more = res.more || groups->size() > left;
-  groups->resize(std::min(groups->size(), left));
-  for (const auto& x : keyed::rows_as<blocked_group_row>(*std::move(groups)))
+  CO_TRY(groups, co_await call.read(std::move(range)));
+  res.more = res.more || groups.size() > left;
+  groups.resize(std::min(groups.size(), left));
+  for (const auto& x : keyed::rows_as<blocked_group_row>(std::move(groups)))
     res.entries.push_back({x.channel});
   co_return res;
 }

@@ -9,6 +9,7 @@
 #include "actors/chat/threads/api/shown_presses.hpp"
 #include "actors/chat/threads/api/shown_threads.hpp"
 #include "actors/http/api/render_aside.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -28,11 +29,10 @@ waiting<result<void>> shorten_payloads(http_call& call,
                                        std::size_t long_bytes) {
   std::function work{[all = std::vector(messages.begin(), messages.end()),
                       bytes_max] { return with_previews(all, bytes_max); }};
-  auto shortened = co_await render_by_size(
-    call, long_bytes > small_previews_bytes_max, std::move(work));
-  if (!shortened)
-    co_return shortened.error();
-  std::ranges::move(*shortened, messages.begin());
+  CO_TRY(shortened,
+         co_await render_by_size(call, long_bytes > small_previews_bytes_max,
+                                 std::move(work)));
+  std::ranges::move(shortened, messages.begin());
   co_return result<void>{};
 }
 
@@ -67,20 +67,16 @@ waiting<result<void>> add_senders(http_call& call, const channel_key& group,
   senders.reserve(messages.size());
   for (const auto& x : messages)
     senders.push_back({channel_type::person, std::string{x.body.from_uid}});
-  const auto profiles = co_await read_profiles(call, std::move(senders));
-  if (!profiles)
-    co_return profiles.error();
-  const auto roles = co_await read_roles(call, group);
-  if (!roles)
-    co_return roles.error();
+  CO_TRY(profiles, co_await read_profiles(call, std::move(senders)));
+  CO_TRY(roles, co_await read_roles(call, group));
   for (std::size_t i = 0; i < messages.size(); ++i) {
     json_object sender;
     const auto is_hidden
       = std::ranges::binary_search(*hidden, messages[i].body.from_uid);
-    sender.text("from_name", is_hidden ? "" : (*profiles)[i].name);
-    if (const auto x = std::ranges::find(*roles, messages[i].body.from_uid,
+    sender.text("from_name", is_hidden ? "" : profiles[i].name);
+    if (const auto x = std::ranges::find(roles, messages[i].body.from_uid,
                                          &keyed::role_row::uid);
-        x != roles->end())
+        x != roles.end())
       sender.number("from_role", static_cast<unsigned>(x->role));
     add_shown_members(to, messages[i].seq, sender.end());
   }

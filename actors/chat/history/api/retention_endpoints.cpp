@@ -3,6 +3,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/history/retention.hpp"
 
@@ -69,10 +70,8 @@ std::string scope_in_words(const channel_key& x) {
 waiting<result<applied_list>>
 propose_in_order(http_call& call, proposal_list first, proposal_list last) {
   // A group without a leader must not leave the other groups changed.
-  if (auto here = co_await call.catch_up(last.owners()); !here)
-    co_return here.error();
-  if (auto done = co_await call.propose_all(std::move(first)); !done)
-    co_return done;
+  CO_TRY(co_await call.catch_up(last.owners()));
+  CO_TRY(co_await call.propose_all(std::move(first)));
   co_return co_await call.propose_all(std::move(last));
 }
 
@@ -99,17 +98,15 @@ auto put_policy(http_call& call, const policy_request& x) {
 
 waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
   fetch_retention question{std::move(x.of), {}};
-  auto found = co_await call.read(std::move(question));
-  if (!found)
-    co_return found.error();
-  auto policy = found->policy().value_or(policy_of(*call.options.config));
-  const auto* inherited = found->of_type ? "type" : "options";
+  CO_TRY(found, co_await call.read(std::move(question)));
+  auto policy = found.policy().value_or(policy_of(*call.options.config));
+  const auto* inherited = found.of_type ? "type" : "options";
   co_return json_object{}
     .number("max_age", policy.age_s_max)
     .number("max_count", policy.count_max)
-    .text("source", found->own ? "channel" : inherited)
-    .number("hidden_to_seq", found->hidden_to)
-    .number("removed_to_seq", found->removed_to)
+    .text("source", found.own ? "channel" : inherited)
+    .number("hidden_to_seq", found.hidden_to)
+    .number("removed_to_seq", found.removed_to)
     .end();
 }
 
@@ -125,10 +122,8 @@ waiting<result<applied_list>> purge_channel(http_call& call, channel_key x) {
   proposal_list messages;
   if (!is_command_channel(x.id))
     purge({x.type, command_channel_id(x.id)}, commands);
-  const auto misnamed = co_await find_misnamed_chats(call, x);
-  if (!misnamed)
-    co_return misnamed.error();
-  for (const auto& channel : *misnamed)
+  CO_TRY(misnamed, co_await find_misnamed_chats(call, x));
+  for (const auto& channel : misnamed)
     purge(channel, messages);
   purge(x, messages);
   co_return co_await propose_in_order(call, std::move(commands),

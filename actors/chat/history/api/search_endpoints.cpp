@@ -6,6 +6,7 @@
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 
 #include <functional>
 
@@ -39,12 +40,11 @@ waiting<result<std::string>> show_messages(http_call& call,
                                            std::vector<stored_message> all,
                                            found_json json) {
   const wanted_details details{wanted.brief};
-  auto streams = co_await prepare_messages(call, wanted.channel, all, details);
-  if (!streams)
-    co_return streams.error();
+  CO_TRY(streams,
+         co_await prepare_messages(call, wanted.channel, all, details));
   const auto is_large = is_large_for_user(call, all);
   std::function work{
-    [json, shown = std::move(all), members = *std::move(streams),
+    [json, shown = std::move(all), members = std::move(streams),
      channel = wanted.channel, ids = call.ids(),
      reader = call.shows_peer(wanted.peer_channel_id) ? wanted.login_uid : ""] {
       message_texts out;
@@ -60,19 +60,15 @@ template <found_json Json>
 waiting<result<std::string>> show_wanted(http_call& call,
                                          wanted_messages wanted) {
   wanted.with_deleted = call.shows_tombstones(wanted.with_deleted);
-  auto found = co_await find_visible(call, wanted);
-  if (!found)
-    co_return found.error();
-  co_return co_await show_messages(call, wanted, *std::move(found), Json);
+  CO_TRY(found, co_await find_visible(call, wanted));
+  co_return co_await show_messages(call, wanted, std::move(found), Json);
 }
 
 waiting<result<std::string>> show_last(http_call& call,
                                        const wanted_messages& wanted) {
   history_range newest{.channel = wanted.channel, .limit = 1};
-  auto found = co_await read_applied(call, std::move(newest));
-  if (!found)
-    co_return found.error();
-  co_return co_await show_messages(call, wanted, std::move(found->messages),
+  CO_TRY(found, co_await read_applied(call, std::move(newest)));
+  co_return co_await show_messages(call, wanted, std::move(found.messages),
                                    one_found_json);
 }
 

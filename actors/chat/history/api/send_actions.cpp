@@ -8,6 +8,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/threads/quotes.hpp"
 #include "messages/raft/cache_validity.hpp"
@@ -183,26 +184,22 @@ std::vector<submit_batch> wave_of(const send_request& request,
 } // namespace
 
 json_response send_message(http_call& call, send_request request) {
-  if (auto ready = check_content(call, request); !ready)
-    co_return ready.error();
+  CO_TRY(check_content(call, request));
   add_sorted_checksum(request);
   // As in v2, a message to a list has no number and no id for its sender.
   const auto is_anonymous = !request.subscribers.empty() && !request.once;
   if (request.client_msg_no.empty() || is_anonymous)
     request.client_msg_no = random_number_text();
-  const auto id = co_await submit_one(call, request);
-  if (!id)
-    co_return id.error();
+  CO_TRY(id, co_await submit_one(call, request));
   if (is_anonymous)
     co_return ok_json();
   json_object sent;
-  add_message_id(sent, *id, id_form::number);
+  add_message_id(sent, id, id_form::number);
   co_return ok_with(sent.text("client_msg_no", request.client_msg_no).end());
 }
 
 json_response send_to_each(http_call& call, send_request request) {
-  if (auto ready = check_content(call, request); !ready)
-    co_return ready.error();
+  CO_TRY(check_content(call, request));
   add_sorted_checksum(request);
   batch_report report{request, reports_refusals(call, request)};
   std::vector<std::string> uids;

@@ -5,6 +5,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/basics/try.hpp"
 
 #include <functional>
 
@@ -62,10 +63,8 @@ waiting<result<void>> acknowledge_synced(http_call& call,
   auto marks = call.shared.all->synced.lock()->take(uid);
   auto alone = !call.options.members;
   if (!alone) {
-    auto note = co_await read_note(call, synced_note(uid));
-    if (!note)
-      co_return note.error();
-    marks = marks_in(*note);
+    CO_TRY(note, co_await read_note(call, synced_note(uid)));
+    marks = marks_in(note);
   }
   auto done = co_await note_read(call, uid, marks);
   if (!done && alone)

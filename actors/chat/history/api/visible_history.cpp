@@ -3,6 +3,7 @@
 #include "actors/chat/history/message_search.hpp"
 #include "actors/http/api/guards/login_uid_rule.hpp"
 #include "actors/node_api/access/read_access.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/group_line_type.hpp"
 #include "messages/policy/attention.hpp"
 #include "messages/policy/guests.hpp"
@@ -30,10 +31,10 @@ waiting<result<void>> need_public_access(http_call& call, std::string uid,
   if (channel.type != channel_type::group || !is_named_by_token(call, channel))
     co_return errc::not_subscribed;
   access_case x{std::move(uid), std::move(channel)};
-  const auto res
-    = co_await ask_policy(call, x, policy::action::watch, *call.options.config);
-  if (!res || res->why != errc::none)
-    co_return res ? errc::not_subscribed : res.error();
+  CO_TRY(res, co_await ask_policy(call, x, policy::action::watch,
+                                  *call.options.config));
+  if (res.why != errc::none)
+    co_return errc::not_subscribed;
   co_return result<void>{};
 }
 
@@ -42,11 +43,9 @@ waiting<result<bool>> reader_only_watches(http_call& call,
   if (call.caller.is_user())
     co_return call.only_watches;
   std::vector one{std::move(channel)};
-  const auto reads = co_await allowed_for_reader(
-    call, claimed_uid_of(call.request), std::move(one));
-  if (!reads)
-    co_return reads.error();
-  co_return !reads->front();
+  CO_TRY(reads, co_await allowed_for_reader(call, claimed_uid_of(call.request),
+                                            std::move(one)));
+  co_return !reads.front();
 }
 
 } // namespace
@@ -76,16 +75,13 @@ waiting<result<message_seq>> hidden_up_to(http_call& call,
   if (!is_named_by_token(call, channel))
     co_return errc::not_subscribed;
   std::vector<channel_key> one{channel};
-  const auto found = co_await read_ranges(call, std::move(one));
-  if (!found)
-    co_return found.error();
-  const auto& x = found->front();
+  CO_TRY(found, co_await read_ranges(call, std::move(one)));
+  const auto& x = found.front();
   const auto watches
     = x.access == errc::not_subscribed && policy::admits_watchers(call.action);
   if (watches) {
     const auto& uid = call.caller.user().uid;
-    if (auto open = co_await need_public_access(call, uid, channel); !open)
-      co_return open.error();
+    CO_TRY(co_await need_public_access(call, uid, channel));
   } else if (x.access != errc::none) {
     co_return x.access;
   }
@@ -106,10 +102,8 @@ hide_member_lines(http_call& call, const channel_key& channel,
       res.push_back(x.seq);
   if (res.empty())
     co_return res;
-  const auto watches = co_await reader_only_watches(call, channel);
+  CO_TRY(watches, co_await reader_only_watches(call, channel));
   if (!watches)
-    co_return watches.error();
-  if (!*watches)
     co_return std::vector<message_seq>{};
   std::erase_if(from, [](const auto& x) { return is_member_line(x.body); });
   co_return res;
@@ -120,16 +114,12 @@ find_visible(http_call& call, const message_query& wanted) {
   if (call.caller.is_user()
       && wanted.ids.size() + wanted.seqs.size() > client_rows_max)
     co_return errc::too_large;
-  const auto hidden = co_await hidden_up_to(call, wanted.channel);
-  if (!hidden)
-    co_return hidden.error();
+  CO_TRY(hidden, co_await hidden_up_to(call, wanted.channel));
   auto found = co_await find_messages(call, wanted);
   if (!found)
     co_return found;
-  std::erase_if(*found, [&](const auto& x) { return x.seq <= *hidden; });
-  const auto lines = co_await hide_member_lines(call, wanted.channel, *found);
-  if (!lines)
-    co_return lines.error();
+  std::erase_if(*found, [&](const auto& x) { return x.seq <= hidden; });
+  CO_TRY(co_await hide_member_lines(call, wanted.channel, *found));
   co_return found;
 }
 
@@ -141,13 +131,11 @@ waiting<result<void>> hide_before_join(http_call& call,
   channels.reserve(page.size());
   for (const auto& x : page)
     channels.push_back(x.channel);
-  const auto found = co_await read_ranges(call, std::move(channels));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await read_ranges(call, std::move(channels)));
   // The user may join before the caller's own access check.
   constexpr message_seq everything = UINT32_MAX;
   for (std::size_t i = 0; i < page.size(); ++i) {
-    const auto& x = (*found)[i];
+    const auto& x = found[i];
     policy::hide_up_to_join(page[i], x.access == errc::none ? x.joined_after
                                                             : everything);
   }
@@ -162,10 +150,8 @@ commands_hidden_until(http_call& call, channel_key channel,
   if (!periods.empty())
     co_return periods[0].from_version == 0 ? periods[0].joined_at_ms : 0;
   std::vector<channel_key> one{std::move(channel)};
-  const auto found = co_await read_ranges(call, std::move(one));
-  if (!found)
-    co_return found.error();
-  co_return std::uint64_t{found->front().joined_at_ms};
+  CO_TRY(found, co_await read_ranges(call, std::move(one)));
+  co_return std::uint64_t{found.front().joined_at_ms};
 }
 
 } // namespace jindou::actors::http

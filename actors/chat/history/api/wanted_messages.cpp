@@ -4,6 +4,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/limits.hpp"
 
 namespace jindou::actors::http {
@@ -82,15 +83,13 @@ wanted_messages parse_wanted_message(json_fields& x) {
 }
 
 result<wanted_messages, api_error> parse_wanted_number(std::string_view query) {
-  auto key = parse_channel_query(query);
-  if (!key)
-    return key.error();
-  if (key->type == 0)
+  TRY(key, parse_channel_query(query));
+  if (key.type == 0)
     return invalid_request("channel_type must not be 0");
   auto number = query_value(query, "client_msg_no").value_or("");
   if (is_blank(number))
     return invalid_request("client_msg_no must not be empty");
-  auto out = wanted_in(*std::move(key), query);
+  auto out = wanted_in(std::move(key), query);
   // As in v2, this call knows a one-to-one chat only by its stored id.
   if (split_channel_id(out.channel.id))
     out.channel = stored_channel(out.channel, out.login_uid, channel_use::read);
@@ -99,10 +98,8 @@ result<wanted_messages, api_error> parse_wanted_number(std::string_view query) {
 }
 
 result<wanted_messages, api_error> parse_wanted_last(std::string_view query) {
-  auto key = parse_max_seq(query);
-  if (!key)
-    return key.error();
-  return wanted_in(*std::move(key), query);
+  TRY(key, parse_max_seq(query));
+  return wanted_in(std::move(key), query);
 }
 
 } // namespace jindou::actors::http

@@ -6,6 +6,7 @@
 #include "actors/inspection/figures.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/history/expiry.hpp"
 #include "messages/system/numbers.hpp"
 
@@ -89,15 +90,11 @@ private:
 
   waiting<errc> find_names() {
     const channel_key name{0, text_};
-    const auto named = co_await ask(browse::subject::name, name);
-    if (!named)
-      co_return named.error();
-    add_channels(*named);
-    const auto user = co_await ask(browse::subject::conversations, name);
-    if (!user)
-      co_return user.error();
+    CO_TRY(named, co_await ask(browse::subject::name, name));
+    add_channels(named);
+    CO_TRY(user, co_await ask(browse::subject::conversations, name));
     // A user needs no record if tokens are not checked.
-    const auto exists = !user->users.empty() || !user->conversations.empty()
+    const auto exists = !user.users.empty() || !user.conversations.empty()
                         || !call_.of.online.devices(text_).empty();
     if (exists && wants("user"))
       rows_.insert(rows_.begin(), found_name("user", text_));
@@ -108,10 +105,8 @@ private:
       key = read_channel_name("channel:" + text_ + "/1");
     if (!key)
       co_return errc::none;
-    const auto channel = co_await ask(browse::subject::channel, *key);
-    if (!channel)
-      co_return channel.error();
-    add_channels(*channel);
+    CO_TRY(channel, co_await ask(browse::subject::channel, *key));
+    add_channels(channel);
     co_return errc::none;
   }
 
@@ -150,23 +145,19 @@ private:
     const message_scan query{text_, id_,
                              page_.next.value_or(message_scan_cursor{}),
                              std::min(call_.asked.limit, found_messages_max)};
-    const auto scanned = co_await call_.read(query);
-    if (!scanned)
-      co_return scanned.error();
-    page_ = *scanned;
-    for (const auto& entry : scanned->candidates) {
+    CO_TRY(scanned, co_await call_.read(query));
+    page_ = scanned;
+    for (const auto& entry : scanned.candidates) {
       // Ask the applier for the first message from the candidate's entry on.
       log_page_request check;
       check.page.cursors = {{entry.group, entry.index - 1}};
       check.messages_max = 1;
       check.with_imported = check.only_kept = check.with_deleted = true;
-      const auto x = co_await call_.read(std::move(check));
-      if (!x)
-        co_return x.error();
+      CO_TRY(x, co_await call_.read(std::move(check)));
       // A group that this node cannot read may have the message.
-      partial_ = partial_ || x->cursors.front().applied == 0;
-      if (!x->messages.empty() && x->messages.front().index == entry.index)
-        add_message(x->messages.front().channel, x->messages.front().stored);
+      partial_ = partial_ || x.cursors.front().applied == 0;
+      if (!x.messages.empty() && x.messages.front().index == entry.index)
+        add_message(x.messages.front().channel, x.messages.front().stored);
     }
     co_return errc::none;
   }

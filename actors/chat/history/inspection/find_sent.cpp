@@ -7,6 +7,7 @@
 #include "actors/inspection/user_events/event_commands.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/numbers.hpp"
 
 #include <algorithm>
@@ -83,12 +84,10 @@ private:
     message_seq low = 1;
     for (message_seq end = INT64_MAX; low < end;
          range.first = low + ((end - low) / 2)) {
-      const auto x = co_await read_applied(call_, range);
-      if (!x)
-        co_return x.error();
-      end = std::min(end, x->last_seq + 1);
-      if (!x->messages.empty() && x->messages.front().time < at_)
-        low = x->messages.front().seq + 1;
+      CO_TRY(x, co_await read_applied(call_, range));
+      end = std::min(end, x.last_seq + 1);
+      if (!x.messages.empty() && x.messages.front().time < at_)
+        low = x.messages.front().seq + 1;
       else
         end = range.first;
     }
@@ -107,12 +106,10 @@ private:
     const auto backward = range.which == history_range::order::newest;
     const auto enough = by_distance_.size() + call_.asked.limit;
     for (int page = 0; page < sent_pages_max; ++page) {
-      auto x = co_await read_what_fits(call_, range, read_applied);
-      if (!x)
-        co_return x.error();
-      if (x->messages.empty())
+      CO_TRY(x, co_await read_what_fits(call_, range, read_applied));
+      if (x.messages.empty())
         co_return errc::none;
-      const auto& furthest = add_page(range.channel, x->messages, backward);
+      const auto& furthest = add_page(range.channel, x.messages, backward);
       if (backward)
         range.last = furthest.seq - 1;
       else

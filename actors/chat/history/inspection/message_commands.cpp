@@ -8,6 +8,7 @@
 #include "actors/inspection/port/survey.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/look_up.hpp"
 #include "messages/chat/history/change_author_row.hpp"
 #include "messages/chat/search/search_payload.hpp"
@@ -126,10 +127,8 @@ waiting<errc> add_pin_facts(shell_call& call, const channel_key& channel,
                             message_seq seq, table& to) {
   using keyed::pin_row;
   auto query = keyed::query_rows(keyed::row_with<pin_row>(channel, seq));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  const auto rows = keyed::rows_as<pin_row>(*std::move(found));
+  CO_TRY(found, co_await call.read(std::move(query)));
+  const auto rows = keyed::rows_as<pin_row>(std::move(found));
   const auto pin = rows.empty() ? pin_row{} : rows.front();
   to.facts.push_back({"pinned", unless_zero(pin.time), kind::time});
   to.facts.push_back({"pinned_by", pin.uid});
@@ -142,11 +141,9 @@ waiting<errc> add_change_facts(shell_call& call, const channel_key& channel,
   using keyed::change_author_row;
   auto query
     = keyed::query_rows(keyed::rows_with<change_author_row>(channel, x.seq));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read(std::move(query)));
   const auto by = keyed::author_of_change(
-    x, keyed::rows_as<change_author_row>(*std::move(found)));
+    x, keyed::rows_as<change_author_row>(std::move(found)));
   to.facts.push_back(
     {"changed_by", std::string{keyed::name_of_changer(by.kind)}});
   to.facts.push_back({"operator_uid", by.uid});
@@ -158,10 +155,7 @@ waiting<errc> add_change_facts(shell_call& call, const channel_key& channel,
 waiting<errc> add_press_facts(shell_call& call, const channel_key& channel,
                               const stored_message& x, table& to) {
   const auto since_join = is_since_join(*call.of.config);
-  const auto found = co_await check_stored_press(call, channel, x, since_join);
-  if (!found)
-    co_return found.error();
-  const auto& press = *found;
+  CO_TRY(press, co_await check_stored_press(call, channel, x, since_join));
   if (!press)
     co_return errc::none;
   const auto state = result_name(press->verdict);
@@ -190,23 +184,21 @@ waiting<table> run_message(shell_call& call, const channel_key& channel) {
       co_return ended(outcome::usage, "--trace must be a message id");
     co_return local_stages(call.of, channel, id);
   }
-  auto x = co_await read_named_message(call, channel);
-  if (!x)
-    co_return x.error();
-  if (const auto& found = x->found) {
-    add_metadata(x->facts, *found);
-    if (x->streamed)
-      x->streamed->add_state(x->facts, 0);
-    auto e = co_await add_pin_facts(call, channel, found->seq, x->facts);
+  CO_TRY(x, co_await read_named_message(call, channel));
+  if (const auto& found = x.found) {
+    add_metadata(x.facts, *found);
+    if (x.streamed)
+      x.streamed->add_state(x.facts, 0);
+    auto e = co_await add_pin_facts(call, channel, found->seq, x.facts);
     if (e == errc::none)
-      e = co_await add_change_facts(call, channel, *found, x->facts);
+      e = co_await add_change_facts(call, channel, *found, x.facts);
     if (e == errc::none)
-      e = co_await add_press_facts(call, channel, *found, x->facts);
+      e = co_await add_press_facts(call, channel, *found, x.facts);
     if (e != errc::none)
       co_return failed_read(e);
-    add_stages(x->facts, co_await stages_on_all_nodes(call, channel, *found));
+    add_stages(x.facts, co_await stages_on_all_nodes(call, channel, *found));
   }
-  co_return with_stale_fact(call, std::move(x->facts));
+  co_return with_stale_fact(call, std::move(x.facts));
 }
 
 // -- payload ------------------------------------------------------------------
@@ -271,21 +263,19 @@ waiting<table> run_payload(shell_call& call, const channel_key& channel) {
       ended(outcome::refused,
             "payloads are not shown, because inspection.payloads-on is false"),
       "off");
-  auto x = co_await read_named_message(call, channel);
-  if (!x)
-    co_return x.error();
+  CO_TRY(x, co_await read_named_message(call, channel));
   if (call.stale())
     co_return without_payload(
       call, channel,
       ended(outcome::failed, "the payload is not shown, because another node "
                              "may have deleted the message"),
       "unavailable");
-  if (const auto& found = x->found; found && !found->deleted) {
-    if (const auto why = add_content(*x, *found, call.asked); !why.empty())
+  if (const auto& found = x.found; found && !found->deleted) {
+    if (const auto why = add_content(x, *found, call.asked); !why.empty())
       co_return ended(outcome::usage, std::string{why});
     note_payload_read(call, channel, found->seq);
   }
-  co_return with_stale_fact(call, std::move(x->facts));
+  co_return with_stale_fact(call, std::move(x.facts));
 }
 
 waiting<table> run_in_channel(channel_task task, shell_call& call) {

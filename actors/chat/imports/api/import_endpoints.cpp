@@ -7,6 +7,7 @@
 #include "actors/node_api/repair_pass.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
@@ -72,9 +73,7 @@ import_messages(http_call& call, std::vector<imported_history> all) {
   for (std::span left{all}; !left.empty();) {
     auto wave = left.first(std::min(overlaps_at_once, left.size()));
     left = left.subspan(wave.size());
-    auto fits = co_await note_all_stored(call, wave);
-    if (!fits)
-      co_return fits.error();
+    CO_TRY(co_await note_all_stored(call, wave));
   }
   std::vector<keyed::imported_reading_row> readings;
   proposal_list fresh;
@@ -97,8 +96,7 @@ import_messages(http_call& call, std::vector<imported_history> all) {
 
 waiting<result<import_outcome>>
 import_conversations(http_call& call, imported_conversations all) {
-  if (auto done = co_await put_readings(call, std::move(all.readings)); !done)
-    co_return done.error();
+  CO_TRY(co_await put_readings(call, std::move(all.readings)));
   proposal_list rows;
   for (const auto& x : all.rows)
     rows.add(data_owner::user(x.uid), x);
@@ -118,8 +116,7 @@ remove_conversations(http_call& call,
     if (const auto peer = peer_channel_id(x.channel, x.uid); !peer.empty())
       owners.push_back(data_owner::channel(channel_type::person, peer));
   }
-  if (auto done = co_await finish_changes(call, std::move(owners)); !done)
-    co_return done.error();
+  CO_TRY(co_await finish_changes(call, std::move(owners)));
   co_return co_await call.propose_all(std::move(rows));
 }
 
@@ -137,8 +134,7 @@ import_devices(http_call& call, std::vector<command::device_put> all) {
       started.push_back(
         write_token(call, x.uid, {x.flag, x.level, std::move(x.token), {}}));
     for (auto& x : started)
-      if (auto done = co_await std::move(x); !done)
-        co_return done.error();
+      CO_TRY(co_await std::move(x));
   }
   co_return import_outcome(all.size());
 }

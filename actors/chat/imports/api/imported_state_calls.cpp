@@ -3,6 +3,7 @@
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 
@@ -42,12 +43,11 @@ waiting<errc> read_further_pages(http_call& call, const std::string& uid,
                                  std::vector<conversation_view>& all) {
   for (auto got = all.size(); got == stored_conversations_at_once;) {
     call.renew_deadline();
-    auto page = co_await read_conversations(call, uid, kind, all.back().channel,
-                                            stored_conversations_at_once);
-    if (!page)
-      co_return page.error();
-    got = page->size();
-    all.insert(all.end(), page->begin(), page->end());
+    CO_TRY(page,
+           co_await read_conversations(call, uid, kind, all.back().channel,
+                                       stored_conversations_at_once));
+    got = page.size();
+    all.insert(all.end(), page.begin(), page.end());
   }
   co_return errc::none;
 }
@@ -106,10 +106,8 @@ waiting<errc> append_channels(http_call& call,
   all.reserve(wave.size());
   for (const auto& x : wave)
     all.push_back({x, {}, true});
-  auto views = co_await fetch_together(call, std::move(all));
-  if (!views)
-    co_return views.error();
-  for (const auto& x : *views)
+  CO_TRY(views, co_await fetch_together(call, std::move(all)));
+  for (const auto& x : views)
     append_element(out, channel_state_json(x));
   co_return errc::none;
 }
@@ -121,10 +119,8 @@ waiting<errc> append_histories(http_call& call,
   for (std::size_t i = 0; i < wave.size(); ++i)
     all[i].channel = wave[i];
   call.renew_deadline();
-  auto ends = co_await read_ends(call, all);
-  if (!ends)
-    co_return ends.error();
-  for (const auto& x : *ends)
+  CO_TRY(ends, co_await read_ends(call, all));
+  for (const auto& x : ends)
     append_element(out, history_state_json(x));
   co_return errc::none;
 }
@@ -162,11 +158,9 @@ read_imported_state(http_call& call, imported_state_request request) {
                                  out);
   if (e != errc::none)
     co_return e;
-  const auto epoch = co_await read_epoch(call);
-  if (!epoch)
-    co_return epoch.error();
+  CO_TRY(epoch, co_await read_epoch(call));
   out += R"(],"cluster_id":)" + json_text(call.options.cluster_id)
-         + R"(,"content_epoch":)" + json_text(std::to_string(*epoch));
+         + R"(,"content_epoch":)" + json_text(std::to_string(epoch));
   if (!call.options.config->auth.whitelist_off_of_person)
     out += R"(,"whitelist_on_of_person":1)";
   co_return out + '}';

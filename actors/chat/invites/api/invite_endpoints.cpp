@@ -5,6 +5,7 @@
 #include "actors/chat/invites/api/invite_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/tenants.hpp"
 #include "messages/system/crypto.hpp"
 
@@ -50,30 +51,26 @@ waiting<result<std::string>> read_tenant_owner(http_call& call,
                                                channel_key group) {
   if (!has_tenants(*call.options.config))
     co_return std::string{};
-  const auto roles = co_await read_roles(call, std::move(group));
-  if (!roles)
-    co_return roles.error();
-  const auto owner = std::ranges::find(*roles, keyed::member_role::owner,
+  CO_TRY(roles, co_await read_roles(call, std::move(group)));
+  const auto owner = std::ranges::find(roles, keyed::member_role::owner,
                                        &keyed::role_row::role);
-  co_return owner == roles->end() ? std::string{} : owner->uid;
+  co_return owner == roles.end() ? std::string{} : owner->uid;
 }
 
 /// The links that a ban has `ended` go first, because the replicas count them
 /// toward the limit.
 waiting<result<void>> store_invite(http_call& call, const invite_row& x,
                                    const std::vector<invite_row>& ended) {
-  const auto lifted = co_await read_lifted_bans(call, x.maker);
-  if (!lifted)
-    co_return lifted.error();
+  CO_TRY(lifted, co_await read_lifted_bans(call, x.maker));
   std::vector<command::any> all;
   all.reserve(ended.size() + 1);
   for (const auto& one : ended)
     all.emplace_back(keyed::drop_rows<invite_row>(x.channel, one.secret));
   all.emplace_back(command::invite_put{x.channel, x.maker, x.secret, x.tenant,
                                        x.expires_at, x.needs_approval});
-  if (*lifted != 0)
+  if (lifted != 0)
     all.emplace_back(
-      keyed::put_row(keyed::invite_bans_row{x.channel, x.secret, *lifted}));
+      keyed::put_row(keyed::invite_bans_row{x.channel, x.secret, lifted}));
   co_return first_error(
     co_await call.propose(data_owner::channel(x.channel), all));
 }
@@ -83,13 +80,10 @@ json_response add_invite(http_call& call, new_invite x) {
   if (!owner)
     co_return social_failure(call, owner.error());
   const auto by = acting_user(call);
-  const auto tenant
-    = tenant_of_invite(*call.options.config, x.channel, by, *owner);
-  if (!tenant)
-    co_return tenant.error();
+  CO_TRY(tenant, tenant_of_invite(*call.options.config, x.channel, by, *owner));
   const invite_row link{
     x.channel, random_hex(invite_row::secret_bytes / 2),      by,
-    *tenant,   invite_time(call) + (x.lifetime_s * ms_per_s), x.needs_approval};
+    tenant,    invite_time(call) + (x.lifetime_s * ms_per_s), x.needs_approval};
   fetch_invites query{x.channel, {}, invite_time(call)};
   auto old = co_await call.read(std::move(query));
   if (!old)
@@ -182,23 +176,19 @@ waiting<result<opened_invite>> open_invite(http_call& call,
   if (x.token.secret.empty())
     co_return errc::not_found;
   fetch_invites query{x.token.group, x.uid, invite_time(call)};
-  const auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  const auto* link = usable_invite(*call.options.config, *found, x);
-  const auto ended = link == nullptr ? result<bool>{true}
-                                     : co_await is_ended_by_ban(call, *link);
-  if (!ended)
-    co_return ended.error();
+  CO_TRY(found, co_await call.read(std::move(query)));
+  const auto* link = usable_invite(*call.options.config, found, x);
+  CO_TRY(ended, link == nullptr ? result<bool>{true}
+                                : co_await is_ended_by_ban(call, *link));
   // A member can open the old link again, such as from an e-mail.
-  if (*ended && found->facts.subscribed)
-    co_return opened_invite{{x.token.group, {}}, found->facts};
-  if (link == nullptr || *ended)
+  if (ended && found.facts.subscribed)
+    co_return opened_invite{{x.token.group, {}}, found.facts};
+  if (link == nullptr || ended)
     co_return errc::not_found;
-  if (may_enter(found->facts, found->is_barred) == errc::denied)
+  if (may_enter(found.facts, found.is_barred) == errc::denied)
     co_return errc::denied;
-  co_return opened_invite{*link, found->facts,
-                          !x.uid.empty() && !found->requests.empty()};
+  co_return opened_invite{*link, found.facts,
+                          !x.uid.empty() && !found.requests.empty()};
 }
 
 json_object& add_entry_state(json_object& to, const opened_invite& x) {

@@ -6,6 +6,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/services/notices/notice_message.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/read_rule.hpp"
 
@@ -84,11 +85,9 @@ waiting<result<receipt_list>> read_receipts(http_call& call,
                                             fetch_receipts query) {
   if (!call.options.config->client_api.member_lists_on
       && !has_two_ends(query.channel)) {
-    const auto facts = co_await read_member_facts(call, query.channel, {});
-    if (!facts)
-      co_return facts.error();
-    if (hides_members(call, *facts))
-      co_return receipt_list{{}, facts->member_count, true};
+    CO_TRY(facts, co_await read_member_facts(call, query.channel, {}));
+    if (hides_members(call, facts))
+      co_return receipt_list{{}, facts.member_count, true};
   }
   co_return co_await call.read(std::move(query));
 }

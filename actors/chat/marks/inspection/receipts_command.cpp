@@ -6,6 +6,7 @@
 #include "actors/inspection/stored/social_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/read_rule.hpp"
 
 #include <utility>
@@ -20,10 +21,8 @@ waiting<result<message_seq>> read_ticked_seq(shell_call& call,
   if (x.seq != 0 || x.uid.empty())
     co_return x.seq;
   const history_range range{.channel = x.channel, .limit = 1, .own_of = x.uid};
-  const auto found = co_await read_applied(call, range);
-  if (!found)
-    co_return found.error();
-  co_return found->last_own_seq();
+  CO_TRY(found, co_await read_applied(call, range));
+  co_return found.last_own_seq();
 }
 
 waiting<result<std::string_view>>
@@ -33,10 +32,8 @@ read_tick_obstacle(shell_call& call, const chat_question& x, bool too_large) {
     co_return "too_many_members"sv;
   if (call.of.config->client_api.member_lists_on || has_two_ends(x.channel))
     co_return ""sv;
-  const auto group = co_await read_member_facts(call, x.channel, "");
-  if (!group)
-    co_return group.error();
-  co_return group->user_group ? ""sv : "members_hidden"sv;
+  CO_TRY(group, co_await read_member_facts(call, x.channel, ""));
+  co_return group.user_group ? ""sv : "members_hidden"sv;
 }
 
 waiting<errc> add_receipt_rows(shell_call& call, table& to,
@@ -46,9 +43,7 @@ waiting<errc> add_receipt_rows(shell_call& call, table& to,
   uids.reserve(all.size());
   for (const auto& x : all)
     uids.push_back(x.uid);
-  const auto hidden = co_await read_hidden_marks(call, std::move(uids));
-  if (!hidden)
-    co_return hidden.error();
+  CO_TRY(hidden, co_await read_hidden_marks(call, std::move(uids)));
   to.columns = {{"uid"},
                 {"state"},
                 {"delivered_seq", kind::number},
@@ -56,7 +51,7 @@ waiting<errc> add_receipt_rows(shell_call& call, table& to,
                 {"hide_read_marks"}};
   for (std::size_t i = 0; i < all.size(); ++i) {
     const auto& x = all[i];
-    const bool hides = (*hidden)[i];
+    const bool hides = hidden[i];
     to.rows.push_back({x.uid,
                        std::string{seq == 0 ? "" : tick_state(x, seq, hides)},
                        std::to_string(x.delivered_seq),

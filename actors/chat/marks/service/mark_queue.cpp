@@ -1,5 +1,6 @@
 #include "actors/chat/marks/service/mark_queue.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/raft/cache_validity.hpp"
 
@@ -65,8 +66,7 @@ void mark_queue::add(marks_by_group all, write_deadline until,
 }
 
 waiting<result<void>> mark_queue::store(node_call& call, marks_by_group all) {
-  if (const auto admitted = admit(call.writes_until()); !admitted)
-    co_return admitted;
+  CO_TRY(admit(call.writes_until()));
   call.writes.add();
   if (all.empty())
     co_return result<void>{};

@@ -7,6 +7,7 @@
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -60,10 +61,7 @@ json_response set_pin(http_call& call, command::pin_put x) {
   // The command checks this again.
   if (call.action == policy::action::unpin) {
     std::vector<std::uint64_t> seqs(1, x.seq);
-    if (auto ok
-        = co_await need_no_back_end_pin(call, x.channel, std::move(seqs));
-        !ok)
-      co_return ok.error();
+    CO_TRY(co_await need_no_back_end_pin(call, x.channel, std::move(seqs)));
   }
   const auto owner = data_owner::channel(x.channel);
   std::vector<command::any> one;
@@ -93,12 +91,10 @@ waiting<result<visible_pins>> read_pin_rows(http_call& call,
   std::vector<fetch_rows> queries;
   queries.push_back(keyed::query_rows(keyed::row_with<pin_state_row>(channel)));
   queries.push_back(keyed::query_rows(keyed::rows_with<pin_row>(channel)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
-  const auto state = keyed::rows_as<pin_state_row>(std::move(found->front()));
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
+  const auto state = keyed::rows_as<pin_state_row>(std::move(found.front()));
   co_return visible_pins{state.empty() ? 0 : state.front().version,
-                         keyed::rows_as<pin_row>(std::move(found->back()))};
+                         keyed::rows_as<pin_row>(std::move(found.back()))};
 }
 
 waiting<result<visible_pins>> read_visible_pins(http_call& call,
@@ -109,17 +105,13 @@ waiting<result<visible_pins>> read_visible_pins(http_call& call,
   message_query wanted{request.channel};
   for (const auto& x : res->rows)
     wanted.seqs.push_back(x.seq);
-  auto messages = co_await find_visible(call, wanted);
-  if (!messages)
-    co_return messages.error();
-  res->messages = *std::move(messages);
+  CO_TRY(messages, co_await find_visible(call, wanted));
+  res->messages = std::move(messages);
   std::ranges::sort(res->messages, {}, &stored_message::seq);
   const wanted_details shown{request.brief};
-  auto details
-    = co_await prepare_messages(call, request.channel, res->messages, shown);
-  if (!details)
-    co_return details.error();
-  res->details = *std::move(details);
+  CO_TRY(details, co_await prepare_messages(call, request.channel,
+                                            res->messages, shown));
+  res->details = std::move(details);
   co_return res;
 }
 
@@ -130,10 +122,8 @@ waiting<result<void>> hide_pinning_members(http_call& call,
   if (rows.empty() || has_two_ends(channel) || !hides_members(call, {}))
     co_return result<void>{};
   const auto uid = acting_user(call);
-  const auto facts = co_await read_member_facts(call, channel, uid);
-  if (!facts)
-    co_return facts.error();
-  if (hides_members(call, *facts))
+  CO_TRY(facts, co_await read_member_facts(call, channel, uid));
+  if (hides_members(call, facts))
     for (auto& x : rows)
       x.uid = x.uid == uid ? uid : "";
   co_return result<void>{};

@@ -2,6 +2,7 @@
 #include "actors/chat/reactions/api/feedback_calls.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/polls/poll.hpp"
 
 #include <string>
@@ -29,18 +30,16 @@ struct found_poll {
 
 prepared<found_poll> find_poll(http_call& call, feedback_target wanted,
                                std::string for_uid = {}) {
-  const auto message
-    = co_await find_feedback_target(call, wanted, std::move(for_uid));
-  if (!message)
-    co_return message.error();
+  CO_TRY(message,
+         co_await find_feedback_target(call, wanted, std::move(for_uid)));
   auto query = keyed::query_rows(
-    keyed::row_with<keyed::poll_row>(wanted.channel, message->seq));
+    keyed::row_with<keyed::poll_row>(wanted.channel, message.seq));
   auto found = co_await call.read(std::move(query));
   if (!found)
     co_return message_error_of(found.error());
   if (found->empty())
     co_return no_such_poll();
-  co_return found_poll{std::string{message->body.from_uid},
+  co_return found_poll{std::string{message.body.from_uid},
                        keyed::take_row<keyed::poll_row>(found->front())};
 }
 
@@ -91,10 +90,8 @@ vote_request parse_vote(json_fields& x) {
 prepared<command::vote_put> check_vote(http_call& call, vote_request request) {
   // The back end can remove the vote of a user who has lost all rights.
   auto for_uid = request.choice != 0 ? request.uid : std::string{};
-  const auto poll = co_await find_poll(call, request.target, for_uid);
-  if (!poll)
-    co_return poll.error();
-  const auto& x = poll->row;
+  CO_TRY(poll, co_await find_poll(call, request.target, for_uid));
+  const auto& x = poll.row;
   // The change of the totals would show which vote it has replaced.
   if (x.terms.anonymous && call.caller.is_manager())
     co_return poll_is_anonymous();
@@ -109,12 +106,10 @@ prepared<command::vote_put> check_vote(http_call& call, vote_request request) {
 
 prepared<command::poll_close> check_close(http_call& call,
                                           feedback_target wanted) {
-  const auto poll = co_await find_poll(call, std::move(wanted));
-  if (!poll)
-    co_return poll.error();
-  if (call.caller.is_user() && poll->author != call.caller.user().uid)
+  CO_TRY(poll, co_await find_poll(call, std::move(wanted)));
+  if (call.caller.is_user() && poll.author != call.caller.user().uid)
     call.action = policy::action::recall_any;
-  co_return command::poll_close{poll->row.channel, poll->row.seq};
+  co_return command::poll_close{poll.row.channel, poll.row.seq};
 }
 
 // -- /poll/voters -------------------------------------------------------------
@@ -127,10 +122,8 @@ std::string voter_json(const keyed::vote_row& x) {
 }
 
 json_response list_voters(http_call& call, feedback_list_request request) {
-  const auto poll = co_await find_poll(call, request.target);
-  if (!poll)
-    co_return poll.error();
-  const auto& x = poll->row;
+  CO_TRY(poll, co_await find_poll(call, request.target));
+  const auto& x = poll.row;
   if (x.terms.anonymous)
     co_return poll_is_anonymous();
   auto all = keyed::rows_with<keyed::vote_row>(x.channel, x.seq);

@@ -1,6 +1,7 @@
 #include "actors/chat/polls/api/shown_polls.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/polls/poll.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -23,11 +24,9 @@ read_polls(http_call& call, channel_key channel,
       queries.push_back(keyed::query_rows(
         keyed::row_with<vote_row>(channel, seq, call.caller.user().uid)));
   }
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   std::map<message_seq, std::string> res;
-  for (auto next = found->begin(); next != found->end();) {
+  for (auto next = found.begin(); next != found.end();) {
     const auto polls = keyed::rows_as<poll_row>(std::move(*next++));
     std::optional<poll_choice> own;
     if (is_user) {
@@ -49,10 +48,8 @@ waiting<result<void>> add_polls(http_call& call, const channel_key& channel,
       seqs.push_back(x.seq);
   if (seqs.empty())
     co_return result<void>{};
-  const auto found = co_await read_polls(call, channel, std::move(seqs));
-  if (!found)
-    co_return found.error();
-  for (const auto& [seq, json] : *found)
+  CO_TRY(found, co_await read_polls(call, channel, std::move(seqs)));
+  for (const auto& [seq, json] : found)
     add_shown_members(to, seq, json_object{}.json("poll", json).end());
   co_return result<void>{};
 }

@@ -1,6 +1,7 @@
 #include "actors/chat/presence/service/watch_inlet.hpp"
 
 #include "actors/basics/rate_limits/declared_rate.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -54,21 +55,19 @@ void watch_inlet::on_changes(const std::vector<chat_change>& all) {
 
 errc watch_inlet::watch(connection_id connection, const std::string& watcher,
                         std::string_view payload) {
-  auto list = parse_watch_command(payload);
-  if (!list)
-    return list.error();
+  TRY(list, parse_watch_command(payload));
   constexpr auto list_rate = declared_rate<rate_limits::connection_watch_lists>;
   constexpr auto user_list_rate = declared_rate<rate_limits::user_watch_lists>;
   const auto now_ms = now_().steady_ms;
   if (rates_.take(list_rate, std::to_string(connection), 1, now_ms) == 0
       || user_rates_.take(user_list_rate, watcher, 1, now_ms) == 0)
     return errc::rate_limited;
-  const auto added = weight_of(*list);
+  const auto added = weight_of(list);
   if (!shares_.take(watcher, added))
     return errc::busy;
   auto replace = [self = shared_from_this(), connection, now_ms, added,
                   uid = watcher,
-                  users = *std::move(list)](presence_model& model) mutable {
+                  users = std::move(list)](presence_model& model) mutable {
     // No logout would remove the list of a session that has already ended.
     self->shares_.give_back(
       uid, model.sessions.is_connected(uid, connection)

@@ -3,6 +3,7 @@
 #include "actors/chat/push/service/push_setup.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/rate_limits.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -68,8 +69,7 @@ waiting<api_error> too_many_registrations(http_call& call, std::string uid) {
 
 json_response register_device(http_call& call, register_request request) {
   auto& x = request.row;
-  if (auto ready = need_provider(call, x); !ready)
-    co_return ready.error();
+  CO_TRY(need_provider(call, x));
   if (!request.has_device_flag && call.caller.is_user())
     x.device_flag = call.caller.user().device_flag;
   x.registered = static_cast<std::uint64_t>(call.options.port->cluster_ms());
@@ -89,16 +89,14 @@ json_response register_device(http_call& call, register_request request) {
 /// It works while the provider is off, and never counts toward a limit.
 waiting<result<void>> unregister_device(http_call& call,
                                         unregister_request request) {
-  auto all = co_await read_stored_registrations(call, request.uid);
-  if (!all)
-    co_return all.error();
+  CO_TRY(all, co_await read_stored_registrations(call, request.uid));
   // An earlier attempt may have failed before its change was visible.
   call.note_change(data_owner::user(request.uid));
-  const auto own = std::ranges::find(*all, request.id, &push_registration::id);
-  if (own == all->end())
+  const auto own = std::ranges::find(all, request.id, &push_registration::id);
+  if (own == all.end())
     co_return result<void>{};
-  const auto done = co_await remove_registration(call, std::move(*own));
-  co_return done ? result<void>{} : done.error();
+  CO_TRY(co_await remove_registration(call, std::move(*own)));
+  co_return result<void>{};
 }
 
 } // namespace

@@ -9,6 +9,7 @@
 #include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
+#include "messages/basics/try.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -76,11 +77,9 @@ struct user_providers {
 waiting<result<user_providers>> providers_of_user(shell_call& call,
                                                   std::string uid) {
   std::vector<std::string> uids{std::move(uid)};
-  const auto devices = co_await read_registrations(call, std::move(uids), 0);
-  if (!devices)
-    co_return devices.error();
+  CO_TRY(devices, co_await read_registrations(call, std::move(uids), 0));
   user_providers res;
-  for (const auto& x : devices->front())
+  for (const auto& x : devices.front())
     if (std::ranges::count(call.of.push_providers_on, x.provider) != 0)
       res.has_one_on = true;
     else

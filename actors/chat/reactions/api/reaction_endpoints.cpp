@@ -8,6 +8,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/services/notices/notice_message.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/polls/poll.hpp"
 #include "messages/chat/reactions/emoji.hpp"
 #include "messages/chat/reactions/reaction_totals.hpp"
@@ -28,10 +29,8 @@ prepared<command::reaction_put> find_reacted(http_call& call,
   // The back end can remove the reaction of a user who has lost all rights.
   auto for_uid = x.emoji.empty() ? std::string{} : x.uid;
   const feedback_target wanted{x.channel, x.message_id};
-  const auto found = co_await find_feedback_target(call, wanted, for_uid);
-  if (!found)
-    co_return found.error();
-  x.seq = found->seq;
+  CO_TRY(found, co_await find_feedback_target(call, wanted, for_uid));
+  x.seq = found.seq;
   if (call.caller.is_manager())
     co_return x;
   if (x.uid != call.caller.user().uid)
@@ -114,11 +113,9 @@ json_response sync_reactions(http_call& call, reaction_sync_request request) {
 }
 
 json_response list_reactions(http_call& call, feedback_list_request request) {
-  const auto message = co_await find_feedback_target(call, request.target);
-  if (!message)
-    co_return message.error();
+  CO_TRY(message, co_await find_feedback_target(call, request.target));
   auto all = keyed::rows_with<keyed::reaction_row>(request.target.channel,
-                                                   message->seq, false);
+                                                   message.seq, false);
   co_return co_await list_feedback(call, std::move(request), std::move(all),
                                    "reactions", reaction_json);
 }

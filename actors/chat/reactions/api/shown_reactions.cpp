@@ -3,6 +3,7 @@
 #include "actors/chat/conversations/unread.hpp"
 #include "actors/chat/users/api/blocks/blocked_users.hpp"
 #include "actors/services/notices/notice_message.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/reactions/reaction_totals.hpp"
 
 #include <algorithm>
@@ -59,19 +60,16 @@ waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
   left.erase(std::ranges::unique(left).begin(), left.end());
   for (std::size_t bytes = 0; !left.empty();) {
     fetch_reactions query{channel, left, {}, form.reader};
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    call.work.rows_read += found->rows.size() / reactions_per_row;
-    if (auto done = co_await omit_blocked(call, found->rows); !done)
-      co_return done;
-    bytes += add_reaction_members(found->rows, to, form);
-    for (const auto& x : found->totals)
+    CO_TRY(found, co_await call.read(std::move(query)));
+    call.work.rows_read += found.rows.size() / reactions_per_row;
+    CO_TRY(co_await omit_blocked(call, found.rows));
+    bytes += add_reaction_members(found.rows, to, form);
+    for (const auto& x : found.totals)
       add_shown_members(to, x.seq, totals_json(x));
     if (bytes > limits::history_bytes_max)
       co_return errc::too_large;
     left.erase(left.begin(),
-               left.begin() + static_cast<std::ptrdiff_t>(found->covered));
+               left.begin() + static_cast<std::ptrdiff_t>(found.covered));
   }
   co_return result<void>{};
 }
@@ -82,16 +80,12 @@ waiting<result<std::string>> read_mentions(http_call& call, std::string uid,
   const auto read = reading_of(of, found);
   if (read.unread == 0 || found.last_mention <= read.read_to)
     co_return std::string{};
-  auto blocked = co_await read_blocked(call, uid);
-  if (!blocked)
-    co_return blocked.error();
+  CO_TRY(blocked, co_await read_blocked(call, uid));
   // The row must name no message that arrived after its access check.
   fetch_mentions query{
-    of.channel, std::move(uid), read.read_to, newest_of(found), {}, *blocked};
-  const auto all = co_await call.read(std::move(query));
-  if (!all)
-    co_return all.error();
-  co_return all->empty() ? std::string{} : json_array(*all, mention_json);
+    of.channel, std::move(uid), read.read_to, newest_of(found), {}, blocked};
+  CO_TRY(all, co_await call.read(std::move(query)));
+  co_return all.empty() ? std::string{} : json_array(all, mention_json);
 }
 
 } // namespace jindou::actors::http

@@ -7,6 +7,7 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -72,11 +73,9 @@ private:
   }
 
   waiting<errc> add_rows(fetch_rows query) {
-    auto found = co_await call_.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    complete_ = found->size() < fetch_rows::rows_max;
-    for (const auto& x : keyed::rows_as<keyed::reaction_row>(*std::move(found)))
+    CO_TRY(found, co_await call_.read(std::move(query)));
+    complete_ = found.size() < fetch_rows::rows_max;
+    for (const auto& x : keyed::rows_as<keyed::reaction_row>(std::move(found)))
       add(x);
     co_return errc::none;
   }
@@ -105,12 +104,11 @@ private:
     using keyed::reaction_feed_row;
     while (last > end && !asked_.uid.empty()) {
       const auto after = last - std::min(last - end, skipped_reactions_step);
-      auto found = co_await call_.read(keyed::query_rows(
-        keyed::rows_with<reaction_feed_row>(asked_.channel).after(after),
-        last - after));
-      if (!found)
-        co_return found.error();
-      const auto rows = keyed::rows_as<reaction_feed_row>(*std::move(found));
+      CO_TRY(found,
+             co_await call_.read(keyed::query_rows(
+               keyed::rows_with<reaction_feed_row>(asked_.channel).after(after),
+               last - after)));
+      const auto rows = keyed::rows_as<reaction_feed_row>(std::move(found));
       const auto own = std::find_if(rows.rbegin(), rows.rend(), [&](auto& x) {
         return x.number <= last && x.uid == asked_.uid;
       });
@@ -124,23 +122,17 @@ private:
   /// The feed is ascending, so this reads it in steps from its end.
   waiting<errc> add_newest() {
     fetch_reaction_feed query{asked_.channel, 0, 1, 0, {}};
-    const auto first = co_await call_.read(query);
-    if (!first)
-      co_return first.error();
+    CO_TRY(first, co_await call_.read(query));
     query.limit = reaction_step;
-    auto last = first->latest;
+    auto last = first.latest;
     const auto end = last - std::min(last, searched_reactions_max);
     while (last > end && res_.rows.size() < call_.asked.limit) {
-      const auto from = co_await skip_other_users(last, end);
-      if (!from)
-        co_return from.error();
-      if (last = *from; last == end)
+      CO_TRY(from, co_await skip_other_users(last, end));
+      if (last = from; last == end)
         break;
       query.after = last - std::min(last - end, reaction_step);
-      const auto page = co_await call_.read(query);
-      if (!page)
-        co_return page.error();
-      for (const auto& x : page->rows)
+      CO_TRY(page, co_await call_.read(query));
+      for (const auto& x : page.rows)
         if (x.number <= last)
           add(x);
       last = query.after;
@@ -155,10 +147,8 @@ private:
                         .last = asked_.seq,
                         .limit = searched_tombstones_max,
                         .with_deleted = true};
-    const auto found = co_await read_what_fits(call_, range, read_applied);
-    if (!found)
-      co_return found.error();
-    for (const auto& x : found->messages)
+    CO_TRY(found, co_await read_what_fits(call_, range, read_applied));
+    for (const auto& x : found.messages)
       if (x.deleted)
         res_.rows.push_back({unless_zero(x.updated), "", std::to_string(x.seq),
                              "message_deleted", "", ""});

@@ -1,6 +1,7 @@
 #include "actors/chat/reminders/service/last_check.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/search/search_payload.hpp"
 
 #include <algorithm>
@@ -40,12 +41,10 @@ waiting<result<void>> apply_last_changes(node_call call, reminder& x) {
     for (const auto& one : chat.messages)
       query.messages.push_back({chat.channel, one.note.seq});
   const auto asked = query.messages;
-  const auto as_sent = co_await call.read(std::move(query));
-  if (!as_sent)
-    co_return as_sent.error();
+  CO_TRY(as_sent, co_await call.read(std::move(query)));
   std::vector<history_range> changed;
   for (std::size_t i = 0; i < asked.size(); ++i)
-    if (!(*as_sent)[i]) {
+    if (!as_sent[i]) {
       changed.push_back({asked[i].channel, asked[i].seq, asked[i].seq, 1});
       changed.back().with_deleted = true;
     }

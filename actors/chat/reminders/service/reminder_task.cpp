@@ -3,6 +3,7 @@
 #include "actors/chat/reminders/service/last_check.hpp"
 #include "actors/chat/reminders/service/rows/reminder_reads.hpp"
 #include "actors/chat/reminders/service/user_reminders.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -84,10 +85,8 @@ waiting<result<user_reminders>> reminder_task::load() {
   using keyed::reminder_row;
   auto call = services_.call();
   auto query = keyed::query_rows(keyed::rows_with<reminder_row>(uid_));
-  auto rows = co_await call.read(std::move(query));
-  if (!rows)
-    co_return rows.error();
-  co_return user_reminders{uid_, keyed::rows_as<reminder_row>(*std::move(rows)),
+  CO_TRY(rows, co_await call.read(std::move(query)));
+  co_return user_reminders{uid_, keyed::rows_as<reminder_row>(std::move(rows)),
                            services_.time()};
 }
 

@@ -7,6 +7,7 @@
 #include "actors/chat/reports/api/evidence.hpp"
 #include "actors/chat/reports/report_rows.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -21,26 +22,22 @@ namespace {
 waiting<result<std::vector<std::string>>>
 known_file_keys(node_call& call, channel_key chat,
                 std::vector<std::string> named) {
-  const auto known = co_await files_of_channel(call, std::move(chat), named);
-  if (!known)
-    co_return known.error();
-  const auto keys = std::views::keys(*known);
+  CO_TRY(known, co_await files_of_channel(call, std::move(chat), named));
+  const auto keys = std::views::keys(known);
   co_return evidence_keys(std::move(named), {keys.begin(), keys.end()});
 }
 
 waiting<result<copied_message>> copy_with_files(node_call& call,
                                                 const report& x,
                                                 const stored_message& message) {
-  auto keys
-    = co_await known_file_keys(call, x.channel, named_file_keys(message));
-  if (!keys)
-    co_return keys.error();
+  CO_TRY(keys,
+         co_await known_file_keys(call, x.channel, named_file_keys(message)));
   auto res = message.body.message_id == x.message_id
                ? copy_as_evidence(message, reported_payload_bytes_max,
                                   reported_text_bytes_max)
                : copy_as_evidence(message, earlier_payload_bytes_max,
                                   earlier_text_bytes_max);
-  res.file_keys = *std::move(keys);
+  res.file_keys = std::move(keys);
   co_return res;
 }
 
@@ -60,31 +57,24 @@ waiting<result<void>> add_report_target(node_call& call, report& x,
                              .ids = {x.message_id},
                              .with_deleted = true,
                              .with_expired = true};
-  const auto found = co_await find_messages(call, wanted);
-  if (!found || found->empty() || !view.has(found->front()))
-    co_return found ? errc::not_found : found.error();
-  auto copy = co_await copy_with_files(call, x, found->front());
-  if (!copy)
-    co_return copy.error();
-  x.seq = copy->seq;
-  if (!copy->from_uid.empty())
-    x.target = {channel_type::person, copy->from_uid};
-  seen.message = *std::move(copy);
+  CO_TRY(found, co_await find_messages(call, wanted));
+  if (found.empty() || !view.has(found.front()))
+    co_return errc::not_found;
+  CO_TRY(copy, co_await copy_with_files(call, x, found.front()));
+  x.seq = copy.seq;
+  if (!copy.from_uid.empty())
+    x.target = {channel_type::person, copy.from_uid};
+  seen.message = std::move(copy);
   co_return result<void>{};
 }
 
 waiting<result<void>> add_earlier_messages(node_call& call, const report& x,
                                            evidence_copy& seen,
                                            const reporter_view& view) {
-  const auto found
-    = co_await view.read_before(call, x.seq, earlier_messages_max);
-  if (!found)
-    co_return found.error();
-  for (const auto& one : *found) {
-    auto copy = co_await copy_with_files(call, x, one);
-    if (!copy)
-      co_return copy.error();
-    seen.earlier.push_back(*std::move(copy));
+  CO_TRY(found, co_await view.read_before(call, x.seq, earlier_messages_max));
+  for (const auto& one : found) {
+    CO_TRY(copy, co_await copy_with_files(call, x, one));
+    seen.earlier.push_back(std::move(copy));
   }
   co_return result<void>{};
 }
@@ -94,16 +84,12 @@ waiting<result<void>> add_target_profile(node_call& call, const report& x,
   if (x.target.id.empty())
     co_return result<void>{};
   std::vector<channel_key> one{x.target};
-  const auto found = co_await read_profiles(call, std::move(one));
-  if (!found)
-    co_return found.error();
-  const auto& row = found->front();
+  CO_TRY(found, co_await read_profiles(call, std::move(one)));
+  const auto& row = found.front();
   std::vector<std::string> logo{row.logo};
-  auto keys = co_await known_file_keys(call, files_channel_of(x.target),
-                                       std::move(logo));
-  if (!keys)
-    co_return keys.error();
-  seen.profile = {row.name, row.logo, row.extra, *std::move(keys)};
+  CO_TRY(keys, co_await known_file_keys(call, files_channel_of(x.target),
+                                        std::move(logo)));
+  seen.profile = {row.name, row.logo, row.extra, std::move(keys)};
   co_return result<void>{};
 }
 
@@ -118,12 +104,10 @@ waiting<result<std::string>> read_creator(node_call& call, channel_key group) {
     co_return rows.error();
   if (!rows->empty())
     co_return keyed::take_row<group_creator_row>(rows->front()).uid;
-  const auto roles = co_await read_roles(call, group);
-  if (!roles)
-    co_return roles.error();
-  const auto owner = std::ranges::find(*roles, keyed::member_role::owner,
+  CO_TRY(roles, co_await read_roles(call, group));
+  const auto owner = std::ranges::find(roles, keyed::member_role::owner,
                                        &keyed::role_row::role);
-  if (owner == roles->end())
+  if (owner == roles.end())
     co_return std::string{};
   auto own
     = keyed::query_rows(keyed::row_with<created_group_row>(owner->uid, group));
@@ -145,10 +129,8 @@ waiting<result<void>> add_evidence(node_call& call, report& x,
     done = co_await add_target_profile(call, x, seen);
   if (!done || x.kind != report_kind::group)
     co_return done;
-  auto creator = co_await read_creator(call, x.channel);
-  if (!creator)
-    co_return creator.error();
-  x.creator = *std::move(creator);
+  CO_TRY(creator, co_await read_creator(call, x.channel));
+  x.creator = std::move(creator);
   co_return result<void>{};
 }
 
@@ -165,12 +147,9 @@ waiting<result<void>> hold_evidence(node_call& call, const report& x,
       if (is_managed_key(key))
         holds.push_back({places_for_readers(chat, key), {key, holder}});
   }
-  const auto done
-    = co_await copy_holds(call, data_owner::user(x.reporter), holds);
-  if (!done)
-    co_return done.error();
+  CO_TRY(done, co_await copy_holds(call, data_owner::user(x.reporter), holds));
   for (std::size_t i = 0; i < holds.size(); ++i)
-    if ((*done)[i] != errc::none)
+    if (done[i] != errc::none)
       for (auto* keys : lists)
         std::erase(*keys, holds[i].target.key);
   co_return result<void>{};

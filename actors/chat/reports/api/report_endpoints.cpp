@@ -5,6 +5,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -46,10 +47,8 @@ json_response create_report(http_call& call, report x) {
   if (!call.options.config->moderation.on)
     co_return moderation_off();
   call.catch_up_ahead();
-  const auto id = co_await file_report(call, std::move(x));
-  if (!id)
-    co_return id.error();
-  co_return json_object{}.text("report_id", *id).end();
+  CO_TRY(id, co_await file_report(call, std::move(x)));
+  co_return json_object{}.text("report_id", id).end();
 }
 
 struct report_list_request {

@@ -7,6 +7,7 @@
 #include "actors/http/api/daily_limit.hpp"
 #include "actors/http/api/steps.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/rate_limits.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -23,11 +24,9 @@ waiting<result<void>> need_daily_report(http_call& call, const report& x) {
   using keyed::daily_reports_row;
   auto query
     = keyed::query_rows(keyed::row_with<daily_reports_row>(x.reporter));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read(std::move(query)));
   const auto now = static_cast<std::uint64_t>(call.options.port->cluster_ms());
-  for (auto& row : keyed::rows_as<daily_reports_row>(*std::move(found)))
+  for (auto& row : keyed::rows_as<daily_reports_row>(std::move(found)))
     if (!row.charge(x.reason, now))
       co_return errc::too_large;
   co_return result<void>{};
@@ -62,17 +61,13 @@ waiting<result<void>> propose_filing(http_call& call, report& x) {
 
 /// Errors: `errc::too_large` beyond the daily limit.
 waiting<result<void>> store_report(http_call& call, report& x) {
-  const auto view = co_await reporter_view::read(call, x.reporter, x.channel);
-  if (!view)
-    co_return view.error();
+  CO_TRY(view, co_await reporter_view::read(call, x.reporter, x.channel));
   x.id = report_id_of(x, call.group_of(data_owner::user(x.reporter)));
   std::vector<std::string> ids{x.id};
-  const auto found = co_await find_reports(call, std::move(ids), true);
-  if (!found)
-    co_return found.error();
-  const auto* old = found->empty() ? nullptr : &found->front();
+  CO_TRY(found, co_await find_reports(call, std::move(ids), true));
+  const auto* old = found.empty() ? nullptr : &found.front();
   const auto is_open = old != nullptr && old->state == report_state::open;
-  auto done = co_await add_evidence(call, x, *view);
+  auto done = co_await add_evidence(call, x, view);
   if (done && x.evidence && prepare_filing(*x.evidence, old))
     done = co_await propose_filing(call, x);
   // A retry must succeed, even if it can add nothing.

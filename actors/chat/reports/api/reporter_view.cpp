@@ -3,6 +3,7 @@
 #include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -25,12 +26,10 @@ reporter_view::read(http_call& call, std::string uid, channel_key chat) {
     co_return errc::not_subscribed;
   fetch_reader_ranges query{
     uid, {chat}, is_since_join(*call.options.config), {}};
-  const auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read(std::move(query)));
   reporter_view res;
   res.chat_ = chat;
-  if (const auto& range = found->front(); range.access == errc::none)
+  if (const auto& range = found.front(); range.access == errc::none)
     res.hidden_to_
       = std::max(range.deleted_at, range.is_public ? 0 : range.joined_after);
   else if (range.access != errc::not_subscribed)
@@ -40,10 +39,8 @@ reporter_view::read(http_call& call, std::string uid, channel_key chat) {
   if (!has_two_ends(chat)) {
     auto of_user
       = keyed::query_rows(keyed::rows_with<membership_row>(chat, uid));
-    auto rows = co_await call.read(std::move(of_user));
-    if (!rows)
-      co_return rows.error();
-    res.ended_ = keyed::rows_as<membership_row>(*std::move(rows));
+    CO_TRY(rows, co_await call.read(std::move(of_user)));
+    res.ended_ = keyed::rows_as<membership_row>(std::move(rows));
     std::erase_if(res.ended_, [](const auto& x) { return !x.has_ended(); });
   }
   if (!res.hidden_to_ && res.ended_.empty())
@@ -66,10 +63,8 @@ reporter_view::last_sent_by(node_call& call, std::uint64_t time,
   for (message_seq first = 1; first <= last;) {
     const auto middle = first + ((last - first) / 2);
     const history_range range{chat_, first, middle, 1};
-    const auto found = co_await read_applied(call, range);
-    if (!found)
-      co_return found.error();
-    const auto& one = found->messages;
+    CO_TRY(found, co_await read_applied(call, range));
+    const auto& one = found.messages;
     if (!one.empty() && one.front().time > time) {
       last = one.front().seq - 1;
       continue;
@@ -95,10 +90,8 @@ reporter_view::read_before(node_call& call, message_seq seq,
   history_range range{chat_, 1, seq == 0 ? 0 : seq - 1,
                       static_cast<std::uint32_t>(limit)};
   for (int n = 0; seq != 1 && n <= membership_searches_max; ++n) {
-    const auto found = co_await read_applied(call, range);
-    if (!found)
-      co_return found.error();
-    const auto& page = found->messages;
+    CO_TRY(found, co_await read_applied(call, range));
+    const auto& page = found.messages;
     prepend_newest(res, page, limit);
     if (res.size() == limit || page.empty())
       break;
@@ -109,13 +102,11 @@ reporter_view::read_before(node_call& call, message_seq seq,
         });
     if (before == ended_.rend())
       break;
-    const auto last
-      = co_await last_sent_by(call, before->left_at_ms, page.front().seq - 1);
-    if (!last)
-      co_return last.error();
-    if (*last == 0)
+    CO_TRY(last, co_await last_sent_by(call, before->left_at_ms,
+                                       page.front().seq - 1));
+    if (last == 0)
       break;
-    range.last = *last;
+    range.last = last;
   }
   co_return res;
 }

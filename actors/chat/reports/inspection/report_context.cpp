@@ -2,6 +2,7 @@
 
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 
 #include <set>
 #include <utility>
@@ -37,15 +38,11 @@ std::vector<channel_key> named_in_reports(const std::vector<report>& all) {
 waiting<result<std::uint32_t>> read_target_flags(node_call& call,
                                                  channel_key x) {
   if (x.type == channel_type::person) {
-    const auto user = co_await read_user(call, x.id, 0);
-    if (!user)
-      co_return user.error();
-    co_return user->channel_flags;
+    CO_TRY(user, co_await read_user(call, x.id, 0));
+    co_return user.channel_flags;
   }
-  const auto group = co_await fetch_view(call, x);
-  if (!group)
-    co_return group.error();
-  co_return group->flags;
+  CO_TRY(group, co_await fetch_view(call, x));
+  co_return group.flags;
 }
 
 } // namespace

@@ -6,6 +6,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/labels.hpp"
 
 #include <utility>
@@ -37,16 +38,12 @@ read_chat_names(http_call& call, const std::string& uid,
     res.push_back({x, shown});
     wanted.push_back({shown, x.channel});
   }
-  auto profiles = co_await read_visible_profiles(call, std::move(wanted));
-  if (!profiles)
-    co_return profiles.error();
+  CO_TRY(profiles, co_await read_visible_profiles(call, std::move(wanted)));
   for (std::size_t i = 0; i < res.size(); ++i)
-    res[i].name = std::move((*profiles)[i].name);
+    res[i].name = std::move(profiles[i].name);
   // The check follows the read, so it returns nothing from after a removal.
-  const auto kept = co_await keep_readable(
-    call, uid, res, [](const auto& x) -> auto& { return x.of.channel; });
-  if (!kept)
-    co_return kept.error();
+  CO_TRY(co_await keep_readable(
+    call, uid, res, [](const auto& x) -> auto& { return x.of.channel; }));
   co_return res;
 }
 
@@ -58,33 +55,25 @@ waiting<result<void>> add_found_chats(http_call& call, const chat_search& by,
   conversation_sync_request list;
   list.uid = by.uid;
   std::erase_if(some, [&list](const auto& x) { return is_left_out(x, list); });
-  auto named = co_await read_chat_names(call, by.uid, some);
-  if (!named)
-    co_return named.error();
-  std::erase_if(*named, [&by](auto& x) { return !is_found_by(x, by.terms); });
+  CO_TRY(named, co_await read_chat_names(call, by.uid, some));
+  std::erase_if(named, [&by](auto& x) { return !is_found_by(x, by.terms); });
   some.clear();
   std::vector<channel_key> channels;
-  for (const auto& x : *named) {
+  for (const auto& x : named) {
     some.push_back(x.of);
     channels.push_back(x.of.channel);
   }
-  const auto takes_part
-    = co_await readable_among(call, by.uid, command::conversation_kind::chat,
-                              channels, observed_chats::all_dropped);
-  if (!takes_part)
-    co_return takes_part.error();
-  auto labels = co_await read_labels(call, std::move(channels));
-  if (!labels)
-    co_return labels.error();
-  const auto ends = co_await read_ends(call, some);
-  if (!ends)
-    co_return ends.error();
+  CO_TRY(takes_part,
+         co_await readable_among(call, by.uid, command::conversation_kind::chat,
+                                 channels, observed_chats::all_dropped));
+  CO_TRY(labels, co_await read_labels(call, std::move(channels)));
+  CO_TRY(ends, co_await read_ends(call, some));
   for (std::size_t i = 0; i < some.size(); ++i) {
-    (*named)[i].labels = std::move((*labels)[i]);
-    (*named)[i].observer = !(*takes_part)[i];
-    (*named)[i].deleted = !reading_of(some[i], (*ends)[i]).is_listed;
-    if (!(*named)[i].deleted || some[i].channel.type == channel_type::group)
-      to.push_back(std::move((*named)[i]));
+    named[i].labels = std::move(labels[i]);
+    named[i].observer = !takes_part[i];
+    named[i].deleted = !reading_of(some[i], ends[i]).is_listed;
+    if (!named[i].deleted || some[i].channel.type == channel_type::group)
+      to.push_back(std::move(named[i]));
   }
   co_return result<void>{};
 }

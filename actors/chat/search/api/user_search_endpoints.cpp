@@ -6,6 +6,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/labels.hpp"
 
 #include <algorithm>
@@ -72,16 +73,11 @@ waiting<result<search_scopes>> scopes_of(http_call& call,
                      ? read_chats_with(call, x.uid, x.labels, after,
                                        searched_channels_at_once)
                      : read_named_chats(call, x.uid, x.labels, named);
-    auto page = co_await std::move(reading);
-    if (!page)
-      co_return page.error();
-    const auto more
-      = named.empty() && page->size() == searched_channels_at_once;
+    CO_TRY(page, co_await std::move(reading));
+    const auto more = named.empty() && page.size() == searched_channels_at_once;
     if (more)
-      after = page->back().channel;
-    if (auto done = co_await add_scopes(call, x.uid, *std::move(page), res);
-        !done)
-      co_return done.error();
+      after = page.back().channel;
+    CO_TRY(co_await add_scopes(call, x.uid, std::move(page), res));
     if (!more)
       co_return res;
   }
@@ -93,8 +89,7 @@ waiting<result<text_hits>> ask_index(http_call& call, const text_query& query) {
   if (call.caller.is_user())
     request.user = call.caller.user().uid;
   // The time of the search begins after the barrier.
-  if (auto here = co_await call.catch_up(owner_of(request)); !here)
-    co_return here.error();
+  CO_TRY(co_await call.catch_up(owner_of(request)));
   call.renew_deadline();
   call.extend_deadline(call.options.config->search.time_max);
   co_return co_await call.read(std::move(request));
@@ -121,8 +116,7 @@ public:
       if (!found[i])
         co_return found[i].error();
       for (const auto& x : found[i]->messages)
-        if (auto done = co_await add_one(ranges[i].channel, x); !done)
-          co_return done;
+        CO_TRY(co_await add_one(ranges[i].channel, x));
     }
     co_return result<void>{};
   }
@@ -161,15 +155,11 @@ private:
     if (search::has_streams(x.body)) {
       fetch_streams question{
         channel, {std::string{x.body.client_msg_no}}, {}, {x.seq}};
-      auto streams = co_await call_.read(std::move(question));
-      if (!streams)
-        co_return streams.error();
-      streamed = search::stream_text(streams->front());
+      CO_TRY(streams, co_await call_.read(std::move(question)));
+      streamed = search::stream_text(streams.front());
     }
-    auto one = co_await render(channel, x, std::move(streamed));
-    if (!one)
-      co_return one.error();
-    if (auto& json = *one) {
+    CO_TRY(one, co_await render(channel, x, std::move(streamed)));
+    if (auto& json = one) {
       bytes_ += json->size();
       shown_.push_back({channel, *std::move(json)});
     }
@@ -203,32 +193,26 @@ waiting<result<std::string>> run_search(http_call& call, user_search asked,
   const auto all = std::make_shared<keyed_search>();
   all->keys = search::payload_keys(call.options.config->search.keys);
   auto& request = all->request = std::move(asked);
-  auto scopes = co_await scopes_of(call, request);
-  if (!scopes)
-    co_return scopes.error();
-  request.query.channels = *std::move(scopes);
+  CO_TRY(scopes, co_await scopes_of(call, request));
+  request.query.channels = std::move(scopes);
   request.query.terms = terms_by_key(request, all->keys);
-  auto hits = co_await ask_index(call, request.query);
-  if (!hits)
-    co_return hits.error();
-  if (wait_ms = hits->wait_ms; wait_ms != 0)
+  CO_TRY(hits, co_await ask_index(call, request.query));
+  if (wait_ms = hits.wait_ms; wait_ms != 0)
     co_return errc::rate_limited;
   hit_page page{call, all};
-  for (std::span left{hits->page}; !left.empty();) {
+  for (std::span left{hits.page}; !left.empty();) {
     auto wave = left.first(std::min(hits_read_at_once, left.size()));
     left = left.subspan(wave.size());
-    if (auto done = co_await page.add(wave); !done)
-      co_return done.error();
+    CO_TRY(co_await page.add(wave));
   }
-  if (auto done = co_await page.drop_unreadable(); !done)
-    co_return done.error();
+  CO_TRY(co_await page.drop_unreadable());
   auto cost = whole_ms(std::chrono::steady_clock::now() - began);
   json_object out;
   out.number("cost", static_cast<std::uint64_t>(cost))
-    .number("total", hits->total - (hits->page.size() - page.count()))
+    .number("total", hits.total - (hits.page.size() - page.count()))
     .number("limit", request.query.limit)
     .number("page", request.page);
-  if (hits->incomplete)
+  if (hits.incomplete)
     out.json("incomplete", "true");
   co_return co_await page.finish(std::move(out));
 }

@@ -4,6 +4,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/basics/try.hpp"
 
 // The endpoints for the stream events of messages. Every event, including a
 // delta, goes through the log. All nodes therefore push the events in the same
@@ -60,8 +61,7 @@ waiting<result<void, api_error>> attach_event(http_call& call,
 }
 
 json_response put_event(http_call& call, command::event_put x) {
-  if (auto attached = co_await attach_event(call, x); !attached)
-    co_return attached.error();
+  CO_TRY(co_await attach_event(call, x));
   co_await announce_event(call, x.channel, x.from_uid);
   proposal_list one;
   one.add(x.channel, x);
@@ -82,21 +82,17 @@ json_response put_event(http_call& call, command::event_put x) {
 
 waiting<result<std::string>> sync_events(http_call& call,
                                          const event_sync_request& request) {
-  const auto owner
-    = co_await find_stream_owner(call, request.channel, request.client_msg_no);
-  if (!owner)
-    co_return owner.error();
-  if (owner->may_be_removed)
+  CO_TRY(owner, co_await find_stream_owner(call, request.channel,
+                                           request.client_msg_no));
+  if (owner.may_be_removed)
     co_return event_sync_json(request, {});
   fetch_streams question{request.channel,
                          {request.client_msg_no},
                          {},
-                         {owner->seq},
+                         {owner.seq},
                          request.from_uid};
-  auto found = co_await call.read(std::move(question));
-  if (!found)
-    co_return found.error();
-  co_return event_sync_json(request, std::move(found->front()));
+  CO_TRY(found, co_await call.read(std::move(question)));
+  co_return event_sync_json(request, std::move(found.front()));
 }
 
 } // namespace

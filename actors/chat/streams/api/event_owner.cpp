@@ -8,6 +8,7 @@
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/id_generator.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -43,10 +44,8 @@ struct noted_origin {
 
 waiting<result<noted_origin>>
 read_origin_note(http_call& call, const std::string& client_msg_no) {
-  auto note = co_await read_note(call, origin_note(client_msg_no));
-  if (!note)
-    co_return note.error();
-  json_fields x{*note};
+  CO_TRY(note, co_await read_note(call, origin_note(client_msg_no)));
+  json_fields x{note};
   noted_origin out;
   out.origin.channel = read_stored_channel(x);
   out.origin.from_uid = x.name("from_uid");
@@ -98,10 +97,8 @@ waiting<result<stream_origins>> read_origins(http_call& call,
   auto all = co_await call.read(query);
   if (!all || origin_meant(x, *all) != nullptr)
     co_return all;
-  auto note = co_await read_origin_note(call, x.client_msg_no);
-  if (!note)
-    co_return note.error();
-  const auto& noted = note->origin;
+  CO_TRY(note, co_await read_origin_note(call, x.client_msg_no));
+  const auto& noted = note.origin;
   if (call.in_cluster()
       && !is_in_channel(noted, channel_meant(x, noted.from_uid))) {
     auto groups = groups_to_search(call, x);
@@ -136,26 +133,22 @@ waiting<result<void>> keep_origin(http_call& call,
 
 waiting<result<stream_origin>> origin_of(http_call& call,
                                          const command::event_put& x) {
-  auto all = co_await read_origins(call, x);
-  if (!all)
-    co_return all.error();
-  if (const auto* meant = origin_meant(x, *all))
+  CO_TRY(all, co_await read_origins(call, x));
+  if (const auto* meant = origin_meant(x, all))
     co_return *meant;
   stream_origin out;
   out.from_uid = well_known::system_uid;
   out.channel = channel_meant(x, out.from_uid);
-  if (all->empty())
+  if (all.empty())
     co_return out;
   message_query same_number;
   same_number.channel = out.channel;
   same_number.client_msg_nos.push_back(x.client_msg_no);
-  auto found = co_await find_messages(call, same_number);
-  if (!found)
-    co_return found.error();
-  if (!found->empty()) {
-    out.from_uid = found->front().body.from_uid;
-    out.id = found->front().body.message_id;
-  } else if (has_recent(*all, call.options.port->cluster_ms())) {
+  CO_TRY(found, co_await find_messages(call, same_number));
+  if (!found.empty()) {
+    out.from_uid = found.front().body.from_uid;
+    out.id = found.front().body.message_id;
+  } else if (has_recent(all, call.options.port->cluster_ms())) {
     co_return errc::not_found;
   }
   co_return out;
@@ -170,19 +163,15 @@ find_stream_owner(http_call& call, const channel_key& channel,
   stream_owner res;
   auto may_be_removed = false;
   for (; query.up_to != 0; query.up_to = res.rest) {
-    auto step = co_await call.read(query);
-    if (!step)
-      co_return step.error();
-    res = *step;
+    CO_TRY(step, co_await call.read(query));
+    res = step;
     may_be_removed = may_be_removed || res.may_be_removed;
   }
   res.may_be_removed = may_be_removed && res.seq == 0;
   if (res.may_be_removed) {
-    auto note = co_await read_origin_note(call, client_msg_no);
-    if (!note)
-      co_return note.error();
+    CO_TRY(note, co_await read_origin_note(call, client_msg_no));
     // A noPersist message was never stored, so it cannot have been removed.
-    res.may_be_removed = !note->no_persist || note->origin.channel != channel;
+    res.may_be_removed = !note.no_persist || note.origin.channel != channel;
   }
   co_return res;
 }

@@ -4,6 +4,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/history/sent_id.hpp"
 #include "messages/chat/streams/stream_result.hpp"
 #include "messages/metrics/counter.hpp"
@@ -69,23 +70,19 @@ waiting<result<stream_status>> stop_shown_stream(http_call& call,
                                                  const stored_message& x) {
   fetch_streams query{
     channel, {std::string{x.body.client_msg_no}}, {}, {x.seq}};
-  const auto streams = co_await call.read(std::move(query));
-  if (!streams)
-    co_return streams.error();
-  if (const auto* ended = result_among(streams->front()))
+  CO_TRY(streams, co_await call.read(std::move(query)));
+  if (const auto* ended = result_among(streams.front()))
     co_return std::max(ended->status, stream_status::closed);
-  const auto* shown = shown_among(streams->front());
+  const auto* shown = shown_among(streams.front());
   const auto event
     = stop_event_of(channel, x, shown != nullptr ? shown->key : main_stream);
   co_await announce_event(call, channel, event.from_uid);
   proposal_list one;
   one.add(channel, event);
-  const auto done = co_await call.propose_all(std::move(one));
-  if (!done)
-    co_return done.error();
-  if (!done->front().duplicate)
+  CO_TRY(done, co_await call.propose_all(std::move(one)));
+  if (!done.front().duplicate)
     call.options.counters->add(counter::streams_stopped);
-  co_return done->front().stream;
+  co_return done.front().stream;
 }
 
 struct found_stream {

@@ -3,6 +3,7 @@
 #include "actors/chat/history/api/message_json.hpp"
 #include "actors/chat/streams/api/stream_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -62,10 +63,8 @@ read_streams(http_call& call, const channel_key& channel,
   std::size_t bytes = 0;
   for (std::span left{streamed}; !left.empty();) {
     auto question = streams_question(channel, left);
-    auto found = co_await call.read(std::move(question));
-    if (!found)
-      co_return found.error();
-    for (auto& streams : *found) {
+    CO_TRY(found, co_await call.read(std::move(question)));
+    for (auto& streams : found) {
       const auto& x = *left.front();
       left = left.subspan(1);
       hide_private_streams(call, streams);

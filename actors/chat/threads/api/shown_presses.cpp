@@ -1,5 +1,6 @@
 #include "actors/chat/threads/api/shown_presses.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/card_terms.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -117,10 +118,8 @@ waiting<result<void>> add_press_states(http_call& call,
   }
   if (all.cards.empty())
     co_return result<void>{};
-  auto found = co_await call.read_each(all.queries(channel));
-  if (!found)
-    co_return found.error();
-  all.show_presses(*std::move(found), to);
+  CO_TRY(found, co_await call.read_each(all.queries(channel)));
+  all.show_presses(std::move(found), to);
   for (const auto seq : edited)
     if (const auto version = all.cards[seq].ended_version; version != 0)
       add_shown_members(

@@ -1,5 +1,6 @@
 #include "actors/chat/threads/api/shown_threads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/line_run_row.hpp"
 #include "messages/chat/threads/card.hpp"
 #include "messages/chat/threads/card_digests.hpp"
@@ -95,13 +96,11 @@ waiting<result<void>> add_thread_roles(http_call& call,
   left.erase(std::ranges::unique(left).begin(), left.end());
   while (!left.empty()) {
     fetch_thread_roles query{channel, left, {}};
-    const auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    for (const auto& x : found->all)
+    CO_TRY(found, co_await call.read(std::move(query)));
+    for (const auto& x : found.all)
       add_shown_members(to, x.seq, thread_role_json(x));
     left.erase(left.begin(),
-               left.begin() + static_cast<std::ptrdiff_t>(found->covered));
+               left.begin() + static_cast<std::ptrdiff_t>(found.covered));
   }
   co_return result<void>{};
 }
@@ -121,13 +120,11 @@ waiting<result<void>> add_own_choices(http_call& call,
   }
   if (cards.empty())
     co_return result<void>{};
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   for (std::size_t i = 0; i < cards.size(); ++i) {
-    const auto own = own_presses_in(
-      *cards[i],
-      std::span(*found).subspan(i * queries_per_card, queries_per_card));
+    const auto own
+      = own_presses_in(*cards[i], std::span(found).subspan(i * queries_per_card,
+                                                           queries_per_card));
     if (const auto json = own_presses_json(*cards[i], own); !json.empty())
       add_shown_members(to, cards[i]->seq, json);
   }
@@ -150,12 +147,10 @@ mark_quiet_presses(http_call& call, const channel_key& channel,
   }
   if (presses.empty() || channel.type != channel_type::group)
     co_return result<void>{};
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   const auto reader = sender_digest(call.caller.user().uid);
   for (std::size_t i = 0; i < presses.size(); ++i)
-    for (const auto& x : keyed::rows_as<press_run_row>(std::move((*found)[i])))
+    for (const auto& x : keyed::rows_as<press_run_row>(std::move(found[i])))
       if (x.first <= presses[i] && x.card_sender != reader)
         add_shown_members(to, presses[i],
                           json_object{}.number("quiet", 1U).end());

@@ -5,6 +5,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <functional>
 #include <optional>
@@ -58,22 +59,15 @@ waiting<result<void>> load_thread(http_call& call,
   wanted.with_deleted = true;
   if (root > request.query.hidden_to)
     wanted.seqs.insert(wanted.seqs.begin(), root);
-  auto found = co_await find_messages(call, wanted);
-  if (!found)
-    co_return found.error();
-  to.messages = *std::move(found);
+  CO_TRY(found, co_await find_messages(call, wanted));
+  to.messages = std::move(found);
   std::erase_if(to.messages,
                 [root](const auto& x) { return x.deleted && x.seq != root; });
-  if (auto lines
-      = co_await hide_member_lines(call, wanted.channel, to.messages);
-      !lines)
-    co_return lines.error();
+  CO_TRY(co_await hide_member_lines(call, wanted.channel, to.messages));
   const wanted_details shown{request.brief};
-  auto details
-    = co_await prepare_messages(call, wanted.channel, to.messages, shown);
-  if (!details)
-    co_return details.error();
-  to.details = *std::move(details);
+  CO_TRY(details,
+         co_await prepare_messages(call, wanted.channel, to.messages, shown));
+  to.details = std::move(details);
   co_return result<void>{};
 }
 
@@ -81,14 +75,10 @@ waiting<result<void>> load_thread(http_call& call,
 waiting<result<visible_thread>> read_thread(http_call& call,
                                             thread_request& request) {
   auto& query = request.query;
-  const auto hidden = co_await hidden_up_to(call, query.channel);
-  if (!hidden)
-    co_return hidden.error();
-  query.hidden_to = *hidden;
-  auto page = co_await call.read(query);
-  if (!page)
-    co_return page.error();
-  visible_thread res{*std::move(page)};
+  CO_TRY(hidden, co_await hidden_up_to(call, query.channel));
+  query.hidden_to = hidden;
+  CO_TRY(page, co_await call.read(query));
+  visible_thread res{std::move(page)};
   auto& seqs = res.page.seqs;
   auto done = co_await load_thread(call, request, res);
   // Large replies shorten a page, so that they cannot make it unreadable.

@@ -4,6 +4,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/files/file_status.hpp"
 #include "messages/metrics/counter.hpp"
@@ -65,13 +66,11 @@ waiting<std::string> with_pending_files(http_call& call, json_object json,
 /// the user, and 200 otherwise.
 waiting<result<http_answer>>
 report_erasure(http_call& call, const std::string& uid, unsigned while_hiding) {
-  auto job = co_await read_erasure_job(call, uid);
-  if (!job)
-    co_return job.error();
-  const auto is_hiding = *job && (*job)->is_hiding();
+  CO_TRY(job, co_await read_erasure_job(call, uid));
+  const auto is_hiding = job && job->is_hiding();
   const auto status = is_hiding ? while_hiding : 200;
   auto json = erasure_json(uid, status, "none", {}, {});
-  if (const auto& x = *job) {
+  if (const auto& x = job) {
     json
       = erasure_json(uid, status, is_hiding ? "hiding" : "erasing", x->counts(),
                      x->pending(call.options.node.data_holders()));
@@ -92,10 +91,8 @@ report_erasure(http_call& call, const std::string& uid, unsigned while_hiding) {
 }
 
 waiting<result<std::string>> erasure_status(http_call& call, std::string uid) {
-  auto res = co_await report_erasure(call, uid, 200);
-  if (!res)
-    co_return res.error();
-  co_return std::move(res->body);
+  CO_TRY(res, co_await report_erasure(call, uid, 200));
+  co_return std::move(res.body);
 }
 
 erasure_setting setting_of(const http_call& call, const std::string& uid) {

@@ -1,6 +1,7 @@
 #include "actors/chat/users/api/export_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "messages/limits.hpp"
 
@@ -35,12 +36,10 @@ waiting<result<http_answer>> export_user(http_call& call,
                                          export_request request) {
   const auto uid = request.uid;
   call.order = "export a page of the user with the hash " + erasure_key(uid);
-  auto page = co_await call.read(std::move(request));
-  if (!page)
-    co_return page.error();
+  CO_TRY(page, co_await call.read(std::move(request)));
   // Some generators of API clients know no type for JSON lines.
   const auto as_text = call.request.accept.starts_with("text/plain");
-  co_return http_answer{200, export_lines(uid, *page),
+  co_return http_answer{200, export_lines(uid, page),
                         as_text ? "text/plain; charset=utf-8"
                                 : "application/x-ndjson"};
 }

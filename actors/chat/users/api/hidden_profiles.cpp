@@ -3,6 +3,7 @@
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/presence/service/presence_store.hpp"
 #include "actors/chat/users/api/profile_rules.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/tenants.hpp"
 
 #include <utility>
@@ -28,16 +29,14 @@ find_hidden_users(http_call& call, const std::vector<wanted_profile>& all) {
     // Without a watcher, the question reads no channel.
     questions.push_back({of.id, via.id.empty() ? std::string{} : own, via});
   }
-  const auto users = co_await call.read_each(std::move(queries));
-  if (!users)
-    co_return users.error();
+  CO_TRY(users, co_await call.read_each(std::move(queries)));
   const auto chats
     = co_await watching::read_presence_facts(call, std::move(questions));
   std::vector<std::size_t> res;
   for (std::size_t i = 0; i < others.size(); ++i) {
     if (chats[i].error != errc::none)
       co_return chats[i].error;
-    if (!(*users)[i].allowed && !has_met(all[others[i]].via, chats[i]))
+    if (!users[i].allowed && !has_met(all[others[i]].via, chats[i]))
       res.push_back(others[i]);
   }
   co_return res;
@@ -56,10 +55,8 @@ read_visible_profiles(http_call& call, std::vector<wanted_profile> all) {
       || !call.options.config->client_api.closed_on)
     co_return res;
   // The check follows the read, so it returns nothing from after a removal.
-  const auto hidden = co_await find_hidden_users(call, all);
-  if (!hidden)
-    co_return hidden.error();
-  for (const auto i : *hidden)
+  CO_TRY(hidden, co_await find_hidden_users(call, all));
+  for (const auto i : hidden)
     (*res)[i] = {};
   co_return res;
 }

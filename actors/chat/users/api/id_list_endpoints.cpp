@@ -1,5 +1,6 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/limits.hpp"
 
 #include <optional>
@@ -52,15 +53,13 @@ waiting<result<id_page>> read_id_page(http_call& call, id_list_request x) {
                  .after = {0, {x.of.type, *res.next}},
                  .limit = ids_per_query + 1};
     call.renew_deadline();
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    for (auto& id : found->ids)
+    CO_TRY(found, co_await call.read(std::move(query)));
+    for (auto& id : found.ids)
       if (x.of.type != channel_type::person || id != well_known::system_uid)
         res.ids.push_back(std::move(id));
     res.next.reset();
-    if (found->next)
-      res.next = found->next->key.id;
+    if (found.next)
+      res.next = found.next->key.id;
   }
   if (res.ids.size() > x.limit) {
     res.ids.resize(x.limit);

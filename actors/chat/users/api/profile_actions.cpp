@@ -9,6 +9,7 @@
 #include "actors/node_api/access/policy_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/sessions/session_events.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/back_end_extra_row.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -127,10 +128,8 @@ json_response put_profile(http_call& call, command::profile_put x) {
   if (auto why = objection_to_profile(call, x.change.name.value_or(""),
                                       x.change.extra.value_or("")))
     co_return *std::move(why);
-  if (auto ok = co_await need_allowed_change(call, x.channel, x.change); !ok)
-    co_return ok.error();
-  if (auto ok = co_await keep_back_end_extra(call, x); !ok)
-    co_return ok.error();
+  CO_TRY(co_await need_allowed_change(call, x.channel, x.change));
+  CO_TRY(co_await keep_back_end_extra(call, x));
   const auto logo = x.change.logo.value_or("");
   const auto held = co_await hold_logo(call, x.channel, logo);
   if (!held && held.error() != errc::not_found)

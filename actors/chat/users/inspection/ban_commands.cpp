@@ -6,6 +6,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
 
@@ -80,10 +81,7 @@ waiting<result<bool>> store_as_operator(shell_call& call,
   // After a kept ban, the write of the flag makes the user actors read again.
   if (!lifted || (!*lifted && now == (what.on ? what.flag : 0)))
     co_return lifted;
-  const auto done
-    = co_await change_flag(call, std::move(record), what.flag, what.on);
-  if (!done)
-    co_return done.error();
+  CO_TRY(co_await change_flag(call, std::move(record), what.flag, what.on));
   co_return true;
 }
 
@@ -104,11 +102,10 @@ waiting<result<bool>> lift_as_moderator(shell_call& call,
   if ((flags & marked) == 0)
     co_return false;
   // With the mark, the command leaves a flag that was taken over meanwhile.
-  if (auto done = co_await change_flag(call, record, marked, false); !done)
-    co_return done.error();
-  const auto after = co_await fetch_view(call, record);
-  if (!after || (after->flags & marked) == what.flag)
-    co_return after ? errc::not_allowed : after.error();
+  CO_TRY(co_await change_flag(call, record, marked, false));
+  CO_TRY(after, co_await fetch_view(call, record));
+  if ((after.flags & marked) == what.flag)
+    co_return errc::not_allowed;
   co_return true;
 }
 
@@ -116,8 +113,7 @@ waiting<result<bool>> lift_as_moderator(shell_call& call,
 waiting<result<void>> enforce_restriction(shell_call& call, channel_key record,
                                           bool ends_sessions) {
   if (ends_sessions)
-    if (auto done = co_await end_banned_sessions(call, record.id); !done)
-      co_return done;
+    CO_TRY(co_await end_banned_sessions(call, record.id));
   call.note_change(data_owner::channel(record));
   co_return co_await call.wait_until_visible();
 }

@@ -8,6 +8,7 @@
 #include "actors/sessions/jwt/verifier.hpp"
 #include "actors/sessions/rules/device_policy.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/limits.hpp"
 #include "messages/text/percent_encoding.hpp"
 
@@ -89,10 +90,8 @@ waiting<result<std::string>> read_missing_name(shell_call& call,
                                                std::string uid) {
   std::vector<channel_key> user(1);
   user[0] = {channel_type::person, uid};
-  const auto profiles = co_await read_profiles(call, std::move(user));
-  if (!profiles)
-    co_return profiles.error();
-  if (!profiles->front().name.empty())
+  CO_TRY(profiles, co_await read_profiles(call, std::move(user)));
+  if (!profiles.front().name.empty())
     co_return std::string{};
   if (uid.empty() || uid[0] < 'a' || uid[0] > 'z')
     co_return "User " + uid;
@@ -141,11 +140,8 @@ waiting<table> run_login_link(shell_call& call) {
   const auto claims = co_await verify_link_token(call, token);
   if (!claims)
     co_return login_link_rejected(claims.error());
-  const auto user = co_await read_link_user(call, *claims);
-  if (!user)
-    co_return user.error();
-  co_return login_link_table(*call.of.config, **claims, token,
-                             user->never_seen);
+  CO_TRY(user, co_await read_link_user(call, *claims));
+  co_return login_link_table(*call.of.config, **claims, token, user.never_seen);
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "actors/inspection/shell_call.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/revocation.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -23,10 +24,8 @@ waiting<result<revocation_list>> read_future_revocations(shell_call& call,
   for (unsigned part = 0; part <= UINT8_MAX; ++part) {
     fetch_named_values query;
     query.prefix = fmt::format("{}{:02x}", revocation_prefix, part);
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return found.error();
-    for (auto& x : *found) {
+    CO_TRY(found, co_await call.read(std::move(query)));
+    for (auto& x : found) {
       if (is_future_revocation(revoked_at(x.name), now_ms))
         res.push_back(std::move(x));
       if (res.size() == lifted_revocations_max)
@@ -50,8 +49,7 @@ waiting<result<void>> lift_revocations(shell_call& call,
     call.note_change(owner);
   }
   for (auto* step : {&puts, &drops})
-    if (auto done = co_await call.propose_all(std::move(*step)); !done)
-      co_return done.error();
+    CO_TRY(co_await call.propose_all(std::move(*step)));
   co_return co_await call.wait_until_visible();
 }
 

@@ -7,6 +7,7 @@
 #include "actors/sessions/jwt/explanation.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "actors/sessions/stored_token.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/exempt_users.hpp"
 #include "messages/policy/guests.hpp"
 
@@ -90,28 +91,26 @@ api_error reject_stored_token(http_context x, bool blocked,
 
 waiting<result<user_caller, api_error>>
 authenticate_client(node_call& call, http_context x, login_facts& found) {
-  auto given = read_credentials(x.request.client);
-  if (!given)
-    co_return given.error();
+  CO_TRY(given, read_credentials(x.request.client));
   const auto blocked = has_guessed_too_often(x);
-  if (!blocked && !given->uid.empty() && given->device_flag
-      && !is_guest(given->uid)
-      && given->uid != x.options.config->http.manager_uid) {
-    const auto user = co_await read_user(call, given->uid, *given->device_flag);
+  if (!blocked && !given.uid.empty() && given.device_flag
+      && !is_guest(given.uid)
+      && given.uid != x.options.config->http.manager_uid) {
+    const auto user = co_await read_user(call, given.uid, *given.device_flag);
     if (!user)
       co_return message_error_of(user.error());
     found.names_stored_user = user->exists;
-    auto level = check_stored_token(*user, given->token);
+    auto level = check_stored_token(*user, given.token);
     if (!level && level.error() == errc::auth_failed)
-      level = check_stored_token(*user, percent_decoded(given->token));
+      level = check_stored_token(*user, percent_decoded(given.token));
     if (level)
-      co_return user_caller{std::move(given->uid), *given->device_flag, *level};
+      co_return user_caller{std::move(given.uid), *given.device_flag, *level};
     if (level.error() == errc::banned)
       co_return banned_client();
-    found.failure = cause_of_token(*user, given->token);
+    found.failure = cause_of_token(*user, given.token);
   }
-  if (x.options.jwt && jwt::looks_like_jwt(given->token))
-    co_return co_await authenticate_by_jwt(call, x, *given, found);
+  if (x.options.jwt && jwt::looks_like_jwt(given.token))
+    co_return co_await authenticate_by_jwt(call, x, given, found);
   co_return reject_stored_token(x, blocked, found);
 }
 

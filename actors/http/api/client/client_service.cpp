@@ -16,6 +16,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/browser_request.hpp"
 #include "actors/sessions/session_table.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/guests.hpp"
@@ -63,17 +64,15 @@ waiting<api_result> check_and_run(const route& row, http_call& call) {
     co_return not_allowed("a guest can only watch");
   if (lacks_epoch(call))
     co_await learn_epoch(call);
-  auto checked
-    = check_user_body(*row.users, call.caller.user().uid, call.request.body);
-  if (!checked)
-    co_return checked.error();
-  if (checked->channel)
-    if (auto seen = co_await hidden_up_to(call, *checked->channel); !seen)
+  CO_TRY(checked, check_user_body(*row.users, call.caller.user().uid,
+                                  call.request.body));
+  if (checked.channel)
+    if (auto seen = co_await hidden_up_to(call, *checked.channel); !seen)
       co_return message_error_of(seen.error());
   if (row.user_handler.plain != nullptr)
     co_return row.user_handler.plain(call);
-  call.fields = std::move(checked->fields);
-  co_return co_await row.run_for_user(call, checked->channel);
+  call.fields = std::move(checked.fields);
+  co_return co_await row.run_for_user(call, checked.channel);
 }
 
 bool is_routine_sync(const route& row, const http_call& call) {

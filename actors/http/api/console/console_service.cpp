@@ -10,6 +10,7 @@
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/pending_replies.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/system/crypto.hpp"
 
@@ -153,12 +154,10 @@ private:
                               "Content-Type must be application/json");
     if (x.method != "POST" || x.path != "/console/api/shell")
       co_return serve_session(x);
-    auto asked = read_command(x);
-    if (!asked)
-      co_return asked.error();
+    CO_TRY(asked, read_command(x));
     const pending_replies<std::string> pending{
       x.gate, std::chrono::steady_clock::now() + console_command_time, 1};
-    options_.console.run(*asked, pending.reply());
+    options_.console.run(asked, pending.reply());
     ++commands_;
     auto table = co_await pending.one();
     --commands_;
@@ -241,22 +240,20 @@ private:
     const auto name = body.text("name", console_name_bytes_max);
     if (!body.good())
       return console_error(400, "bad_request", body.error().text);
-    auto session = check_secret(*x.browser, secret);
-    if (!session)
-      return session.error();
-    session->id = random_hex(24);
-    session->csrf_token = random_hex(24);
+    TRY(session, check_secret(*x.browser, secret));
+    session.id = random_hex(24);
+    session.csrf_token = random_hex(24);
     const auto time_ms
       = options_.config->console.session_time / std::chrono::milliseconds{1};
-    session->name = name;
-    session->ends_ms = steady_ms() + time_ms;
+    session.name = name;
+    session.ends_ms = steady_ms() + time_ms;
     sessions_.remove(session_cookie(*x.browser));
-    sessions_.add(*session);
+    sessions_.add(session);
     log().info("[console-login] login from {} with the role {}",
-               console_caller(*x.browser, name), name_of_role(session->role));
-    auto res = describe(*session);
+               console_caller(*x.browser, name), name_of_role(session.role));
+    auto res = describe(session);
     res.header_lines
-      += cookie_line(*x.browser, session->id, (time_ms + 999) / 1'000);
+      += cookie_line(*x.browser, session.id, (time_ms + 999) / 1'000);
     return res;
   }
 
@@ -278,15 +275,13 @@ private:
 
   result<console_command, http_answer> read_command(const http_request& x) {
     const auto bearer = bearer_secret(*x.browser);
-    const auto caller
-      = bearer.empty() ? session_of(x) : check_secret(*x.browser, bearer);
-    if (!caller)
-      return caller.error();
+    TRY(caller,
+        bearer.empty() ? session_of(x) : check_secret(*x.browser, bearer));
     json_fields body{x.body};
     console_command res;
-    res.secret = caller->secret;
+    res.secret = caller.secret;
     res.writes_until = x.writes_until;
-    res.who = console_caller(*x.browser, caller->name);
+    res.who = console_caller(*x.browser, caller.name);
     res.line = body.text("line", console_line_bytes_max);
     const auto confirmed = body.json("confirm", x.body.size()) == "true";
     if (!body.good())

@@ -13,6 +13,7 @@
 #include "actors/http/server/query.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/rate_limits.hpp"
 
 #include <optional>
@@ -117,8 +118,7 @@ waiting<result<void, api_error>> admit_to_channel(http_call& call,
     feed_request request;
     request.channel = std::move(channel);
     request.login_uid = uid;
-    if (auto page = co_await read_feed(call, std::move(request)); !page)
-      co_return page.error();
+    CO_TRY(co_await read_feed(call, std::move(request)));
   } else if (is_command_channel(channel.id)) {
     co_return not_accessible();
   } else if (auto reads = co_await need_read_access(call, uid, channel);
@@ -180,16 +180,14 @@ waiting<http_answer> demo_service::serve_alias(const demo_alias& alias,
   if (row != nullptr && row->writes && !options_.config->demo.edits_on)
     co_return plain_rejection(403, "the option demo.edits-on is off");
   auto node = x.begin_call();
-  auto who = co_await log_in_to_demo(node, x);
-  if (!who)
-    co_return who.error();
+  CO_TRY(who, co_await log_in_to_demo(node, x));
   const auto cost
     = 1 + (x.request.body.size() / rate_limits::request_bytes_per_call);
-  const auto limit = call_rate_of(options_, who->uid);
-  if (!budget_.admit(who->uid, cost, limit, steady_ms()))
+  const auto limit = call_rate_of(options_, who.uid);
+  if (!budget_.admit(who.uid, cost, limit, steady_ms()))
     co_return response_for_user(
-      too_many_calls(budget_.wait_ms(who->uid, limit, steady_ms())));
-  http_call call{std::move(node), x, shared_, api_caller{*std::move(who)},
+      too_many_calls(budget_.wait_ms(who.uid, limit, steady_ms())));
+  http_call call{std::move(node), x, shared_, api_caller{std::move(who)},
                  api_dialect::demo};
   auto work
     = row == nullptr ? list_demo_chats(call) : run_alias(alias, *row, call);

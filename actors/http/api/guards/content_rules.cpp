@@ -6,6 +6,7 @@
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/http/api/guards/policy_check.hpp"
 #include "actors/sessions/session_events.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/json/json_reader.hpp"
 #include "messages/wire/strict_payload.hpp"
@@ -116,8 +117,7 @@ waiting<std::optional<api_error>> objection_to_content(http_call& call,
   // An observer gets the error of each edit. It asks now, so that a promotion
   // between two reads cannot skip the rule.
   if (why == errc::not_allowed)
-    if (auto ok = co_await need_right(call, policy::action::edit); !ok)
-      co_return ok.error();
+    CO_TRY(co_await need_right(call, policy::action::edit));
   if (why != errc::none)
     co_return broken_content_rule(call, errc::forbidden_mention);
   co_return std::nullopt;

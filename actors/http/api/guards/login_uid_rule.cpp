@@ -9,6 +9,7 @@
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -39,10 +40,8 @@ result<claimed_reader, api_error> claimed_reader_of(const http_request& x) {
   auto uid = query_value(x.query, "login_uid").value_or("");
   if (uid.empty())
     return claimed_reader{};
-  auto channel = parse_channel_query(x.query);
-  if (!channel)
-    return channel.error();
-  return claimed_reader{std::move(uid), *std::move(channel)};
+  TRY(channel, parse_channel_query(x.query));
+  return claimed_reader{std::move(uid), std::move(channel)};
 }
 
 /// Every handler checks a one-to-one chat, and an id that names only the peer
@@ -62,30 +61,27 @@ bool has_read_rule(const http_call& call, const channel_key& x) {
 waiting<result<bool>> is_unused_in_v2(http_call& call, channel_key x) {
   if (!call.options.config->node.v2_rules || !ticket_of_notes(x).empty())
     co_return false;
-  const auto facts = co_await read_member_facts(call, x, {});
-  if (!facts || facts->member_count != 0)
-    co_return facts ? result<bool>{false} : facts.error();
-  const auto view = co_await fetch_view(call, std::move(x));
-  co_return view ? result<bool>{view->last_seq == 0} : view.error();
+  CO_TRY(facts, co_await read_member_facts(call, x, {}));
+  if (facts.member_count != 0)
+    co_return result<bool>{false};
+  CO_TRY(view, co_await fetch_view(call, std::move(x)));
+  co_return result<bool>{view.last_seq == 0};
 }
 
 /// Returns the error that rejects the call, if the user may not read.
 waiting<std::optional<api_error>> objection_to_reader(const route& row,
                                                       http_call& call) {
-  const auto x = claimed_reader_of(call.request);
-  if (!x)
-    co_return x.error();
-  if (x->channel.id.empty())
+  CO_TRY(x, claimed_reader_of(call.request));
+  if (x.channel.id.empty())
     co_return std::nullopt;
-  std::vector one{x->channel};
-  const auto allowed
-    = co_await allowed_for_reader(call, x->uid, std::move(one));
+  std::vector one{x.channel};
+  const auto allowed = co_await allowed_for_reader(call, x.uid, std::move(one));
   if (!allowed)
     co_return error_of(allowed.error(), call.options.node);
   if (allowed->front())
     co_return std::nullopt;
   if (row.users && policy::admits_watchers(row.users->action)
-      && co_await need_watch_access(call, x->uid, x->channel))
+      && co_await need_watch_access(call, x.uid, x.channel))
     co_return std::nullopt;
   call.errors = error_form::coded;
   co_return not_accessible();
@@ -131,23 +127,18 @@ allowed_for_reader(http_call& call, std::string uid,
       asked.push_back(i);
       channels.push_back(all[i]);
     }
-  const auto readable = co_await readable_among(
-    call, uid, command::conversation_kind::chat, std::move(channels));
-  if (!readable)
-    co_return readable.error();
-  if (std::ranges::count(*readable, false) == 0)
+  CO_TRY(readable,
+         co_await readable_among(call, uid, command::conversation_kind::chat,
+                                 std::move(channels)));
+  if (std::ranges::count(readable, false) == 0)
     co_return res;
-  const auto account
-    = co_await read_member_facts(call, system_accounts::kept_in(), uid);
-  if (!account)
-    co_return account.error();
-  for (std::size_t n = 0; n < asked.size() && !account->allowed; ++n) {
-    if ((*readable)[n])
+  CO_TRY(account,
+         co_await read_member_facts(call, system_accounts::kept_in(), uid));
+  for (std::size_t n = 0; n < asked.size() && !account.allowed; ++n) {
+    if (readable[n])
       continue;
-    const auto unused = co_await is_unused_in_v2(call, all[asked[n]]);
-    if (!unused)
-      co_return unused.error();
-    res[asked[n]] = *unused;
+    CO_TRY(unused, co_await is_unused_in_v2(call, all[asked[n]]));
+    res[asked[n]] = unused;
   }
   co_return res;
 }

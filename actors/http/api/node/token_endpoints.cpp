@@ -3,6 +3,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -60,12 +61,10 @@ waiting<result<void, api_error>>
 change_token(http_call& call, const std::string& name, std::string token) {
   call.order
     = (token.empty() ? "remove manager token " : "set manager token ") + name;
-  auto names = co_await token_names(call, {});
-  if (!names)
-    co_return names.error();
-  auto known = std::ranges::binary_search(*names, name);
+  CO_TRY(names, co_await token_names(call, {}));
+  auto known = std::ranges::binary_search(names, name);
   auto adds = !token.empty() && !known;
-  if (adds && names->size() >= named_tokens_max)
+  if (adds && names.size() >= named_tokens_max)
     co_return invalid_request("there are 100 tokens already");
   // Removing an unknown name is either a typo or the retry of a removal that
   // may not be visible on all nodes yet. Wait for that before returning the
@@ -87,9 +86,7 @@ json_response make_token(http_call& call, const std::string& name) {
   auto token = random_number_text(); // The token has 128 random bits.
   if (token.empty())
     co_return invalid_request("there is no randomness");
-  auto done = co_await change_token(call, name, token);
-  if (!done)
-    co_return done.error();
+  CO_TRY(co_await change_token(call, name, token));
   co_return json_object{}.text("name", name).text("token", token).end();
 }
 

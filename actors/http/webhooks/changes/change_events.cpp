@@ -4,6 +4,7 @@
 #include "actors/chat/reports/api/report_json.hpp"
 #include "actors/chat/reports/report_rows.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/notes_json.hpp"
 #include "messages/chat/history/change_author_row.hpp"
 #include "messages/chat/polls/poll.hpp"
@@ -70,11 +71,9 @@ change_event event_of_channel(const channel_event& x) {
 waiting<result<change_event_page>> read_channel_events(node_call& call,
                                                        change_range range) {
   fetch_channel_events query{range.group, range.after, range.limit, {}};
-  const auto page = co_await call.read_local(std::move(query));
-  if (!page)
-    co_return page.error();
-  change_event_page res{{}, page->passed, page->latest};
-  for (const auto& x : page->events)
+  CO_TRY(page, co_await call.read_local(std::move(query)));
+  change_event_page res{{}, page.passed, page.latest};
+  for (const auto& x : page.events)
     res.events.push_back(event_of_channel(x));
   co_return res;
 }
@@ -84,20 +83,14 @@ waiting<result<change_event_page>> read_report_events(node_call& call,
   const auto limit = std::min(range.limit, fetch_report_list::rows_max);
   fetch_report_list query{
     range.group, {keyed::report_list::events, range.after + 1}, limit, {}};
-  const auto page = co_await call.read_local(std::move(query));
-  if (!page)
-    co_return page.error();
-  const auto latest = last_change_of(page->applied);
-  change_event_page res{{},
-                        page->rows.size() < limit ? latest
-                                                  : page->rows.back().position,
-                        latest};
-  for (const auto& x : page->rows) {
+  CO_TRY(page, co_await call.read_local(std::move(query)));
+  const auto latest = last_change_of(page.applied);
+  change_event_page res{
+    {}, page.rows.size() < limit ? latest : page.rows.back().position, latest};
+  for (const auto& x : page.rows) {
     fetch_report one{range.group, x.id, false, {}};
-    auto found = co_await call.read_local(std::move(one));
-    if (!found)
-      co_return found.error();
-    if (auto& stored = *found) {
+    CO_TRY(found, co_await call.read_local(std::move(one)));
+    if (auto& stored = found) {
       const auto shown = report_from(*std::move(stored), false);
       res.events.push_back({x.position,
                             shown.opened,
@@ -126,13 +119,10 @@ change_event event_of_poll(const keyed::poll_row& x) {
 waiting<result<change_event_page>> read_poll_events(node_call& call,
                                                     change_range range) {
   fetch_polls query{range.group, true, range.after, range.limit};
-  const auto page = co_await call.read_local(std::move(query));
-  if (!page)
-    co_return page.error();
-  const auto latest = last_change_of(page->applied);
-  change_event_page res{
-    {}, page->full_at != 0 ? page->full_at : latest, latest};
-  for (const auto& x : page->polls)
+  CO_TRY(page, co_await call.read_local(std::move(query)));
+  const auto latest = last_change_of(page.applied);
+  change_event_page res{{}, page.full_at != 0 ? page.full_at : latest, latest};
+  for (const auto& x : page.polls)
     res.events.push_back(event_of_poll(x));
   co_return res;
 }
@@ -148,12 +138,10 @@ read_change_events(node_call call, hook which, change_range range) {
   if (which == hook::poll_closed)
     co_return co_await read_poll_events(call, range);
   fetch_revisions query{{}, range.after, range.limit, {}, range.group};
-  const auto page = co_await call.read_local(std::move(query));
-  if (!page)
-    co_return page.error();
-  change_event_page res{{}, page->passed, page->latest};
+  CO_TRY(page, co_await call.read_local(std::move(query)));
+  change_event_page res{{}, page.passed, page.latest};
   // A message with version 0 has only lost a quote.
-  for (const auto& x : page->changes)
+  for (const auto& x : page.changes)
     if (x.message.deleted == (which == hook::deleted) && x.message.version != 0)
       res.events.push_back({x.change, x.message.updated, change_json(x),
                             describe_change(x), x.channel});

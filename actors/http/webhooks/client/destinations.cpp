@@ -2,6 +2,7 @@
 
 #include "actors/basics/http_client/grpc_call.hpp"
 #include "actors/basics/net/trimmed.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/text/hex.hpp"
 
@@ -67,9 +68,7 @@ bool notifies_all_messages(const option_values& chosen) {
 
 result<destinations, std::string>
 destinations::of(const option_values& chosen) {
-  auto focus = focus_of(chosen.webhook.focus_events);
-  if (!focus)
-    return focus.error();
+  TRY(focus, focus_of(chosen.webhook.focus_events));
   std::string wrong;
   auto read = [&](const std::string& option, const std::string& text,
                   decltype(&outbound::parse_url) parse
@@ -88,8 +87,8 @@ destinations::of(const option_values& chosen) {
     = trimmed(grpc).empty()
         ? read("webhook.http-addr", chosen.webhook.http_addr)
         : read("webhook.grpc-addr", grpc, outbound::parse_grpc_address);
-  focus->insert(hook::notify); // See `notifies_all_messages`.
-  for (auto x : *focus)
+  focus.insert(hook::notify); // See `notifies_all_messages`.
+  for (auto x : focus)
     res.urls[index_of(x)] = with_event(events, x);
   auto agents = read("webhook.agent-http-addr", chosen.webhook.agent_http_addr);
   res.urls[index_of(hook::agent)] = with_event(agents, hook::notify);

@@ -1,6 +1,7 @@
 #include "actors/pools/channel/members/list_change.hpp"
 
 #include "actors/pools/channel/members/list_effects.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/limits.hpp"
 
@@ -11,14 +12,11 @@ namespace jindou::actors {
 errc list_change::propose_part(group_id group, const propose_fun& send) {
   if (late_)
     return errc::unknown;
-  auto part
-    = proposal_of(group, std::span{change().commands}.subspan(proposed_),
-                  limits::flush_bytes_max - limits::command_bytes_max);
-  if (!part)
-    return part.error();
-  proposed_ += (*part)->ends.size();
-  (*part)->deadline = change().deadline;
-  request_ = send(*std::move(part));
+  TRY(part, proposal_of(group, std::span{change().commands}.subspan(proposed_),
+                        limits::flush_bytes_max - limits::command_bytes_max));
+  proposed_ += part->ends.size();
+  part->deadline = change().deadline;
+  request_ = send(std::move(part));
   return errc::none;
 }
 

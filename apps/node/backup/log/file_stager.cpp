@@ -2,6 +2,7 @@
 
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/start/store_fault.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
 
 #include <algorithm>
@@ -43,13 +44,11 @@ file_stager::operator()(const std::stop_token& stop) const {
   };
   outcome res;
   const auto stage = [&](const std::string& key) -> storage::result<void> {
-    auto x = backup_log::stage_file(
-      dir, key, history, std::bind_front(&log_space::check_for_copy, space),
-      go_on);
-    if (!x)
-      return x.error();
-    if (*x)
-      res.staged.push_back(std::move(**x));
+    TRY(x, backup_log::stage_file(
+             dir, key, history,
+             std::bind_front(&log_space::check_for_copy, space), go_on));
+    if (x)
+      res.staged.push_back(std::move(*x));
     return go_on();
   };
   auto todo = inlet->take_files();

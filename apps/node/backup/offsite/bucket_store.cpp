@@ -2,6 +2,7 @@
 
 #include "actors/buckets/s3_client.hpp"
 #include "apps/node/wiring/files/bucket_client.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -94,8 +95,7 @@ public:
       return x.modified && *x.modified + hidden_object_life < now;
     };
     for (const auto& folder : own_folders)
-      if (auto done = remove_versions(folder, is_old); !done)
-        return done;
+      TRY(remove_versions(folder, is_old));
     swept_ = now;
     return {};
   }

@@ -2,6 +2,7 @@
 
 #include "apps/node/backup/offsite/offsite_options.hpp"
 #include "configs/src/command_line.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/text/visible_text.hpp"
 #include "storage/backup/base/copy_manifest.hpp"
 #include "storage/backup/offsite/upload/removal.hpp"
@@ -22,14 +23,12 @@ int offsite_failure(int code, const std::string& text) {
 
 storage::result<void> write_key_file(const std::string& path) {
   const auto key = storage::offsite::new_age_key();
-  auto file
-    = key ? storage::plain_file::open(path, storage::plain_file::mode::create)
-          : key.error();
-  if (!file)
-    return file.error();
-  auto done = file->write(as_bytes(storage::offsite::key_file_text(*key)));
+  TRY(file,
+      key ? storage::plain_file::open(path, storage::plain_file::mode::create)
+          : key.error());
+  auto done = file.write(as_bytes(storage::offsite::key_file_text(*key)));
   if (done)
-    done = file->sync();
+    done = file.sync();
   if (std::error_code code; done)
     done = storage::sync_folder(
       std::filesystem::absolute(path, code).parent_path());

@@ -2,6 +2,7 @@
 
 #include "apps/node/backup/offsite/bucket_store.hpp"
 #include "messages/basics/bucket_url.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"
 
 #include <algorithm>
@@ -109,14 +110,12 @@ access_to(const std::string& address, const option_values& options) {
   // The folder can be on the disk of the store, which must fill later.
   res.free_bytes_min = std::max<std::uint64_t>(
     options.backup.free_bytes_min, 2 * options.storage.free_bytes_min);
-  auto key = read_key_file(options.backup.key_file);
-  if (!key)
-    return key.error();
-  res.key = *std::move(key);
+  TRY(key, read_key_file(options.backup.key_file));
+  res.key = std::move(key);
   if (!storage::offsite::is_url(address))
     res.folder = address;
-  else if (auto done = add_bucket(res, address, options); !done)
-    return done.error();
+  else
+    TRY(add_bucket(res, address, options));
   return res;
 }
 

@@ -1,5 +1,6 @@
 #include "apps/node/backup/offsite/offsite_service.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_status.hpp"
 #include "messages/system/time.hpp"
 
@@ -97,8 +98,7 @@ actors::waiting<storage::result<void>> offsite_service::step_log() {
     co_return co_await begin_run();
   const auto is_tick = context_.now() >= settings_due_;
   if (is_tick)
-    if (auto done = co_await copy_settings(); !done)
-      co_return done;
+    CO_TRY(co_await copy_settings());
   const auto durable = parts_.backups->log();
   if (durable.history.empty())
     co_return storage::result<void>{};
@@ -132,17 +132,13 @@ actors::waiting<storage::result<void>> offsite_service::begin_run() {
   auto job
     = [lane = lane_, uuid = parts_.data_uuid](
         const std::stop_token&) -> storage::result<storage::offsite::run_id> {
-    const auto all = lane->store.history();
-    if (!all)
-      return all.error();
+    TRY(all, lane->store.history());
     return storage::offsite::run_id{
-      uuid, storage::offsite::start_of_run(*all, uuid, lane->store.now_ms()),
+      uuid, storage::offsite::start_of_run(all, uuid, lane->store.now_ms()),
       storage::offsite::random_id() >> 32, lane->store.key_id()};
   };
-  const auto begun = co_await context_.run_blocking(std::move(job));
-  if (!begun)
-    co_return begun.error();
-  run_ = *begun;
+  CO_TRY(begun, co_await context_.run_blocking(std::move(job)));
+  run_ = begun;
   co_return storage::result<void>{};
 }
 
@@ -155,16 +151,13 @@ actors::waiting<storage::result<void>> offsite_service::copy_settings() {
     if (hash == lane->settings_hash && !last.empty())
       return std::string{};
     auto name = lane->store.new_name(run, storage::offsite::settings_copy{});
-    if (auto done = lane->store.put(name, {}, packed); !done)
-      return done.error();
+    TRY(lane->store.put(name, {}, packed));
     lane->settings_hash = std::move(hash);
     return name;
   };
-  const auto written = co_await context_.run_blocking(std::move(job));
-  if (!written)
-    co_return written.error();
-  if (!written->empty())
-    settings_name_ = *written;
+  CO_TRY(written, co_await context_.run_blocking(std::move(job)));
+  if (!written.empty())
+    settings_name_ = written;
   settings_due_ = context_.now() + log_upload_interval;
   co_return storage::result<void>{};
 }
@@ -179,17 +172,13 @@ offsite_service::open_chain(storage::log_progress durable) {
     auto job
       = [lane = lane_, local, uuid = parts_.data_uuid](const std::stop_token&)
       -> storage::result<std::optional<storage::offsite::started_chain>> {
-      const auto all = lane->store.history();
-      if (!all)
-        return all.error();
-      return storage::offsite::continued_chain(lane->store, *all, uuid, local);
+      TRY(all, lane->store.history());
+      return storage::offsite::continued_chain(lane->store, all, uuid, local);
     };
-    auto found = co_await context_.run_blocking(std::move(job));
-    if (!found)
-      co_return found.error();
+    CO_TRY(found, co_await context_.run_blocking(std::move(job)));
     may_continue_ = false;
-    if (*found)
-      adopt(**std::move(found), durable.history);
+    if (found)
+      adopt(*std::move(found), durable.history);
   }
   if (!chain_ && context_.now() >= bases_due_)
     adopt(storage::offsite::new_chain(local), durable.history);

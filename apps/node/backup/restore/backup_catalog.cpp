@@ -3,6 +3,7 @@
 #include "apps/node/backup/restore/open_source.hpp"
 #include "apps/node/commands/command_output.hpp"
 #include "apps/node/start/store_fault.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/text/visible_text.hpp"
 
 #include <chrono>
@@ -20,12 +21,10 @@ backup_catalog::backup_catalog(std::unique_ptr<storage::backup_source> source,
 result<backup_catalog, start_error>
 backup_catalog::open(const configs::options& chosen,
                      const std::string& address) {
-  auto source = open_backup_source(chosen, address);
-  if (!source)
-    return source.error();
-  auto all = (*source)->spans();
+  TRY(source, open_backup_source(chosen, address));
+  auto all = source->spans();
   backup_catalog res{
-    *std::move(source),
+    std::move(source),
     storage::span_choice{all ? std::move(*all)
                              : std::vector<storage::restorable_span>{}}};
   res.report_damage();
@@ -49,10 +48,8 @@ storage::result<storage::fetched_history>
 backup_catalog::fetch(const storage::chosen_moment& x,
                       const storage::store_restore& job,
                       const storage::progress_fun& progress) {
-  const auto folder = job.download_folder();
-  if (!folder)
-    return folder.error();
-  auto res = source_->fetch(x.span, x.until_ms, *folder, progress);
+  TRY(folder, job.download_folder());
+  auto res = source_->fetch(x.span, x.until_ms, folder, progress);
   report_damage();
   return res;
 }

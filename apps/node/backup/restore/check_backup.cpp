@@ -5,6 +5,7 @@
 #include "apps/node/backup/restore/open_source.hpp"
 #include "apps/node/commands/command_output.hpp"
 #include "apps/node/start/temporary_folder.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_status.hpp"
 #include "messages/text/visible_text.hpp"
 #include "storage/backup/restore/restore_report.hpp"
@@ -66,11 +67,9 @@ private:
     const auto& files = done->files;
     if (files.corrupt != 0 && expects_files_)
       note_damage(std::to_string(files.corrupt) + " files have no sound copy");
-    const auto census = check_restored_store();
-    if (!census)
-      return census.error();
-    say("checked {} channels, {} messages and {} files\n", census->channels,
-        census->messages, files.added);
+    TRY(census, check_restored_store());
+    say("checked {} channels, {} messages and {} files\n", census.channels,
+        census.messages, files.added);
     return {};
   }
 
@@ -80,19 +79,15 @@ private:
       line_.show("checking", done, total);
       return has_space();
     };
-    auto job = storage::store_restore::begin(dir_);
-    if (!job)
-      return job.error();
-    const auto found = catalog.fetch(moment, *job, progress);
-    if (!found)
-      return found.error();
+    TRY(job, storage::store_restore::begin(dir_));
+    TRY(found, catalog.fetch(moment, job, progress));
     const storage::restore_target to{
       .node = moment.span.node, .alone = true, .accept_incomplete = true};
-    auto res = job->run(
-      restore_source_of(*found, moment, chosen_), to,
+    auto res = job.run(
+      restore_source_of(found, moment, chosen_), to,
       {chosen_.maintenance.without_files ? "" : dir_ + "/files"}, progress);
     // The backups of a node with a bucket have no files.
-    const auto base = storage::read_manifest(found->base_dir);
+    const auto base = storage::read_manifest(found.base_dir);
     expects_files_ = file_store_of(chosen_.files) == file_store::disk
                      || (base && base->files.count != 0)
                      || (res && res->files.added != 0);
@@ -100,14 +95,13 @@ private:
   }
 
   storage::result<storage::store_census> check_restored_store() {
-    const auto pages = storage::check_pages(dir_);
-    if (!pages)
-      return pages.error();
-    for (const auto& what : pages->damage)
+    TRY(pages, storage::check_pages(dir_));
+    for (const auto& what : pages.damage)
       note_damage("pages: " + what);
-    const auto store = storage::offline_store::open(
-      dir_, window_of(chosen_), [this](const auto& x) { note_damage(x); });
-    return store ? storage::check_store(**store) : store.error();
+    TRY(store,
+        storage::offline_store::open(
+          dir_, window_of(chosen_), [this](const auto& x) { note_damage(x); }));
+    return storage::check_store(*store);
   }
 
   /// The temporary folder often shares its disk with the running node, which

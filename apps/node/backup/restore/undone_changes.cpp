@@ -1,6 +1,7 @@
 #include "apps/node/backup/restore/undone_changes.hpp"
 
 #include "apps/node/backup/restore/backup_catalog.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/backup/log/history/history_reader.hpp"
 #include "storage/backup/restore/restore_report.hpp"
 #include "storage/offline/store_ranking.hpp"
@@ -23,14 +24,10 @@ void add_lacking_entries(const storage::backup_log::entry_run& x,
 storage::result<std::string> list_lacking(const storage::fetched_history& from,
                                           const storage::chosen_moment& moment,
                                           const storage::store_extent& own) {
-  const auto base = storage::read_manifest(from.base_dir);
-  if (!base)
-    return base.error();
-  const auto of_base = storage::read_extent(from.base_dir);
-  if (!of_base)
-    return of_base.error();
-  storage::backup_log::history_reader log{{from.log_dir, base->log.history},
-                                          base->log.segment};
+  TRY(base, storage::read_manifest(from.base_dir));
+  TRY(of_base, storage::read_extent(from.base_dir));
+  storage::backup_log::history_reader log{{from.log_dir, base.log.history},
+                                          base.log.segment};
   storage::backup_log::replay_report res;
   auto next = log.next();
   for (; next && *next; next = log.next())
@@ -40,7 +37,7 @@ storage::result<std::string> list_lacking(const storage::fetched_history& from,
     return next.error();
   res.read_until_ms = log.complete_ms();
   const auto* gap
-    = of_base->entries() > own.entries()
+    = of_base.entries() > own.entries()
         ? "the store is older than the first backup of that "
           "history, so earlier changes are undone but not listed\n"
         : "";
@@ -51,19 +48,12 @@ storage::result<std::string> fetch_and_list(backup_catalog& catalog,
                                             const storage::restorable_span& of,
                                             const std::string& data_dir,
                                             const std::string& work_dir) {
-  const auto own = storage::read_extent(data_dir);
-  if (!own)
-    return own.error();
-  const auto job = storage::store_restore::begin(work_dir);
-  if (!job)
-    return job.error();
+  TRY(own, storage::read_extent(data_dir));
+  TRY(job, storage::store_restore::begin(work_dir));
   // The log after the first base has the most changes.
   const storage::chosen_moment first{of, of.bases_ms.front()};
-  const auto found
-    = catalog.fetch(first, *job, [](auto, auto) { return true; });
-  if (!found)
-    return found.error();
-  return list_lacking(*found, {of}, *own);
+  TRY(found, catalog.fetch(first, job, [](auto, auto) { return true; }));
+  return list_lacking(found, {of}, own);
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "actors/chat/files/transfers/file_folder.hpp"
 #include "actors/chat/files/upload_holds.hpp"
+#include "messages/basics/try.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -34,10 +35,8 @@ open_disk_files(actors::http::disk_files::parts x, actors::node_port& node,
   if (const auto ec = actors::http::prepare_file_folder(x.folder))
     return start_error{1, "files.dir: cannot write to " + x.folder + ": "
                             + ec.message()};
-  auto secret = secret_of(files_secret_file(chosen));
-  if (!secret)
-    return secret.error();
-  x.secret = *std::move(secret);
+  TRY(secret, secret_of(files_secret_file(chosen)));
+  x.secret = std::move(secret);
   x.may_store
     = [&node, config = x.config](auto loop, std::string key, uploader by) {
         return actors::may_store_file({node, std::move(loop)}, std::move(key),

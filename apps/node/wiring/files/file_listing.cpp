@@ -3,6 +3,7 @@
 #include "actors/chat/files/api/bucket_deletion.hpp"
 #include "apps/node/wiring/files/bucket_client.hpp"
 #include "apps/node/wiring/files/file_remover.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/files/file_status.hpp"
 
@@ -20,8 +21,7 @@ constexpr std::chrono::seconds listing_request_time{3};
 result<file_page, std::string> list_on_disk(const std::filesystem::path& dir,
                                             const std::string& prefix,
                                             const std::string& after) {
-  if (auto there = check_files_folder(dir); !there)
-    return there.error();
+  TRY(check_files_folder(dir));
   std::set<std::string> first;
   auto has_more = false;
   std::error_code why;

@@ -3,6 +3,7 @@
 #include "actors/chat/files/api/bucket_deletion.hpp"
 #include "actors/chat/files/transfers/file_folder.hpp"
 #include "apps/node/wiring/files/bucket_client.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/chat/files/file_status.hpp"
 #include "storage/plain_file.hpp"
@@ -28,8 +29,7 @@ std::string disk_failure(const std::string& what, int code) {
 
 result<void, std::string> remove_from_disk(const std::filesystem::path& dir,
                                            std::string_view key) {
-  if (auto there = check_files_folder(dir); !there)
-    return there;
+  TRY(check_files_folder(dir));
   // This comes first, so that no running upload can publish the file later.
   if (const auto ec = actors::http::remove_drafts(dir, key))
     return disk_failure("cannot end an upload in " + dir.string(), ec.value());
@@ -56,11 +56,9 @@ remove_from_bucket(const option_sections::files& files, std::string_view key,
                    std::int64_t now_ms) {
   constexpr std::chrono::milliseconds warning_pause = std::chrono::days{1};
   static std::atomic<std::int64_t> next_warning_ms{0};
-  const auto done
-    = actors::http::delete_from_bucket(files, key, now_ms, send_for_deletion);
-  if (!done)
-    return done.error();
-  if (*done == actors::http::deletion::hidden && now_ms >= next_warning_ms) {
+  TRY(done,
+      actors::http::delete_from_bucket(files, key, now_ms, send_for_deletion));
+  if (done == actors::http::deletion::hidden && now_ms >= next_warning_ms) {
     next_warning_ms = now_ms + warning_pause.count();
     spdlog::warn("[bucket-versioned] the response to a deletion has "
                  "x-amz-delete-marker: {}.",

@@ -1,6 +1,7 @@
 #include "apps/node/wiring/files/upload_notes.hpp"
 
 #include "apps/node/start/store_fault.hpp"
+#include "messages/basics/try.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -57,13 +58,10 @@ void upload_notes::append(const std::string& line) {
 
 storage::result<void> upload_notes::rewrite() {
   appended_ = 0;
-  if (auto done = storage::write_awaited_uploads(path_, all_); !done)
-    return done;
-  auto file
-    = storage::plain_file::open(path_, storage::plain_file::mode::append);
-  if (!file)
-    return file.error();
-  journal_.emplace(*std::move(file));
+  TRY(storage::write_awaited_uploads(path_, all_));
+  TRY(file,
+      storage::plain_file::open(path_, storage::plain_file::mode::append));
+  journal_.emplace(std::move(file));
   return {};
 }
 

@@ -6,6 +6,7 @@
 #include "actors/chat/users/service/revocation_sweep.hpp"
 #include "actors/node_api/reads.hpp"
 #include "apps/node/wiring/retention/erasure_runner.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/chat/history/retention/work_pace.hpp"
@@ -245,15 +246,12 @@ actors::waiting<std::size_t> retention_runner::step(group& x) {
 actors::waiting<result<void>>
 retention_runner::carry_out(group_id in,
                             const std::vector<command::any>& all) const {
-  const auto done
-    = co_await context_.call().propose(data_owner::group(in), all);
-  if (!done)
-    co_return done.error();
+  CO_TRY(done, co_await context_.call().propose(data_owner::group(in), all));
   for (std::size_t i = 0; i < all.size(); ++i) {
-    if ((*done)[i].error != errc::none)
-      co_return (*done)[i].error;
+    if (done[i].error != errc::none)
+      co_return done[i].error;
     if (command::op_of(all[i]) != command::messages_hide::declared.code)
-      options_.counters->add(counter::messages_removed, (*done)[i].changed);
+      options_.counters->add(counter::messages_removed, done[i].changed);
   }
   co_return result<void>{};
 }

@@ -1,5 +1,7 @@
 #include "apps/node/wiring/search/applier_source.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <utility>
 
 namespace jindou::app {
@@ -35,10 +37,8 @@ storage::index_read<std::vector<log_cursor>> applier_source::ends() {
   for (const auto x : call.data_groups())
     request.page.cursors.push_back(
       {.group = call.group_of(x), .wanted = false});
-  auto page = co_await wait_for(call.read_local(std::move(request)));
-  if (!page)
-    co_return page.error();
-  co_return std::move(page->cursors);
+  CO_TRY(page, co_await wait_for(call.read_local(std::move(request))));
+  co_return std::move(page.cursors);
 }
 
 bool applier_source::is_current(group_id group) {
@@ -62,10 +62,9 @@ storage::index_read<std::vector<raft::entry>>
 applier_source::entries(group_id group, std::uint64_t first,
                         std::uint64_t last) {
   fetch_entries query{group, first, last, followed_entry_bytes, {}};
-  auto found = co_await wait_for(context_.call().read_local(std::move(query)));
-  if (!found)
-    co_return found.error();
-  co_return std::move(found->entries);
+  CO_TRY(found,
+         co_await wait_for(context_.call().read_local(std::move(query))));
+  co_return std::move(found.entries);
 }
 
 storage::index_read<revision_page>
@@ -98,10 +97,9 @@ storage::index_read<std::vector<stream_state>>
 applier_source::streams(const channel_key& channel, message_seq seq,
                         const std::string& client_msg_no) {
   fetch_streams query{channel, {client_msg_no}, {}, {seq}};
-  auto found = co_await wait_for(context_.call().read_local(std::move(query)));
-  if (!found)
-    co_return found.error();
-  co_return std::move(found->front());
+  CO_TRY(found,
+         co_await wait_for(context_.call().read_local(std::move(query))));
+  co_return std::move(found.front());
 }
 
 } // namespace jindou::app

@@ -4,6 +4,7 @@
 #include "actors/chat/files/hold_writes.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/users/saved_state.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/raft/cache_validity.hpp"
 #include "storage/chat/groups/group_removal.hpp"
@@ -70,10 +71,8 @@ actors::waiting<void> group_eraser::work() {
 
 group_eraser::outcome group_eraser::refresh() {
   const fetch_named_values query{std::string{group_erasure_prefix}, 0, {}};
-  const auto values = co_await context_.call().read_local(query);
-  if (!values)
-    co_return values.error();
-  jobs_ = erasure_jobs_in(*values, group_erasure_prefix);
+  CO_TRY(values, co_await context_.call().read_local(query));
+  jobs_ = erasure_jobs_in(values, group_erasure_prefix);
   hiding_.clear();
   for (const auto& x : jobs_)
     if (x.is_hiding())
@@ -178,8 +177,7 @@ group_eraser::outcome group_eraser::carry_out(actors::node_call& call,
   if (!x.commands.empty()) {
     const auto done
       = co_await call.propose(data_owner::group(group), x.commands);
-    if (auto good = actors::first_error(done); !good)
-      co_return good;
+    CO_TRY(actors::first_error(done));
     erasure_part part;
     for (std::size_t i = 0; i < x.commands.size(); ++i)
       part.count(x.commands[i], (*done)[i]);
@@ -189,8 +187,7 @@ group_eraser::outcome group_eraser::carry_out(actors::node_call& call,
     channel_order order{
       one.channel, event_type::channel_update, one.commands, {}};
     const auto done = co_await call.ask_channel(std::move(order));
-    if (auto good = actors::first_error(done); !good)
-      co_return good;
+    CO_TRY(actors::first_error(done));
   }
   co_return result<void>{};
 }
@@ -210,8 +207,7 @@ group_eraser::outcome group_eraser::end_hiding(const job_list& batch) {
       sent.push_back(call.ask_channel(std::move(order)));
     }
     for (auto& one : sent)
-      if (const auto done = co_await std::move(one); !done)
-        co_return done.error();
+      CO_TRY(co_await std::move(one));
   }
   context_.note_success();
   co_return result<void>{};
@@ -234,10 +230,8 @@ group_eraser::outcome group_eraser::note_applied() {
   applied_ms_ = std::move(known);
   if (fresh.empty())
     co_return result<void>{};
-  auto done
-    = co_await save_all_applied(context_, *options_.store, *options_.health);
-  if (!done)
-    co_return done;
+  CO_TRY(
+    co_await save_all_applied(context_, *options_.store, *options_.health));
   for (auto& name : fresh)
     applied_ms_.emplace(std::move(name), wall_clock_ms());
   co_return result<void>{};

@@ -1,5 +1,7 @@
 #include "apps/node/wiring/users/saved_state.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <chrono>
 
 namespace jindou::app {
@@ -35,15 +37,13 @@ save_applied(const actors::service_context& context,
   auto call = context.call();
   const start_checkpoint start{group, {}};
   const auto end = context.now() + limits::request_deadline;
-  const auto applied = co_await call.read_local(start);
-  if (!applied)
-    co_return applied.error();
+  CO_TRY(applied, co_await call.read_local(start));
   for (auto first = true; context.now() < end; first = false) {
     const auto saved = store.saved_index(group);
     if (!saved)
       co_return errc::unavailable;
-    if (*saved >= *applied)
-      co_return co_await wait_for_compaction(context, store, group, *applied);
+    if (*saved >= applied)
+      co_return co_await wait_for_compaction(context, store, group, applied);
     // An earlier state checkpoint may have been in the way.
     if (!first)
       static_cast<void>(co_await call.read_local(start));
@@ -57,14 +57,12 @@ save_all_applied(const actors::service_context& context,
                  storage::scanned_store& store,
                  const storage::store_health& health) {
   auto call = context.call();
-  if (auto done = co_await call.catch_up(call.data_groups()); !done)
-    co_return done;
+  CO_TRY(co_await call.catch_up(call.data_groups()));
   const auto groups = context.node().slots().groups.size();
   for (group_id group = 1; group < groups; ++group) {
     if (health.damaged(group))
       continue;
-    if (auto done = co_await save_applied(context, store, group); !done)
-      co_return done;
+    CO_TRY(co_await save_applied(context, store, group));
   }
   co_return result<void>{};
 }

@@ -6,6 +6,7 @@
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/users/job_steps.hpp"
 #include "apps/node/wiring/users/saved_state.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -180,23 +181,18 @@ user_eraser::outcome user_eraser::remove_leftover(const erasure_job& job) {
 user_eraser::outcome user_eraser::end_hiding(const erasure_job& job) {
   auto call = context_.call();
   const auto prefix = files_prefix_of(job.uid);
-  const auto found = co_await actors::revoke_files_of_user(call, prefix);
-  if (!found)
-    co_return found.error();
-  options_.counters->add(counter::file_holds_revoked, found->changed_holds);
+  CO_TRY(found, co_await actors::revoke_files_of_user(call, prefix));
+  options_.counters->add(counter::file_holds_revoked, found.changed_holds);
   co_return co_await write_job_values(context_, job.home,
-                                      job.end_of_hiding(found->has_holds));
+                                      job.end_of_hiding(found.has_holds));
 }
 
 user_eraser::outcome user_eraser::scan_files_again(const erasure_job& job) {
   work_[job.name].forwards_end_at.reset();
   auto call = context_.call();
-  const auto found
-    = co_await actors::revoke_late_copies(call, job.files_prefix);
-  if (!found)
-    co_return found.error();
-  options_.counters->add(counter::file_holds_revoked, found->changed_holds);
-  if (found->changed_holds != 0)
+  CO_TRY(found, co_await actors::revoke_late_copies(call, job.files_prefix));
+  options_.counters->add(counter::file_holds_revoked, found.changed_holds);
+  if (found.changed_holds != 0)
     co_return result<void>{};
   co_return co_await write_job_values(context_, job.home,
                                       job.end_of_file_scans());

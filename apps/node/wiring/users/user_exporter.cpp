@@ -1,6 +1,7 @@
 #include "apps/node/wiring/users/user_exporter.hpp"
 
 #include "apps/node/wiring/users/saved_state.hpp"
+#include "messages/basics/try.hpp"
 
 #include <optional>
 #include <utility>
@@ -57,8 +58,7 @@ actors::waiting<result<void>>
 user_exporter::read_part(const waiting_page& x, storage::user_records& to) {
   const auto part = to.cursor().part;
   const auto group = part != 0 ? part : home_of(x);
-  if (auto saved = co_await save_applied(context_, *store_, group); !saved)
-    co_return saved;
+  CO_TRY(co_await save_applied(context_, *store_, group));
   storage::user_scan scan{*store_, group, x.request.uid, true};
   while (to.step(scan)) {
     if (to.cursor().part != part || to.full() || context_.now() >= x.end)
@@ -77,12 +77,9 @@ user_exporter::read_page(const waiting_page& x) {
   // The user's conversations name the commands to the user in all groups. An
   // earlier page can have come from another node.
   if (page.cursor().part != 0)
-    if (auto saved = co_await save_applied(context_, *store_, home_of(x));
-        !saved)
-      co_return saved.error();
+    CO_TRY(co_await save_applied(context_, *store_, home_of(x)));
   while (page.cursor().part < groups) {
-    if (auto done = co_await read_part(x, page); !done)
-      co_return done.error();
+    CO_TRY(co_await read_part(x, page));
     if (page.full() || context_.now() >= x.end)
       break;
   }

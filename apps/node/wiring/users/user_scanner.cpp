@@ -2,6 +2,7 @@
 
 #include "apps/node/wiring/users/job_steps.hpp"
 #include "apps/node/wiring/users/saved_state.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -105,14 +106,12 @@ actors::waiting<result<void>> user_scanner::prepare_scan() {
     if (job->home == group_)
       at_home.push_back(job->uid);
   }
-  if (auto ready = co_await context_.call().catch_up(owners); !ready)
-    co_return ready;
+  CO_TRY(co_await context_.call().catch_up(owners));
   for (const auto& uid : at_home) {
     auto call = context_.call();
     const auto closed = call.expect<void>();
     options_.online.kick({.uid = uid}, closed.reply());
-    if (auto done = co_await closed.one(); !done)
-      co_return done;
+    CO_TRY(co_await closed.one());
   }
   co_return co_await save_applied(context_, *options_.store, group_);
 }

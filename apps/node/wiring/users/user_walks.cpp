@@ -3,6 +3,7 @@
 #include "actors/chat/groups/succession.hpp"
 #include "actors/chat/threads/quote_removal.hpp"
 #include "apps/node/wiring/users/job_steps.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -152,15 +153,12 @@ user_walks::outcome user_walks::run_step(walk& x) {
   }
   // With an old copy of the job, this node could erase a new user of that uid.
   const fetch_named_values query{x.job->name, x.job->home, {}};
-  const auto values = co_await context_.call().read_local(query);
-  if (!values)
-    co_return values.error();
-  const auto stored = erasure_jobs_in(*values);
+  CO_TRY(values, co_await context_.call().read_local(query));
+  const auto stored = erasure_jobs_in(values);
   x.is_cancelled = stored.empty() || !x.belongs_to(stored.front());
   if (x.is_cancelled)
     co_return result<void>{};
-  if (auto done = co_await carry_out(x); !done)
-    co_return done;
+  CO_TRY(co_await carry_out(x));
   x.step.reset();
   if (!x.removal || context_.now() < x.reported + walk_report_interval)
     co_return result<void>{};
@@ -179,17 +177,13 @@ user_walks::outcome user_walks::carry_out(walk& x) {
   // This comes first, because the commands can delete the role of the owner.
   for (const auto& one : x.step->changes) {
     auto call = context_.call();
-    if (auto chosen
-        = co_await actors::prepare_succession(call, one.channel, one.commands);
-        !chosen)
-      co_return chosen;
+    CO_TRY(
+      co_await actors::prepare_succession(call, one.channel, one.commands));
   }
   if (auto& commands = x.step->commands; !commands.empty()) {
-    auto done
-      = co_await context_.call().propose(data_owner::group(x.group), commands);
-    if (!done)
-      co_return done.error();
-    count(commands, *done);
+    CO_TRY(done, co_await context_.call().propose(data_owner::group(x.group),
+                                                  commands));
+    count(commands, done);
     commands.clear();
   }
   options_.counters->add(counter::messages_deleted,
@@ -198,10 +192,8 @@ user_walks::outcome user_walks::carry_out(walk& x) {
     // The actor of the channel changes its flags and lists.
     channel_order order{
       all.back().channel, event_type::channel_update, all.back().commands, {}};
-    auto done = co_await context_.call().ask_channel(std::move(order));
-    if (!done)
-      co_return done.error();
-    count(all.back().commands, *done);
+    CO_TRY(done, co_await context_.call().ask_channel(std::move(order)));
+    count(all.back().commands, done);
   }
   co_return result<void>{};
 }
@@ -242,10 +234,8 @@ actors::waiting<bool> user_walks::end_finished() {
 actors::waiting<result<bool>>
 user_walks::publish(group_id group, const std::vector<walk*>& all) {
   // The user's texts are hidden only when no reply quotes them.
-  const auto left = co_await actors::remove_some_quotes(context_.call(), group);
-  if (!left)
-    co_return left.error();
-  if (*left != 0)
+  CO_TRY(left, co_await actors::remove_some_quotes(context_.call(), group));
+  if (left != 0)
     co_return false;
   auto changed = false;
   auto first_round = false;
@@ -256,13 +246,11 @@ user_walks::publish(group_id group, const std::vector<walk*>& all) {
   // Even a group without rows of the user can have log entries with its data.
   const std::vector trim{storage::trim_request()};
   if (changed || first_round)
-    if (auto done = co_await write_job_values(context_, group, trim); !done)
-      co_return done.error();
+    CO_TRY(co_await write_job_values(context_, group, trim));
   auto call = context_.call();
   if (changed)
     call.note_change(data_owner::group(group));
-  if (auto done = co_await call.wait_until_visible(); !done)
-    co_return done.error();
+  CO_TRY(co_await call.wait_until_visible());
   co_return true;
 }
 

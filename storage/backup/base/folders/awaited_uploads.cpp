@@ -1,6 +1,7 @@
 #include "storage/backup/base/folders/awaited_uploads.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/system/numbers.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/plain_file.hpp"
@@ -121,8 +122,7 @@ result<void> copy_awaited_uploads(const std::string& from,
   const auto all = read_awaited_uploads(from, read_awaited_uploads(to));
   if (all.size() == 0)
     return {};
-  if (auto done = make_folders_for(to); !done)
-    return done;
+  TRY(make_folders_for(to));
   return write_awaited_uploads(to, all);
 }
 

@@ -1,5 +1,6 @@
 #include "storage/backup/base/folders/file_backup.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_list.hpp"
 
 #include <algorithm>
@@ -68,23 +69,18 @@ public:
         && (std::filesystem::is_empty(plan_.from, code) || code))
       note_lack({fault::not_found, 0, 0,
                  plan_.from + " is missing or empty. Is its disk mounted?"});
-    if (auto done = walk(&file_saver::measure); !done)
-      return done.error();
+    TRY(walk(&file_saver::measure));
     if (folder_bytes_ != 0 && !has_space_for(folder_bytes_))
       return no_space_for(folder_bytes_ + new_bytes_);
     if (new_bytes_ != 0 && !has_space_for(folder_bytes_ + new_bytes_))
       stop_copying(folder_bytes_ + new_bytes_);
-    if (auto done = walk(&file_saver::save); !done)
-      return done.error();
-    auto listed = list_.finish();
-    if (!listed)
-      return listed.error();
-    if (listed->count != 0)
-      if (auto done = sync_file_system(plan_.to); !done)
-        return done.error();
-    listed->is_partial = lack_.has_value();
-    listed->missing = dated_missing_files();
-    return saved_files{*listed, copies_ ? 0 : left_bytes(), lack_};
+    TRY(walk(&file_saver::save));
+    TRY(listed, list_.finish());
+    if (listed.count != 0)
+      TRY(sync_file_system(plan_.to));
+    listed.is_partial = lack_.has_value();
+    listed.missing = dated_missing_files();
+    return saved_files{listed, copies_ ? 0 : left_bytes(), lack_};
   }
 
   bool is_cancelled() const {
@@ -130,8 +126,7 @@ private:
   }
 
   result<void> visit(step f, wanted_file x) {
-    if (auto done = report(); !done)
-      return done;
+    TRY(report());
     if (const auto size = size_of_file(source_of(x)))
       x.size = *size;
     else
@@ -158,14 +153,12 @@ private:
       return save_first_copy(x,
                              x.hold != nullptr && x.hold->is_lacking(x.size));
     if (x.has_size_of_old()) {
-      const auto is_saved = save_again(x);
-      if (!is_saved || *is_saved)
-        return is_saved ? result<void>{} : is_saved.error();
+      TRY(is_saved, save_again(x));
+      if (is_saved)
+        return {};
     }
-    const auto is_taken = take_from_earlier(x);
+    TRY(is_taken, take_from_earlier(x));
     if (!is_taken)
-      return is_taken.error();
-    if (!*is_taken)
       return save_first_copy(x, x.hold != nullptr);
     missing_.saved += x.hold == nullptr ? 0 : 1;
     return {};
@@ -174,9 +167,8 @@ private:
   /// A damaged copy is better than none.
   result<void> save_first_copy(const wanted_file& x, bool is_lost) {
     missing_.lost += is_lost ? 1 : 0;
-    const auto done
-      = x.size ? copy(source_of(x), x.key, std::nullopt) : result<bool>{true};
-    return done ? result<void>{} : done.error();
+    TRY(x.size ? copy(source_of(x), x.key, std::nullopt) : result<bool>{true});
+    return {};
   }
 
   /// Returns false if the file in `files.dir` differs from its earlier copy.
@@ -220,10 +212,8 @@ private:
 
   /// Returns false on a file system without hard links, for example.
   result<bool> link(const saved_copy& old, const std::string& key) {
-    const auto target = make_target(key);
-    if (!target)
-      return target.error();
-    if (!old.allows_links || ::link(old.path.c_str(), target->c_str()) != 0)
+    TRY(target, make_target(key));
+    if (!old.allows_links || ::link(old.path.c_str(), target.c_str()) != 0)
       return false;
     return add_to_list({key, old.sum});
   }
@@ -238,38 +228,32 @@ private:
       stop_copying(std::max(*size, left_bytes()));
     if (!copies_)
       return true;
-    const auto target = make_target(key);
-    if (!target)
-      return target.error();
-    const auto copied
-      = copy_summed(source, *target, [this](byte_span some, std::uint64_t) {
+    TRY(target, make_target(key));
+    TRY(copied,
+        copy_summed(source, target, [this](byte_span some, std::uint64_t) {
           copied_bytes_ += in_whole_blocks(some.size());
           auto done = report();
           return done ? pace(some.size()) : done;
-        });
-    if (!copied)
-      return copied.error();
-    if (const auto& why = copied->unreadable)
+        }));
+    if (const auto& why = copied.unreadable)
       note_unreadable(*why);
-    else if (!known || copied->sum == *known)
-      return add_to_list({key, copied->sum});
-    ::unlink(target->c_str());
+    else if (!known || copied.sum == *known)
+      return add_to_list({key, copied.sum});
+    ::unlink(target.c_str());
     return false;
   }
 
   result<bool> add_to_list(const listed_file& x) {
-    const auto done = list_.add(x);
-    return done ? result<bool>{true} : done.error();
+    TRY(list_.add(x));
+    return result<bool>{true};
   }
 
   /// Creates the folders for a file of the new backup, and returns its path.
   result<std::string> make_target(const std::string& key) {
     auto res = copy_files_path(plan_.to) + '/' + key;
     if (enters_folder(key))
-      if (auto done = make_folders_for(res); !done)
-        return done.error();
-    if (auto done = pace(backup_block_bytes); !done)
-      return done.error();
+      TRY(make_folders_for(res));
+    TRY(pace(backup_block_bytes));
     return res;
   }
 

@@ -1,5 +1,6 @@
 #include "storage/backup/base/folders/file_check.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/plain_file.hpp"
 
@@ -29,17 +30,14 @@ result<plain_file> open_emptied(const std::string& path) {
     return plain_file::open(path, plain_file::mode::append);
   }
   ::unlink(path.c_str());
-  if (auto done = make_folders_for(path); !done)
-    return done.error();
+  TRY(make_folders_for(path));
   return plain_file::open(path, plain_file::mode::create);
 }
 
 result<void> read_original(const std::string& path, const file_sum& wanted,
                            const chunk_fun& each) {
-  const auto sum = read_summed(path, each);
-  if (!sum)
-    return sum.error();
-  if (*sum != wanted)
+  TRY(sum, read_summed(path, each));
+  if (sum != wanted)
     return error{fault::corrupt, 0, 0, path + " is corrupt too"};
   return {};
 }
@@ -96,16 +94,13 @@ result<void> repair_file(const std::string& backup_dir,
                          const std::string& files_dir, const listed_file& x) {
   const auto original = files_dir + '/' + x.key;
   // A copy with a few wrong bytes is better than none.
-  if (auto sound = read_original(original, x.sum, {}); !sound)
-    return sound;
-  auto target = open_emptied(copy_files_path(backup_dir) + '/' + x.key);
-  if (!target)
-    return target.error();
+  TRY(read_original(original, x.sum, {}));
+  TRY(target, open_emptied(copy_files_path(backup_dir) + '/' + x.key));
   auto done
     = read_original(original, x.sum, [&](byte_span some, std::uint64_t) {
-        return target->write(some);
+        return target.write(some);
       });
-  return done ? target->sync() : done;
+  return done ? target.sync() : done;
 }
 
 } // namespace jindou::storage

@@ -1,5 +1,6 @@
 #include "storage/backup/base/folders/file_folder.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/plain_file.hpp"
@@ -60,8 +61,7 @@ each_stored_key(const std::string& dir,
   for (const auto& user : folders_in(""))
     for (const auto& chat : folders_in(user))
       for (const auto& key : keys_in(chat))
-        if (auto done = on_key(key); !done)
-          return done;
+        TRY(on_key(key));
   return {};
 }
 
@@ -76,8 +76,7 @@ result<std::uint64_t> size_of_file(const std::string& path) {
 
 result<file_sum> read_summed(const std::string& path, const chunk_fun& each) {
   // Opening a named pipe would block.
-  if (auto size = size_of_file(path); !size)
-    return size.error();
+  TRY(size_of_file(path));
   auto file = plain_file::open(path, plain_file::mode::read);
   if (!file)
     return file.error();
@@ -92,19 +91,16 @@ result<file_sum> read_summed(const std::string& path, const chunk_fun& each) {
       return res;
     const auto some = byte_span{chunk}.first(*n);
     res = {res.bytes + *n, record::crc32c(some, res.crc)};
-    if (auto done = each ? each(some, res.bytes) : result<void>{}; !done)
-      return done.error();
+    TRY(each ? each(some, res.bytes) : result<void>{});
   }
 }
 
 result<copied_file> copy_summed(const std::string& from, const std::string& to,
                                 const chunk_fun& each) {
-  auto target = plain_file::open(to, plain_file::mode::create);
-  if (!target)
-    return target.error();
+  TRY(target, plain_file::open(to, plain_file::mode::create));
   result<void> written;
   auto sum = read_summed(from, [&](byte_span some, std::uint64_t so_far) {
-    written = target->write(some);
+    written = target.write(some);
     if (written)
       written = each(some, so_far);
     return written;

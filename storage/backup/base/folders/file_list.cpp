@@ -1,5 +1,6 @@
 #include "storage/backup/base/folders/file_list.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/log/entries/record.hpp"
 #include "messages/system/numbers.hpp"
@@ -53,20 +54,17 @@ result<void> file_list_writer::add(const listed_file& x) {
 }
 
 result<listed_files> file_list_writer::finish() {
-  if (auto done = unwritten_.empty() ? result<void>{} : flush(); !done)
-    return done.error();
+  TRY(unwritten_.empty() ? result<void>{} : flush());
   return totals_;
 }
 
 result<void> file_list_writer::flush() {
-  auto file = plain_file::open(path_, exists_ ? plain_file::mode::append
-                                              : plain_file::mode::create);
-  if (!file)
-    return file.error();
+  TRY(file, plain_file::open(path_, exists_ ? plain_file::mode::append
+                                            : plain_file::mode::create));
   exists_ = true;
   const auto text = std::exchange(unwritten_, {});
   totals_.list_crc = record::crc32c(as_bytes(text), totals_.list_crc);
-  return file->write(as_bytes(text));
+  return file.write(as_bytes(text));
 }
 
 result<void> verify_file_list(const std::string& backup_dir,
@@ -106,15 +104,13 @@ std::optional<file_sum> file_list_reader::find(const std::string& key) {
 result<void>
 each_listed_file(const std::string& backup_dir, const listed_files& wanted,
                  const std::function<result<void>(const listed_file&)>& f) {
-  if (auto sound = verify_file_list(backup_dir, wanted); !sound)
-    return sound;
+  TRY(verify_file_list(backup_dir, wanted));
   file_list_reader list{backup_dir};
   for (std::uint64_t i = 0; i < wanted.count; ++i) {
     const auto x = list.next();
     if (!x)
       return corrupt_file_list(backup_dir, " has a line that cannot be read");
-    if (auto done = f(*x); !done)
-      return done;
+    TRY(f(*x));
   }
   return {};
 }

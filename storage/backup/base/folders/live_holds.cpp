@@ -1,5 +1,6 @@
 #include "storage/backup/base/folders/live_holds.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "storage/chat/files/file_reads.hpp"
 #include "storage/offline/offline_store.hpp"
@@ -19,10 +20,8 @@ stored_holds::~stored_holds() = default;
 
 live_holds::found_file stored_holds::after(const std::string& key) {
   if (!walk_ || key < passed_) {
-    auto first = merge_of("");
-    if (!first)
-      return first.error();
-    walk_ = *std::move(first);
+    TRY(first, merge_of(""));
+    walk_ = std::move(first);
   }
   for (;;) {
     auto res = next_live(*walk_);
@@ -37,10 +36,8 @@ live_holds::found_file stored_holds::after(const std::string& key) {
 }
 
 live_holds::found_file stored_holds::find(const std::string& key) {
-  auto holds = merge_of(key);
-  if (!holds)
-    return holds.error();
-  auto res = next_live(*holds);
+  TRY(holds, merge_of(key));
+  auto res = next_live(holds);
   // The prefix also matches the same key with an extension.
   if (res && *res && (*res)->key != key)
     res->reset();
@@ -55,14 +52,13 @@ result<void> stored_holds::open() {
   if (store_)
     return {};
   const auto damage = std::make_shared<std::string>();
-  auto opened = offline_store::open(
-    dir_, window_, [damage](const std::string& x) { *damage = x; });
-  if (!opened)
-    return opened.error();
+  TRY(opened,
+      offline_store::open(dir_, window_,
+                          [damage](const std::string& x) { *damage = x; }));
   if (!damage->empty())
     return error{fault::corrupt, 0, 0,
                  "the holds of files are not known: " + *damage};
-  store_ = *std::move(opened);
+  store_ = std::move(opened);
   // A note begins before the first use of its key, and ends after the arrival.
   // So it is read after the store, and before the files.
   if (!notes_dir_.empty())
@@ -71,8 +67,7 @@ result<void> stored_holds::open() {
 }
 
 result<hold_merge> stored_holds::merge_of(const std::string& prefix) {
-  if (auto done = open(); !done)
-    return done.error();
+  TRY(open());
   std::vector<group_id> groups;
   groups.reserve(store_->replicas().size());
   for (const auto& x : store_->replicas())
@@ -81,8 +76,7 @@ result<hold_merge> stored_holds::merge_of(const std::string& prefix) {
 }
 
 live_holds::found_file stored_holds::next_live(hold_merge& from) {
-  if (auto done = open(); !done)
-    return done.error();
+  TRY(open());
   for (;;) {
     if (auto x = from.next()) {
       x->is_used = x->is_used && !awaited_.contains(x->key);
@@ -97,10 +91,8 @@ live_holds::found_file stored_holds::next_live(hold_merge& from) {
     const auto group = store_->replicas().find(query->group);
     if (group == store_->replicas().end())
       return error{fault::foreign, 0, 0, dir_ + " has another store now"};
-    auto page = view_of(*query, group->second);
-    if (!page)
-      return page.error();
-    from.add(*std::move(page));
+    TRY(page, view_of(*query, group->second));
+    from.add(std::move(page));
   }
 }
 

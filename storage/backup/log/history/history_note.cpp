@@ -1,5 +1,6 @@
 #include "storage/backup/log/history/history_note.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/log/log_folder.hpp"
 #include "storage/backup/log/segment_reader.hpp"
 #include "storage/plain_file.hpp"
@@ -26,10 +27,8 @@ result<std::string> text_of_note(const history_note& x) {
   if (!file && file.error().what == fault::not_found)
     return std::string{};
   std::array<std::byte, 64> bytes{};
-  const auto size = file ? file->read(bytes) : file.error();
-  if (!size)
-    return size.error();
-  return std::string{as_text(std::span{bytes}.first(*size))};
+  TRY(size, file ? file->read(bytes) : file.error());
+  return std::string{as_text(std::span{bytes}.first(size))};
 }
 
 std::string history_in_note(const std::string& text) {
@@ -44,11 +43,9 @@ std::string path_of_restore_note(const std::string& data_dir) {
 } // namespace
 
 result<std::string> history_note::read() const {
-  const auto text = text_of_note(*this);
-  if (!text)
-    return text.error();
-  const auto id = history_in_note(*text);
-  return *text == line_of_note(*this, id) ? id : "";
+  TRY(text, text_of_note(*this));
+  const auto id = history_in_note(text);
+  return text == line_of_note(*this, id) ? id : "";
 }
 
 std::string history_note::last_history() const {

@@ -1,5 +1,6 @@
 #include "storage/backup/log/history/history_reader.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
 
 #include <algorithm>
@@ -27,10 +28,8 @@ history_reader::history_reader(history_folder folder, std::uint64_t first)
 result<std::optional<batch>> history_reader::next() {
   while (!ends_at_gap_) {
     if (!open_) {
-      const auto exists = open_segment();
+      TRY(exists, open_segment());
       if (!exists)
-        return exists.error();
-      if (!*exists)
         break;
     }
     auto res = open_->next();

@@ -1,5 +1,6 @@
 #include "storage/backup/log/history/history_writer.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/system/crypto.hpp"
 #include "storage/backup/log/segment_reader.hpp"
 #include "storage/start/store_start.hpp"
@@ -23,12 +24,9 @@ result<history_writer> history_writer::begin(const std::string& log_folder,
   // Each call makes only its last folder private.
   const auto backup_dir = std::filesystem::path{log_folder}.parent_path();
   for (const auto& x : {backup_dir.string(), log_folder, folder.path()})
-    if (const auto done = make_folder(x); !done)
-      return done.error();
-  auto lock = history_lock::take(folder.path());
-  if (!lock)
-    return lock.error();
-  history_writer res{folder, *std::move(lock)};
+    TRY(make_folder(x));
+  TRY(lock, history_lock::take(folder.path()));
+  history_writer res{folder, std::move(lock)};
   first.history = folder.id();
   first.number = 1;
   const auto done = res.create_segment(std::move(first));
@@ -40,25 +38,19 @@ result<history_writer> history_writer::begin(const std::string& log_folder,
 
 result<history_writer> history_writer::resume(history_folder folder,
                                               const std::string& data_uuid) {
-  auto lock = history_lock::take(folder.path());
-  if (!lock)
-    return lock.error();
-  history_writer res{std::move(folder), *std::move(lock)};
-  if (const auto done = res.read_last_segment(); !done)
-    return done.error();
+  TRY(lock, history_lock::take(folder.path()));
+  history_writer res{std::move(folder), std::move(lock)};
+  TRY(res.read_last_segment());
   if (res.header_.data_uuid != data_uuid)
     return error{fault::foreign, 0, 0, "the store was restored or replaced"};
   if (res.end_ == batch_end::gap)
     return error{fault::foreign, 0, 0, "it has ended at a gap"};
   if (::truncate(res.path().c_str(), static_cast<off_t>(res.bytes_)) != 0)
     return system_error(errno, "truncate " + res.path());
-  auto file = plain_file::open(res.path(), plain_file::mode::append);
-  if (!file)
-    return file.error();
-  res.file_.emplace(*std::move(file));
+  TRY(file, plain_file::open(res.path(), plain_file::mode::append));
+  res.file_.emplace(std::move(file));
   // A killed process can leave frames that are only in the page cache.
-  if (const auto done = res.file_->sync(); !done)
-    return done.error();
+  TRY(res.file_->sync());
   return res;
 }
 
@@ -78,14 +70,12 @@ result<void> history_writer::read_last_segment() {
   last_ms_ = header_.begun_ms;
   tally_ = header_.tally;
   for (;;) {
-    const auto x = reader->next();
+    TRY(x, reader->next());
     if (!x)
-      return x.error();
-    if (!*x)
       break;
-    last_ms_ = (*x)->time_ms;
-    end_ = (*x)->end;
-    tally_ = (*x)->tally;
+    last_ms_ = x->time_ms;
+    end_ = x->end;
+    tally_ = x->tally;
   }
   last_ = reader->last();
   bytes_ = reader->whole_bytes();
@@ -107,22 +97,20 @@ result<void> history_writer::next_segment(std::uint64_t now_ms) {
 
 result<void> history_writer::create_segment(segment_header x) {
   const auto name = folder_.segment_path(x.number);
-  auto file = plain_file::open(name, plain_file::mode::create);
-  if (!file)
-    return file.error();
+  TRY(file, plain_file::open(name, plain_file::mode::create));
   auto start = frame_of(x);
   const auto magic = as_bytes(segment_magic);
   start.insert(start.begin(), magic.begin(), magic.end());
-  auto done = file->write(start);
+  auto done = file.write(start);
   if (done)
-    done = file->sync();
+    done = file.sync();
   if (done)
     done = sync_folder(folder_.path());
   if (!done) {
     ::unlink(name.c_str());
     return done;
   }
-  file_.emplace(*std::move(file));
+  file_.emplace(std::move(file));
   header_ = std::move(x);
   bytes_ = start.size();
   last_ = header_.after;
@@ -147,11 +135,9 @@ result<void> history_writer::append(std::span<const batch> all) {
 
 result<void> history_writer::write_frames(std::span<const batch> all) {
   for (const auto& x : all) {
-    if (auto done = advance(last_, x); !done)
-      return done;
+    TRY(advance(last_, x));
     const auto frame = frame_of(x);
-    if (auto done = file_->write(frame); !done)
-      return done;
+    TRY(file_->write(frame));
     bytes_ += frame.size();
     last_ms_ = x.time_ms;
     end_ = x.end;

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/age/age_stream.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/wire/base64.hpp"
 #include "storage/backup/offsite/age/primitives.hpp"
@@ -138,18 +139,15 @@ void age_writer::seal_chunk(bool is_last) {
 result<void>
 read_age_file(const age_key& key, std::string_view file,
               const std::function<result<void>(std::string_view)>& each) {
-  const auto payload_key = take_payload_key(file, key);
-  if (!payload_key)
-    return payload_key.error();
+  TRY(payload_key, take_payload_key(file, key));
   for (std::uint64_t number = 0; number == 0 || !file.empty(); ++number) {
     const auto text = file.substr(0, age_chunk_bytes + aead_tag_bytes);
     file.remove_prefix(text.size());
     const auto plain
-      = aead_open(*payload_key, chunk_nonce(number, file.empty()), text);
+      = aead_open(payload_key, chunk_nonce(number, file.empty()), text);
     if (!plain || (plain->empty() && number > 0))
       return failure(fault::corrupt, "its content is changed or incomplete");
-    if (auto done = each(*plain); !done)
-      return done;
+    TRY(each(*plain));
   }
   return {};
 }

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/format/archive.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/system/crypto.hpp"
 #include "messages/system/time.hpp"
 #include "messages/text/hex.hpp"
@@ -41,16 +42,13 @@ std::string archive::keyed_hash(std::string_view text) const {
 result<object_list> archive::history() {
   object_list res;
   auto has_other_key = false;
-  const auto done
-    = list(std::string{history_root},
+  TRY(list(std::string{history_root},
            [&, own = key_id()](std::string_view name, std::uint64_t bytes) {
              auto x = parse_object_name(name);
              has_other_key = has_other_key || (x && x->run.key_id != own);
              if (x && x->run.key_id == own && res.size() < history_objects_max)
                res.emplace_back(*std::move(x)).bytes = bytes;
-           });
-  if (!done)
-    return done.error();
+           }));
   if (res.size() == history_objects_max)
     return failure(fault::io, "the off-site copy has too many objects");
   if (res.empty() && has_other_key)
@@ -74,28 +72,24 @@ result<void> archive::add(const run_id& run, const object_kind& kind,
 
 result<void> archive::put(const std::string& name, std::string_view previous,
                           std::string_view content) {
-  if (auto goes_on = check_cancelled(); !goes_on)
-    return goes_on;
-  auto bytes = seal_object(key_, name, previous, content);
-  return bytes ? store_->put(name, *std::move(bytes)) : bytes.error();
+  TRY(check_cancelled());
+  TRY(bytes, seal_object(key_, name, previous, content));
+  return store_->put(name, std::move(bytes));
 }
 
 result<opened_object> archive::get(const std::string& name) {
-  if (auto goes_on = check_cancelled(); !goes_on)
-    return goes_on.error();
-  const auto bytes = store_->get(name);
-  return bytes ? open_object(key_, name, *bytes) : bytes.error();
+  TRY(check_cancelled());
+  TRY(bytes, store_->get(name));
+  return open_object(key_, name, bytes);
 }
 
 result<std::string> archive::get_after(const std::string& name,
                                        std::string_view previous) {
-  auto got = get(name);
-  if (!got)
-    return got.error();
-  if (got->previous != previous)
+  TRY(got, get(name));
+  if (got.previous != previous)
     return failure(fault::corrupt, "the object " + name
                                      + " does not continue the one before it");
-  return std::move(got->content);
+  return std::move(got.content);
 }
 
 result<void> archive::remove(const std::string& name) {

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/format/base_transfer.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/backup/base/folders/awaited_uploads.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
@@ -55,24 +56,19 @@ result<std::string> base_upload::next_piece() const {
 result<void> base_upload::run(archive& to, const run_id& by,
                               const step_fun& step) {
   while (file_ < base_file_count) {
-    const auto content = next_piece();
-    if (!content)
-      return content.error();
-    if (content->empty()) {
+    TRY(content, next_piece());
+    if (content.empty()) {
       ++file_;
       offset_ = 0;
       continue;
     }
-    if (auto done = to.add(by, base_piece{head_.base, head_.pieces, file_},
-                           previous_, *content);
-        !done)
-      return done;
+    TRY(to.add(by, base_piece{head_.base, head_.pieces, file_}, previous_,
+               content));
     ++head_.pieces;
-    offset_ += content->size();
-    previous_ = content_hash(*content);
-    sums_.add(static_cast<base_file>(file_), *content);
-    if (auto done = step(); !done)
-      return done;
+    offset_ += content.size();
+    previous_ = content_hash(content);
+    sums_.add(static_cast<base_file>(file_), content);
+    TRY(step());
   }
   if (!sums_.matches(manifest_))
     return failure(fault::corrupt,
@@ -86,17 +82,13 @@ result<copy_manifest> base_download::run(archive& from, const stored_base& base,
                                          const step_fun& step) {
   while (pieces_ < base.pieces.size()) {
     const auto& piece = *base.pieces[pieces_];
-    const auto content = from.get_after(piece.name, previous_);
-    if (!content)
-      return content.error();
+    TRY(content, from.get_after(piece.name, previous_));
     const auto file = static_cast<base_file>(piece.as<base_piece>()->file);
-    if (auto done = each(file, *content); !done)
-      return done.error();
-    previous_ = content_hash(*content);
-    sums_.add(file, *content);
+    TRY(each(file, content));
+    previous_ = content_hash(content);
+    sums_.add(file, content);
     ++pieces_;
-    if (auto done = step ? step() : result<void>{}; !done)
-      return done.error();
+    TRY(step ? step() : result<void>{});
   }
   const auto text = from.get_after(base.object->name, previous_);
   auto res = text ? parse_manifest(*text) : text.error();

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/format/file_downloads.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/offsite/format/user_files.hpp"
 
@@ -43,9 +44,7 @@ result<void> file_downloads::download_share(std::size_t thread) const {
   for (auto i = thread; i < batch_.size(); i += from_.size()) {
     const auto& [file, folder] = batch_[i];
     for (const auto& uuid : data_uuids_) {
-      if (auto done = user_files{from_[thread], uuid}.download(file, folder);
-          !done)
-        return done;
+      TRY((user_files{from_[thread], uuid}.download(file, folder)));
       if (size_of_file(folder + '/' + file.key))
         break;
     }

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/format/object_codec.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/offsite/age/age_stream.hpp"
 #include "storage/backup/offsite/stores/object_store.hpp"
 
@@ -42,8 +43,7 @@ public:
 
   result<void> add(std::string_view chunk) {
     if (!std::exchange(has_header_, true))
-      if (auto done = take_header(chunk); !done)
-        return done;
+      TRY(take_header(chunk));
     ZSTD_inBuffer in{chunk.data(), chunk.size(), 0};
     while (in.pos < in.size) {
       const auto before = in.pos + out_.pos;

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/format/settings.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/text/percent_encoding.hpp"
 #include "messages/wire/base64.hpp"
 #include "storage/backup/base/secret_copies.hpp"
@@ -49,8 +50,7 @@ result<std::string> unpack_group(const nlohmann::json& all, const char* group,
                          : std::nullopt;
     if (!bytes || !is_setting_name(name))
       return invalid;
-    if (auto done = append_to_file(dir / name, *bytes); !done)
-      return done.error();
+    TRY(append_to_file(dir / name, *bytes));
     res.append(name).append("\n");
   }
   return res;
@@ -84,12 +84,9 @@ result<void> unpack_settings(std::string_view packed,
                              const std::string& secrets_dir,
                              const std::string& configuration_dir) {
   const auto all = nlohmann::json::parse(packed, nullptr, false);
-  if (const auto done = unpack_group(all, "configuration", configuration_dir);
-      !done)
-    return done.error();
-  const auto names = unpack_group(all, "secrets", secrets_dir);
-  return names ? append_to_file(secrets_dir + "/secrets.txt", *names)
-               : names.error();
+  TRY(unpack_group(all, "configuration", configuration_dir));
+  TRY(names, unpack_group(all, "secrets", secrets_dir));
+  return append_to_file(secrets_dir + "/secrets.txt", names);
 }
 
 } // namespace jindou::storage::offsite

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/format/span_facts.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/log/log_format.hpp"
 
 #include <algorithm>
@@ -12,28 +13,22 @@ namespace {
 result<void> read_part_facts(archive& from, const stored_object& part,
                              restorable_span& to) {
   namespace log = backup_log;
-  const auto got = from.get(part.name);
-  if (!got)
-    return got.error();
-  auto frames = as_bytes(got->content);
+  TRY(got, from.get(part.name));
+  auto frames = as_bytes(got.content);
   if (part.as<log_part>()->from == 0) {
     frames = frames.subspan(std::min(frames.size(), log::segment_magic.size()));
-    const auto header = log::decode_header(log::take_body(frames));
-    if (!header)
-      return header.error();
-    to.id = to.id.empty() ? header->history : to.id;
-    to.descent = header->descent;
-    to.tally = header->tally;
+    TRY(header, log::decode_header(log::take_body(frames)));
+    to.id = to.id.empty() ? header.history : to.id;
+    to.descent = header.descent;
+    to.tally = header.tally;
   }
   if (frames.empty())
     return {};
   byte_span last;
   while (!frames.empty())
     last = log::take_body(frames);
-  const auto batch = log::decode_batch(last);
-  if (!batch)
-    return batch.error();
-  to.tally = batch->tally;
+  TRY(batch, log::decode_batch(last));
+  to.tally = batch.tally;
   return {};
 }
 

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/format/user_files.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/log/log_format.hpp"
 #include "storage/backup/offsite/age/primitives.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"
@@ -30,8 +31,7 @@ result<void> take_listed_files(std::string& text, const listed_file_fun& each) {
     const auto x = parse_listed_file(rest.substr(0, end));
     if (!x)
       return failure(fault::corrupt, "a base has an invalid list of files");
-    if (auto done = each(*x); !done)
-      return done;
+    TRY(each(*x));
     rest.remove_prefix(end + 1);
   }
   text.erase(0, text.size() - rest.size());
@@ -70,12 +70,10 @@ user_files::each_piece(const std::function<void(const piece&)>& each) const {
 
 result<file_ids> user_files::list(bool only_complete) const {
   file_ids res;
-  const auto done = each_piece([&](const piece& x) {
+  TRY(each_piece([&](const piece& x) {
     if (!only_complete || x.is_last)
       res.insert(x.id);
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
@@ -86,8 +84,7 @@ result<bool> user_files::upload(const std::string& key, const file_sum* sum,
     const auto found = read_summed(path, {});
     if (!found || (sum != nullptr && *found != *sum))
       continue;
-    if (auto done = upload_from(path, key, found->bytes); !done)
-      return done.error();
+    TRY(upload_from(path, key, found->bytes));
     return true;
   }
   return false;
@@ -96,20 +93,14 @@ result<bool> user_files::upload(const std::string& key, const file_sum* sum,
 result<void> user_files::upload_from(const std::string& path,
                                      std::string_view key,
                                      std::uint64_t bytes) const {
-  auto file = plain_file::open(path, plain_file::mode::read);
-  if (!file)
-    return file.error();
+  TRY(file, plain_file::open(path, plain_file::mode::read));
   std::string previous;
   for (std::uint64_t i = 0; i < pieces_of_file(bytes); ++i) {
-    const auto content = read_next(
-      *file, std::min<std::uint64_t>(piece_bytes, bytes - (i * piece_bytes)));
-    if (!content)
-      return content.error();
-    if (auto done = archive_.put(piece_name(key, i, bytes), previous, *content);
-        !done)
-      return done;
+    TRY(content, read_next(file, std::min<std::uint64_t>(
+                                   piece_bytes, bytes - (i * piece_bytes))));
+    TRY(archive_.put(piece_name(key, i, bytes), previous, content));
     if (i + 1 < pieces_of_file(bytes))
-      previous = content_hash(*content);
+      previous = content_hash(content);
   }
   return {};
 }
@@ -126,8 +117,7 @@ result<void> user_files::download(const listed_file& x,
       ::unlink(path.c_str());
       return is_loss(content.error()) ? result<void>{} : content.error();
     }
-    if (auto done = append_to_file(path, *content); !done)
-      return done;
+    TRY(append_to_file(path, *content));
     if (i + 1 < pieces_of_file(x.sum.bytes))
       previous = content_hash(*content);
   }
@@ -166,33 +156,25 @@ result<void> each_file_of_base(archive& from,
     if (x->as<base_piece>()->file
         != static_cast<std::uint64_t>(base_file::file_list))
       continue;
-    const auto got = from.get(x->name);
-    if (!got)
-      return got.error();
-    if (auto done = take_listed_files(text += got->content, each); !done)
-      return done;
+    TRY(got, from.get(x->name));
+    TRY(take_listed_files(text += got.content, each));
   }
   return {};
 }
 
 result<void> each_file_of_part(archive& from, const stored_object& part,
                                const listed_file_fun& each) {
-  const auto got = from.get(part.name);
-  if (!got)
-    return got.error();
-  auto frames = as_bytes(got->content);
+  TRY(got, from.get(part.name));
+  auto frames = as_bytes(got.content);
   if (part.as<log_part>()->from == 0) {
     frames = frames.subspan(
       std::min(frames.size(), backup_log::segment_magic.size()));
     backup_log::take_body(frames);
   }
   while (!frames.empty()) {
-    const auto batch = backup_log::decode_batch(backup_log::take_body(frames));
-    if (!batch)
-      return batch.error();
-    for (const auto& x : batch->files)
-      if (auto done = each({x.key, {x.bytes, x.crc}}); !done)
-        return done;
+    TRY(batch, backup_log::decode_batch(backup_log::take_body(frames)));
+    for (const auto& x : batch.files)
+      TRY(each({x.key, {x.bytes, x.crc}}));
   }
   return {};
 }

@@ -1,5 +1,6 @@
 // The object store in a folder, with one file for each object.
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_folder.hpp"
 #include "storage/backup/offsite/stores/folder_mount.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"
@@ -40,16 +41,14 @@ public:
 
   result<std::string> get(const std::string& name) override {
     const store_watch::operation running{*watch_};
-    if (auto there = check_root(); !there)
-      return there.error();
+    TRY(check_root());
     return read_whole_file(root_ + name, object_bytes_max);
   }
 
   /// It also lists the drafts that a kill has left, so that they get removed.
   result<void> list(const std::string& folder, const visitor& each) override {
     const store_watch::operation running{*watch_};
-    if (auto there = check_root(); !there)
-      return there;
+    TRY(check_root());
     std::error_code code;
     std::filesystem::recursive_directory_iterator i{root_ + folder, code};
     if (code == std::errc::no_such_file_or_directory)
@@ -78,8 +77,7 @@ public:
 
   result<void> remove(const std::string& name) override {
     const store_watch::operation running{*watch_};
-    if (auto there = check_root(); !there)
-      return there;
+    TRY(check_root());
     const auto path = root_ + name;
     if (::unlink(path.c_str()) != 0 && errno != ENOENT)
       return storage::system_error(errno, "remove " + path);

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/upload/ancestor_removal.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/offsite/format/user_files.hpp"
 #include "storage/log.hpp"
 
@@ -9,23 +10,16 @@ namespace {
 
 result<bool> has_all_files(archive& in, const stored_base& base) {
   const auto text = in.get(base.object->name);
-  const auto manifest = text ? parse_manifest(text->content) : text.error();
-  if (!manifest)
-    return manifest.error();
-  if (manifest->files.missing.lost != 0)
+  TRY(manifest, text ? parse_manifest(text->content) : text.error());
+  if (manifest.files.missing.lost != 0)
     return false;
   const user_files files{in, base.object->run.data_uuid};
-  const auto known = files.list();
-  if (!known)
-    return known.error();
+  TRY(known, files.list());
   auto res = true;
-  const auto done
-    = each_file_of_base(in, base.pieces, [&](const listed_file& x) {
-        res = res && known->contains(files.id_of(x.key));
-        return result<void>{};
-      });
-  if (!done)
-    return done.error();
+  TRY(each_file_of_base(in, base.pieces, [&](const listed_file& x) {
+    res = res && known.contains(files.id_of(x.key));
+    return result<void>{};
+  }));
   return res;
 }
 
@@ -35,10 +29,8 @@ result<deletion> replaced_ancestor(archive& in, deletion plan,
                                    const offsite_span& own) {
   if (plan.is_empty() || !is_proved(own.bases.back()))
     return deletion{};
-  const auto is_complete = has_all_files(in, own.bases.back());
+  TRY(is_complete, has_all_files(in, own.bases.back()));
   if (!is_complete)
-    return is_complete.error();
-  if (!*is_complete)
     return deletion{};
   storage::log().info("[offsite-history-removed] the node removes the off-site "
                       "histories of the store {}, from which it was restored",

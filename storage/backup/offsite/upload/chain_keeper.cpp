@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/upload/chain_keeper.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/offsite/format/log_parts.hpp"
 #include "storage/backup/offsite/format/span_facts.hpp"
 #include "storage/backup/offsite/upload/ancestor_removal.hpp"
@@ -79,10 +80,8 @@ result<void> chain_keeper::step() {
 
 /// The tip is from before the listing, so the listing must reach it.
 result<void> chain_keeper::survey(const maintenance_facts& x) {
-  auto listed = archive_.history();
-  if (!listed)
-    return listed.error();
-  objects_ = *std::move(listed);
+  TRY(listed, archive_.history());
+  objects_ = std::move(listed);
   hide_damaged();
   spans_ = spans_in(objects_);
   span_ = nullptr;
@@ -150,19 +149,16 @@ result<void> chain_keeper::upload_base(const maintenance_facts& x) {
 }
 
 result<void> chain_keeper::begin_upload(const maintenance_facts& x) {
-  const auto manifest = read_manifest(x.newest->path);
-  if (!manifest)
-    return manifest.error();
-  upload_.emplace(
-    x.newest->path, *manifest,
-    base_head{.base = random_id(),
-              .made_ms = manifest->made,
-              .node = own_.node,
-              .history = own_.history,
-              .chain = own_.chain,
-              .segment = x.newest->segment,
-              .place = *x.tip.place_before(x.newest->segment),
-              .is_partial = manifest->files.is_partial ? 1U : 0U});
+  TRY(manifest, read_manifest(x.newest->path));
+  upload_.emplace(x.newest->path, manifest,
+                  base_head{.base = random_id(),
+                            .made_ms = manifest.made,
+                            .node = own_.node,
+                            .history = own_.history,
+                            .chain = own_.chain,
+                            .segment = x.newest->segment,
+                            .place = *x.tip.place_before(x.newest->segment),
+                            .is_partial = manifest.files.is_partial ? 1U : 0U});
   return {};
 }
 
@@ -200,21 +196,17 @@ result<void> chain_keeper::check_base(const maintenance_facts& x) {
 result<void> chain_keeper::upload_files_of(const stored_base& base,
                                            const maintenance_facts& x) {
   const user_files files{archive_, own_.run.data_uuid};
-  auto known = files.list();
-  if (!known)
-    return known.error();
+  TRY(known, files.list());
   for (const auto& key : x.files_waiting)
-    known->insert(files.id_of(key));
+    known.insert(files.id_of(key));
   std::size_t missing = 0;
   auto done = each_file_of_base(
     archive_, base.pieces, [&](const listed_file& y) -> result<void> {
-      if (known->contains(files.id_of(y.key)))
+      if (known.contains(files.id_of(y.key)))
         return {};
-      const auto found = files.upload(y.key, &y.sum, x.file_folders);
-      if (!found)
-        return found.error();
-      missing += *found ? 0 : 1;
-      return *found ? step() : result<void>{};
+      TRY(found, files.upload(y.key, &y.sum, x.file_folders));
+      missing += found ? 0 : 1;
+      return found ? step() : result<void>{};
     });
   if (done)
     report_missing_files(missing);
@@ -240,17 +232,15 @@ result<void> chain_keeper::delete_expired(const maintenance_facts& x) {
   });
   if (plan.is_empty() && x.files_waiting.empty()) {
     const auto now = time_for(ancestor_silence_ms);
-    auto earlier = replaced_ancestor(
-      archive_, silent_ancestor(objects_, spans_, x.restored, now), *span_);
-    if (!earlier)
-      return earlier.error();
-    plan = *std::move(earlier);
+    TRY(earlier, replaced_ancestor(
+                   archive_, silent_ancestor(objects_, spans_, x.restored, now),
+                   *span_));
+    plan = std::move(earlier);
   }
   if (plan.is_empty())
     return {};
   known_bases_.clear();
-  if (auto done = carry_out(archive_, plan); !done)
-    return done;
+  TRY(carry_out(archive_, plan));
   // A proxy can answer each deletion with a success.
   const auto& first = (plan.heads.empty() ? plan.others : plan.heads)[0]->name;
   if (std::exchange(deleted_, first) == first)
@@ -265,11 +255,9 @@ result<void> chain_keeper::join_parts(const maintenance_facts& x) {
   if (!may_delete(x))
     return {};
   for (const auto& parts : parts_to_join(*span_)) {
-    if (auto done = join(parts); !done)
-      return done;
+    TRY(join(parts));
     has_changed_ = true;
-    if (auto done = step(); !done)
-      return done;
+    TRY(step());
   }
   return {};
 }

@@ -1,5 +1,6 @@
 // How the `chain_keeper` finds objects that are lost or damaged.
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/offsite/upload/chain_keeper.hpp"
 #include "storage/log.hpp"
 
@@ -78,8 +79,7 @@ result<void> chain_keeper::read_back(const maintenance_facts& x) {
     return {};
   if (may_delete(x))
     for (const auto& name : state_.damaged)
-      if (auto done = archive_.remove(name); !done)
-        return done;
+      TRY(archive_.remove(name));
   // A node that restarts again and again must not read each time.
   may_read_ = may_read_ || has_passed(file_audit_interval_ms, begun_ms_);
   if (!may_read_)

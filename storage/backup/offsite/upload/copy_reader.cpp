@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/upload/copy_reader.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/backup/offsite/format/user_files.hpp"
 #include "storage/backup/offsite/plan/maintenance_plan.hpp"
@@ -61,8 +62,7 @@ result<std::string> copy_reader::run(archive& in, const offsite_span& span,
       reads_all_ = false;
       return std::string{};
     }
-    if (auto done = left_.empty() ? plan(in, span, settings) : step(); !done)
-      return done.error();
+    TRY(left_.empty() ? plan(in, span, settings) : step());
     if (auto damaged = read_next(in); !damaged || !damaged->empty())
       return damaged;
   }
@@ -97,14 +97,11 @@ result<void> copy_reader::plan(archive& in, const offsite_span& span,
     if (planned_ < by.days() && by.reads(name, *day_ + planned_))
       names.emplace_back(name);
   };
-  auto done = files.each_piece([&](const auto& x) { of_files.add(x.bytes); });
-  if (done)
-    done = files.each_piece([&](const user_files::piece& x) {
-      if (!x.is_draft)
-        offer(of_files, x.name);
-    });
-  if (!done)
-    return done;
+  TRY(files.each_piece([&](const auto& x) { of_files.add(x.bytes); }));
+  TRY(files.each_piece([&](const user_files::piece& x) {
+    if (!x.is_draft)
+      offer(of_files, x.name);
+  }));
   for (const auto* x : history)
     of_history.add(x->bytes);
   for (const auto* x : history)

@@ -1,5 +1,7 @@
 #include "storage/backup/offsite/upload/file_audit.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <set>
 #include <string_view>
@@ -50,11 +52,9 @@ result<void> file_audit::run(archive& in, const scope& x) {
 
 result<void> file_audit::list(const user_files& files, const scope& x) {
   piece_counts found;
-  if (auto done = files.each_piece([&found](const user_files::piece& y) {
-        found[y.id] += y.is_draft ? 0 : 1;
-      });
-      !done)
-    return done;
+  TRY(files.each_piece([&found](const user_files::piece& y) {
+    found[y.id] += y.is_draft ? 0 : 1;
+  }));
   stored_before_.merge(stored_);
   stored_ = std::move(found);
   waiting_.clear();

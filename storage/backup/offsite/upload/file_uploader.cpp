@@ -1,5 +1,7 @@
 #include "storage/backup/offsite/upload/file_uploader.hpp"
 
+#include "messages/basics/try.hpp"
+
 namespace jindou::storage::offsite {
 
 result<void> file_uploader::upload(const std::vector<arrived_file>& some,
@@ -7,24 +9,19 @@ result<void> file_uploader::upload(const std::vector<arrived_file>& some,
   done_ = 0;
   const user_files files{archive_, data_uuid_};
   if (!known_) {
-    auto listed = files.list();
-    if (!listed)
-      return listed.error();
-    known_ = *std::move(listed);
+    TRY(listed, files.list());
+    known_ = std::move(listed);
   }
   folders.emplace(folders.begin());
   for (const auto& x : some) {
     folders.front() = history_.files_folder(x.segment);
     const auto id = files.id_of(x.key);
-    const auto found
-      = known_->contains(id)
-          ? result<bool>{true}
-          : files.upload(x.key, x.sum ? &*x.sum : nullptr, folders);
-    if (!found)
-      return found.error();
-    if (*found)
+    TRY(found, known_->contains(id)
+                 ? result<bool>{true}
+                 : files.upload(x.key, x.sum ? &*x.sum : nullptr, folders));
+    if (found)
       known_->insert(id);
-    report_missing_files(*found ? 0 : 1);
+    report_missing_files(found ? 0 : 1);
     ++done_;
   }
   return {};

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/upload/log_uploader.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"
 
 #include <algorithm>
@@ -84,8 +85,7 @@ log_uploader::upload(archive& to, const run_id& run,
                      const log_progress& durable) {
   has_more_ = true;
   if (!part_)
-    if (auto done = find_part(to, durable); !done)
-      return done.error();
+    TRY(find_part(to, durable));
   std::vector<arrived_file> files;
   if (part_) {
     if (auto done = to.add(run, part_->name, hash_.hex(), part_->content);
@@ -118,10 +118,8 @@ log_progress log_uploader::end_of_history() const {
 result<void> log_uploader::open(std::uint64_t number) {
   const auto path = folder_.segment_path(number);
   auto bytes = plain_file::open(path, plain_file::mode::read);
-  auto batches = bytes ? local_log::segment_reader::open(path) : bytes.error();
-  if (!batches)
-    return batches.error();
-  const auto& header = batches->header();
+  TRY(batches, bytes ? local_log::segment_reader::open(path) : bytes.error());
+  const auto& header = batches.header();
   if (header.number != number || header.history != folder_.id()
       || (!last_indexes_.empty() && header.after != last_indexes_))
     return failure(fault::corrupt,
@@ -130,7 +128,7 @@ result<void> log_uploader::open(std::uint64_t number) {
            .segment = number,
            .after = tip_.end,
            .until_ms = next_.until_ms == 0 ? header.begun_ms : next_.until_ms};
-  open_.emplace(open_segment{*std::move(batches), *std::move(bytes)});
+  open_.emplace(open_segment{std::move(batches), *std::move(bytes)});
   return {};
 }
 
@@ -145,8 +143,7 @@ result<void> log_uploader::find_part(const archive& in,
     if (!is_complete)
       break;
     open_.reset();
-    if (auto done = open(next_.segment + 1); !done)
-      return done;
+    TRY(open(next_.segment + 1));
   }
   // An open file would keep its text on the disk.
   if (open_ && !size_of_file(folder_.segment_path(next_.segment)))

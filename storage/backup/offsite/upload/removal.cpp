@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/upload/removal.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/offsite/format/user_files.hpp"
 
 #include <set>
@@ -11,8 +12,7 @@ namespace {
 
 result<void> remove_each(archive& in, const object_refs& these) {
   for (const auto* x : these)
-    if (auto done = in.remove(x->name); !done)
-      return done;
+    TRY(in.remove(x->name));
   return {};
 }
 
@@ -33,32 +33,30 @@ result<object_list> left_after(archive& in, const deletion& plan) {
 /// listed before those objects.
 result<void> remove_unnamed_files(archive& in, const deletion& plan) {
   const user_files files{in, plan.data_uuid};
-  auto unnamed = files.list(false);
-  if (!unnamed || unnamed->empty())
-    return unnamed ? result<void>{} : unnamed.error();
-  const auto left = left_after(in, plan);
-  if (!left)
-    return left.error();
+  TRY(unnamed, files.list(false));
+  if (unnamed.empty())
+    return {};
+  TRY(left, left_after(in, plan));
   const auto keep = [&](const listed_file& x) {
-    unnamed->erase(files.id_of(x.key));
+    unnamed.erase(files.id_of(x.key));
     return result<void>{};
   };
   // A corrupt object restores no file, and must not keep erased ones.
   const auto has_failed = [](const result<void>& x) {
     return !x && x.error().what != fault::corrupt;
   };
-  for (const auto& x : bases_in(*left))
+  for (const auto& x : bases_in(left))
     if (auto done = each_file_of_base(in, x.pieces, keep); has_failed(done))
       return done;
-  for (const auto& x : *left) {
+  for (const auto& x : left) {
     const auto* part = x.as<log_part>();
-    if (unnamed->empty() || part == nullptr
+    if (unnamed.empty() || part == nullptr
         || (part->flags & log_part::names_files) == 0)
       continue;
     if (auto done = each_file_of_part(in, x, keep); has_failed(done))
       return done;
   }
-  return files.remove(*unnamed);
+  return files.remove(unnamed);
 }
 
 } // namespace

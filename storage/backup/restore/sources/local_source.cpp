@@ -1,6 +1,7 @@
 #include "storage/backup/restore/sources/local_source.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "storage/backup/base/folders/file_list.hpp"
 #include "storage/backup/log/segment_reader.hpp"
 #include "storage/backup/log/stored_entries.hpp"
@@ -48,20 +49,15 @@ bool is_finished_good_backup(const std::string& dir) {
 }
 
 result<local_source::base> read_local_base(const std::string& dir) {
-  const auto manifest = read_manifest(dir);
-  if (!manifest)
-    return manifest.error();
-  auto db = open_unchanged(dir);
-  if (!db)
-    return db.error();
+  TRY(manifest, read_manifest(dir));
+  TRY(db, open_unchanged(dir));
   start_report found;
-  if (auto done = read_identity(*db, found); !done)
-    return done.error();
-  local_source::base res{dir, *manifest, found.data_uuid, found.node_id, 0, {}};
-  if (const auto all = backup_log::read_checkpoints(*db))
+  TRY(read_identity(db, found));
+  local_source::base res{dir, manifest, found.data_uuid, found.node_id, 0, {}};
+  if (const auto all = backup_log::read_checkpoints(db))
     for (const auto& x : *all)
       res.position += x.state.index;
-  if (!manifest->log.history.empty())
+  if (!manifest.log.history.empty())
     res.log_dir = backup_log::log_folder(
       std::filesystem::path{dir}.parent_path(), found.node_id);
   return res;
@@ -112,10 +108,8 @@ result<std::vector<local_source::base>> local_source::find_bases() {
   if (code == std::errc::no_such_file_or_directory)
     return error{fault::not_found, 0, 0, path_ + " is not there"};
   if (!code && is_one_backup(path_)) {
-    auto one = read_local_base(whole);
-    if (!one)
-      return one.error();
-    return std::vector{*std::move(one)};
+    TRY(one, read_local_base(whole));
+    return std::vector{std::move(one)};
   }
   std::vector<base> res;
   for (fs::directory_iterator i{path_, code}; !code && i != end(i);
@@ -136,28 +130,24 @@ result<std::vector<local_source::base>> local_source::find_bases() {
 }
 
 result<std::vector<restorable_span>> local_source::spans() {
-  auto all = find_bases();
-  if (!all)
-    return all.error();
-  if (all->empty())
+  TRY(all, find_bases());
+  if (all.empty())
     return error{fault::corrupt, 0, 0,
                  path_
                    + " holds no whole backup: it has no backup.txt, "
                      "and no good scheduled backup"};
-  std::ranges::sort(*all, {}, [](const base& x) {
+  std::ranges::sort(all, {}, [](const base& x) {
     return std::tie(x.manifest.log.history, x.manifest.log.segment,
                     x.manifest.made);
   });
   std::map<std::string, segment_map> logs;
   std::map<std::string, const base*> by_dir;
   offsite::object_list objects;
-  for (auto& x : *all) {
+  for (auto& x : all) {
     const auto [log, is_new] = logs.try_emplace(x.manifest.log.history);
     if (is_new && !x.log_dir.empty()) {
-      auto read = read_log(x);
-      if (!read)
-        return read.error();
-      log->second = *std::move(read);
+      TRY(read, read_log(x));
+      log->second = std::move(read);
       add_parts(x, log->second, objects);
     }
     objects.push_back(object_of(x, log->second));
@@ -223,17 +213,15 @@ result<local_source::segment>
 local_source::read_segment(const backup_log::history_folder& in,
                            std::uint64_t number) {
   const auto path = in.segment_path(number);
-  auto frames = backup_log::segment_reader::open(path);
-  if (!frames)
-    return frames.error();
-  segment res{frames->header(), frames->last(), frames->whole_bytes(), 0,
-              frames->header().tally};
+  TRY(frames, backup_log::segment_reader::open(path));
+  segment res{frames.header(), frames.last(), frames.whole_bytes(), 0,
+              frames.header().tally};
   if (res.header.history != in.id() || res.header.number != number)
     return error{fault::corrupt, 0, 0, path + " belongs to another place"};
-  auto next = frames->next();
-  for (; next && *next; next = frames->next()) {
-    res.last = frames->last();
-    res.bytes = frames->whole_bytes();
+  auto next = frames.next();
+  for (; next && *next; next = frames.next()) {
+    res.last = frames.last();
+    res.bytes = frames.whole_bytes();
     res.until_ms = (*next)->time_ms;
     res.tally = (*next)->tally;
     res.ends_at_gap = (*next)->end == backup_log::batch_end::gap;

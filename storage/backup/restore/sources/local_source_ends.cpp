@@ -1,5 +1,6 @@
 // What a `local_source` can say without reading its whole log.
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/log/history/history_tip.hpp"
 #include "storage/backup/restore/sources/local_source.hpp"
 
@@ -34,12 +35,10 @@ histories_below(const std::string& backup_dir) {
 } // namespace
 
 result<std::vector<restorable_span>> local_source::ends() {
-  auto all = find_bases();
-  if (!all)
-    return all.error();
-  std::ranges::sort(*all, {}, [](const base& x) { return x.manifest.made; });
+  TRY(all, find_bases());
+  std::ranges::sort(all, {}, [](const base& x) { return x.manifest.made; });
   std::vector<restorable_span> res;
-  for (const auto& x : *all) {
+  for (const auto& x : all) {
     const auto& id = x.manifest.log.history;
     auto span = std::ranges::find(res, id, &restorable_span::id);
     if (id.empty() || span == res.end()) {
@@ -62,13 +61,11 @@ result<std::vector<restorable_span>> local_source::ends() {
 }
 
 result<std::vector<restorable_span>> local_source::remains() {
-  const auto bases = find_bases();
-  if (!bases)
-    return bases.error();
+  TRY(bases, find_bases());
   std::vector<restorable_span> res;
   for (const auto& x : histories_below(path_)) {
     const auto has_base = std::ranges::any_of(
-      *bases, [&x](const base& y) { return y.manifest.log.history == x.id(); });
+      bases, [&x](const base& y) { return y.manifest.log.history == x.id(); });
     if (const auto tip = has_base ? std::nullopt : read_history_tip(x)) {
       res.push_back({.history = x.id(),
                      .data_uuid = tip->header.data_uuid,

@@ -1,5 +1,6 @@
 #include "storage/backup/restore/sources/span_choice.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/system/time.hpp"
 #include "messages/text/visible_text.hpp"
 #include "storage/backup/restore/descent.hpp"
@@ -136,15 +137,13 @@ std::string span_choice::advice_after(const chosen_moment& rejected,
 
 jindou::result<std::vector<chosen_moment>, std::string>
 span_choice::candidates(const wanted_moment& x) const {
-  auto all = unsuperseded_moments(x);
-  if (!all)
-    return all;
-  auto res = *all;
+  TRY(all, unsuperseded_moments(x));
+  auto res = all;
   std::erase_if(res, [&x](const chosen_moment& one) {
     return !objection_to(one, x).empty();
   });
   if (res.empty()) {
-    const auto& best = *std::ranges::max_element(*all, is_worse_member);
+    const auto& best = *std::ranges::max_element(all, is_worse_member);
     return objection_to(best, x) + advice_after(best, x);
   }
   return res;
@@ -152,13 +151,11 @@ span_choice::candidates(const wanted_moment& x) const {
 
 jindou::result<chosen_moment, std::string>
 span_choice::choose(const wanted_moment& x) const {
-  const auto usable = candidates(x);
-  if (!usable)
-    return usable.error();
+  TRY(usable, candidates(x));
   // A rehearsal must not win because the real service has a gap at that time.
   if (const auto all = *unsuperseded_moments(x); !are_of_one_service(all))
     return ambiguity_text(all);
-  return *std::ranges::max_element(*usable, is_worse_member);
+  return *std::ranges::max_element(usable, is_worse_member);
 }
 
 std::string span_choice::table() const {

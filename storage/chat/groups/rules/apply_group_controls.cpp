@@ -1,4 +1,5 @@
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "messages/policy/audience.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -81,28 +82,24 @@ result<void> social_rules::note_removed(const channel_key& from,
   }
   if (std::cmp_equal(std::ranges::count(uids, by), uids.size()))
     return {};
-  auto all = rows.list(rows_with<removed_member_row>(from));
-  if (!all)
-    return all.error();
-  if (all->size() <= removed_member_row::kept_max)
+  TRY(all, rows.list(rows_with<removed_member_row>(from)));
+  if (all.size() <= removed_member_row::kept_max)
     return {};
-  std::ranges::stable_sort(*all, {}, &removed_member_row::time);
+  std::ranges::stable_sort(all, {}, &removed_member_row::time);
   for (const auto& old :
-       std::span{*all}.first(all->size() - removed_member_row::kept_max))
+       std::span{all}.first(all.size() - removed_member_row::kept_max))
     rows.drop<removed_member_row>(from, old.uid);
   return {};
 }
 
 result<void> social_rules::on(const command::removal_keep& x) {
-  const auto found = state_.rows().find<removed_member_row>(x.channel, x.uid);
-  if (!found || !*found)
-    return found ? result<void>{} : found.error();
-  const auto facts = member_facts_of(state_, x.channel, x.uid);
-  if (!facts)
-    return facts.error();
+  TRY(found, state_.rows().find<removed_member_row>(x.channel, x.uid));
+  if (!found)
+    return {};
+  TRY(facts, member_facts_of(state_, x.channel, x.uid));
   state_.rows().drop<removed_member_row>(x.channel, x.uid);
   res_.changed = 1;
-  if (facts->subscribed || (*found)->time >= x.before)
+  if (facts.subscribed || found->time >= x.before)
     return {};
   // The erasure succeeds even if the group has too many of these rows.
   command::applied ignored;
@@ -113,34 +110,30 @@ result<void> social_rules::on(const command::removal_keep& x) {
 // -- who may write ------------------------------------------------------------
 
 result<void> social_rules::on(const command::group_silence& x) {
-  const auto by = member_facts_of(state_, x.channel, x.by);
-  if (!by)
-    return by.error();
-  const auto target = member_facts_of(state_, x.channel, x.uid);
-  if (!target)
-    return target.error();
-  const auto e = x.by.empty() ? may_back_end_manage(*by)
-                              : may_silence(*by, *target, x.silenced);
+  TRY(by, member_facts_of(state_, x.channel, x.by));
+  TRY(target, member_facts_of(state_, x.channel, x.uid));
+  const auto e = x.by.empty() ? may_back_end_manage(by)
+                              : may_silence(by, target, x.silenced);
   if (e != errc::none)
     return refuse(e);
   // The back end makes the entry of an administrator its own.
-  if (x.by.empty() && x.silenced && target->denied
-      && (by->takes_roles || marks_back_end_silences(state_, *by))
-      && !target->denied_by_back_end) {
-    if (by->takes_roles)
+  if (x.by.empty() && x.silenced && target.denied
+      && (by.takes_roles || marks_back_end_silences(state_, by))
+      && !target.denied_by_back_end) {
+    if (by.takes_roles)
       state_.rows().drop<keyed::silence_by_user_row>(x.channel, x.uid);
     else
       state_.rows().put(keyed::back_end_silence_row{x.channel, x.uid});
     return marks_.members(x.channel);
   }
-  if (target->denied == x.silenced)
+  if (target.denied == x.silenced)
     return {};
-  if (x.silenced && !target->subscribed
-      && !is_public_group(x.channel, target->flags))
+  if (x.silenced && !target.subscribed
+      && !is_public_group(x.channel, target.flags))
     return refuse(errc::not_found);
-  if (x.silenced && by->denied_count >= command::group_silence::silenced_max)
+  if (x.silenced && by.denied_count >= command::group_silence::silenced_max)
     return refuse(errc::too_large);
-  return store_silence(x, *by);
+  return store_silence(x, by);
 }
 
 result<void> social_rules::store_silence(const command::group_silence& x,
@@ -174,15 +167,13 @@ void social_rules::begin_roles(const channel_key& key,
 }
 
 result<void> social_rules::on(const command::group_settings& x) {
-  const auto by = member_facts_of(state_, x.channel, x.by);
-  if (!by)
-    return by.error();
+  TRY(by, member_facts_of(state_, x.channel, x.by));
   const auto rule = x.open ? may_change_members : may_manage;
-  const auto e = x.by.empty() ? may_back_end_manage(*by) : rule(*by);
-  if (e != errc::none || x.applied_to(by->flags) == by->flags)
+  const auto e = x.by.empty() ? may_back_end_manage(by) : rule(by);
+  if (e != errc::none || x.applied_to(by.flags) == by.flags)
     return refuse(e);
-  begin_roles(x.channel, *by);
-  return store_flags(x.channel, x.applied_to(by->flags), x.by);
+  begin_roles(x.channel, by);
+  return store_flags(x.channel, x.applied_to(by.flags), x.by);
 }
 
 /// These give the group no roles, so that lifting them leaves no trace.
@@ -190,14 +181,12 @@ template <class Command>
   requires std::same_as<Command, command::group_freeze>
            || std::same_as<Command, command::finality_put>
 result<void> social_rules::on(const Command& x) {
-  const auto group = member_facts_of(state_, x.channel, {});
-  if (!group)
-    return group.error();
-  if (!group->user_group && !group->takes_roles)
+  TRY(group, member_facts_of(state_, x.channel, {}));
+  if (!group.user_group && !group.takes_roles)
     return refuse(errc::unsupported);
-  return x.applied_to(group->flags) == group->flags
+  return x.applied_to(group.flags) == group.flags
            ? result<void>{}
-           : store_flags(x.channel, x.applied_to(group->flags), {});
+           : store_flags(x.channel, x.applied_to(group.flags), {});
 }
 
 template result<void> social_rules::on(const command::group_freeze&);
@@ -206,24 +195,19 @@ template result<void> social_rules::on(const command::finality_put&);
 result<void> social_rules::on(const command::flags_put& x) {
   namespace bits = command::channel_flags;
   using keyed::slow_mode_row;
-  const auto by = member_facts_of(state_, x.channel, x.by);
-  if (!by)
-    return by.error();
-  if (const auto e = objection_to(x, *by); e != errc::none)
-    return refuse(e);
+  TRY(by, member_facts_of(state_, x.channel, x.by));
+  REFUSE_IF(objection_to(x, by));
   auto made = lists_.on(command::channel_put{x.channel, bits::exists, true});
   if (!made || res_.error != errc::none)
     return made;
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  const auto before = (*found)->row.flags;
-  const auto seconds = x.slow_seconds.value_or(by->slow_seconds);
-  if (seconds == by->slow_seconds && x.applied_to(before) == before)
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  const auto before = found->row.flags;
+  const auto seconds = x.slow_seconds.value_or(by.slow_seconds);
+  if (seconds == by.slow_seconds && x.applied_to(before) == before)
     return {};
   if (seconds != 0)
     state_.rows().put(slow_mode_row{x.channel, seconds});
-  else if (by->slow_seconds != 0)
+  else if (by.slow_seconds != 0)
     state_.rows().drop<slow_mode_row>(x.channel);
   return store_flags(x.channel, x.applied_to(before), x.by);
 }
@@ -232,15 +216,13 @@ result<void> social_rules::on(const command::flags_put& x) {
 result<void> social_rules::store_flags(const channel_key& of,
                                        std::uint32_t flags,
                                        const std::string& by) {
-  const auto found = state_.channels().find(of.type, of.id);
-  if (!found)
-    return found.error();
-  auto& row = (*found)->row;
+  TRY(found, state_.channels().find(of.type, of.id));
+  auto& row = found->row;
   row.flags = flags;
   row.updated = head_.time;
   res_.chan_no = row.chan_no;
   res_.changed = 1;
-  state_.channels().touch(**found);
+  state_.channels().touch(*found);
   lists_.channel_changed(of);
   if (auto done = marks_.profile(of); !done || of.type != channel_type::group)
     return done;
@@ -249,29 +231,23 @@ result<void> social_rules::store_flags(const channel_key& of,
 }
 
 result<void> social_rules::on(const command::group_rules_put& x) {
-  const auto group = member_facts_of(state_, x.channel, {});
-  if (!group)
-    return group.error();
-  const auto before = group->rules.value_or(keyed::chosen_rules{});
+  TRY(group, member_facts_of(state_, x.channel, {}));
+  const auto before = group.rules.value_or(keyed::chosen_rules{});
   const auto rules = before.followed_by(x.rules);
-  if (const auto e = may_back_end_manage(*group);
+  if (const auto e = may_back_end_manage(group);
       e != errc::none || rules == before)
     return refuse(e);
   state_.rows().put(keyed::group_rules_row{x.channel, rules});
   res_.changed = 1;
-  if (auto done = marks_.profile(x.channel); !done)
-    return done;
+  TRY(marks_.profile(x.channel));
   return add_event({.channel = x.channel, .kind = "settings_changed"}, {});
 }
 
 result<void> social_rules::on(const command::group_disband& x) {
-  const auto by = member_facts_of(state_, x.channel, x.by);
-  if (!by)
-    return by.error();
-  if (const auto e = may_disband(*by); e != errc::none || by->is_disbanded())
+  TRY(by, member_facts_of(state_, x.channel, x.by));
+  if (const auto e = may_disband(by); e != errc::none || by.is_disbanded())
     return refuse(e);
-  if (auto done = lists_.on(command::channel_disband{x.channel}); !done)
-    return done;
+  TRY(lists_.on(command::channel_disband{x.channel}));
   return add_event(
     {.channel = x.channel, .kind = "disbanded", .operator_uid = x.by}, {});
 }
@@ -284,23 +260,17 @@ result<std::string> social_rules::take_successor(const channel_key& of,
                                                  chan_t chan_no) {
   auto& rows = state_.rows();
   using maybe_row = std::optional<keyed::successor_row>;
-  const auto found = has_group_controls() ? rows.find<keyed::successor_row>(of)
-                                          : result<maybe_row>{maybe_row{}};
-  if (!found)
-    return found.error();
-  if (const auto& chosen = *found) {
+  TRY(found, has_group_controls() ? rows.find<keyed::successor_row>(of)
+                                  : result<maybe_row>{maybe_row{}});
+  if (const auto& chosen = found) {
     rows.drop<keyed::successor_row>(of);
-    const auto stays
-      = rows.has<member_row>(chan_no, command::list::subscriber, chosen->uid);
-    if (!stays)
-      return stays.error();
-    if (*stays)
+    TRY(stays,
+        rows.has<member_row>(chan_no, command::list::subscriber, chosen->uid));
+    if (stays)
       return chosen->uid;
   }
-  const auto all = successors_of(state_, of, chan_no, 1);
-  if (!all)
-    return all.error();
-  return all->empty() ? std::string{} : all->front().uid;
+  TRY(all, successors_of(state_, of, chan_no, 1));
+  return all.empty() ? std::string{} : all.front().uid;
 }
 
 } // namespace jindou::storage

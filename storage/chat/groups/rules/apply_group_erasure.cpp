@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/feature_tables.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "storage/chat/files/file_holds.hpp"
@@ -17,21 +18,17 @@ result<keyed::erased_group_row> last_erasure_of(state& in,
                                                 const channel_row& x) {
   if ((x.flags & command::channel_flags::was_erased) == 0)
     return keyed::erased_group_row{};
-  auto row = in.rows().find<keyed::erased_group_row>(x.key);
-  if (!row)
-    return row.error();
-  return std::move(*row).value_or(keyed::erased_group_row{});
+  TRY(row, in.rows().find<keyed::erased_group_row>(x.key));
+  return std::move(row).value_or(keyed::erased_group_row{});
 }
 
 result<bool> is_being_erased(state& in, const channel_key& x) {
   if (x.type != channel_type::group
       || in.mark().feature_level < seventh_feature_level)
     return false;
-  const auto found = in.channels().find(x.type, x.id);
-  if (!found)
-    return found.error();
-  return *found != nullptr
-         && command::channel_flags::is_erasing((*found)->row.flags);
+  TRY(found, in.channels().find(x.type, x.id));
+  return found != nullptr
+         && command::channel_flags::is_erasing(found->row.flags);
 }
 
 result<void> group_erasure_rules::on(const command::group_erase& x) {
@@ -39,31 +36,25 @@ result<void> group_erasure_rules::on(const command::group_erase& x) {
   if (key.type != channel_type::group || key.id.empty())
     return refuse(errc::invalid_argument);
   const command::messages_hide purge{key, 0, {}};
-  if (auto done = retention_rules{state_, head_, res_}.on(purge); !done)
-    return done;
+  TRY((retention_rules{state_, head_, res_}.on(purge)));
   // Only the result of a plain purge has these. They would enter the digest.
   res_.chan_no = res_.seq = 0;
-  if (auto done = drop_owned_rows(key); !done)
-    return done;
+  TRY(drop_owned_rows(key));
   const auto has_job = !is_command_channel(key.id);
-  const auto found = has_job ? lists_.find_or_make(key)
-                             : state_.channels().find(key.type, key.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, has_job ? lists_.find_or_make(key)
+                     : state_.channels().find(key.type, key.id));
+  if (found == nullptr)
     return has_job ? refuse(errc::unavailable) : result<void>{};
-  res_.chan_no = (*found)->row.chan_no;
-  res_.duplicate = command::channel_flags::is_erasing((*found)->row.flags);
-  return res_.duplicate ? result<void>{} : begin_generation(**found);
+  res_.chan_no = found->row.chan_no;
+  res_.duplicate = command::channel_flags::is_erasing(found->row.flags);
+  return res_.duplicate ? result<void>{} : begin_generation(*found);
 }
 
 result<void> group_erasure_rules::begin_generation(channel& of) {
   namespace flags = command::channel_flags;
   auto& row = of.row;
-  const auto before = last_erasure_of(state_, row);
-  if (!before)
-    return before.error();
-  const auto generation = before->generation + 1;
+  TRY(before, last_erasure_of(state_, row));
+  const auto generation = before.generation + 1;
   state_.rows().put(
     keyed::erased_group_row{row.key, generation, of.head.last_seq, head_.time});
   if (std::exchange(row.counts, {}) != row.counts)
@@ -84,18 +75,13 @@ result<void> group_erasure_rules::begin_generation(channel& of) {
 }
 
 result<void> group_erasure_rules::on(const command::group_erase_end& x) {
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr
-      || !command::channel_flags::is_erasing((*found)->row.flags))
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr || !command::channel_flags::is_erasing(found->row.flags))
     return refuse(errc::not_found);
-  const auto last = last_erasure_of(state_, (*found)->row);
-  if (!last)
-    return last.error();
-  if (last->generation != x.generation)
+  TRY(last, last_erasure_of(state_, found->row));
+  if (last.generation != x.generation)
     return refuse(errc::not_found);
-  replace_flags(**found, command::channel_flags::was_erased);
+  replace_flags(*found, command::channel_flags::was_erased);
   // In two entries, a crash could leave a job that erases the next group.
   const erasure_job job{.name = group_erasure_name(x.channel.id, x.generation),
                         .key = {}};
@@ -117,10 +103,8 @@ result<void> group_erasure_rules::drop_owned_rows(const channel_key& of) {
     row_range all{.of = table, .fixed = table->owner_columns()};
     keyed::append_key_part(all.start, of);
     // A deletion by a prefix empties the cache of the whole table.
-    const auto first = rows.values(all, 1);
-    if (!first)
-      return first.error();
-    if (!first->empty())
+    TRY(first, rows.values(all, 1));
+    if (!first.empty())
       rows.drop_values(*table, std::move(all.start));
   }
   rows.drop<control_row>(policy_name(of));

@@ -1,5 +1,6 @@
 #include "storage/chat/groups/rules/apply_group_put.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command_traits.hpp"
 #include "messages/chat/groups/tables/group_version_row.hpp"
 #include "messages/chat/groups/tables/join_row.hpp"
@@ -44,11 +45,9 @@ result<void> raise_version(state& in, const record::head& head,
   using keyed::group_version_row;
   if (in.mark().feature_level < ninth_feature_level)
     return {};
-  const auto old = stored_version_of(in, group);
-  if (!old)
-    return old.error();
+  TRY(old, stored_version_of(in, group));
   in.rows().put(
-    group_version_row{group, group_version_row::next(*old, head.time)});
+    group_version_row{group, group_version_row::next(old, head.time)});
   return {};
 }
 
@@ -56,8 +55,7 @@ result<void> raise_version(state& in, const record::head& head,
 
 result<void> group_put_rules::on(const command::group_put& x) {
   const auto steps = command::steps_of(x);
-  if (const auto e = check(x, steps); !e || *e != errc::none)
-    return e ? refuse(*e) : e.error();
+  REFUSE_IF(check(x, steps));
   deferred_alerts alerts{x.alerts_again};
   const auto done = apply_steps(steps, alerts);
   return done ? store_due_alerts(x, alerts) : done;
@@ -76,10 +74,8 @@ result<errc> group_put_rules::check(const command::group_put& x,
       || std::cmp_greater(std::ranges::count_if(steps, can_have_event),
                           command::group_put::steps_with_events_max))
     return errc::invalid_argument;
-  const auto version = stored_version_of(state_, x.channel);
-  if (!version)
-    return version.error();
-  if (x.read_version != *version
+  TRY(version, stored_version_of(state_, x.channel));
+  if (x.read_version != version
       && x.read_version != command::group_put::any_version)
     return errc::version_conflict;
   return std::ranges::any_of(steps, names_staff)
@@ -94,8 +90,7 @@ result<void> group_put_rules::apply_steps(std::span<const command::any> steps,
     applying step{state_, head_, lists_.pos_, lists_.changed_};
     step.earlier_events_ = lists_.earlier_events_;
     step.deferred_ = &alerts;
-    if (auto done = rule_dispatch::run(step, x); !done)
-      return done;
+    TRY(rule_dispatch::run(step, x));
     if (step.res_.error != errc::none)
       return res_.changed == 0 ? refuse(step.res_.error) : result<void>{};
     ++res_.changed;
@@ -121,19 +116,17 @@ result<message_seq> group_put_rules::first_position(const channel_key& group,
 /// It also sets the number of the channel, which some steps leave out.
 result<void> group_put_rules::store_due_alerts(const command::group_put& x,
                                                const deferred_alerts& alerts) {
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
-  res_.chan_no = (*found)->row.chan_no;
-  if ((*found)->head.last_seq == 0)
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr)
+    return {};
+  res_.chan_no = found->row.chan_no;
+  if (found->head.last_seq == 0)
     return {};
   for (const auto& [uid, cause] : alerts.causes) {
-    const auto start
-      = x.history_since_join ? first_position(x.channel, uid) : message_seq{0};
-    if (!start)
-      return start.error();
+    TRY(start,
+        x.history_since_join ? first_position(x.channel, uid) : message_seq{0});
     state_.rows().put(
-      keyed::due_alert_row{x.channel, uid, cause, *start, head_.index});
+      keyed::due_alert_row{x.channel, uid, cause, start, head_.index});
     lists_.pending_.alert_due(x.channel, uid);
   }
   return {};
@@ -141,15 +134,13 @@ result<void> group_put_rules::store_due_alerts(const command::group_put& x,
 
 result<void> group_put_rules::on(const command::announcements_put& x) {
   using keyed::due_alert_row;
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr)
     return {};
-  announcements news{state_, head_, **found};
+  announcements news{state_, head_, *found};
   for (const auto& [uid, position] : x.items) {
     const auto due = state_.rows().find<due_alert_row>(x.channel, uid);
-    const auto place = place_of_reader(state_, (*found)->row, uid);
+    const auto place = place_of_reader(state_, found->row, uid);
     if (!due)
       return due.error();
     if (!place)
@@ -161,8 +152,7 @@ result<void> group_put_rules::on(const command::announcements_put& x) {
     ++res_.changed;
     if (!place->subscribed && !place->observer)
       continue;
-    if (auto done = news.add(uid, row->cause); !done)
-      return done;
+    TRY(news.add(uid, row->cause));
     // A device takes a lower read position only with the whole conversation.
     marks_.observer(chat_change::kind::listing, x.channel, uid);
   }

@@ -1,5 +1,6 @@
 #include "storage/chat/groups/rules/apply_joins.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/sanction_tables.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "storage/chat/groups/sanction_reads.hpp"
@@ -24,17 +25,13 @@ void note_move(state& in, const channel_key& group, const std::string& uid,
 }
 
 result<void> join_rules::on(const command::group_join& x) {
-  const auto facts = member_facts_of(state_, x.channel, x.uid);
-  if (!facts)
-    return facts.error();
-  if (const auto e = may_join(*facts); e != errc::none || facts->subscribed)
+  TRY(facts, member_facts_of(state_, x.channel, x.uid));
+  if (const auto e = may_join(facts); e != errc::none || facts.subscribed)
     return refuse(e);
-  const auto removed = has_removal(state_, x.channel, x.uid);
-  if (!removed)
-    return removed.error();
-  if (*removed || x.uid.empty())
+  TRY(removed, has_removal(state_, x.channel, x.uid));
+  if (removed || x.uid.empty())
     return refuse(errc::denied);
-  if (facts->member_count >= members_max_of(*facts))
+  if (facts.member_count >= members_max_of(facts))
     return refuse(errc::too_large);
   return admit(x.channel, x.uid, x.uid);
 }
@@ -42,10 +39,8 @@ result<void> join_rules::on(const command::group_join& x) {
 /// Adds a user who has asked for it.
 result<void> join_rules::admit(const channel_key& to, const std::string& uid,
                                const std::string& by) {
-  if (auto done = lists_.on(
-        command::members_add{to, command::list::subscriber, false, {uid}});
-      !done)
-    return done;
+  TRY(lists_.on(
+    command::members_add{to, command::list::subscriber, false, {uid}}));
   note_move(state_, to, uid, true);
   return social_.add_event(
     {.channel = to, .kind = "members_added", .operator_uid = by}, {uid});
@@ -61,12 +56,10 @@ join_rules::barred_by(const command::members_remove& x,
     return group.is_open() ? x.uids : uid_list{};
   uid_list res;
   for (const auto& uid : x.uids) {
-    const auto is_free = state_.rows().has<keyed::own_move_row>(x.channel, uid);
-    if (!is_free)
-      return is_free.error();
-    if (*is_free && lists_.deferred_ != nullptr)
+    TRY(is_free, state_.rows().has<keyed::own_move_row>(x.channel, uid));
+    if (is_free && lists_.deferred_ != nullptr)
       continue;
-    if (*is_free)
+    if (is_free)
       note_move(state_, x.channel, uid, false);
     res.push_back(uid);
   }
@@ -81,15 +74,10 @@ result<void> join_rules::on(const command::members_remove& x) {
   if (!social_.has_group_controls() || x.list != command::list::subscriber
       || x.channel.type != channel_type::group)
     return lists_.on(x);
-  const auto facts = member_facts_of(state_, x.channel, {});
-  if (!facts)
-    return facts.error();
-  const auto gone = barred_by(x, *facts);
-  if (!gone)
-    return gone.error();
-  if (auto done = lists_.on(x); !done)
-    return done;
-  return social_.note_removed(x.channel, {}, *gone);
+  TRY(facts, member_facts_of(state_, x.channel, {}));
+  TRY(gone, barred_by(x, facts));
+  TRY(lists_.on(x));
+  return social_.note_removed(x.channel, {}, gone);
 }
 
 } // namespace jindou::storage

@@ -3,6 +3,7 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command_traits.hpp"
 #include "messages/chat/groups/social_rules.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -88,12 +89,12 @@ bool is_kept_for_notes(const state& in, std::uint8_t type, std::string_view id,
 result<errc> objection_to_notes(state& in, const channel_key& ticket) {
   namespace flags = command::channel_flags;
   const auto notes = notes_channel_of(ticket);
-  const auto found = in.channels().find(notes.type, notes.id);
-  if (!found || *found == nullptr)
-    return found ? result<errc>{errc::none} : found.error();
-  if (flags::is_erasing((*found)->row.flags))
+  TRY(found, in.channels().find(notes.type, notes.id));
+  if (found == nullptr)
+    return result<errc>{errc::none};
+  if (flags::is_erasing(found->row.flags))
     return errc::group_erasing;
-  return is_unused_channel(*found) || ((*found)->row.flags & flags::notes) != 0
+  return is_unused_channel(found) || (found->row.flags & flags::notes) != 0
            ? errc::none
            : errc::not_allowed;
 }
@@ -108,12 +109,10 @@ result<void> notes_rules::prepare(const command::any& x) {
   const auto* group = group_changed_by(x);
   if (group == nullptr || ticket_of_notes(*group).empty())
     return {};
-  const auto found = state_.channels().find(group->type, group->id);
-  if (!found)
-    return found.error();
+  TRY(found, state_.channels().find(group->type, group->id));
   const auto is_reserved
-    = is_unused_channel(*found)
-      || ((*found)->row.flags & command::channel_flags::notes) != 0;
+    = is_unused_channel(found)
+      || (found->row.flags & command::channel_flags::notes) != 0;
   return is_reserved ? refuse(errc::reserved_for_notes) : result<void>{};
 }
 
@@ -126,26 +125,23 @@ result<void> notes_rules::follow(const command::any& x) {
   if (res_.changed == 0
       && !(notes_obey_deny_list(state_) && names_deny_list(x)))
     return {};
-  const auto flags = flags_of(*ticket);
-  if (!flags || (*flags & command::channel_flags::has_notes) == 0)
-    return flags ? result<void>{} : flags.error();
+  TRY(flags, flags_of(*ticket));
+  if ((flags & command::channel_flags::has_notes) == 0)
+    return {};
   const auto notes = notes_channel_of(*ticket);
   const auto code = command::op_of(x);
   if (is_about_description(code))
     return copy_description(*ticket, notes);
   if (code == command::group_put::declared.code)
-    if (auto done = copy_description(*ticket, notes); !done)
-      return done;
+    TRY(copy_description(*ticket, notes));
   return follow_lists(*ticket, notes);
 }
 
 /// One entry erases both groups, so no crash can leave the notes to the next
 /// ticket with that id. Each group has its own job.
 result<void> notes_rules::prepare_erasure(const channel_key& erased) {
-  const auto flags = flags_of(erased);
-  if (!flags)
-    return flags.error();
-  if (const auto id = ticket_of_notes(erased, *flags); !id.empty()) {
+  TRY(flags, flags_of(erased));
+  if (const auto id = ticket_of_notes(erased, flags); !id.empty()) {
     const channel_key ticket{erased.type, std::string{id}};
     state_.rows().drop<staff_row>(ticket);
     auto done = follow_lists(ticket, erased);
@@ -153,7 +149,7 @@ result<void> notes_rules::prepare_erasure(const channel_key& erased) {
     return done ? set_flag(ticket, command::channel_flags::has_notes, false)
                 : done;
   }
-  if ((*flags & command::channel_flags::has_notes) == 0)
+  if ((flags & command::channel_flags::has_notes) == 0)
     return {};
   const command::group_erase notes{notes_channel_of(erased)};
   report({notes.channel});
@@ -168,17 +164,15 @@ result<void> notes_rules::on(const command::staff_put& x) {
   const auto& ticket = x.channel;
   if (ticket.id.size() > command::staff_put::ticket_bytes_max)
     return refuse(errc::invalid_argument);
-  const auto found = state_.channels().find(ticket.type, ticket.id);
-  if (!found)
-    return found.error();
+  TRY(found, state_.channels().find(ticket.type, ticket.id));
   auto uids = x.uids;
   std::erase(uids, "");
-  const auto flags = *found != nullptr ? (*found)->row.flags : 0;
-  res_.chan_no = *found != nullptr ? (*found)->row.chan_no : 0;
+  const auto flags = found != nullptr ? found->row.flags : 0;
+  res_.chan_no = found != nullptr ? found->row.chan_no : 0;
   if ((flags & command::channel_flags::has_notes) == 0) {
     if (uids.empty())
       return {};
-    if (*found == nullptr || ticket.type != channel_type::group
+    if (found == nullptr || ticket.type != channel_type::group
         || is_command_channel(ticket.id))
       return refuse(errc::not_found);
     if (auto done = create(ticket, notes_channel_of(ticket));
@@ -191,17 +185,17 @@ result<void> notes_rules::on(const command::staff_put& x) {
 result<void> notes_rules::create(const channel_key& ticket,
                                  const channel_key& notes) {
   namespace flags = command::channel_flags;
-  const auto found = lists_.find_or_make(notes);
-  if (!found || *found == nullptr)
-    return found ? refuse(errc::unavailable) : found.error();
-  auto& row = (*found)->row;
+  TRY(found, lists_.find_or_make(notes));
+  if (found == nullptr)
+    return refuse(errc::unavailable);
+  auto& row = found->row;
   if (flags::is_erasing(row.flags))
     return refuse(errc::group_erasing);
-  if (!is_unused_channel(*found))
+  if (!is_unused_channel(found))
     return refuse(errc::not_allowed);
   row.flags |= flags::exists | flags::notes;
   row.created = row.updated = head_.time;
-  state_.channels().touch(**found);
+  state_.channels().touch(*found);
   report({notes});
   const auto done = set_flag(ticket, flags::has_notes, true);
   return done ? copy_description(ticket, notes) : done;
@@ -210,18 +204,16 @@ result<void> notes_rules::create(const channel_key& ticket,
 result<void> notes_rules::replace_staff(const channel_key& ticket,
                                         uid_list uids) {
   auto& rows = state_.rows();
-  const auto old = rows.list(rows_with<staff_row>(ticket));
-  if (!old)
-    return old.error();
+  TRY(old, rows.list(rows_with<staff_row>(ticket)));
   std::ranges::sort(uids);
   uids.erase(std::ranges::unique(uids).begin(), uids.end());
-  for (const auto& x : *old)
+  for (const auto& x : old)
     if (!std::ranges::binary_search(uids, x.uid)) {
       rows.drop<staff_row>(ticket, x.uid);
       ++res_.changed;
     }
   for (const auto& uid : uids)
-    if (!std::ranges::binary_search(*old, uid, {}, &staff_row::uid)) {
+    if (!std::ranges::binary_search(old, uid, {}, &staff_row::uid)) {
       rows.put(staff_row{ticket, uid});
       ++res_.changed;
     }
@@ -234,10 +226,8 @@ namespace {
 
 result<bool> has_ticket(state& in, const channel_row& ticket,
                         const std::string& uid) {
-  const auto place = place_of_reader(in, ticket, uid);
-  if (!place)
-    return place.error();
-  const auto reads = place->subscribed || place->observer;
+  TRY(place, place_of_reader(in, ticket, uid));
+  const auto reads = place.subscribed || place.observer;
   if (!reads || !notes_obey_deny_list(in))
     return reads;
   const auto shut_out = is_shut_out(in, ticket, uid);
@@ -249,18 +239,14 @@ result<bool> has_ticket(state& in, const channel_row& ticket,
 /// Returns the staff who have the ticket, sorted.
 result<notes_rules::uid_list>
 notes_rules::reading_staff(const channel_key& ticket) {
-  auto staff = state_.rows().list(rows_with<staff_row>(ticket));
-  if (!staff)
-    return staff.error();
-  const auto found = state_.channels().find(ticket.type, ticket.id);
-  if (!found || *found == nullptr)
-    return found ? result<uid_list>{uid_list{}} : found.error();
+  TRY(staff, state_.rows().list(rows_with<staff_row>(ticket)));
+  TRY(found, state_.channels().find(ticket.type, ticket.id));
+  if (found == nullptr)
+    return result<uid_list>{uid_list{}};
   uid_list res;
-  for (auto& x : *staff) {
-    const auto has_it = has_ticket(state_, (*found)->row, x.uid);
-    if (!has_it)
-      return has_it.error();
-    if (*has_it)
+  for (auto& x : staff) {
+    TRY(has_it, has_ticket(state_, found->row, x.uid));
+    if (has_it)
       res.push_back(std::move(x.uid));
   }
   return res;
@@ -269,27 +255,23 @@ notes_rules::reading_staff(const channel_key& ticket) {
 /// It compares whole lists, so it needs no knowledge of the command.
 result<void> notes_rules::follow_lists(const channel_key& ticket,
                                        const channel_key& notes) {
-  const auto wanted = reading_staff(ticket);
-  if (!wanted)
-    return wanted.error();
-  const auto found = state_.channels().find(notes.type, notes.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
-  auto& to = **found;
-  const auto old
-    = uids_on_list(state_.rows(), to.row.chan_no, command::list::subscriber);
-  if (!old || *old == *wanted)
-    return old ? result<void>{} : old.error();
+  TRY(wanted, reading_staff(ticket));
+  TRY(found, state_.channels().find(notes.type, notes.id));
+  if (found == nullptr)
+    return {};
+  auto& to = *found;
+  TRY(old,
+      uids_on_list(state_.rows(), to.row.chan_no, command::list::subscriber));
+  if (old == wanted)
+    return {};
   subscriber_change x{.channel = notes, .last_seq = to.head.last_seq};
-  std::ranges::set_difference(*wanted, *old, std::back_inserter(x.joining));
-  std::ranges::set_difference(*old, *wanted, std::back_inserter(x.leaving));
+  std::ranges::set_difference(wanted, old, std::back_inserter(x.joining));
+  std::ranges::set_difference(old, wanted, std::back_inserter(x.leaving));
   for (const auto* some : {&x.joining, &x.leaving})
     for (const auto& uid : *some)
-      if (auto done = move_subscriber(to, ticket, uid, some == &x.joining);
-          !done)
-        return done;
+      TRY(move_subscriber(to, ticket, uid, some == &x.joining));
   to.row.counts[static_cast<std::size_t>(command::list::subscriber)]
-    = wanted->size();
+    = wanted.size();
   ++to.row.list_version;
   to.row.updated = head_.time;
   state_.channels().touch(to);
@@ -310,10 +292,7 @@ result<void> notes_rules::move_subscriber(channel& notes,
     return member ? is_staff.error() : member.error();
   membership_periods periods{state_, notes, list, head_.time};
   const auto& old = *member;
-  if (auto done
-      = old ? periods.end(*old) : periods.begin({key, list, false, {}}, uid);
-      !done)
-    return done;
+  TRY(old ? periods.end(*old) : periods.begin({key, list, false, {}}, uid));
   if (joins) {
     rows.put(member_row{{uid, head_.time}, notes.row.chan_no, list});
   } else {
@@ -352,20 +331,18 @@ result<void> notes_rules::copy_description(const channel_key& ticket,
 }
 
 result<std::uint32_t> notes_rules::flags_of(const channel_key& x) {
-  const auto found = state_.channels().find(x.type, x.id);
-  if (!found)
-    return found.error();
-  return *found != nullptr ? (*found)->row.flags : 0;
+  TRY(found, state_.channels().find(x.type, x.id));
+  return found != nullptr ? found->row.flags : 0;
 }
 
 result<void> notes_rules::set_flag(const channel_key& of, std::uint32_t flag,
                                    bool on) {
-  const auto found = state_.channels().find(of.type, of.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
-  auto& flags = (*found)->row.flags;
+  TRY(found, state_.channels().find(of.type, of.id));
+  if (found == nullptr)
+    return {};
+  auto& flags = found->row.flags;
   flags = on ? flags | flag : flags & ~flag;
-  state_.channels().touch(**found);
+  state_.channels().touch(*found);
   return {};
 }
 

@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/join_row.hpp"
 #include "storage/chat/conversations/announcements.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
@@ -30,31 +31,25 @@ result<void> observer_rules::announce(announcements& by, const std::string& uid,
 }
 
 result<void> observer_rules::on(const command::observers_add& x) {
-  const auto found = find_group(x.channel);
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found, find_group(x.channel));
+  if (found == nullptr)
     return refuse(errc::not_found);
-  auto& group = **found;
-  const auto old = observers_of(state_, group.row);
-  if (!old)
-    return old.error();
+  auto& group = *found;
+  TRY(old, observers_of(state_, group.row));
   std::set<std::string> fresh{x.uids.begin(), x.uids.end()};
   fresh.erase("");
-  for (const auto& uid : *old)
+  for (const auto& uid : old)
     fresh.erase(uid);
-  if (old->size() + fresh.size() > keyed::observer_row::observers_max)
+  if (old.size() + fresh.size() > keyed::observer_row::observers_max)
     return refuse(errc::too_large);
   std::vector<std::string> former_members;
   for (const auto& uid : fresh) {
-    const auto was_member = add(group, uid);
-    if (!was_member)
-      return was_member.error();
-    if (*was_member)
+    TRY(was_member, add(group, uid));
+    if (was_member)
       former_members.push_back(uid);
     // A former member can still have the conversation, and would get no notice.
-    marks_.observer(*was_member ? chat_change::kind::settings
-                                : chat_change::kind::listing,
+    marks_.observer(was_member ? chat_change::kind::settings
+                               : chat_change::kind::listing,
                     x.channel, uid);
   }
   const auto closed
@@ -81,15 +76,11 @@ result<bool> observer_rules::add(channel& to, const std::string& uid) {
   } else {
     const command::members_add like_member{key, list, false, {}};
     membership_periods periods{state_, to, list, head_.time};
-    if (const auto done = periods.begin(like_member, uid); !done)
-      return done.error();
+    TRY(periods.begin(like_member, uid));
     lists_.pending_.added(like_member, uid);
     announcements news{state_, head_, to};
     if (alerts_observers(to.row))
-      if (const auto done
-          = announce(news, uid, keyed::announced_by::new_observer);
-          !done)
-        return done.error();
+      TRY(announce(news, uid, keyed::announced_by::new_observer));
   }
   if (join->has_value())
     rows.drop<keyed::join_row>(key, uid);
@@ -101,39 +92,31 @@ result<bool> observer_rules::add(channel& to, const std::string& uid) {
 }
 
 result<void> observer_rules::on(const command::observers_remove& x) {
-  const auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found || *found == nullptr)
-    return found ? result<void>{} : found.error();
-  if (auto done = remove(**found, x.uids); !done)
-    return done;
-  return lists_.close_list_change(**found, command::list::subscriber);
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  if (found == nullptr)
+    return {};
+  TRY(remove(*found, x.uids));
+  return lists_.close_list_change(*found, command::list::subscriber);
 }
 
 /// It changes nothing that a member could see, not even the channel's time.
 result<void> observer_rules::on(const command::alerts_put& x) {
-  const auto facts = member_facts_of(state_, x.channel, {});
-  if (!facts)
-    return facts.error();
-  if ((facts->flags & command::channel_flags::notes) != 0)
+  TRY(facts, member_facts_of(state_, x.channel, {}));
+  if ((facts.flags & command::channel_flags::notes) != 0)
     return refuse(errc::reserved_for_notes);
-  if (!facts->user_group && !facts->takes_roles)
+  if (!facts.user_group && !facts.takes_roles)
     return refuse(errc::unsupported);
-  const auto found = find_group(x.channel);
-  if (!found || *found == nullptr)
-    return found ? refuse(errc::unsupported) : found.error();
-  auto& group = **found;
+  TRY(found, find_group(x.channel));
+  if (found == nullptr)
+    return refuse(errc::unsupported);
+  auto& group = *found;
   if (alerts_observers(group.row) == x.on)
     return {};
-  auto all = state_.rows().list(rows_with<keyed::observer_row>(x.channel));
-  if (!all)
-    return all.error();
+  TRY(all, state_.rows().list(rows_with<keyed::observer_row>(x.channel)));
   announcements news{state_, head_, group};
-  for (auto& one : *all) {
-    if (auto done = x.on
-                      ? announce(news, one.uid, keyed::announced_by::switch_on)
-                      : news.end_period(one.uid);
-        !done)
-      return done;
+  for (auto& one : all) {
+    TRY(x.on ? announce(news, one.uid, keyed::announced_by::switch_on)
+             : news.end_period(one.uid));
     one.position = head_.index;
     state_.rows().put(one);
     marks_.observer(chat_change::kind::settings, x.channel, one.uid);
@@ -146,19 +129,16 @@ result<void> observer_rules::on(const command::alerts_put& x) {
 
 result<void> observer_rules::on(const command::members_assign& x) {
   constexpr auto list = command::list::subscriber;
-  const auto found = find_group(x.channel);
-  if (!found || *found == nullptr)
-    return found ? refuse(errc::not_found) : found.error();
-  announcements news{state_, head_, **found};
+  TRY(found, find_group(x.channel));
+  if (found == nullptr)
+    return refuse(errc::not_found);
+  announcements news{state_, head_, *found};
   for (const auto& uid : std::set<std::string>{x.uids.begin(), x.uids.end()}) {
-    const auto is_member
-      = state_.rows().has<member_row>((*found)->row.chan_no, list, uid);
-    if (!is_member)
-      return is_member.error();
-    if (*is_member || uid.empty())
+    TRY(is_member,
+        state_.rows().has<member_row>(found->row.chan_no, list, uid));
+    if (is_member || uid.empty())
       continue;
-    if (auto done = announce(news, uid, keyed::announced_by::assignment); !done)
-      return done;
+    TRY(announce(news, uid, keyed::announced_by::assignment));
     // The user has got the conversation before, and could not read it then.
     marks_.observer(chat_change::kind::listing, x.channel, uid);
   }
@@ -171,17 +151,11 @@ result<void> observer_rules::remove(channel& from,
   membership_periods periods{state_, from, command::list::subscriber,
                              head_.time};
   for (const auto& uid : uids) {
-    const auto found = find_observer(state_, from.row, uid);
-    if (!found)
-      return found.error();
-    const auto& row = *found;
+    TRY(row, find_observer(state_, from.row, uid));
     if (!row)
       continue;
-    auto done = periods.end({uid, row->joined_at_ms});
-    if (done)
-      done = drop_row(from, uid);
-    if (!done)
-      return done;
+    TRY(periods.end({uid, row->joined_at_ms}));
+    TRY(drop_row(from, uid));
     lists_.pending_.observer_removed(key, uid);
     marks_.observer(chat_change::kind::removal, key, uid);
     ++res_.changed;
@@ -193,10 +167,7 @@ result<void> observer_rules::promote(channel& in, command::list list,
                                      const std::string& uid) {
   if (list != command::list::subscriber)
     return {};
-  const auto found = find_observer(state_, in.row, uid);
-  if (!found)
-    return found.error();
-  const auto& row = *found;
+  TRY(row, find_observer(state_, in.row, uid));
   if (!row)
     return {};
   state_.rows().put(
@@ -210,10 +181,8 @@ result<void> observer_rules::promote(channel& in, command::list list,
 
 result<void> observer_rules::drop_row(channel& from, const std::string& uid) {
   state_.rows().drop<keyed::observer_row>(from.row.key, uid);
-  const auto more = state_.rows().has<keyed::observer_row>(from.row.key);
+  TRY(more, state_.rows().has<keyed::observer_row>(from.row.key));
   if (!more)
-    return more.error();
-  if (!*more)
     from.row.flags &= ~command::channel_flags::observed;
   return {};
 }

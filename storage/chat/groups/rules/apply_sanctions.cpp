@@ -1,5 +1,6 @@
 #include "storage/chat/groups/rules/apply_sanctions.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/chat/groups/rules/apply_joins.hpp"
@@ -36,10 +37,8 @@ result<bool> sanction_rules::adds_barred_user(const channel_key& group,
     const auto uids = command::users_added_by(one);
     if (uids.empty())
       continue;
-    const auto found = sanctions_among(state_, group, uids);
-    if (!found)
-      return found.error();
-    if (std::ranges::any_of(*found, is_skipped))
+    TRY(found, sanctions_among(state_, group, uids));
+    if (std::ranges::any_of(found, is_skipped))
       return true;
   }
   return false;
@@ -54,10 +53,7 @@ result<void> sanction_rules::on(const command::bar_put& x) {
     return by.error();
   if (!target)
     return target.error();
-  const auto found = bar_of(state_, x.channel, x.uid);
-  if (!found)
-    return found.error();
-  const auto& old = *found;
+  TRY(old, bar_of(state_, x.channel, x.uid));
   if (const auto e = may_bar(x, *by, *target, old);
       e != errc::none || (!x.barred && !old))
     return refuse(e);
@@ -97,10 +93,7 @@ result<void> sanction_rules::on(const command::sanctions_keep& x) {
 }
 
 result<void> sanction_rules::keep_bar(const command::sanctions_keep& x) {
-  const auto found = bar_of(state_, x.channel, x.uid);
-  if (!found)
-    return found.error();
-  const auto& bar = *found;
+  TRY(bar, bar_of(state_, x.channel, x.uid));
   return bar ? put_kept(keyed::kept_bar_row{x.channel, erasure_key(x.uid),
                                             head_.time, bar->by_back_end})
              : result<void>{};
@@ -121,10 +114,8 @@ result<void> sanction_rules::keep_exclusion(const command::sanctions_keep& x) {
   using keyed::kept_exclusion_row;
   auto& rows = state_.rows();
   const auto hash = erasure_key(x.uid);
-  const auto was_member = was_member_at_erasure(x);
-  if (!was_member)
-    return was_member.error();
-  if (*was_member) { // An addition has ended what an earlier erasure has kept.
+  TRY(was_member, was_member_at_erasure(x));
+  if (was_member) { // An addition has ended what an earlier erasure has kept.
     rows.drop<keyed::kept_removal_row>(x.channel, hash);
     rows.drop<kept_exclusion_row>(x.channel, hash);
     return {};
@@ -142,10 +133,7 @@ result<void> sanction_rules::keep_exclusion(const command::sanctions_keep& x) {
       return done;
   if (*named || *unnamed)
     return put_kept(kept_exclusion_row{x.channel, hash, head_.time});
-  const auto asked = rows.find<keyed::join_request_row>(x.channel, x.uid);
-  if (!asked)
-    return asked.error();
-  const auto& request = *asked;
+  TRY(request, rows.find<keyed::join_request_row>(x.channel, x.uid));
   return request && request->declined && !request->has_expired(head_.time)
            ? put_kept(kept_exclusion_row{x.channel, hash, request->time, true})
            : result<void>{};
@@ -153,14 +141,12 @@ result<void> sanction_rules::keep_exclusion(const command::sanctions_keep& x) {
 
 template <class Row>
 result<void> sanction_rules::put_kept(const Row& x) {
-  auto all = state_.rows().list(rows_with<Row>(x.channel));
-  if (!all)
-    return all.error();
-  std::erase_if(*all,
+  TRY(all, state_.rows().list(rows_with<Row>(x.channel)));
+  std::erase_if(all,
                 [&x](const Row& one) { return one.user_hash == x.user_hash; });
-  if (all->size() >= Row::declared.rows_per_owner_max)
+  if (all.size() >= Row::declared.rows_per_owner_max)
     state_.rows().drop<Row>(
-      x.channel, std::ranges::min_element(*all, {}, &Row::time)->user_hash);
+      x.channel, std::ranges::min_element(all, {}, &Row::time)->user_hash);
   state_.rows().put(x);
   return {};
 }
@@ -172,10 +158,8 @@ result<void> begin_noted_leaves(state& in, const record::head& head,
   if (before < fourth_feature_level || before >= eleventh_feature_level
       || in.mark().feature_level < eleventh_feature_level)
     return {};
-  const auto any = in.rows().has<keyed::membership_row>();
-  if (!any)
-    return any.error();
-  if (*any)
+  TRY(any, in.rows().has<keyed::membership_row>());
+  if (any)
     put_control(in.rows(), noted_leaves_name, std::to_string(head.time));
   return {};
 }
@@ -184,11 +168,9 @@ result<void> note_lifted_ban(state& in, const channel_key& user) {
   using keyed::lifted_bans_row;
   if (in.mark().feature_level < eleventh_feature_level)
     return {};
-  const auto old = in.rows().find<lifted_bans_row>(user);
-  if (!old)
-    return old.error();
+  TRY(old, in.rows().find<lifted_bans_row>(user));
   in.rows().put(
-    lifted_bans_row{user, old->value_or(lifted_bans_row{}).count + 1});
+    lifted_bans_row{user, old.value_or(lifted_bans_row{}).count + 1});
   return {};
 }
 

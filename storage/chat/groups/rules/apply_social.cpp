@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command_traits.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
@@ -37,14 +38,10 @@ bool may_affect_roles(const cut_row& mark, const record::head& head) {
 /// Shape: the group exists.
 result<errc> check_no_observer(state& in, const channel_key& group,
                                const std::vector<std::string>& uids) {
-  const auto found = in.channels().find(group.type, group.id);
-  if (!found)
-    return found.error();
-  const auto all = observers_of(in, (*found)->row);
-  if (!all)
-    return all.error();
+  TRY(found, in.channels().find(group.type, group.id));
+  TRY(all, observers_of(in, found->row));
   const auto observes = [&all](const std::string& uid) {
-    return std::ranges::binary_search(*all, uid);
+    return std::ranges::binary_search(all, uid);
   };
   return std::ranges::any_of(uids, observes) ? errc::vetoed : errc::none;
 }
@@ -54,11 +51,7 @@ result<errc> check_no_observer(state& in, const channel_key& group,
 // -- creating a group ---------------------------------------------------------
 
 result<void> social_rules::on(const command::group_create& x) {
-  auto verdict = check_creation(x);
-  if (!verdict)
-    return verdict.error();
-  if (*verdict != errc::none)
-    return refuse(*verdict);
+  REFUSE_IF(check_creation(x));
   auto done = lists_.on(
     command::channel_put{x.channel, command::channel_flags::exists, true});
   if (!done || res_.error != errc::none)
@@ -73,8 +66,7 @@ result<void> social_rules::on(const command::group_create& x) {
     state_.rows().put(keyed::group_creator_row{x.channel, x.owner});
   if (x.groups_max != 0)
     state_.rows().put(keyed::created_group_row{x.owner, x.channel});
-  if (auto stored = store_profile({x.channel, x.by, x.profile}); !stored)
-    return stored.error();
+  TRY(store_profile({x.channel, x.by, x.profile}));
   return add_event(
     {.channel = x.channel, .kind = "created", .operator_uid = x.by}, x.uids);
 }
@@ -88,18 +80,14 @@ result<errc> social_rules::check_creation(const command::group_create& x) {
   const auto profile = changed_profile({x.channel}, {{}, {}, x.profile});
   if (check_profile(profile) != errc::none)
     return errc::invalid_argument;
-  auto facts = member_facts_of(state_, x.channel, x.owner);
-  if (!facts)
-    return facts.error();
-  if (facts->user_group)
+  TRY(facts, member_facts_of(state_, x.channel, x.owner));
+  if (facts.user_group)
     return errc::request_reused;
-  if ((facts->flags & ~command::channel_flags::was_erased) != 0
-      || facts->member_count != 0)
+  if ((facts.flags & ~command::channel_flags::was_erased) != 0
+      || facts.member_count != 0)
     return errc::not_allowed;
-  auto more = may_create_more(x);
-  if (!more)
-    return more.error();
-  return *more ? errc::none : errc::too_large;
+  TRY(more, may_create_more(x));
+  return more ? errc::none : errc::too_large;
 }
 
 /// At the limit, it stops counting the groups that are empty or disbanded.
@@ -107,15 +95,11 @@ result<bool> social_rules::may_create_more(const command::group_create& x) {
   using keyed::created_group_row;
   if (x.groups_max == 0)
     return true;
-  auto all = state_.rows().list(rows_with<created_group_row>(x.owner));
-  if (!all)
-    return all.error();
-  auto count = all->size();
-  for (auto i = all->begin(); i != all->end() && count >= x.groups_max; ++i) {
-    auto facts = member_facts_of(state_, i->channel, {});
-    if (!facts)
-      return facts.error();
-    if (facts->member_count == 0 || facts->is_disbanded()) {
+  TRY(all, state_.rows().list(rows_with<created_group_row>(x.owner)));
+  auto count = all.size();
+  for (auto i = all.begin(); i != all.end() && count >= x.groups_max; ++i) {
+    TRY(facts, member_facts_of(state_, i->channel, {}));
+    if (facts.member_count == 0 || facts.is_disbanded()) {
       state_.rows().drop<created_group_row>(x.owner, i->channel);
       --count;
     }
@@ -130,76 +114,53 @@ result<bool> social_rules::may_create_more(const command::group_create& x) {
 result<social_rules::uid_list>
 social_rules::select_members(const channel_key& of, uid_list uids,
                              bool subscribed) {
-  auto found = state_.channels().find(of.type, of.id);
-  if (!found)
-    return found.error();
-  const auto chan_no = (*found)->row.chan_no;
+  TRY(found, state_.channels().find(of.type, of.id));
+  const auto chan_no = found->row.chan_no;
   std::ranges::sort(uids);
   uids.erase(std::ranges::unique(uids).begin(), uids.end());
   uid_list res;
   for (auto& uid : uids) {
-    auto has
-      = state_.rows().has<member_row>(chan_no, command::list::subscriber, uid);
-    if (!has)
-      return has.error();
-    if (*has == subscribed && !uid.empty())
+    TRY(has,
+        state_.rows().has<member_row>(chan_no, command::list::subscriber, uid));
+    if (has == subscribed && !uid.empty())
       res.push_back(std::move(uid));
   }
   return res;
 }
 
 result<void> social_rules::on(const command::group_add& x) {
-  auto facts = rights_of(x.channel, x.by);
-  if (!facts)
-    return facts.error();
-  if (auto e = may_change_members(*facts); e != errc::none)
-    return refuse(e);
-  if (const auto e = check_no_observer(state_, x.channel, x.uids);
-      !e || *e != errc::none)
-    return e ? refuse(*e) : e.error();
-  auto fresh = select_members(x.channel, x.uids, false);
-  if (!fresh)
-    return fresh.error();
-  if (fresh->empty())
+  TRY(facts, rights_of(x.channel, x.by));
+  REFUSE_IF(may_change_members(facts));
+  REFUSE_IF(check_no_observer(state_, x.channel, x.uids));
+  TRY(fresh, select_members(x.channel, x.uids, false));
+  if (fresh.empty())
     return {};
-  const auto most = facts->user_group ? x.members_max : members_max_of(*facts);
-  if (facts->member_count + fresh->size() > most)
+  const auto most = facts.user_group ? x.members_max : members_max_of(facts);
+  if (facts.member_count + fresh.size() > most)
     return refuse(errc::too_large);
-  if (auto done = lists_.on(command::members_add{
-        x.channel, command::list::subscriber, false, *fresh});
-      !done)
-    return done;
+  TRY(lists_.on(
+    command::members_add{x.channel, command::list::subscriber, false, fresh}));
   return add_event(
     {.channel = x.channel, .kind = "members_added", .operator_uid = x.by},
-    *fresh);
+    fresh);
 }
 
 result<void> social_rules::on(const command::group_remove& x) {
-  auto facts = rights_of(x.channel, x.by);
-  if (!facts)
-    return facts.error();
-  auto verdict = check_removal(x, *facts);
-  if (!verdict)
-    return verdict.error();
-  if (*verdict != errc::none)
-    return refuse(*verdict);
-  auto gone = select_members(x.channel, x.uids, true);
-  if (!gone)
-    return gone.error();
+  TRY(facts, rights_of(x.channel, x.by));
+  REFUSE_IF(check_removal(x, facts));
+  TRY(gone, select_members(x.channel, x.uids, true));
   // A user could otherwise leave just before the removal, and come back.
   for (const auto& uid : x.uids)
     note_move(state_, x.channel, uid, false);
   if (auto done
-      = note_removed(x.channel, x.by, facts->is_open() ? x.uids : *gone);
-      !done || gone->empty())
+      = note_removed(x.channel, x.by, facts.is_open() ? x.uids : gone);
+      !done || gone.empty())
     return done;
-  if (auto done = lists_.on(
-        command::members_remove{x.channel, command::list::subscriber, *gone});
-      !done)
-    return done;
+  TRY(lists_.on(
+    command::members_remove{x.channel, command::list::subscriber, gone}));
   return add_event(
     {.channel = x.channel, .kind = "members_removed", .operator_uid = x.by},
-    *gone);
+    gone);
 }
 
 result<errc> social_rules::check_removal(const command::group_remove& x,
@@ -211,13 +172,11 @@ result<errc> social_rules::check_removal(const command::group_remove& x,
     return e;
   if (std::ranges::any_of(x.uids, is_self) && may_leave(by) != errc::none)
     return may_leave(by);
-  auto roles = state_.rows().list(rows_with<role_row>(x.channel));
-  if (!roles)
-    return roles.error();
+  TRY(roles, state_.rows().list(rows_with<role_row>(x.channel)));
   auto is_protected = [&x](const role_row& one) {
     return one.uid != x.by && std::ranges::count(x.uids, one.uid) != 0;
   };
-  return std::ranges::any_of(*roles, is_protected)
+  return std::ranges::any_of(roles, is_protected)
            ? result<errc>{errc::not_allowed}
            : check_no_observer(state_, x.channel, x.uids);
 }
@@ -225,38 +184,29 @@ result<errc> social_rules::check_removal(const command::group_remove& x,
 // -- flags --------------------------------------------------------------------
 
 result<void> social_rules::on(const command::flag_put& x) {
-  auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  return lists_.on(x.applied_to(*found != nullptr ? (*found)->row.flags : 0));
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  return lists_.on(x.applied_to(found != nullptr ? found->row.flags : 0));
 }
 
 // -- roles --------------------------------------------------------------------
 
 result<void> social_rules::on(const command::role_put& x) {
-  auto by = rights_of(x.channel, x.by);
-  if (!by)
-    return by.error();
-  auto target = member_facts_of(state_, x.channel, x.uid);
-  if (!target)
-    return target.error();
-  if (auto e = may_put_role(x, *by, *target); e != errc::none)
-    return refuse(e);
-  return target->role == x.role ? result<void>{} : store_role(x, *by);
+  TRY(by, rights_of(x.channel, x.by));
+  TRY(target, member_facts_of(state_, x.channel, x.uid));
+  REFUSE_IF(may_put_role(x, by, target));
+  return target.role == x.role ? result<void>{} : store_role(x, by);
 }
 
 result<void> social_rules::store_role(const command::role_put& x,
                                       const member_facts& group) {
-  auto roles = state_.rows().list(rows_with<role_row>(x.channel));
-  if (!roles)
-    return roles.error();
+  TRY(roles, state_.rows().list(rows_with<role_row>(x.channel)));
   const auto administrators
-    = std::ranges::count(*roles, member_role::administrator, &role_row::role);
+    = std::ranges::count(roles, member_role::administrator, &role_row::role);
   if (x.role == member_role::administrator
       && std::cmp_greater_equal(administrators, role_row::administrators_max))
     return refuse(errc::too_large);
   begin_roles(x.channel, group);
-  for (const auto& old : *roles)
+  for (const auto& old : roles)
     if (old.uid == x.uid
         || (old.role == member_role::owner && x.role == member_role::owner))
       state_.rows().drop<role_row>(x.channel, old.uid);
@@ -265,8 +215,7 @@ result<void> social_rules::store_role(const command::role_put& x,
   res_.changed = 1;
   // The actor of a read-only group caches who has a role.
   lists_.channel_changed(x.channel);
-  if (auto done = marks_.members(x.channel); !done)
-    return done;
+  TRY(marks_.members(x.channel));
   return add_event({.channel = x.channel,
                     .kind = "role_changed",
                     .operator_uid = x.by,
@@ -277,63 +226,56 @@ result<void> social_rules::store_role(const command::role_put& x,
 result<void> social_rules::review_roles() {
   if (res_.changed == 0 || !may_affect_roles(state_.mark(), head_))
     return {};
-  auto found = state_.channels().find(res_.chan_no);
-  if (!found)
-    return found.error();
-  if (*found == nullptr || (*found)->row.key.type != channel_type::group)
+  TRY(found, state_.channels().find(res_.chan_no));
+  if (found == nullptr || found->row.key.type != channel_type::group)
     return {};
-  const auto key = (*found)->row.key;
-  const auto group = member_facts_of(state_, key, {});
-  if (!group || !group->has_roles())
-    return group ? result<void>{} : group.error();
+  const auto key = found->row.key;
+  TRY(group, member_facts_of(state_, key, {}));
+  if (!group.has_roles())
+    return {};
   // Nobody can join such a group.
-  const auto has_ended = group->is_disbanded() || group->member_count == 0;
+  const auto has_ended = group.is_disbanded() || group.member_count == 0;
   if (has_group_controls() && has_ended)
     state_.rows().drop<keyed::removed_member_row>(key);
   if (has_kept_removals() && has_ended)
     state_.rows().drop<keyed::kept_removal_row>(key);
-  return drop_former_roles(key, *group);
+  return drop_former_roles(key, group);
 }
 
 /// A user group with succession always gets an owner. A group with its own id
 /// needs none, so only an owner who goes has a successor there.
 result<void> social_rules::drop_former_roles(const channel_key& key,
                                              const member_facts& group) {
-  auto roles = state_.rows().list(rows_with<role_row>(key));
-  if (!roles)
-    return roles.error();
+  TRY(roles, state_.rows().list(rows_with<role_row>(key)));
   const auto open = !group.is_disbanded();
   auto lacks_owner = group.user_group;
-  for (const auto& x : *roles) {
-    auto stays = state_.rows().has<member_row>(
-      res_.chan_no, command::list::subscriber, x.uid);
-    if (!stays)
-      return stays.error();
-    if (!*stays || !open)
+  for (const auto& x : roles) {
+    TRY(stays, state_.rows().has<member_row>(res_.chan_no,
+                                             command::list::subscriber, x.uid));
+    if (!stays || !open)
       state_.rows().drop<role_row>(key, x.uid);
     if (x.role == member_role::owner)
-      lacks_owner = !*stays;
+      lacks_owner = !stays;
   }
   if (!open)
-    return roles->empty() ? result<void>{} : marks_.members(key);
+    return roles.empty() ? result<void>{} : marks_.members(key);
   if (!lacks_owner || !group.has(keyed::group_rule::succession))
     return {};
-  if (auto done = marks_.members(key); !done)
-    return done;
+  TRY(marks_.members(key));
   return choose_owner(key, res_.chan_no);
 }
 
 result<void> social_rules::choose_owner(const channel_key& of, chan_t chan_no) {
-  const auto uid = take_successor(of, chan_no);
-  if (!uid || uid->empty())
-    return uid ? result<void>{} : uid.error();
-  state_.rows().put(role_row{of, *uid, member_role::owner});
+  TRY(uid, take_successor(of, chan_no));
+  if (uid.empty())
+    return {};
+  state_.rows().put(role_row{of, uid, member_role::owner});
   // The command itself can have the first event of this entry.
   return add_event({.event = 1,
                     .channel = of,
                     .kind = "role_changed",
                     .role = member_role::owner},
-                   {*uid});
+                   {uid});
 }
 
 // -- events -------------------------------------------------------------------
@@ -344,12 +286,10 @@ result<void> social_rules::add_event(keyed::channel_event_row x,
                                      const uid_list& uids) {
   using row = keyed::channel_event_row;
   for (int i = 0; i < 2; ++i) {
-    auto first = state_.rows().list(rows_with<row>(), 1);
-    if (!first)
-      return first.error();
-    if (first->empty() || first->front().time + row::kept_ms > head_.log_time)
+    TRY(first, state_.rows().list(rows_with<row>(), 1));
+    if (first.empty() || first.front().time + row::kept_ms > head_.log_time)
       break;
-    state_.rows().drop<row>(first->front().event);
+    state_.rows().drop<row>(first.front().event);
   }
   x.event = change_number_of(head_.index, lists_.earlier_events_ + x.event);
   x.time = head_.log_time;

@@ -1,5 +1,6 @@
 #include "storage/chat/groups/rules/channel_status.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/chat/conversations/change_marks.hpp"
 #include "storage/chat/groups/rules/apply_sanctions.hpp"
 #include "storage/chat/pins/apply_pins.hpp"
@@ -18,8 +19,7 @@ result<void> note_status(state& in, raft::log_index index, const channel_row& x,
                                           : result<void>{};
   }
   if ((x.flags & disband) != 0)
-    if (auto done = drop_pins(in, index, x.key); !done)
-      return done;
+    TRY(drop_pins(in, index, x.key));
   return change_marks{in, index}.profile(x.key);
 }
 
@@ -37,11 +37,8 @@ bool is_frozen_for(const channel_row& x, const command::append_message& body) {
 }
 
 result<errc> check_not_frozen(state& in, const channel_key& channel) {
-  const auto found = in.channels().find(channel.type, channel.id);
-  if (!found)
-    return found.error();
-  return *found != nullptr && is_frozen((*found)->row) ? errc::frozen
-                                                       : errc::none;
+  TRY(found, in.channels().find(channel.type, channel.id));
+  return found != nullptr && is_frozen(found->row) ? errc::frozen : errc::none;
 }
 
 } // namespace jindou::storage

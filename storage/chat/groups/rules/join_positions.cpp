@@ -1,5 +1,6 @@
 #include "storage/chat/groups/rules/join_positions.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/join_row.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
@@ -26,17 +27,12 @@ result<void> join_positions::keep_only(const std::vector<std::string>& uids) {
   using keyed::join_row;
   std::vector<join_row> kept;
   for (const auto& uid : uids) {
-    const auto member
-      = rows_.find<member_row>(of_.row.chan_no, command::list::subscriber, uid);
-    if (!member)
-      return member.error();
-    const auto& old = *member;
+    TRY(old, rows_.find<member_row>(of_.row.chan_no,
+                                       command::list::subscriber, uid));
     if (!old)
       continue;
-    const auto join = rows_.find<join_row>(of_.row.key, uid);
-    if (!join)
-      return join.error();
-    kept.push_back(join->value_or(join_row{of_.row.key, uid, 0, old->since}));
+    TRY(join, rows_.find<join_row>(of_.row.key, uid));
+    kept.push_back(join.value_or(join_row{of_.row.key, uid, 0, old->since}));
   }
   clear();
   for (const auto& x : kept)
@@ -46,19 +42,15 @@ result<void> join_positions::keep_only(const std::vector<std::string>& uids) {
 
 result<void> join_positions::keep_all() {
   using keyed::join_row;
-  const auto members = members_after(rows_, of_.row.chan_no,
-                                     command::list::subscriber, "", SIZE_MAX);
-  if (!members)
-    return members.error();
-  const auto kept = rows_.list(rows_with<join_row>(of_.row.key));
-  if (!kept)
-    return kept.error();
+  TRY(members, members_after(rows_, of_.row.chan_no, command::list::subscriber,
+                             "", SIZE_MAX));
+  TRY(kept, rows_.list(rows_with<join_row>(of_.row.key)));
   // The previous reset has left the rows of those whom it removed.
-  for (const auto& x : *kept)
-    if (!std::ranges::binary_search(*members, x.uid, {}, &list_member::uid))
+  for (const auto& x : kept)
+    if (!std::ranges::binary_search(members, x.uid, {}, &list_member::uid))
       remove(x.uid);
-  for (const auto& x : *members)
-    if (!std::ranges::binary_search(*kept, x.uid, {}, &join_row::uid))
+  for (const auto& x : members)
+    if (!std::ranges::binary_search(kept, x.uid, {}, &join_row::uid))
       rows_.put(join_row{of_.row.key, x.uid, 0, x.since});
   return {};
 }
@@ -69,10 +61,8 @@ result<void> join_positions::add(const command::members_add& by,
     return {};
   const auto in_reset = by.reset || by.reset_id != 0;
   if (in_reset || of_.head.last_seq == 0) {
-    const auto known = rows_.has<keyed::join_row>(of_.row.key, uid);
-    if (!known)
-      return known.error();
-    if (*known ? in_reset : of_.head.last_seq == 0)
+    TRY(known, rows_.has<keyed::join_row>(of_.row.key, uid));
+    if (known ? in_reset : of_.head.last_seq == 0)
       return {};
   }
   rows_.put(keyed::join_row{of_.row.key, uid, of_.head.last_seq, time});

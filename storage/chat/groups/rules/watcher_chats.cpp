@@ -1,6 +1,7 @@
 #include "storage/chat/groups/rules/watcher_chats.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/watcher_chat_row.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/policy/audience.hpp"
@@ -35,11 +36,9 @@ result<std::vector<channel_key>> view_of(const fetch_watcher_chats& what,
   std::vector<channel_key> res;
   if (of.mark().feature_level < eleventh_feature_level)
     return res;
-  auto rows = of.rows().list(rows_with<watcher_chat_row>(what.uid),
-                             fetch_watcher_chats::chats_max);
-  if (!rows)
-    return rows.error();
-  for (auto& x : *rows)
+  TRY(rows, of.rows().list(rows_with<watcher_chat_row>(what.uid),
+                           fetch_watcher_chats::chats_max));
+  for (auto& x : rows)
     res.push_back(std::move(x.channel));
   return res;
 }

@@ -1,5 +1,6 @@
 #include "storage/chat/history/retention/eraser.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/log/entries/record.hpp"
 #include "storage/log.hpp"
@@ -64,12 +65,10 @@ result<erasure_step> eraser::step(std::size_t bytes) {
   erasure_step res;
   res.change.what = state_change::kind::note;
   res.change.erases = true;
-  auto held = transaction::begin(db_, transaction::kind::read);
-  if (!held)
-    return held.error();
+  TRY(transaction::begin(db_, transaction::kind::read));
   if (loading_) {
-    const auto loaded = load();
-    return loaded ? result<erasure_step>{res} : loaded.error();
+    TRY(load());
+    return result<erasure_step>{res};
   }
   result<void> done;
   if (!events_.empty())
@@ -97,10 +96,8 @@ result<void> eraser::find_orphans(std::size_t bytes, erasure_step& out) {
   if (!orphans_)
     orphans_.emplace(db_, *with_orphans_.begin());
   std::vector<position> found;
-  auto cost = orphans_->step(bytes, found);
-  if (!cost)
-    return cost.error();
-  out.bytes += *cost;
+  TRY(cost, orphans_->step(bytes, found));
+  out.bytes += cost;
   for (auto pos : found)
     left_[pos / chunk].set(pos % chunk);
   if (orphans_->finished()) {

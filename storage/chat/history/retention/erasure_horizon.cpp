@@ -1,5 +1,6 @@
 #include "storage/chat/history/retention/erasure_horizon.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/schema/replica_rows.hpp"
 #include "storage/snapshots/unused_reps.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
@@ -58,7 +59,7 @@ result<erasure_horizon::replicas> read_progress(connection& db,
   auto index_in = [&rows](int column) {
     return static_cast<raft::log_index>(rows.integer(column));
   };
-  auto done = rows.each([&] {
+  TRY(rows.each([&] {
     auto group = static_cast<group_id>(rows.integer(0));
     cut_row saved;
     saved.hidden_at = index_in(2);
@@ -66,27 +67,19 @@ result<erasure_horizon::replicas> read_progress(connection& db,
       res[group]
         = {health.awaited[group], index_in(1),
            std::max(saved.trim_goal(), index_in(4)), index_in(3), index_in(4)};
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 
 result<bool> has_released_rows(connection& db, const store_health& health) {
   // The trims come first: a state checkpoint moves their rows to the list.
-  const auto all = read_progress(db, health);
-  if (!all)
-    return all.error();
-  for (const auto& [group, x] : *all)
+  TRY(all, read_progress(db, health));
+  for (const auto& [group, x] : all)
     if (health.trimmed[group] > x.trimmed)
       return true;
-  const auto listed = db.number("SELECT EXISTS (SELECT 1 FROM erasure)");
-  if (!listed)
-    return listed.error();
-  const auto replaced = read_unused_reps(db);
-  if (!replaced)
-    return replaced.error();
-  return *listed != 0 || !replaced->empty();
+  TRY(listed, db.number("SELECT EXISTS (SELECT 1 FROM erasure)"));
+  TRY(replaced, read_unused_reps(db));
+  return listed != 0 || !replaced.empty();
 }
 
 } // namespace jindou::storage

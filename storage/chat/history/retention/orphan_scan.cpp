@@ -1,5 +1,6 @@
 #include "storage/chat/history/retention/orphan_scan.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/log/log_scan.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -57,12 +58,10 @@ result<std::size_t> orphan_scan::scan(std::size_t bytes,
       done = orphan.error();
     return done && trimmed && cost < bytes;
   };
-  auto next = scan_log_rows(db_, next_, last_, visit);
-  if (!next)
-    return next.error();
+  TRY(next, scan_log_rows(db_, next_, last_, visit));
   if (!done)
     return done.error();
-  next_ = trimmed ? *next : last_ + 1;
+  next_ = trimmed ? next : last_ + 1;
   return cost;
 }
 
@@ -72,21 +71,18 @@ result<void> orphan_scan::start() {
   statement row{db_, "SELECT grp, applied, keep_from, log_block, "
                      "feature_level FROM replica JOIN cut USING(rep) "
                      "WHERE rep = ? AND state = 1"};
-  auto there = row.bind(checkpoint_.rep).step();
-  if (!there || !*there)
-    return there ? result<void>{} : there.error();
+  TRY(there, row.bind(checkpoint_.rep).step());
+  if (!there)
+    return {};
   group_ = static_cast<group_id>(row.integer(0));
   checkpoint_.applied = static_cast<raft::log_index>(row.integer(1));
   checkpoint_.keep_from = static_cast<raft::log_index>(row.integer(2));
   checkpoint_.log_block = row.bytes(3);
   checkpoint_.feature_level = static_cast<std::uint32_t>(row.integer(4));
-  if (auto done = read_journal(); !done)
-    return done;
+  TRY(read_journal());
   // Later rows are excluded, because a snapshot can reuse the replica's number.
-  auto last = last_log_position(db_);
-  if (!last)
-    return last.error();
-  last_ = *last;
+  TRY(last, last_log_position(db_));
+  last_ = last;
   return {};
 }
 
@@ -108,45 +104,37 @@ result<bool> orphan_scan::is_orphan(position pos, const record::head& head,
       || head.op
            != static_cast<std::uint8_t>(command::append_message::declared.code))
     return true;
-  auto hint = hint_of(head.index);
-  if (!hint)
-    return hint.error();
-  if (*hint && **hint == 0)
+  TRY(hint, hint_of(head.index));
+  if (hint && *hint == 0)
     return true;
-  auto revised = keyed_overlay{tables_.keyed(), checkpoint_}.revisions(
-    {.by = revision_range::order::entry,
-     .first = head.index,
-     .last = head.index});
-  if (!revised || !revised->empty())
-    return revised ? result<bool>{true} : revised.error();
+  TRY(revised, keyed_overlay{tables_.keyed(), checkpoint_}.revisions(
+                 {.by = revision_range::order::entry,
+                  .first = head.index,
+                  .last = head.index}));
+  if (!revised.empty())
+    return result<bool>{true};
   auto x = command::decode_append(rec);
   if (!x || std::ranges::binary_search(uncompacted_, pos))
     return false;
-  return is_unlisted({pos, hint->value_or(0)}, *x);
+  return is_unlisted({pos, hint.value_or(0)}, *x);
 }
 
 /// True if the row holds none of the remaining messages of its channel.
 result<bool> orphan_scan::is_unlisted(logged_row row,
                                       const command::append_message& x) {
-  auto found = x.chan_no != 0 ? tables_.channel(checkpoint_.rep, x.chan_no)
-                              : tables_.channel(checkpoint_.rep, x.channel_type,
-                                                x.channel_id);
-  if (!found)
-    return found.error();
-  if (!*found
-      || (row.hint != 0 && (*found)->removed_to == 0 && (*found)->expired == 0))
+  TRY(found, x.chan_no != 0 ? tables_.channel(checkpoint_.rep, x.chan_no)
+                            : tables_.channel(checkpoint_.rep, x.channel_type,
+                                              x.channel_id));
+  if (!found
+      || (row.hint != 0 && found->removed_to == 0 && found->expired == 0))
     return false;
-  auto head = tables_.head(checkpoint_.rep, (*found)->chan_no);
-  if (!head)
-    return head.error();
-  channel of{**std::move(found), head->value_or(channel_head{})};
-  auto seq = seq_at(tables_, checkpoint_.rep, of, row);
-  if (!seq)
-    return seq.error();
-  if (!*seq || **seq == 0)
-    return seq->has_value();
+  TRY(head, tables_.head(checkpoint_.rep, found->chan_no));
+  channel of{*std::move(found), head.value_or(channel_head{})};
+  TRY(seq, seq_at(tables_, checkpoint_.rep, of, row));
+  if (!seq || *seq == 0)
+    return seq.has_value();
   keyed_overlay nodes{tables_.keyed(), checkpoint_};
-  return expired_seqs{nodes, of.row}.contains(**seq);
+  return expired_seqs{nodes, of.row}.contains(*seq);
 }
 
 /// Returns the `log_hint` of an entry, unless its position block is corrupt.
@@ -154,12 +142,10 @@ result<std::optional<std::uint16_t>>
 orphan_scan::hint_of(raft::log_index index) {
   auto no = (index - 1) / position_block::capacity;
   auto i = static_cast<unsigned>((index - 1) % position_block::capacity);
-  auto block = tables_.log_block(checkpoint_, no);
-  if (!block)
-    return block.error();
-  if (i >= block->size())
+  TRY(block, tables_.log_block(checkpoint_, no));
+  if (i >= block.size())
     return std::optional<std::uint16_t>{};
-  return std::optional{block->hint(i)};
+  return std::optional{block.hint(i)};
 }
 
 } // namespace jindou::storage

@@ -1,5 +1,7 @@
 #include "storage/chat/history/retention/seq_search.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -67,15 +69,13 @@ result<std::optional<message_seq>> seq_at(state_tables& in, rep_t rep,
   numbered_block after{end, {}};
   while (low < end) {
     auto middle = low + ((end - low) / 2);
-    auto next = first_readable(in, rep, of, middle, end);
-    if (!next)
-      return next.error();
-    if (next->no < end && next->block.last() < row.pos) {
-      low = next->no + 1;
+    TRY(next, first_readable(in, rep, of, middle, end));
+    if (next.no < end && next.block.last() < row.pos) {
+      low = next.no + 1;
       continue;
     }
-    if (next->no < end)
-      after = *std::move(next);
+    if (next.no < end)
+      after = std::move(next);
     end = middle;
   }
   return seq_near(of, row, low, after);

@@ -3,6 +3,7 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/sanctions.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/wire/json/json_text.hpp"
@@ -89,7 +90,7 @@ bool needs_keeping(const keyed::description& x, bool keeps_bans) {
 
 result<removal_step> user_removal::step() {
   removal_step res;
-  auto done = scan_.step([&] {
+  TRY(scan_.step([&] {
     if (stage_ == stage::account)
       drop_account(res);
     if (stage_ == stage::channels)
@@ -98,9 +99,7 @@ result<removal_step> user_removal::step() {
       drop_rows(res);
     if (stage_ == stage::notes)
       drop_notes(res);
-  });
-  if (!done)
-    return done.error();
+  }));
   return res;
 }
 

@@ -1,6 +1,7 @@
 #include "storage/chat/users/scans/user_scan.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/chat/streams/stream_owner.hpp"
@@ -66,11 +67,8 @@ result<raft::log_index> scanned_store::saved_index(group_id group) {
 
 result<bool> scanned_store::has_compacted(group_id group,
                                           raft::log_index index) {
-  const auto held = tables.hold();
-  if (!held)
-    return held.error();
-  if (auto saved = saved_index(group); !saved)
-    return saved.error();
+  TRY(tables.hold());
+  TRY(saved_index(group));
   const auto& mark = history.checkpoint();
   if (mark.feature_level >= ninth_feature_level)
     if (const auto waits = tables.keyed().has_journal_to(mark.rep, index);
@@ -88,11 +86,8 @@ bool is_chat_of(const channel_key& x, std::string_view uid) {
 }
 
 result<void> user_scan::step(const std::function<void()>& work) {
-  auto held = store_.tables.hold();
-  if (!held)
-    return held.error();
-  if (auto saved = store_.saved_index(group_); !saved)
-    return saved.error();
+  TRY(held, store_.tables.hold());
+  TRY(store_.saved_index(group_));
   // The rows that the scan must find can be in the new replica's row journal.
   if (const auto i = store_.compacted.find(group_);
       i != store_.compacted.end() && level() >= ninth_feature_level
@@ -108,7 +103,7 @@ result<void> user_scan::step(const std::function<void()>& work) {
   work();
   if (!outcome_ || !store_.history.outcome())
     return outcome_ ? store_.history.outcome() : outcome_;
-  return held->commit();
+  return held.commit();
 }
 
 void user_scan::load_journal() {

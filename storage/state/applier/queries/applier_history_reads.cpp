@@ -1,5 +1,6 @@
 // The part of `applier_reads` that finds the messages of a page of history.
 
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/chat/history/revision_reads.hpp"
 #include "storage/state/applier/queries/applier_reads.hpp"
@@ -51,15 +52,13 @@ void applier_reads::on_searched(const search_own& x) {
   const auto owner = owner_of(*x.request);
   const auto noted
     = replicas_.read(owner, [&](replica_store& of) -> result<bool> {
-        auto to = of.channels().find(range.channel.type, range.channel.id);
-        if (!to || *to == nullptr)
-          return to ? result<bool>{false} : to.error();
-        auto seq = last_own_message(of, **to, x);
-        if (!seq)
-          return seq.error();
-        auto last = *seq != 0 ? last_sent{*seq, true}
-                              : last_sent{x.first - 1, x.first == 1};
-        of.channels().found_last(**to, range.own_of, last);
+        TRY(to, of.channels().find(range.channel.type, range.channel.id));
+        if (to == nullptr)
+          return result<bool>{false};
+        TRY(seq, last_own_message(of, *to, x));
+        auto last = seq != 0 ? last_sent{seq, true}
+                             : last_sent{x.first - 1, x.first == 1};
+        of.channels().found_last(*to, range.own_of, last);
         return true;
       });
   if (!noted || !*noted)

@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/chat/presence/last_seen_row.hpp"
 #include "messages/policy/read_rule.hpp"
@@ -58,10 +59,8 @@ result<message_seq> count_after(state& in, channel& of, message_seq after) {
 
 result<void> add_unread(state& in, const channel& of, const std::string& uid,
                         browsed_conversation& to) {
-  const auto chat = attended_chat_of(in, uid, to.view, attention_depth::unread);
-  if (!chat)
-    return chat.error();
-  const auto shown = chat->now();
+  TRY(chat, attended_chat_of(in, uid, to.view, attention_depth::unread));
+  const auto shown = chat.now();
   to.last_seq = of.head.last_seq;
   to.unread = shown.unread;
   to.archived = to.archived || shown.is_archived;
@@ -124,10 +123,8 @@ errc state_browser::in_group(data_owner owner, const group_read& f) {
 errc state_browser::in_channel(const channel_key& key, const channel_read& f) {
   return in_group(data_owner::channel(key),
                   [&](replica_store& in) -> result<void> {
-                    auto found = in.channels().find(key.type, key.id);
-                    if (!found)
-                      return found.error();
-                    return *found == nullptr ? result<void>{} : f(in, **found);
+                    TRY(found, in.channels().find(key.type, key.id));
+                    return found == nullptr ? result<void>{} : f(in, *found);
                   });
 }
 
@@ -154,14 +151,9 @@ std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
 errc state_browser::add_user(const std::string& uid) {
   return in_group(
     data_owner::user(uid), [&](replica_store& in) -> result<void> {
-      const auto row = in.rows().find<user_row>(uid);
-      if (!row)
-        return row.error();
-      const auto& x = *row;
-      const auto known = x ? true : in.rows().has<keyed::last_seen_row>(uid);
-      if (!known)
-        return known.error();
-      if (*known)
+      TRY(x, in.rows().find<user_row>(uid));
+      TRY(known, x ? true : in.rows().has<keyed::last_seen_row>(uid));
+      if (known)
         res.users.push_back({uid, x ? x->created : 0});
       return {};
     });
@@ -169,22 +161,18 @@ errc state_browser::add_user(const std::string& uid) {
 
 errc state_browser::add_channel(const channel_key& key) {
   return in_channel(key, [&](replica_store& in, channel& x) -> result<void> {
-    const auto count = count_after(in, x, 0);
-    if (!count)
-      return count.error();
+    TRY(count, count_after(in, x, 0));
     const auto first = before_visible(x) + 1;
     res.channels.push_back({key, x.row.flags, x.row.counts, x.row.created,
                             x.row.updated, first > x.head.last_seq ? 0 : first,
-                            x.head.last_seq, x.row.hidden_to, *count});
+                            x.head.last_seq, x.row.hidden_to, count});
     return {};
   });
 }
 
 result<void> state_browser::add_devices(replica_store& in) {
-  const auto rows = in.rows().list(rows_with<device_row>(what_.key.id));
-  if (!rows)
-    return rows.error();
-  for (const auto& x : *rows)
+  TRY(rows, in.rows().list(rows_with<device_row>(what_.key.id)));
+  for (const auto& x : rows)
     res.devices.push_back({x.flag, x.level, !x.token.empty(), x.updated});
   return {};
 }
@@ -196,16 +184,11 @@ result<void> state_browser::add_conversations(replica_store& in) {
        at = {static_cast<std::uint8_t>(at.kind + 1)}) {
     const fetch_conversations query{what_.key.id, at.kind, at.key,
                                     limit_ + 1 - all.size(), nullptr};
-    const auto rows = view_of(query, in);
-    if (!rows)
-      return rows.error();
-    for (const auto& x : *rows) {
-      const auto own
-        = in.rows().find<keyed::settings_row>(query.uid, x.channel);
-      if (!own)
-        return own.error();
+    TRY(rows, view_of(query, in));
+    for (const auto& x : rows) {
+      TRY(own, in.rows().find<keyed::settings_row>(query.uid, x.channel));
       // `add_unread` decides for a chat that is not muted.
-      const auto muted = own->value_or(keyed::settings_row{}).mute;
+      const auto muted = own.value_or(keyed::settings_row{}).mute;
       all.push_back({.view = x,
                      .kind = at.kind,
                      .archived = muted && x.archived_until != 0});
@@ -219,11 +202,9 @@ result<void> state_browser::add_conversations(replica_store& in) {
 }
 
 result<void> state_browser::add_members(replica_store& in, const channel& of) {
-  auto rows = members_after(in.rows(), of.row.chan_no, what_.list,
-                            what_.after.key.id, limit_ + 1);
-  if (!rows)
-    return rows.error();
-  res.members = *std::move(rows);
+  TRY(rows, members_after(in.rows(), of.row.chan_no, what_.list,
+                          what_.after.key.id, limit_ + 1));
+  res.members = std::move(rows);
   if (res.members.size() > limit_) {
     res.members.pop_back();
     res.next = browse_cursor{0, {0, res.members.back().uid}};
@@ -265,10 +246,8 @@ errc state_browser::read_channel() {
     });
   return in_group(data_owner::channel(key),
                   [&](replica_store& in) -> result<void> {
-                    const auto view = retention_of(in, key);
-                    if (!view)
-                      return view.error();
-                    res.retention = *view;
+                    TRY(view, retention_of(in, key));
+                    res.retention = view;
                     return {};
                   });
 }

@@ -1,5 +1,6 @@
 #include "storage/state/applier/queries/group_news.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/chat/conversations/catch_up_reads.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
@@ -23,26 +24,20 @@ result<chat_news> with_news_of_channel(state& of, const std::string& uid,
   auto res = channel_news_of(of, chat, after);
   if (!res)
     return res;
-  const auto receipts = has_new_receipts(of, chat, after);
-  if (!receipts)
-    return receipts.error();
-  res->receipts = *receipts;
+  TRY(receipts, has_new_receipts(of, chat, after));
+  res->receipts = receipts;
   // A former member can have kept the conversation.
-  const auto conversation
-    = others.conversation ? true : is_new_observer(of, chat, uid, after);
-  if (!conversation)
-    return conversation.error();
-  res->conversation = *conversation;
+  TRY(conversation,
+      others.conversation ? true : is_new_observer(of, chat, uid, after));
+  res->conversation = conversation;
   if (profile_channel_of(chat, uid) != chat)
     res->profile = others.profile;
   if (!res->any())
     return res;
   const auto version = extra_version_of(of, chat);
-  const auto generation = version ? generation_of(of, chat) : version;
-  if (!generation)
-    return generation.error();
+  TRY(generation, version ? generation_of(of, chat) : version);
   res->extra_version = *version;
-  res->generation = *generation;
+  res->generation = generation;
   return res;
 }
 
@@ -145,10 +140,8 @@ jindou::result<repair_page> news_of(const fetch_repairs& what,
     return all.read(
       x, [](replica_store& of) -> result<replica_store*> { return &of; });
   };
-  const auto own = replica_of(data_owner::group(what.group));
-  if (!own)
-    return own.error();
-  auto* last_read = *own;
+  TRY(own, replica_of(data_owner::group(what.group)));
+  auto* last_read = own;
   const auto find = [&](data_owner x) -> state* {
     const auto found = replica_of(x);
     if (!found)
@@ -160,7 +153,7 @@ jindou::result<repair_page> news_of(const fetch_repairs& what,
       return nullptr;
     return last_read = *found;
   };
-  auto res = find_repairs(what, **own, find);
+  auto res = find_repairs(what, *own, find);
   if (!res)
     return all.failed(*last_read, res.error());
   return *std::move(res);

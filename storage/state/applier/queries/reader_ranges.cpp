@@ -1,6 +1,7 @@
 #include "storage/state/applier/queries/reader_ranges.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/join_row.hpp"
 #include "messages/policy/audience.hpp"
 #include "messages/policy/read_rule.hpp"
@@ -17,37 +18,29 @@ namespace {
 result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
                                          const channel_key& channel,
                                          state& of) {
-  const auto found
-    = of.channels().find(channel.type, without_command_suffix(channel.id));
-  if (!found)
-    return found.error();
-  if (*found == nullptr)
+  TRY(found,
+      of.channels().find(channel.type, without_command_suffix(channel.id)));
+  if (found == nullptr)
     return reader_range{errc::not_subscribed};
-  const auto member = of.rows().find<member_row>(
-    (*found)->row.chan_no, command::list::subscriber, by.uid);
-  if (!member)
-    return member.error();
-  const auto observer = *member ? std::optional<keyed::observer_row>{}
-                                : find_observer(of, (*found)->row, by.uid);
-  if (!observer)
-    return observer.error();
+  TRY(member, of.rows().find<member_row>(found->row.chan_no,
+                                         command::list::subscriber, by.uid));
+  TRY(observer, member ? std::optional<keyed::observer_row>{}
+                       : find_observer(of, found->row, by.uid));
   if (!may_read(
         channel, by.uid,
-        {.subscribed = member->has_value(), .observer = observer->has_value()}))
+        {.subscribed = member.has_value(), .observer = observer.has_value()}))
     return reader_range{errc::not_subscribed};
-  const auto is_public = is_public_group(channel, (*found)->row.flags);
+  const auto is_public = is_public_group(channel, found->row.flags);
   if (!by.with_joins || of.mark().feature_level < third_feature_level)
     return reader_range{.is_public = is_public};
-  if (const auto& x = *observer)
+  if (const auto& x = observer)
     return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms,
                         is_public};
-  const auto join = of.rows().find<keyed::join_row>((*found)->row.key, by.uid);
-  if (!join)
-    return join.error();
-  if (const auto& x = *join)
+  TRY(join, of.rows().find<keyed::join_row>(found->row.key, by.uid));
+  if (const auto& x = join)
     return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms,
                         is_public};
-  return reader_range{errc::none, 0, 0, (*member)->since, is_public};
+  return reader_range{errc::none, 0, 0, member->since, is_public};
 }
 
 } // namespace
@@ -70,13 +63,11 @@ reader_ranges_of(const fetch_reader_ranges& what, served_replicas& replicas) {
   const auto held = replicas.hold();
   const auto range_in
     = [&](const channel_key& channel) -> jindou::result<reader_range> {
-    const auto chat = replicas.read(own, [&](state& of) {
+    TRY(chat, replicas.read(own, [&](state& of) {
       return of.rows().find<conversation_row>(what.uid, channel);
-    });
-    if (!chat)
-      return chat.error();
+    }));
     auto range = range_of_reader(what, channel, replicas);
-    range.deleted_at = *chat ? (*chat)->deleted_at : 0;
+    range.deleted_at = chat ? chat->deleted_at : 0;
     return range;
   };
   auto res = values_of(replicas.each(what.channels, range_in));

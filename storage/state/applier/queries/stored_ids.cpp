@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/catalog/feature_tables.hpp"
 #include "storage/chat/groups/rules/apply_group_erasure.hpp"
 #include "storage/chat/groups/rules/channel_status.hpp"
@@ -44,8 +45,7 @@ result<void> visit_owners(keyed_tables& in, const keyed::description& of,
     };
     row_range rest{&of, {std::move(from)}};
     rest.complete_start();
-    if (auto done = in.scan(rest, next); !done)
-      return done;
+    TRY(in.scan(rest, next));
     from = uid + '\0';
   }
   return {};
@@ -100,19 +100,17 @@ result<bool> stored_ids::has_data(replica_store& in, const channel_key& x) {
   namespace flags = command::channel_flags;
   if (is_command_channel(x.id))
     return false;
-  const auto found = in.channels().find(x.type, x.id);
-  if (!found || *found == nullptr)
-    return found ? result<bool>{false} : found.error();
-  const auto& row = (*found)->row;
+  TRY(found, in.channels().find(x.type, x.id));
+  if (found == nullptr)
+    return result<bool>{false};
+  const auto& row = found->row;
   if (row.counts != decltype(row.counts){})
     return true;
   if (x.type == channel_type::person)
     return has_settings(row.flags);
-  const auto last = last_erasure_of(in, row);
-  if (!last)
-    return last.error();
-  return last->generation == 0 || (row.flags & flags::exists) != 0
-         || (*found)->head.last_seq > last->to_seq;
+  TRY(last, last_erasure_of(in, row));
+  return last.generation == 0 || (row.flags & flags::exists) != 0
+         || found->head.last_seq > last.to_seq;
 }
 
 namespace {
@@ -140,14 +138,11 @@ jindou::result<browsed> list_stored_ids(const browse& what,
   browsed res;
   const auto all = page.candidates();
   for (const auto& key : all) {
-    const auto listed
-      = replicas.read(data_owner::channel(key), [&](replica_store& of) {
-          return page.is_certain(key) ? result<bool>{true}
-                                      : stored_ids::has_data(of, key);
-        });
-    if (!listed)
-      return listed.error();
-    if (*listed)
+    TRY(listed, replicas.read(data_owner::channel(key), [&](replica_store& of) {
+      return page.is_certain(key) ? result<bool>{true}
+                                  : stored_ids::has_data(of, key);
+    }));
+    if (listed)
       res.ids.push_back(key.id);
   }
   if (failure != errc::none)

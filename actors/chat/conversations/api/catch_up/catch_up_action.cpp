@@ -11,6 +11,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -55,27 +56,22 @@ waiting<result<node_positions>> read_positions(http_call& call,
   std::ranges::copy_if(all, std::back_inserter(awaited), [&call](auto group) {
     return call.has_read_lease(group);
   });
-  if (auto here = co_await call.catch_up(awaited); !here)
-    co_return here.error();
+  CO_TRY(co_await call.catch_up(awaited));
   fetch_positions query{all.size(), {}};
-  auto applied = co_await call.read_local(std::move(query));
-  if (!applied)
-    co_return applied.error();
-  if (position_in(*applied, call.group_of(own)) == 0)
+  CO_TRY(applied, co_await call.read_local(std::move(query)));
+  if (position_in(applied, call.group_of(own)) == 0)
     co_return errc::unavailable;
-  node_positions res{*applied, group_positions(all.size())};
+  node_positions res{applied, group_positions(all.size())};
   for (const auto owner : awaited)
     res.current[call.group_of(owner) - 1]
-      = position_in(*applied, call.group_of(owner));
+      = position_in(applied, call.group_of(owner));
   co_return res;
 }
 
 waiting<result<reset_reason>> check_history(http_call& call, data_owner home,
                                             const sync_cursor& given) {
-  const auto lost = co_await is_rolled_back(call, home, given);
-  if (!lost)
-    co_return lost.error();
-  co_return *lost ? reset_reason::other_store : reset_reason::none;
+  CO_TRY(lost, co_await is_rolled_back(call, home, given));
+  co_return lost ? reset_reason::other_store : reset_reason::none;
 }
 
 /// Returns why the store cannot continue `given`, and reads the chats that the
@@ -120,26 +116,20 @@ waiting<result<reset_reason>> take_cursor(http_call& call, catch_up& x,
 waiting<result<void>> begin_page(http_call& call, catch_up& x,
                                  std::optional<given_cursor> given) {
   const auto& uid = x.request.uid;
-  auto epoch = co_await read_epoch(call);
-  if (!epoch)
-    co_return epoch.error();
-  auto here = co_await read_positions(call, uid);
-  if (!here)
-    co_return here.error();
-  auto keys
-    = co_await need_cursor_keys(call, data_owner::user(uid), here->current);
-  if (!keys)
-    co_return keys.error();
-  x.keys = *std::move(keys);
-  x.current = here->current;
-  x.cursor = {hash_of_user(uid), hash64{}.add(call.options.cluster_id).value(),
-              *epoch};
+  CO_TRY(epoch, co_await read_epoch(call));
+  CO_TRY(here, co_await read_positions(call, uid));
+  CO_TRY(keys,
+         co_await need_cursor_keys(call, data_owner::user(uid), here.current));
+  x.keys = std::move(keys);
+  x.current = here.current;
+  x.cursor
+    = {hash_of_user(uid), hash64{}.add(call.options.cluster_id).value(), epoch};
   result<reset_reason> why = reset_reason::none;
   if (given)
-    why = co_await take_cursor(call, x, *given, here->current);
+    why = co_await take_cursor(call, x, *given, here.current);
   if (!why)
     co_return why.error();
-  x.cursor.begin_round(here->applied);
+  x.cursor.begin_round(here.applied);
   if (!given || *why != reset_reason::none)
     x.reset = *why;
   co_return co_await mark_cursor(call, data_owner::user(uid), x.cursor);
@@ -157,11 +147,9 @@ check_access(http_call& call, const catch_up& x,
   if (!readable || std::ranges::count(*readable, false) == 0)
     co_return readable;
   fetch_chat_news query{x.request.uid, std::move(channels), x.cursor.known, {}};
-  const auto later = co_await call.read(std::move(query));
-  if (!later)
-    co_return later.error();
+  CO_TRY(later, co_await call.read(std::move(query)));
   for (std::size_t i = 0; i < news.size(); ++i)
-    news[i].removal = (*later)[i].removal;
+    news[i].removal = later[i].removal;
   co_return readable;
 }
 
@@ -175,26 +163,20 @@ waiting<result<void>> add_changed(http_call& call, const catch_up& x,
   fetch_chat_news query{x.request.uid, {}, x.cursor.known, {}};
   for (const auto& one : some)
     query.channels.push_back(one.channel);
-  auto news = co_await call.read(std::move(query));
-  if (!news)
-    co_return news.error();
+  CO_TRY(news, co_await call.read(std::move(query)));
   std::vector<conversation_view> changed;
   std::vector<channel_key> channels;
   for (std::size_t i = 0; i < some.size(); ++i) {
-    if ((*news)[i].any()) {
+    if (news[i].any()) {
       channels.push_back(some[i].channel);
       changed.push_back(std::move(some[i]));
     }
   }
-  std::erase_if(*news, [](const chat_news& one) { return !one.any(); });
-  auto ends = co_await read_ends(call, changed, last_ids::left_out);
-  if (!ends)
-    co_return ends.error();
-  auto readable = co_await check_access(call, x, std::move(channels), *news);
-  if (!readable)
-    co_return readable.error();
+  std::erase_if(news, [](const chat_news& one) { return !one.any(); });
+  CO_TRY(ends, co_await read_ends(call, changed, last_ids::left_out));
+  CO_TRY(readable, co_await check_access(call, x, std::move(channels), news));
   for (std::size_t i = 0; i < changed.size(); ++i)
-    to.add({std::move(changed[i]), (*news)[i], (*ends)[i]}, (*readable)[i]);
+    to.add({std::move(changed[i]), news[i], ends[i]}, readable[i]);
   co_return result<void>{};
 }
 
@@ -209,18 +191,14 @@ waiting<result<void>> fill_page(http_call& call, const catch_up& x,
       query.after[group - 1] = 0;
   while (!to.has_more()) {
     call.renew_deadline();
-    auto some = co_await call.read(query);
-    if (!some)
-      co_return some.error();
-    call.work.add_chats(some->rows_read);
-    if (auto done = co_await add_changed(call, x, std::move(some->chats), to);
-        !done)
-      co_return done;
-    if (!some->next) {
+    CO_TRY(some, co_await call.read(query));
+    call.work.add_chats(some.rows_read);
+    CO_TRY(co_await add_changed(call, x, std::move(some.chats), to));
+    if (!some.next) {
       to.finish();
       break;
     }
-    query.passed = *some->next;
+    query.passed = *some.next;
     to.pass(query.passed);
   }
   co_return result<void>{};
@@ -234,10 +212,8 @@ waiting<result<rendered_rows>> rows_of(http_call& call,
   views.reserve(page.size());
   for (const auto& x : page)
     views.push_back(x.of);
-  if (auto done = co_await hide_before_join(call, views); !done)
-    co_return done.error();
-  if (auto done = co_await skip_system_lines(call, by.uid, views); !done)
-    co_return done.error();
+  CO_TRY(co_await hide_before_join(call, views));
+  CO_TRY(co_await skip_system_lines(call, by.uid, views));
   std::vector<shown_conversation> shown;
   for (std::size_t i = 0; i < page.size(); ++i)
     if (const auto& x = page[i]; x.fate == chat_fate::listed)
@@ -252,8 +228,7 @@ waiting<result<rendered_rows>> rows_of(http_call& call,
 
 waiting<result<std::string>> read_page(http_call& call, catch_up x,
                                        std::optional<given_cursor> given) {
-  if (auto begun = co_await begin_page(call, x, std::move(given)); !begun)
-    co_return begun.error();
+  CO_TRY(co_await begin_page(call, x, std::move(given)));
   if (x.reset && *x.reset != reset_reason::none) {
     call.options.counters->add(counter::catch_up_resets);
     x.request.outdated = *x.reset != reset_reason::too_old;
@@ -262,14 +237,11 @@ waiting<result<std::string>> read_page(http_call& call, catch_up x,
     return is_left_out({key}, x.request);
   });
   changed_chats chats{x.cursor, x.request.page_size, std::move(x.left)};
-  if (auto filled = co_await fill_page(call, x, chats); !filled)
-    co_return filled.error();
+  CO_TRY(co_await fill_page(call, x, chats));
   const auto is_full = chats.has_more();
   const auto wanted = chats.take();
-  const auto rows = co_await rows_of(call, x.request, wanted);
-  if (!rows)
-    co_return rows.error();
-  const auto page = cut_after_rows(wanted, rows->count);
+  CO_TRY(rows, co_await rows_of(call, x.request, wanted));
+  const auto page = cut_after_rows(wanted, rows.count);
   const auto more = is_full || page.size() < wanted.size();
   if (more)
     x.cursor.passed = page.back().of.channel;
@@ -279,7 +251,7 @@ waiting<result<std::string>> read_page(http_call& call, catch_up x,
   if (!text)
     co_return errc::unavailable;
   const next_cursor next{*std::move(text), more};
-  co_return catch_up_json(x.request.uid, rows->json, page, next, x.reset);
+  co_return catch_up_json(x.request.uid, rows.json, page, next, x.reset);
 }
 
 /// Adds the members `conversations`, `more` and `next` to `to`. Returns the
@@ -291,22 +263,19 @@ add_ranked_rows(http_call& call, const catch_up& x, const ranked_chats& ranked,
   std::vector<conversation_view> views(chosen.size());
   std::ranges::transform(chosen, views.begin(), &ranked_chat::of);
   changed_chats chats{x.cursor, chosen.size(), {}};
-  if (auto done = co_await add_changed(call, x, std::move(views), chats); !done)
-    co_return done.error();
+  CO_TRY(co_await add_changed(call, x, std::move(views), chats));
   auto page = chats.take();
   const auto place = [&chosen](const changed_chat& one) {
     return std::ranges::find(chosen, one.of.channel,
                              [](auto& y) -> auto& { return y.of.channel; });
   };
   std::ranges::sort(page, {}, place);
-  const auto rows = co_await rows_of(call, x.request, page);
-  if (!rows)
-    co_return rows.error();
-  const auto is_cut = rows->count < page.size();
-  to.json("conversations", rows->json)
+  CO_TRY(rows, co_await rows_of(call, x.request, page));
+  const auto is_cut = rows.count < page.size();
+  to.json("conversations", rows.json)
     .number("more", is_cut || ranked.has_more() ? 1 : 0);
   if (is_cut)
-    to.text("next", place(page[rows->count - 1])->rank.text());
+    to.text("next", place(page[rows.count - 1])->rank.text());
   else if (ranked.has_more())
     to.text("next", chosen.back().rank.text());
   co_return page;
@@ -317,8 +286,7 @@ waiting<result<std::string>> read_ranked_page(http_call& call,
   json_object res;
   catch_up x{by.rows};
   if (!by.after && !by.channels) {
-    if (auto begun = co_await begin_page(call, x, std::nullopt); !begun)
-      co_return begun.error();
+    CO_TRY(co_await begin_page(call, x, std::nullopt));
     auto cursor = x.cursor;
     cursor.end_round();
     const auto text = cursor_text(cursor, x.keys);
@@ -326,11 +294,8 @@ waiting<result<std::string>> read_ranked_page(http_call& call,
       co_return errc::unavailable;
     res.text("cursor", *text);
   }
-  const auto ranked = co_await rank_chats(call, by);
-  if (!ranked)
-    co_return ranked.error();
-  if (auto done = co_await add_ranked_rows(call, x, *ranked, res); !done)
-    co_return done.error();
+  CO_TRY(ranked, co_await rank_chats(call, by));
+  CO_TRY(co_await add_ranked_rows(call, x, ranked, res));
   co_return res.end();
 }
 
@@ -338,29 +303,23 @@ waiting<result<std::string>> read_ranked_page(http_call& call,
 /// after the other, so a chat that changes in between can be in neither.
 waiting<result<std::string>> look_up_chats(http_call& call,
                                            chat_page_request by, bool is_last) {
-  auto removed = co_await removed_chats(call, by);
-  if (!removed)
-    co_return removed.error();
-  for (const auto& gone : *removed)
+  CO_TRY(removed, co_await removed_chats(call, by));
+  for (const auto& gone : removed)
     by.channels->erase(gone.of.channel);
-  const auto ranked = co_await rank_chats(call, by);
-  if (!ranked)
-    co_return ranked.error();
+  CO_TRY(ranked, co_await rank_chats(call, by));
   json_object res;
   const catch_up x{by.rows};
-  const auto listed = co_await add_ranked_rows(call, x, *ranked, res);
-  if (!listed)
-    co_return listed.error();
-  for (const auto& one : *listed)
+  CO_TRY(listed, co_await add_ranked_rows(call, x, ranked, res));
+  for (const auto& one : listed)
     by.channels->erase(one.of.channel);
-  if (!ranked->has_more() && !by.channels->empty()) {
+  if (!ranked.has_more() && !by.channels->empty()) {
     if (!is_last)
       co_return errc::not_subscribed;
     // The user may read these chats, but gets no conversation for them.
     for (const auto& key : *by.channels)
-      removed->push_back({.of = {key}, .fate = chat_fate::left});
+      removed.push_back({.of = {key}, .fate = chat_fate::left});
   }
-  add_removed(res, by.rows.uid, *removed);
+  add_removed(res, by.rows.uid, removed);
   co_return res.end();
 }
 

@@ -8,6 +8,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -89,30 +90,23 @@ waiting<result<void>> add_readable(http_call& call, const chat_page_request& by,
 waiting<result<void>> rank_some(http_call& call, const chat_page_request& by,
                                 std::vector<conversation_view> some,
                                 ranked_chats& to) {
-  const auto ends = co_await read_ends(call, some);
-  if (!ends)
-    co_return ends.error();
+  CO_TRY(ends, co_await read_ends(call, some));
   std::vector<channel_key> channels;
   channels.reserve(some.size());
   for (const auto& x : some)
     channels.push_back(x.channel);
-  const auto settings
-    = co_await read_settings(call, by.rows.uid, std::move(channels));
-  if (!settings)
-    co_return settings.error();
+  CO_TRY(settings,
+         co_await read_settings(call, by.rows.uid, std::move(channels)));
   auto visible = some;
-  if (auto done = co_await hide_before_join(call, visible); !done)
-    co_return done;
+  CO_TRY(co_await hide_before_join(call, visible));
   if (by.filter != chat_filter::all)
-    if (auto done = co_await skip_system_lines(call, by.rows.uid, visible);
-        !done)
-      co_return done;
+    CO_TRY(co_await skip_system_lines(call, by.rows.uid, visible));
   const keyed::settings_row none;
   std::vector<page_candidate> wanted;
   for (std::size_t i = 0; i < some.size(); ++i) {
-    const auto found = settings->find(some[i].channel);
-    const auto& own = found != settings->end() ? found->second : none;
-    const auto& end = (*ends)[i];
+    const auto found = settings.find(some[i].channel);
+    const auto& own = found != settings.end() ? found->second : none;
+    const auto& end = ends[i];
     const auto rank = rank_chat(visible[i], end, own.stick);
     if (to.wants(rank) && reading_of(some[i], end).is_listed
         && passes(by.filter, reading_of(visible[i], end, own.mute)))
@@ -165,50 +159,40 @@ waiting<result<ranked_chats>> rank_chats(http_call& call,
       = by.channels
           ? read_named_chats(call, by.rows.uid, by.rows.labels, *by.channels)
           : read_chats_with(call, by.rows.uid, by.rows.labels, passed, at_once);
-    auto some = co_await std::move(reading);
-    if (!some)
-      co_return some.error();
-    more = !by.channels && some->size() == at_once;
+    CO_TRY(some, co_await std::move(reading));
+    more = !by.channels && some.size() == at_once;
     if (more)
-      passed = some->back().channel;
-    std::erase_if(*some, [&by](auto& x) { return is_left_out(x, by.rows); });
-    const auto done = co_await rank_some(call, by, *std::move(some), res);
-    if (!done)
-      co_return done.error();
+      passed = some.back().channel;
+    std::erase_if(some, [&by](auto& x) { return is_left_out(x, by.rows); });
+    CO_TRY(co_await rank_some(call, by, std::move(some), res));
   }
   co_return res;
 }
 
 waiting<result<std::vector<changed_chat>>>
 removed_chats(http_call& call, const chat_page_request& by) {
-  const auto known = co_await read_named_chats(call, by.rows.uid,
-                                               by.rows.labels, *by.channels);
-  if (!known)
-    co_return known.error();
+  CO_TRY(known, co_await read_named_chats(call, by.rows.uid, by.rows.labels,
+                                          *by.channels));
   fetch_access query{by.rows.uid, {}, false, {}};
   query.channels.assign(by.channels->begin(), by.channels->end());
   std::vector<conversation_view> all;
   for (const auto& key : *by.channels)
     all.push_back({key});
-  const auto ends = co_await read_ends(call, all, last_ids::left_out);
-  if (!ends)
-    co_return ends.error();
-  const auto access = co_await call.read(std::move(query));
-  if (!access)
-    co_return access.error();
+  CO_TRY(ends, co_await read_ends(call, all, last_ids::left_out));
+  CO_TRY(access, co_await call.read(std::move(query)));
   std::vector<changed_chat> res;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    const auto e = (*access)[i];
+    const auto e = access[i];
     if (e != errc::none && e != errc::not_subscribed)
       co_return e;
     const auto own
-      = std::ranges::find(*known, all[i].channel, &conversation_view::channel);
-    const auto& end = (*ends)[i];
+      = std::ranges::find(known, all[i].channel, &conversation_view::channel);
+    const auto& end = ends[i];
     // A conversation is written shortly after the first message of its chat.
     if (e != errc::none || is_left_out(all[i], by.rows)
-        || (own == known->end() && end.last_at == 0))
+        || (own == known.end() && end.last_at == 0))
       res.push_back({.of = all[i], .fate = chat_fate::left});
-    else if (own != known->end() && !reading_of(*own, end).is_listed)
+    else if (own != known.end() && !reading_of(*own, end).is_listed)
       res.push_back({.of = all[i], .fate = chat_fate::deleted});
   }
   co_return res;

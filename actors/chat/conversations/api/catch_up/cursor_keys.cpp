@@ -1,5 +1,7 @@
 #include "actors/chat/conversations/api/catch_up/cursor_keys.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -20,11 +22,9 @@ waiting<result<cursor_keys>> need_cursor_keys(http_call& call, data_owner home,
                                               group_positions reached) {
   fetch_named_values query{
     std::string{cursor_key::prefix}, call.group_of(home), {}};
-  const auto stored = co_await call.read_local(std::move(query));
-  if (!stored)
-    co_return stored.error();
+  CO_TRY(stored, co_await call.read_local(std::move(query)));
   cursor_keys res;
-  for (const auto& x : *stored)
+  for (const auto& x : stored)
     if (auto key = cursor_key::stored_as(x))
       res.push_back(*std::move(key));
   if (!res.empty())

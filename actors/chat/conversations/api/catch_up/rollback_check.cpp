@@ -1,5 +1,7 @@
 #include "actors/chat/conversations/api/catch_up/rollback_check.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <random>
 #include <utility>
 #include <vector>
@@ -42,20 +44,16 @@ waiting<result<bool>> is_rolled_back(http_call& call, data_owner home,
                                      const sync_cursor& x) {
   if (x.terms.empty())
     co_return false;
-  const auto found = co_await read_evidence(call, home, x, x.issuer.node);
-  if (!found)
-    co_return found.error();
-  co_return x.has_other_terms(found->terms) || x.issuer.is_lost(found->marks);
+  CO_TRY(found, co_await read_evidence(call, home, x, x.issuer.node));
+  co_return x.has_other_terms(found.terms) || x.issuer.is_lost(found.marks);
 }
 
 waiting<result<void>> mark_cursor(http_call& call, data_owner home,
                                   sync_cursor& x) {
   const auto self = call.options.own_id;
-  auto found = co_await read_evidence(call, home, x, self);
-  if (!found)
-    co_return found.error();
-  x.note_terms(std::move(found->terms));
-  auto own = start_mark::newest(self, found->marks);
+  CO_TRY(found, co_await read_evidence(call, home, x, self));
+  x.note_terms(std::move(found.terms));
+  auto own = start_mark::newest(self, found.marks);
   if (own.process != random_process_number()) {
     own = {self, own.number + 1, random_process_number()};
     const std::vector<command::any> put{own.put()};

@@ -5,6 +5,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/audience.hpp"
 
 #include <utility>
@@ -83,8 +84,7 @@ json_response put_bar(http_call& call, command::bar_put x) {
   const auto target = co_await read_member_facts(call, x.channel, x.uid);
   if (!target)
     co_return social_failure(call, target.error());
-  if (auto allowed = co_await need_barrable(call, x, *target); !allowed)
-    co_return allowed.error();
+  CO_TRY(co_await need_barrable(call, x, *target));
   const auto done
     = co_await propose_change(call, owner, command_for_bar(call, x),
                               "a group can bar at most 1000 users");

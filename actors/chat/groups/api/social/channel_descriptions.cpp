@@ -8,6 +8,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/access/policy_reads.hpp"
 #include "messages/basics/notes_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/group_rule_names.hpp"
 #include "messages/chat/groups/labels.hpp"
 #include "messages/policy/audience.hpp"
@@ -53,10 +54,8 @@ waiting<result<void>> add_roles_to(http_call& call, channel_descriptions& all) {
     if (x.of.stored.type == channel_type::group)
       queries.push_back(
         keyed::query_rows(keyed::rows_with<keyed::role_row>(x.of.stored)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
-  auto next = found->begin();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
+  auto next = found.begin();
   for (auto& x : all)
     if (x.of.stored.type == channel_type::group)
       x.roles = keyed::rows_as<keyed::role_row>(std::move(*next++));
@@ -175,28 +174,21 @@ read_descriptions(http_call& call, const channels_request& request) {
     named.push_back({x.named, x.via});
     queries.push_back({x.stored, request.uid, {}});
   }
-  auto profiles = co_await read_visible_profiles(call, std::move(named));
-  if (!profiles)
-    co_return profiles.error();
-  auto settings = co_await read_settings(call, request.uid, stored);
-  if (!settings)
-    co_return settings.error();
-  if (auto done = co_await add_roles_to(call, res); !done)
-    co_return done.error();
+  CO_TRY(profiles, co_await read_visible_profiles(call, std::move(named)));
+  CO_TRY(settings, co_await read_settings(call, request.uid, stored));
+  CO_TRY(co_await add_roles_to(call, res));
   auto facts = co_await call.read_each(queries);
   if (facts && std::ranges::any_of(*facts, is_labelled)) {
-    auto labels = co_await read_labels(call, std::move(stored));
-    if (!labels)
-      co_return labels.error();
+    CO_TRY(labels, co_await read_labels(call, std::move(stored)));
     for (std::size_t i = 0; i < res.size(); ++i)
-      res[i].labels = std::move((*labels)[i]);
+      res[i].labels = std::move(labels[i]);
     facts = co_await call.read_each(std::move(queries));
   }
   if (!facts)
     co_return facts.error();
   for (std::size_t i = 0; i < res.size(); ++i) {
-    res[i].profile = std::move((*profiles)[i]);
-    res[i].settings = (*settings)[res[i].of.stored];
+    res[i].profile = std::move(profiles[i]);
+    res[i].settings = settings[res[i].of.stored];
     res[i].facts = (*facts)[i];
   }
   co_return res;

@@ -9,6 +9,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/exempt_users.hpp"
 #include "messages/policy/tenants.hpp"
 
@@ -58,10 +59,8 @@ group_check need_reachable(http_call& call, std::vector<std::string> uids) {
 }
 
 group_check admit_creation(http_call& call, const command::group_create& x) {
-  if (auto ok = co_await need_allowed_change(call, x.channel, x.profile); !ok)
-    co_return ok;
-  if (auto ok = co_await need_reachable(call, x.uids); !ok)
-    co_return ok;
+  CO_TRY(co_await need_allowed_change(call, x.channel, x.profile));
+  CO_TRY(co_await need_reachable(call, x.uids));
   co_return co_await admit_invitation(call, x.channel, x.uids);
 }
 
@@ -69,18 +68,15 @@ group_check admit_creation(http_call& call, const command::group_create& x) {
 /// creates the missing conversations of those who are still members.
 waiting<result<void>> finish_creation(http_call& call,
                                       const command::group_create& x) {
-  const auto members
-    = co_await read_members(call, x.channel, command::list::subscriber);
-  if (!members)
-    co_return members.error();
+  CO_TRY(members,
+         co_await read_members(call, x.channel, command::list::subscriber));
   proposal_list all;
-  for (const auto& one : *members)
+  for (const auto& one : members)
     if (std::ranges::binary_search(x.uids, one.uid))
       all.add(data_owner::user(one.uid),
               command::conversation_put{one.uid, x.channel});
   call.note_change(data_owner::channel(x.channel));
-  if (auto done = first_error(co_await call.propose_all(std::move(all))); !done)
-    co_return done;
+  CO_TRY(first_error(co_await call.propose_all(std::move(all))));
   co_return co_await call.wait_until_visible();
 }
 
@@ -95,8 +91,7 @@ waiting<result<void>> change_group(http_call& call, channel_key group,
                                    event_type event, command::any x) {
   channel_order order{std::move(group), event, {}, {}};
   order.commands.push_back(std::move(x));
-  if (auto done = co_await carry_out_with_lines(call, std::move(order)); !done)
-    co_return done;
+  CO_TRY(co_await carry_out_with_lines(call, std::move(order)));
   co_return co_await call.wait_until_visible();
 }
 
@@ -112,8 +107,7 @@ json_response create_group(http_call& call, command::group_create x) {
     co_return social_failure(call, facts.error());
   result<void> done = errc::request_reused;
   if (!facts->user_group) {
-    if (auto ok = co_await admit_creation(call, x); !ok)
-      co_return ok.error();
+    CO_TRY(co_await admit_creation(call, x));
     done
       = co_await change_group(call, x.channel, event_type::channel_create, x);
   }
@@ -153,10 +147,8 @@ json_response add_to_group(http_call& call, command::group_add x) {
   if (!skipped)
     co_return social_failure(call, skipped.error());
   x = std::get<command::group_add>(std::move(addition));
-  if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
-    co_return allowed.error();
-  if (auto ok = co_await admit_invitation(call, x.channel, x.uids); !ok)
-    co_return ok.error();
+  CO_TRY(co_await need_reachable(call, x.uids));
+  CO_TRY(co_await admit_invitation(call, x.channel, x.uids));
   const auto done
     = co_await change_group(call, x.channel, event_type::subscriber_add, x);
   if (done)
@@ -193,11 +185,9 @@ waiting<result<void>> carry_out_with_roles(http_call& call,
     return add != nullptr && add->reset;
   };
   if (order.commands.end() - std::ranges::find_if(order.commands, resets) > 1) {
-    const auto roles = co_await read_roles(call, order.channel);
-    if (!roles)
-      co_return roles.error();
+    CO_TRY(roles, co_await read_roles(call, order.channel));
     std::vector<std::string> uids;
-    for (const auto& x : *roles)
+    for (const auto& x : roles)
       uids.push_back(x.uid);
     move_to_first_part(order.commands, uids);
   }

@@ -4,6 +4,7 @@
 #include "actors/chat/history/api/outgoing.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/group_line_type.hpp"
 #include "messages/policy/audience.hpp"
 
@@ -49,17 +50,13 @@ waiting<result<group_lines>> plan_member_lines(http_call& call,
     co_return call.options.config->client_api.group_lines_on
       ? member_lines({}, x.commands)
       : group_lines{};
-  const auto wanted = co_await gets_line(call, x.channel, true);
+  CO_TRY(wanted, co_await gets_line(call, x.channel, true));
   if (!wanted)
-    co_return wanted.error();
-  if (!*wanted)
     co_return group_lines{};
-  const auto members
-    = co_await read_subscribers(call, x.channel, {}, line_members_max);
-  if (!members)
-    co_return members.error();
+  CO_TRY(members,
+         co_await read_subscribers(call, x.channel, {}, line_members_max));
   std::set<std::string> before;
-  for (const auto& one : *members)
+  for (const auto& one : members)
     before.insert(one.uid);
   co_return member_lines(before, x.commands);
 }
@@ -68,17 +65,13 @@ waiting<result<group_lines>> plan_name_line(http_call& call,
                                             const command::profile_put& x) {
   if (x.channel.type != channel_type::group || !x.change.name)
     co_return group_lines{};
-  const auto wanted = co_await gets_line(call, x.channel, false);
+  CO_TRY(wanted, co_await gets_line(call, x.channel, false));
   if (!wanted)
-    co_return wanted.error();
-  if (!*wanted)
     co_return group_lines{};
   std::vector<channel_key> one{x.channel};
-  const auto old = co_await read_profiles(call, std::move(one));
-  if (!old)
-    co_return old.error();
+  CO_TRY(old, co_await read_profiles(call, std::move(one)));
   group_lines res;
-  if (x.change.name != old->front().name)
+  if (x.change.name != old.front().name)
     res.push_back({line_actions::renamed, x.by});
   co_return res;
 }
@@ -133,25 +126,21 @@ waiting<result<void>> write_lines(http_call& call, channel_key group,
 
 waiting<result<void>> carry_out_with_lines(http_call& call,
                                            channel_order order) {
-  auto lines = co_await plan_member_lines(call, order);
-  if (!lines)
-    co_return lines.error();
+  CO_TRY(lines, co_await plan_member_lines(call, order));
   auto group = order.channel;
   const auto done = co_await carry_out_for_results(call, std::move(order));
-  co_return co_await write_lines(call, std::move(group), *std::move(lines),
+  co_return co_await write_lines(call, std::move(group), std::move(lines),
                                  done);
 }
 
 waiting<result<void>> propose_with_line(http_call& call,
                                         command::profile_put x) {
-  auto lines = co_await plan_name_line(call, x);
-  if (!lines)
-    co_return lines.error();
+  CO_TRY(lines, co_await plan_name_line(call, x));
   auto group = x.channel;
   std::vector<command::any> one;
   one.emplace_back(std::move(x));
   const auto done = co_await call.propose(data_owner::channel(group), one);
-  co_return co_await write_lines(call, std::move(group), *std::move(lines),
+  co_return co_await write_lines(call, std::move(group), std::move(lines),
                                  done);
 }
 

@@ -8,6 +8,7 @@
 #include "actors/http/api/guards/policy_check.hpp"
 #include "actors/node_api/access/policy_reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/group_line_type.hpp"
 #include "messages/chat/threads/card_terms.hpp"
 #include "messages/chat/threads/reply_claim.hpp"
@@ -55,9 +56,8 @@ waiting<errc> check_send_rates(http_call& call) {
   if (rates.user_per_second == 0 && rates.ip_per_second == 0)
     co_return errc::none;
   charge_send event{call.request.client.address, {}};
-  const auto paid
-    = co_await call.ask_user(call.caller.user().uid, std::move(event));
-  co_return paid ? errc::none : paid.error();
+  CO_TRY(co_await call.ask_user(call.caller.user().uid, std::move(event)));
+  co_return errc::none;
 }
 
 waiting<veto_verdict> ask_veto(http_call& call, const edit_request& request,
@@ -192,10 +192,7 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
   if (auto why = objection_to_replacing(call, x.body.payload))
     co_return *std::move(why);
   std::vector<std::uint64_t> seqs(1, x.seq);
-  if (auto unpinned
-      = co_await need_no_back_end_pin(call, request.channel, std::move(seqs));
-      !unpinned)
-    co_return unpinned;
+  CO_TRY(co_await need_no_back_end_pin(call, request.channel, std::move(seqs)));
   if (auto why = objection_to_payload(call, request.payload))
     co_return *std::move(why);
   if (auto text = moderation::without_listed_quotes(
@@ -226,9 +223,7 @@ waiting<result<void, api_error>> restrict_to_user(http_call& call,
     co_return found.error() == errc::too_large
       ? invalid_request("one call recalls at most 100 messages")
       : message_error_of(found.error());
-  if (auto ok = co_await need_no_press(call, request.wanted.channel, *found);
-      !ok)
-    co_return ok;
+  CO_TRY(co_await need_no_press(call, request.wanted.channel, *found));
   request.from_uid = call.caller.user().uid;
   request.wanted.ids.clear();
   request.wanted.seqs.clear();

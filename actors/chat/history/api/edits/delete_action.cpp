@@ -5,6 +5,7 @@
 #include "actors/chat/threads/quote_removal.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/history/revision.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -36,10 +37,8 @@ waiting<errc> add_listed(http_call& call, const message_query& wanted,
     auto wave = left.first(std::min(deletions_read_at_once, left.size()));
     left = left.subspan(wave.size());
     (some.*list).assign(wave.begin(), wave.end());
-    auto found = co_await find_messages(call, some);
-    if (!found)
-      co_return found.error();
-    for (const auto& x : *found)
+    CO_TRY(found, co_await find_messages(call, some));
+    for (const auto& x : found)
       to.add(x);
   }
   co_return errc::none;
@@ -60,15 +59,11 @@ waiting<errc> visit_numbered(http_call& call, const channel_key& channel,
   while (!open.client_msg_nos.empty() && open.up_to > 0
          && to.objection().empty()) {
     call.renew_deadline();
-    auto candidates = co_await call.read(open);
-    if (!candidates)
-      co_return candidates.error();
-    open.up_to = candidates->rest;
-    some.seqs = std::move(candidates->seqs);
-    auto found = co_await find_messages(call, some);
-    if (!found)
-      co_return found.error();
-    for (const auto& x : *found)
+    CO_TRY(candidates, co_await call.read(open));
+    open.up_to = candidates.rest;
+    some.seqs = std::move(candidates.seqs);
+    CO_TRY(found, co_await find_messages(call, some));
+    for (const auto& x : found)
       use(x);
   }
   co_return errc::none;
@@ -82,10 +77,8 @@ shared_numbers(http_call& call, const channel_key& channel,
   for (auto& number : of.streamed_numbers()) {
     call.renew_deadline();
     fetch_streams question{channel, {number}, {}};
-    const auto found = co_await call.read(std::move(question));
-    if (!found)
-      co_return found.error();
-    if (!found->front().empty())
+    CO_TRY(found, co_await call.read(std::move(question)));
+    if (!found.front().empty())
       res.push_back(std::move(number));
   }
   co_return res;
@@ -95,29 +88,25 @@ shared_numbers(http_call& call, const channel_key& channel,
 /// They stay while another message shows them.
 waiting<errc> keep_shared_streams(http_call& call, const channel_key& channel,
                                   deletion_list& to) {
-  auto numbers = co_await shared_numbers(call, channel, to);
-  if (!numbers)
-    co_return numbers.error();
+  CO_TRY(numbers, co_await shared_numbers(call, channel, to));
   std::map<message_seq, std::string> staying;
   const message_use note = [&](const stored_message& x) {
     if (auto number = deletion_of(x).streamed; !to.contains(x.seq))
       staying[x.seq] = std::move(number);
   };
-  const auto e = co_await visit_numbered(call, channel, *numbers, note, to);
+  const auto e = co_await visit_numbered(call, channel, numbers, note, to);
   if (e != errc::none)
     co_return e;
   for (const auto& [seq, number] : staying) {
-    if (std::ranges::count(*numbers, number) == 0)
+    if (std::ranges::count(numbers, number) == 0)
       continue;
     call.renew_deadline();
     fetch_streams both{channel, {number, number}, {}, {seq, 0}};
-    const auto found = co_await call.read(std::move(both));
-    if (!found)
-      co_return found.error();
+    CO_TRY(found, co_await call.read(std::move(both)));
     // The response ends after very large streams. They then count as shared.
-    if (found->front() == found->back()) {
+    if (found.front() == found.back()) {
       to.keep_streams(number);
-      std::erase(*numbers, number);
+      std::erase(numbers, number);
     }
   }
   co_return errc::none;
@@ -165,17 +154,14 @@ std::string deleted_json(const std::vector<command::deleted_message>& all,
 
 json_response delete_messages(http_call& call, delete_request request) {
   if (call.caller.is_user())
-    if (auto allowed = co_await restrict_to_user(call, request); !allowed)
-      co_return allowed.error();
+    CO_TRY(co_await restrict_to_user(call, request));
   const auto& channel = request.wanted.channel;
   call.order_is_routine = true;
   call.order = fmt::format("delete messages of channel {} (type {})",
                            channel.id, channel.type);
-  auto commands = co_await prepare_deletion(call, request);
-  if (!commands)
-    co_return commands.error();
+  CO_TRY(commands, co_await prepare_deletion(call, request));
   proposal_list all;
-  for (auto& x : *commands) {
+  for (auto& x : commands) {
     x.by_user = call.caller.is_user();
     x.by = deleting_party(call);
     all.add(channel, x);
@@ -185,7 +171,7 @@ json_response delete_messages(http_call& call, delete_request request) {
   auto done = co_await call.propose_all(std::move(all));
   if (!done)
     co_return error_of(done.error(), call.options.node);
-  auto deleted = deleted_by(*commands, *done);
+  auto deleted = deleted_by(commands, *done);
   call.options.counters->add(counter::messages_deleted, deleted.size());
   call.order += fmt::format(", {} deleted", deleted.size());
   co_await remove_quotes_of(call, channel);

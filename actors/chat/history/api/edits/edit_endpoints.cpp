@@ -8,6 +8,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/mentions.hpp"
 #include "messages/chat/files/payload_keys.hpp"
 #include "messages/chat/history/revision.hpp"
@@ -29,8 +30,7 @@ waiting<result<void, api_error>> admit_edit(http_call& call,
   if (is_command_channel(request.channel.id))
     co_return not_updatable();
   if (call.caller.is_manager())
-    if (auto ok = check_pressers(request.payload); !ok)
-      co_return ok;
+    CO_TRY(check_pressers(request.payload));
   auto epoch = co_await read_epoch(call);
   if (!epoch)
     co_return message_error_of(epoch.error());
@@ -69,8 +69,7 @@ struct found_edit {
 };
 
 prepared<found_edit> find_edited(http_call& call, edit_request request) {
-  if (auto admitted = co_await admit_edit(call, request); !admitted)
-    co_return admitted.error();
+  CO_TRY(co_await admit_edit(call, request));
   // Below /demo/, the message of another sender counts as not found.
   if (call.dialect == api_dialect::demo)
     request.from_uid = call.caller.user().uid;
@@ -81,9 +80,7 @@ prepared<found_edit> find_edited(http_call& call, edit_request request) {
   if (auto why = objection_to_edit(request, found->front()))
     co_return *std::move(why);
   if (call.caller.is_user())
-    if (auto allowed = co_await check_user_edit(call, request, found->front());
-        !allowed)
-      co_return allowed.error();
+    CO_TRY(co_await check_user_edit(call, request, found->front()));
   co_return found_edit{std::move(request), std::move(found->front())};
 }
 
@@ -93,13 +90,11 @@ result<command::message_edit, api_error> command_of_edit(const http_call& call,
                                                          const found_edit& x) {
   const auto& request = x.request;
   const auto mentions = mentions_of_edit(call, request.payload);
-  const auto keys = file_keys_of_edit(request.payload);
-  if (!keys)
-    return keys.error();
-  auto edit = edit_of(request.channel, x.original,
-                      {request.payload, request.expected_version,
-                       request.request_id, mentions, *keys,
-                       call.caller.is_manager(), request.keep_presses});
+  TRY(keys, file_keys_of_edit(request.payload));
+  auto edit
+    = edit_of(request.channel, x.original,
+              {request.payload, request.expected_version, request.request_id,
+               mentions, keys, call.caller.is_manager(), request.keep_presses});
   if (!edit || proposal_of_edit(*edit).error() != errc::none)
     return invalid_request("field payload is too long");
   // A retry can spell the payload differently.
@@ -119,12 +114,10 @@ std::string edited_json(const command::applied& x) {
 
 json_response edit_message(http_call& call, found_edit x) {
   const auto& request = x.request;
-  auto edit = command_of_edit(call, x);
-  if (!edit)
-    co_return edit.error();
+  CO_TRY(edit, command_of_edit(call, x));
   // Each node checks its own replica before it retries a RECV.
   call.note_change(data_owner::channel(request.channel));
-  auto done = co_await call.propose_all(proposal_of_edit(*edit));
+  auto done = co_await call.propose_all(proposal_of_edit(edit));
   if (!done)
     co_return has_node_detail(done.error())
       ? error_of(done.error(), call.options.node)

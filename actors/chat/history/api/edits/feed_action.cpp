@@ -4,6 +4,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/policy/audience.hpp"
 #include "messages/policy/read_rule.hpp"
 
@@ -19,52 +20,42 @@ namespace {
 /// Errors: `errc::not_subscribed` if the user may not read the feed.
 waiting<result<std::uint64_t>> read_membership(http_call& call,
                                                const feed_request& request) {
-  auto view = co_await fetch_view(call, request.channel);
-  if (!view)
-    co_return view.error();
-  if ((view->flags & command::channel_flags::disband) != 0)
+  CO_TRY(view, co_await fetch_view(call, request.channel));
+  if ((view.flags & command::channel_flags::disband) != 0)
     co_return errc::not_subscribed;
   if (may_read(request.channel, request.login_uid))
     co_return std::uint64_t{0};
-  auto next = co_await read_subscribers(call, request.channel,
-                                        name_before(request.login_uid), 1);
-  if (!next)
-    co_return next.error();
-  auto subscribed = !next->empty() && next->front().uid == request.login_uid;
+  CO_TRY(next, co_await read_subscribers(call, request.channel,
+                                         name_before(request.login_uid), 1));
+  auto subscribed = !next.empty() && next.front().uid == request.login_uid;
   if (may_read(request.channel, request.login_uid, {.subscribed = subscribed}))
-    co_return next->front().since;
-  if (is_public_group(request.channel, view->flags)) {
-    const auto open
-      = co_await need_watch_access(call, request.login_uid, request.channel);
-    co_return open ? result<std::uint64_t>{std::uint64_t{0}} : open.error();
+    co_return next.front().since;
+  if (is_public_group(request.channel, view.flags)) {
+    CO_TRY(
+      co_await need_watch_access(call, request.login_uid, request.channel));
+    co_return result<std::uint64_t>{std::uint64_t{0}};
   }
-  if ((view->flags & command::channel_flags::observed) == 0)
+  if ((view.flags & command::channel_flags::observed) == 0)
     co_return errc::not_subscribed;
   fetch_reader_ranges query{request.login_uid, {request.channel}, true, {}};
-  const auto observer = co_await call.read(std::move(query));
-  if (!observer || observer->front().access != errc::none)
-    co_return observer ? observer->front().access : observer.error();
-  co_return observer->front().joined_at_ms;
+  CO_TRY(observer, co_await call.read(std::move(query)));
+  if (observer.front().access != errc::none)
+    co_return observer.front().access;
+  co_return observer.front().joined_at_ms;
 }
 
 /// Returns a cursor with the current conditions, and without a position.
 waiting<result<feed_cursor>> read_conditions(http_call& call,
                                              const feed_request& request) {
-  auto epoch = co_await read_epoch(call);
-  if (!epoch)
-    co_return epoch.error();
+  CO_TRY(epoch, co_await read_epoch(call));
   channel_key before{request.channel.type, name_before(request.channel.id)};
-  auto next = co_await read_conversations(call, request.login_uid,
-                                          command::conversation_kind::chat,
-                                          std::move(before), 1);
-  if (!next)
-    co_return next.error();
-  auto since = co_await read_membership(call, request);
-  if (!since)
-    co_return since.error();
-  feed_cursor res{request.owner(), *epoch, *since};
-  if (!next->empty() && next->front().channel == request.channel)
-    res.deleted_to = next->front().deleted_at;
+  CO_TRY(next, co_await read_conversations(call, request.login_uid,
+                                           command::conversation_kind::chat,
+                                           std::move(before), 1));
+  CO_TRY(since, co_await read_membership(call, request));
+  feed_cursor res{request.owner(), epoch, since};
+  if (!next.empty() && next.front().channel == request.channel)
+    res.deleted_to = next.front().deleted_at;
   co_return res;
 }
 

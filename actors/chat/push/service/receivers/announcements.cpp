@@ -3,6 +3,7 @@
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/push/service/receivers/reply_receivers.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <array>
@@ -176,18 +177,16 @@ read_announced(node_call& call, std::span<const logged_announcement> all,
                repeat_rule rule) {
   const auto& first = all.front().what;
   history_range range{first.channel, 1, first.last_seq, announced_messages_max};
-  const auto found = co_await read_what_fits(call, range, read_applied);
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await read_what_fits(call, range, read_applied));
   std::vector<arrival> res;
-  auto candidates = candidates_in(first.channel, *found);
+  auto candidates = candidates_in(first.channel, found);
   if (candidates.empty())
     co_return res;
   co_await rank_candidates(call, candidates);
   const auto facts = co_await read_receivers(call, all, candidates);
   for (std::size_t i = 0; i < all.size(); ++i) {
     const auto& x = all[i].what;
-    const auto covered = covered_to(x, *found, rule);
+    const auto covered = covered_to(x, found, rule);
     if (const auto* chosen = choose_announced(x, candidates, facts[i], covered))
       res.push_back(announced_arrival(x, chosen->what, covered));
   }

@@ -5,6 +5,7 @@
 #include "actors/chat/push/service/push_check.hpp"
 #include "actors/chat/push/service/push_content.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/search/search_payload.hpp"
 #include "messages/chat/streams/stream_result.hpp"
 #include "messages/policy/read_rule.hpp"
@@ -87,12 +88,10 @@ waiting<result<push_facts>>
 chat_checker::read_facts(std::vector<push_question::item> all) {
   fetch_push_facts query;
   query.questions.push_back({uid_, of_.channel(), std::move(all)});
-  auto found = co_await call_.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  if (found->front().error != errc::none)
-    co_return found->front().error;
-  co_return std::move(found->front());
+  CO_TRY(found, co_await call_.read(std::move(query)));
+  if (found.front().error != errc::none)
+    co_return found.front().error;
+  co_return std::move(found.front());
 }
 
 /// Most chats have been read by now, and need no message from the disk.
@@ -101,10 +100,8 @@ waiting<result<void>> chat_checker::check_receiver() {
   items.reserve(of_.noted().size());
   for (const auto& x : of_.noted())
     items.push_back({x.seq, {}});
-  auto facts = co_await read_facts(std::move(items));
-  if (!facts)
-    co_return facts.error();
-  facts_ = *std::move(facts);
+  CO_TRY(facts, co_await read_facts(std::move(items)));
+  facts_ = std::move(facts);
   res_.read_to = std::max(facts_.read_to, facts_.joined_after);
   res_.only_observes = facts_.only_observes;
   may_receive_ = facts_.may_read && !facts_.erased && !facts_.banned;
@@ -127,18 +124,14 @@ waiting<result<void>> chat_checker::read_newest() {
   range.first = res_.read_to + 1;
   if (range.last != 0 && range.last < range.first)
     co_return result<void>{};
-  auto page = co_await read_what_fits(call_, range, read_applied);
-  if (!page)
-    co_return page.error();
-  res_.unread = reading_of(chat, *page).unread;
-  res_.labels = std::move(page->labels);
-  if (!page->messages.empty() && !has_two_ends(of_.channel())) {
-    const auto group = co_await read_member_facts(call_, of_.channel(), "");
-    if (!group)
-      co_return group.error();
-    is_large_ = group->member_count > terms_.members_max;
+  CO_TRY(page, co_await read_what_fits(call_, range, read_applied));
+  res_.unread = reading_of(chat, page).unread;
+  res_.labels = std::move(page.labels);
+  if (!page.messages.empty() && !has_two_ends(of_.channel())) {
+    CO_TRY(group, co_await read_member_facts(call_, of_.channel(), ""));
+    is_large_ = group.member_count > terms_.members_max;
   }
-  for (auto& x : page->messages) {
+  for (auto& x : page.messages) {
     const auto at = std::ranges::find(noted_, x.seq, &noted_message::seq);
     co_await add_candidate(std::move(x), at == noted_.end() ? nullptr : &*at);
     if (at != noted_.end())
@@ -151,15 +144,13 @@ waiting<result<void>> chat_checker::read_noted() {
   for (const auto& x : noted_) {
     history_range range{of_.channel(), x.seq, x.seq, 1};
     range.with_deleted = true;
-    auto page = co_await read_applied(call_, range);
-    if (!page)
-      co_return page.error();
-    if (page->messages.empty())
+    CO_TRY(page, co_await read_applied(call_, range));
+    if (page.messages.empty())
       res_.skipped.emplace_back(push_of(x), skip_cause::expired);
-    else if (page->messages.front().deleted)
+    else if (page.messages.front().deleted)
       res_.skipped.emplace_back(push_of(x), skip_cause::recalled);
     else
-      co_await add_candidate(std::move(page->messages.front()), &x);
+      co_await add_candidate(std::move(page.messages.front()), &x);
   }
   co_return result<void>{};
 }
@@ -194,19 +185,16 @@ waiting<result<void>> chat_checker::check_messages() {
   items.reserve(found_.size());
   for (const auto& [seq, x] : found_)
     items.push_back({seq, x.push.message->from_uid});
-  const auto facts = co_await read_facts(std::move(items));
-  if (!facts)
-    co_return facts.error();
-  auto item = facts->items.begin();
+  CO_TRY(facts, co_await read_facts(std::move(items)));
+  auto item = facts.items.begin();
   for (const auto& [seq, x] : found_) {
     const auto why
-      = device_push::objection_to_push(x.push, *facts, *item++, terms_.now_ms);
+      = device_push::objection_to_push(x.push, facts, *item++, terms_.now_ms);
     if (why && x.is_noted)
       res_.skipped.emplace_back(x.push, *why);
     if (why)
       continue;
-    if (auto done = co_await add_message(x); !done)
-      co_return done;
+    CO_TRY(co_await add_message(x));
   }
   co_return result<void>{};
 }
@@ -217,10 +205,8 @@ waiting<result<void>> chat_checker::add_message(const candidate& x) {
   if (search::has_streams(body)) {
     auto query = device_push::streams_query(of_.channel(), x.stored.seq,
                                             body.client_msg_no);
-    auto all = co_await call_.read_local(std::move(query));
-    if (!all)
-      co_return all.error();
-    streams = std::move(all->front());
+    CO_TRY(all, co_await call_.read_local(std::move(query)));
+    streams = std::move(all.front());
     // The intake notes the message when its stream has ended.
     if (!x.is_noted && result_among(streams) == nullptr)
       co_return result<void>{};
@@ -254,10 +240,8 @@ waiting<result<unread_chat>> check_with_report(node_call& call, chat_reminder x,
   auto part = res ? x.reported_part(res->read_to, terms.now_ms) : std::nullopt;
   if (!part)
     co_return res;
-  const auto reported = co_await check_chat(call, *std::move(part), terms);
-  if (!reported)
-    co_return reported.error();
-  for (const auto& one : reported->messages)
+  CO_TRY(reported, co_await check_chat(call, *std::move(part), terms));
+  for (const auto& one : reported.messages)
     res->reported_urgency
       = std::max(res->reported_urgency.value_or(0), one.note.urgency);
   co_return res;
@@ -281,14 +265,12 @@ waiting<result<void>> add_names(node_call& call, reminder& to) {
     }
   }
   call.renew_deadline();
-  auto profiles = co_await read_profiles(call, std::move(named));
-  if (!profiles)
-    co_return profiles.error();
+  CO_TRY(profiles, co_await read_profiles(call, std::move(named)));
   for (std::size_t i = 0; i < names.size(); ++i)
-    *names[i] = std::move((*profiles)[i].name);
+    *names[i] = std::move(profiles[i].name);
   for (std::size_t i = 0; i < to.chats.size(); ++i)
     if (auto& chat = to.chats[i]; !has_two_ends(chat.channel))
-      chat.extra = std::move((*profiles)[profile_of_chat[i]].extra);
+      chat.extra = std::move(profiles[profile_of_chat[i]].extra);
   co_return result<void>{};
 }
 

@@ -9,6 +9,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -41,11 +42,9 @@ waiting<result<void, api_error>> need_blockable(http_call& call,
 }
 
 json_response put_block(http_call& call, command::block_put x) {
-  if (auto ready = need_blocks(call); !ready)
-    co_return ready.error();
+  CO_TRY(need_blocks(call));
   if (x.blocked)
-    if (auto allowed = co_await need_blockable(call, x.target); !allowed)
-      co_return allowed.error();
+    CO_TRY(co_await need_blockable(call, x.target));
   call.note_change(data_owner::channel(x.channel()));
   channel_order order{x.channel(), event_type::channel_update, {}, {}};
   order.commands.emplace_back(x);
@@ -70,8 +69,7 @@ std::string blocked_user_json(const std::string& uid,
 }
 
 json_response list_blocks(http_call& call, own_page_request request) {
-  if (auto ready = need_blocks(call); !ready)
-    co_return ready.error();
+  CO_TRY(need_blocks(call));
   call.catch_up_ahead();
   fetch_members query{{channel_type::person, request.uid},
                       command::list::deny,
@@ -146,10 +144,8 @@ json_response list_blocked_groups(http_call& call, own_page_request request) {
 template <class Row>
 waiting<result<Row>> read_own_row(http_call& call, const std::string& uid) {
   auto query = keyed::query_rows(keyed::row_with<Row>(uid));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  co_return found->empty() ? Row{} : keyed::take_row<Row>(found->front());
+  CO_TRY(found, co_await call.read(std::move(query)));
+  co_return found.empty() ? Row{} : keyed::take_row<Row>(found.front());
 }
 
 waiting<result<void>> store_privacy(http_call& call, const privacy_request& x) {

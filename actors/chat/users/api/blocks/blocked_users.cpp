@@ -1,6 +1,7 @@
 #include "actors/chat/users/api/blocks/blocked_users.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 
 #include <memory>
 #include <utility>
@@ -13,11 +14,9 @@ waiting<result<blocked_uids>> read_blocked(http_call& call, std::string uid) {
   if (call.blocked)
     co_return *call.blocked;
   channel_key own{channel_type::person, std::move(uid)};
-  auto all = co_await read_members(call, std::move(own), command::list::deny);
-  if (!all)
-    co_return all.error();
+  CO_TRY(all, co_await read_members(call, std::move(own), command::list::deny));
   auto uids = std::make_shared<std::vector<std::string>>();
-  for (auto& x : *all)
+  for (auto& x : all)
     uids->push_back(std::move(x.uid));
   co_return call.blocked.emplace(uids->empty() ? nullptr : std::move(uids));
 }

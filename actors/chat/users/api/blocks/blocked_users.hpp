@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/http_call.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/reactions/reaction_queries.hpp"
 
 #include <algorithm>
@@ -21,10 +22,8 @@ template <class Row>
 waiting<result<void>> omit_blocked(http_call& call, std::vector<Row>& rows) {
   if (rows.empty() || !call.caller.is_user())
     co_return result<void>{};
-  const auto found = co_await read_blocked(call, call.caller.user().uid);
-  if (!found)
-    co_return found.error();
-  if (const auto& uids = *found)
+  CO_TRY(found, co_await read_blocked(call, call.caller.user().uid));
+  if (const auto& uids = found)
     std::erase_if(rows, [&uids](const Row& x) {
       return std::ranges::binary_search(*uids, x.uid);
     });

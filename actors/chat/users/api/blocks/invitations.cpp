@@ -6,6 +6,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/users/exempt_users.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/rate_limits.hpp"
@@ -50,11 +51,9 @@ waiting<result<void>> count_new_contacts(http_call& call,
   chats.reserve(uids.size());
   for (const auto& uid : uids)
     chats.push_back({{channel_type::person, person_channel_id(own, uid)}});
-  const auto ends = co_await read_ends(call, chats);
-  if (!ends)
-    co_return ends.error();
+  CO_TRY(ends, co_await read_ends(call, chats));
   for (std::size_t i = 0; i < uids.size(); ++i)
-    if ((*ends)[i].last_seq == 0)
+    if (ends[i].last_seq == 0)
       charge.peers.push_back(uids[i]);
   if (charge.peers.empty())
     co_return result<void>{};
@@ -80,16 +79,14 @@ find_strangers(http_call& call, const channel_key& group,
       {uid, own, {channel_type::person, person_channel_id(own, uid)}});
     queries.push_back({group, uid, {}});
   }
-  const auto places = co_await call.read_each(std::move(queries));
-  if (!places)
-    co_return places.error();
+  CO_TRY(places, co_await call.read_each(std::move(queries)));
   const auto chats
     = co_await watching::read_presence_facts(call, std::move(questions));
   std::vector<std::string> res;
   for (std::size_t i = 0; i < uids.size(); ++i) {
     if (chats[i].error != errc::none)
       co_return chats[i].error;
-    if (!chats[i].has_written && !(*places)[i].subscribed)
+    if (!chats[i].has_written && !places[i].subscribed)
       res.push_back(uids[i]);
   }
   co_return res;
@@ -104,11 +101,9 @@ find_guarded(http_call& call, const std::vector<std::string>& uids) {
   for (const auto& uid : uids)
     queries.push_back(
       keyed::query_rows(keyed::row_with<invitation_rule_row>(uid)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   std::vector<std::string> res;
-  for (auto& rows : *found)
+  for (auto& rows : found)
     for (auto& x : keyed::rows_as<invitation_rule_row>(std::move(rows)))
       if (x.only_contacts_add)
         res.push_back(std::move(x.uid));
@@ -117,8 +112,7 @@ find_guarded(http_call& call, const std::vector<std::string>& uids) {
 
 invitation_check need_consent(http_call& call, const channel_key& group,
                               const std::vector<std::string>& uids) {
-  if (auto open = co_await need_unblocked_group(call, group, uids); !open)
-    co_return open;
+  CO_TRY(co_await need_unblocked_group(call, group, uids));
   const auto guarded = co_await find_guarded(call, uids);
   if (!guarded)
     co_return social_failure(call, guarded.error());
@@ -169,8 +163,7 @@ admit_invitation(http_call& call, channel_key group,
   if (call.caller.is_manager())
     co_return result<void, api_error>{};
   std::erase(uids, call.caller.user().uid);
-  if (auto agreed = co_await need_consent(call, group, uids); !agreed)
-    co_return agreed;
+  CO_TRY(co_await need_consent(call, group, uids));
   if (is_exempt(*call.options.config, call.caller.user().uid))
     co_return result<void, api_error>{};
   const auto counted = co_await count_new_contacts(call, uids);
