@@ -31,14 +31,14 @@ library_packages="libcaf-dev libssl-dev libsqlite3-dev libspdlog-dev libfmt-dev
   nlohmann-json3-dev libboost-dev prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev
   libcli11-dev libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev libzstd-dev
   libpugixml-dev libcctz-dev"
-build_packages="clang-19 lld-19 make ninja-build ccache curl $library_packages"
+build_packages="clang-22 lld-22 make ninja-build ccache curl $library_packages"
 # What serves on a system that lacks a package, or has a version that does not fit.
 declare -A substitutes=(
   [libboost-dev]=libboost1.81-dev            # Debian 12
   [chromium-headless-shell]=chromium-browser # Ubuntu, where it installs a snap
   [linux-perf]=linux-tools-generic           # Ubuntu
 )
-test_packages="clang-format-19 chromium-headless-shell sqlite3 pigz age zstd flit git procps"
+test_packages="clang-format-22 chromium-headless-shell sqlite3 pigz age zstd flit git procps"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
@@ -50,8 +50,8 @@ declare -A more_packages=(
   [count]="linux-perf strace"     # bench/everyday.mjs
   [profile]=valgrind              # bench/instructions.sh
   # It can upgrade libc6-dev, after which everything compiles again. So `make test` does without it.
-  [sanitizers]=libclang-rt-19-dev # also libFuzzer
-  [tsan]="libclang-rt-19-dev llvm-19 xz-utils" # the names in its reports, and the sources of CAF
+  [sanitizers]=libclang-rt-22-dev # also libFuzzer
+  [tsan]="libclang-rt-22-dev llvm-22 xz-utils" # the names in its reports, and the sources of CAF
   [firefox]=firefox-esr           # push-test.sh
   [lint]="clang-tidy-22 shellcheck" # lint.sh
   [package]="dpkg-dev fakeroot file flit" # deb.sh

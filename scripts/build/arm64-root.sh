@@ -69,7 +69,7 @@ flock 9
 # The same C++ library as in a native build, and the locale that the archive needs.
 mapfile -t packages < <(
   scripts/install.sh --list-libraries
-  dpkg-query -W -f='${Depends}' clang-19 | grep -o 'libstdc++-[0-9]*-dev'
+  dpkg-query -W -f='${Depends}' clang-22 | grep -o 'libstdc++-[0-9]*-dev'
   echo libc-bin
 )
 arm64_apt update >&2 || fail "apt cannot get the lists for arm64. This build needs Debian."

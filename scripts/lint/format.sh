@@ -1,11 +1,12 @@
 #!/bin/bash
-# Formats all C++ sources and the TypeScript sources in `sdk` and `apps/console`, or checks them.
+# Formats the newer C++ sources and the TypeScript sources in `sdk` and `apps/console`, or checks them.
 # usage: scripts/lint/format.sh [--check]
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+. scripts/lint/new-files.sh
 
 # Another major version formats differently.
-tool=clang-format-19
+tool=clang-format-22
 command -v "$tool" >/dev/null || {
   echo "format.sh: $tool is missing: scripts/install.sh test" >&2
   exit 1
@@ -16,9 +17,11 @@ if [ "${1:-}" = --check ]; then
   options=(--dry-run -Werror)
   script=format:check
 fi
-find . \( -path ./build -o -path ./data -o -name node_modules -o -name .git \) \
-  -prune -o \( -name '*.hpp' -o -name '*.cpp' \) -print0 |
-  xargs -0 -n 100 -P "$(nproc)" "$tool" "${options[@]}"
+if knows_first_release; then
+  new_files | grep -E '\.[ch]pp$' | xargs -d '\n' -n 100 -P "$(nproc)" "$tool" "${options[@]}"
+else
+  echo "format.sh: this clone does not reach back to $released; no C++ file is new"
+fi
 
 scripts/build/npm-install.sh sdk
 npm run --silent --prefix sdk "$script"

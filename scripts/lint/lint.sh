@@ -13,7 +13,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-released=132d5bd
+. scripts/lint/new-files.sh
 noted=scripts/lint/linted
 [ "${1:-}" = --new ] && seconds=600 || seconds=86400
 
@@ -24,25 +24,6 @@ with_jemalloc() {
 
 # On JavaScript, ESLint ends before the optimising compiler of Node.js has paid for itself.
 short_node=(node --no-opt --max-semi-space-size=64)
-
-# Prints the files of the first release under their current names. It follows each
-# rename commit by commit: a file that was moved and then changed is still the same.
-older_files() {
-  {
-    git ls-tree -r --name-only "$released" | sed 's/^/A\t/'
-    git log --reverse --topo-order --format= --name-status --diff-filter=DR \
-      --find-renames -l0 "$released..HEAD"
-    git diff --name-status --diff-filter=DR --find-renames -l0 HEAD
-  } | awk -F '\t' '$1 == "A" { older[$2]; next }
-    $2 in older { delete older[$2]; if ($1 != "D") older[$3] }
-    END { for (file in older) print file }'
-}
-
-# Prints all other files, committed or not.
-new_files() {
-  git ls-files --cached --others --exclude-standard |
-    grep -vxFf <(older_files; git ls-files --deleted)
-}
 
 # A header is looked at with its source; one without gets a turn of its own.
 sources_of() {
@@ -198,7 +179,7 @@ lint_scripts() {
 }
 
 main() {
-  if ! git cat-file -e "$released^{commit}" 2>/dev/null; then
+  if ! knows_first_release; then
     echo "lint.sh: this clone does not reach back to $released; nothing is new"
     return
   fi

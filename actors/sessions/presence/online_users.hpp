@@ -96,14 +96,12 @@ public:
   virtual ~remote_sessions() = default;
 
   virtual void append_devices(std::string_view uid,
-                              std::vector<online_device>& out) const
-    = 0;
+                              std::vector<online_device>& out) const = 0;
 
   /// Returns at most `limit` sessions that follow `after`, sorted by uid and
   /// connection.
   virtual std::vector<online_session> page(const online_session& after,
-                                           std::size_t limit) const
-    = 0;
+                                           std::size_t limit) const = 0;
 
   /// Asks all connected nodes to close the sessions that match `x`. Completes
   /// `done` when all of them have confirmed the request, or after a timeout.

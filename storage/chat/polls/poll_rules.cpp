@@ -82,7 +82,7 @@ result<void> poll_rules::on(const command::vote_put& x) {
 /// A hidden poll closes too, because only that takes it off its list.
 result<void> poll_rules::on(const command::poll_close& x) {
   REFUSE_IF(x.by_user ? check_not_frozen(state_, x.channel)
-                     : result<errc>{errc::none});
+                      : result<errc>{errc::none});
   TRY(poll, state_.rows().find<poll_row>(x.channel, x.seq));
   if (!poll)
     return refuse(errc::not_found);

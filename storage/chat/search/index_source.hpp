@@ -41,8 +41,7 @@ public:
   entries(group_id group, std::uint64_t first, std::uint64_t last) = 0;
 
   virtual index_read<revision_page> revisions(group_id group,
-                                              change_number after)
-    = 0;
+                                              change_number after) = 0;
 
   /// Returns for each channel up to where its messages are hidden.
   virtual index_read<std::vector<message_seq>>
@@ -50,8 +49,7 @@ public:
 
   virtual index_read<std::vector<stream_state>>
   streams(const channel_key& channel, message_seq seq,
-          const std::string& client_msg_no)
-    = 0;
+          const std::string& client_msg_no) = 0;
 };
 
 } // namespace jindou::storage

@@ -139,7 +139,7 @@ result<reply_receivers> view_of(const fetch_reply_receivers& what, state& of) {
   auto& in = *found;
   TRY(reply, written_reply_at(of, in, what.seq));
   TRY(card_sender, reply.is_press ? sender_of_pressed_card(of, in, what.seq)
-                            : std::optional<std::string>{});
+                                  : std::optional<std::string>{});
   if (!card_sender)
     return receivers_in_thread(of, in, what.seq, reply);
   reply_receivers res{.is_quiet = true};

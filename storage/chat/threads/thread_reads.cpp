@@ -147,7 +147,7 @@ result<press_verdict> verdict_on(state& in, const channel& of, message_seq seq,
   if (x.reply.choice == 0 || in.mark().feature_level < eighth_feature_level)
     return press_verdict::no_card;
   TRY(row, in.rows().find<keyed::press_row>(
-               of.row.key, message_seq{x.reply.parent_seq}, seq));
+             of.row.key, message_seq{x.reply.parent_seq}, seq));
   return row ? row->verdict : press_verdict::no_card;
 }
 

@@ -18,7 +18,7 @@ test('a build is repeated only if a package replaced a header that it uses', asy
   mkdirSync(`${root}/build`);
   writeFileSync(`${root}/build/a.cpp`, '#include <used.h>\n');
   writeFileSync(`${root}/build/build.ninja`, `rule cc
-  command = clang++-19 -isystem ${root}/usr -MD -MF $out.d -c $in -o $out
+  command = clang++-22 -isystem ${root}/usr -MD -MF $out.d -c $in -o $out
   depfile = $out.d
   deps = gcc
 build a.o: cc a.cpp
@@ -100,11 +100,11 @@ test('Ubuntu gets its own Chromium, and only once', (t) => {
 });
 
 test('the message names each package that apt lacks, and nothing is installed', (t) => {
-  const offered = { ...oldBoost, 'clang-19': '', 'libcaf-dev': '1.0.2-1', 'libboost1.81-dev': '' };
+  const offered = { ...oldBoost, 'clang-22': '', 'libcaf-dev': '1.0.2-1', 'libboost1.81-dev': '' };
   const { status, stderr, packages } = installOn(t, { offered });
   assert.deepEqual([status, packages], [1, undefined]);
   assert.match(stderr,
-    /not offer clang-19, libcaf-dev \(.* 1\.0\.2-1\), libboost-dev \(.* 1\.74\.0\.3\)\.\n/);
+    /not offer clang-22, libcaf-dev \(.* 1\.0\.2-1\), libboost-dev \(.* 1\.74\.0\.3\)\.\n/);
   assert.match(stderr, /docker compose up/);
 });
 

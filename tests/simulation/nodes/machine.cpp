@@ -260,7 +260,7 @@ void machine::host_turn() {
     x(*host_);
   mailbox_.clear();
   host_->disk_space(env_.time.now() >= short_of_space_until ? disk_state::ample
-                    : short_of_space_until % 2 == 0         ? disk_state::low
+                    : short_of_space_until % 2 == 0 ? disk_state::low
                                                     : disk_state::exhausted);
   host_->flush(wall_offset + env_.time.now(), steady());
   for (group_id g = 0; g < env_.time.plan.groups; ++g)

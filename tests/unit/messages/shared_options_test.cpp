@@ -13,7 +13,7 @@ TEST(shared_options_test, shows_a_change_to_every_copy_and_to_nobody_else) {
   test::edit(aut)->rates.user_burst = 3;
   for (auto& x : copies)
     EXPECT_EQ(x->rates.user_burst, 3U);
-  EXPECT_EQ(shared_options {} -> rates.user_burst, 0U);
+  EXPECT_EQ(shared_options{}->rates.user_burst, 0U);
 }
 
 TEST(shared_options_test, leaves_a_reader_the_snapshot_that_it_has) {

@@ -84,10 +84,10 @@ public:
   /// log. The restore lists the erasures in the log after that time, so the log
   /// should reach the end of the span. It may fill the empty folder `work_dir`,
   /// which the caller removes.
-  virtual result<fetched_history>
-  fetch(const restorable_span& span, std::uint64_t until_ms,
-        const std::string& work_dir, const progress_fun& progress)
-    = 0;
+  virtual result<fetched_history> fetch(const restorable_span& span,
+                                        std::uint64_t until_ms,
+                                        const std::string& work_dir,
+                                        const progress_fun& progress) = 0;
 
   /// Describes the corrupt parts that the other functions have left out.
   virtual std::vector<std::string> damage() const {

@@ -27,8 +27,8 @@ result<void> join_positions::keep_only(const std::vector<std::string>& uids) {
   using keyed::join_row;
   std::vector<join_row> kept;
   for (const auto& uid : uids) {
-    TRY(old, rows_.find<member_row>(of_.row.chan_no,
-                                       command::list::subscriber, uid));
+    TRY(old, rows_.find<member_row>(of_.row.chan_no, command::list::subscriber,
+                                    uid));
     if (!old)
       continue;
     TRY(join, rows_.find<join_row>(of_.row.key, uid));

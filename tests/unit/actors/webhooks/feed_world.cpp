@@ -230,8 +230,7 @@ void feed_world::read_log(const log_page_request& x) {
   if (auto& few = page.messages; few.size() < x.messages_min)
     for (; !few.empty(); few.pop_back())
       std::ranges::find(page.cursors, few.back().group, &log_cursor::group)
-        ->passed
-        = few.back().index - 1;
+        ->passed = few.back().index - 1;
   for (auto& at : page.cursors)
     at.had_messages
       = std::ranges::count(page.messages, at.group, &logged_message::group)

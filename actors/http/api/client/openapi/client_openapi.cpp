@@ -64,8 +64,7 @@ api_json limited_schema(const api_json& all, const api_json& schema,
   const auto type = res.value("type", "");
   res[type == "array"    ? "maxItems"
       : type == "string" ? "maxLength"
-                         : "maximum"]
-    = most;
+                         : "maximum"] = most;
   res["description"] = schema.value("description", "")
                        + " In the client API, the limit is "
                        + std::to_string(most) + ".";

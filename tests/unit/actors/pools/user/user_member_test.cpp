@@ -67,9 +67,7 @@ protected:
   }
 
   void answer_barrier(std::size_t i, result<void> x) {
-    reply_ptr<void> {
-      barriers.at(i)
-    } -> answer(x);
+    reply_ptr<void>{barriers.at(i)}->answer(x);
     settle();
   }
 
