@@ -20,12 +20,6 @@ struct import_extend {
     message_seq seq = 0;
     message_id id = 0;
 
-    static constexpr traits declared{
-      .code = op{83},
-      .level = 10,
-      .revokes = revokes::no,
-    };
-
     static void fields(auto& x, auto& f) {
       f.number(x.seq).number(x.id);
     }
@@ -38,6 +32,12 @@ struct import_extend {
   message_seq last = 0;
   /// Those from `first` to `last` that a read returns, with the tombstones.
   std::vector<message> messages = {};
+
+  static constexpr traits declared{
+    .code = op{83},
+    .level = 10,
+    .revokes = revokes::no,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.first).number(x.last);

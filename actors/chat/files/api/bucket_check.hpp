@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/buckets/bucket_exchange.hpp"
+#include "actors/chat/files/api/file_addresses.hpp"
 #include "messages/basics/bytes.hpp"
 #include "messages/options.hpp"
 

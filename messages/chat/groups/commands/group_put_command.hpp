@@ -30,15 +30,6 @@ struct group_put {
   struct step {
     byte_vector record;
 
-    static constexpr traits declared{
-      .code = op{77},
-      .level = 9,
-      .notifies = notifies::channel,
-      .erased = erased::if_rejected,
-      .revokes = revokes::yes,
-      .is_essential = true,
-    };
-
     static void fields(auto& x, auto& f) {
       f.value(x.record);
     }
@@ -62,6 +53,15 @@ struct group_put {
   /// The proposer's options hide the messages from before a user has joined.
   bool history_since_join = false;
 
+  static constexpr traits declared{
+    .code = op{77},
+    .level = 9,
+    .notifies = notifies::channel,
+    .erased = erased::if_rejected,
+    .revokes = revokes::yes,
+    .is_essential = true,
+  };
+
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).number(x.read_version).items(x.steps, steps_max);
     f.flag(x.alerts_again).flag(x.history_since_join);
@@ -84,13 +84,6 @@ struct announcements_put {
     std::string uid;
     std::uint64_t position = 0;
 
-    static constexpr traits declared{
-      .code = op{78},
-      .level = 9,
-      .revokes = revokes::no,
-      .is_essential = true,
-    };
-
     static void fields(auto& x, auto& f) {
       f.name(x.uid).number(x.position);
     }
@@ -102,6 +95,13 @@ struct announcements_put {
 
   channel_key channel;
   std::vector<item> items = {};
+
+  static constexpr traits declared{
+    .code = op{78},
+    .level = 9,
+    .revokes = revokes::no,
+    .is_essential = true,
+  };
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).items(x.items, items_max);
