@@ -273,6 +273,14 @@ void lead_placement::assess() {
   }
 }
 
+/// True if `p` must lead although its disk is full, because no peer is fit. A
+/// leader cannot remove itself, so the removal of this member would never end.
+bool lead_placement::is_last_resort(const peer_node& p) const {
+  return roster_.leaving() && p.punctual() && p.last.full
+         && roster_.entry_of(p.node).state == member_state::active
+         && std::ranges::none_of(roster_.peers, can_lead);
+}
+
 contender lead_placement::contender_of(const hosted_replica& x,
                                        const peer_node& p) const {
   const auto& row = p.last.rows[x.group()];
@@ -287,7 +295,8 @@ contender lead_placement::contender_of(const hosted_replica& x,
   return {
     .rank = roster_.rank(p.place, x.group()),
     .hears = p.last.hears,
-    .willing = can_lead(p) && !row.declines && votes(x, p.replicas[x.group()])
+    .willing = (can_lead(p) || is_last_resort(p)) && !row.declines
+               && votes(x, p.replicas[x.group()])
                && p.last.hears >= voter_count(x) / 2
                && row.raft.leader == x.core.leader_id(),
     .wished = group.wish.node == p.node,

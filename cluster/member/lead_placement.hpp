@@ -104,6 +104,7 @@ private:
   bool has_worse_clock() const;
   void assess();
   void place(hosted_replica& x);
+  bool is_last_resort(const peer_node& p) const;
   contender contender_of(const hosted_replica& x, const peer_node& p) const;
   bool declines(const hosted_replica& x) const;
   std::optional<errc> outcome_of(request& x);
