@@ -79,25 +79,17 @@ struct node_call::barrier_state {
   }
 };
 
-node_call::barrier_state& node_call::barriers() {
-  if (!barriers_)
-    barriers_ = std::make_shared<barrier_state>();
-  return *barriers_;
+namespace {
+
+template <class State>
+State& made_on_demand(std::shared_ptr<State>& x) {
+  if (!x)
+    x = std::make_shared<State>();
+  return *x;
 }
 
-void node_call::add_unpassed(group_set& to, data_owner owner) {
-  if (const auto group = group_of(owner); !barriers().passed[group])
-    to.set(group);
-}
-
-void node_call::add_unpassed(group_set& to, const data_owners& owners) {
-  for (const auto owner : owners)
-    add_unpassed(to, owner);
-}
-
-void node_call::ask_for_barrier(const group_set& groups, bool until_visible,
-                                reply_ptr<void> answer) const {
-  const auto& map = port_.slots();
+void ask_for_barrier(const slot_map& map, const auto& groups,
+                     bool until_visible, reply_ptr<void> answer) {
   auto x = std::make_shared<barrier>();
   for (group_id group = 0; group < map.groups.size(); ++group)
     if (groups[group])
@@ -105,6 +97,19 @@ void node_call::ask_for_barrier(const group_set& groups, bool until_visible,
   x->in_force = until_visible;
   x->answer = std::move(answer);
   map.barrier(std::move(x));
+}
+
+} // namespace
+
+void node_call::add_unpassed(group_set& to, data_owner owner) {
+  if (const auto group = group_of(owner);
+      !made_on_demand(barriers_).passed[group])
+    to.set(group);
+}
+
+void node_call::add_unpassed(group_set& to, const data_owners& owners) {
+  for (const auto owner : owners)
+    add_unpassed(to, owner);
 }
 
 /// An election may take much of the time of a call, so a barrier has its own
@@ -115,12 +120,12 @@ waiting<result<void>> node_call::pass_barrier(group_set groups,
   if (groups.none())
     co_return result<void>{};
   const pending_replies<void> replies{loop_, loop_->now() + time, 1};
-  auto& state = barriers();
+  auto& state = made_on_demand(barriers_);
   if (!until_visible) {
     state.awaited = groups;
     state.wake = replies.receiver();
   }
-  ask_for_barrier(groups, until_visible, replies.reply());
+  ask_for_barrier(port_.slots(), groups, until_visible, replies.reply());
   const auto outcome = co_await replies.one();
   renew_deadline();
   if (!outcome)
@@ -159,7 +164,8 @@ waiting<result<void>> node_call::catch_up(data_owner owner) {
 /// lost its leader. A read still asks for its own barrier if this one has not
 /// finished, and continues when either finishes.
 void node_call::catch_up_ahead() {
-  if (!in_cluster() || std::exchange(barriers().asked_ahead, true))
+  if (!in_cluster()
+      || std::exchange(made_on_demand(barriers_).asked_ahead, true))
     return;
   const auto& map = port_.slots();
   group_set groups;
@@ -175,12 +181,12 @@ void node_call::catch_up_ahead() {
           state->on_passed_ahead(groups);
       });
   };
-  ask_for_barrier(groups, false, make_reply<void>(std::move(done)));
+  ask_for_barrier(map, groups, false, make_reply<void>(std::move(done)));
 }
 
 void node_call::note_change(data_owner owner) {
   if (in_cluster())
-    barriers().changed.set(group_of(owner));
+    made_on_demand(barriers_).changed.set(group_of(owner));
 }
 
 bool node_call::has_changes() const {
@@ -203,11 +209,17 @@ await_proposal(waiting<result<applied_list>> reply, write_record writes) {
   co_return res;
 }
 
+waiting<result<command::applied>>
+only_result_of(waiting<result<applied_list>> reply) {
+  auto done = co_await std::move(reply);
+  CO_TRY(first_error(done));
+  co_return done->empty() ? command::applied{} : std::move(done->front());
+}
+
 } // namespace
 
 result<void> first_error(const result<applied_list>& done) {
-  if (!done)
-    return done.error();
+  TRY(done);
   for (const auto& x : *done)
     if (x.error != errc::none)
       return x.error;
@@ -227,6 +239,13 @@ node_call::propose(data_owner owner,
   work.bytes_written += (*records)->block->size();
   port_.propose(*std::move(records), replies.reply());
   return await_proposal(replies.one(), writes);
+}
+
+waiting<result<command::applied>> node_call::apply(data_owner owner,
+                                                   command::any x) {
+  std::vector<command::any> commands;
+  commands.push_back(std::move(x));
+  return only_result_of(propose(owner, commands));
 }
 
 waiting<result<applied_list>> node_call::propose_all(proposal_list all) {

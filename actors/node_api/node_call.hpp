@@ -5,6 +5,7 @@
 #include "actors/node_api/node_port.hpp"
 #include "actors/node_api/pending_replies.hpp"
 #include "actors/node_api/proposal_list.hpp"
+#include "actors/node_api/typed_rows.hpp"
 #include "actors/node_api/write_record.hpp"
 #include "messages/basics/try.hpp"
 #include "messages/limits.hpp"
@@ -76,6 +77,23 @@ public:
                          : read_after_barrier(groups, std::move(query));
   }
 
+  /// Reads the row of a feature table that has this key, as `read` does.
+  template <class Row>
+  waiting<result<std::optional<Row>>> find(const auto&... key) {
+    return first_row_of<Row>(
+      read(fetch_rows{keyed::row_with<Row>(key...), fetch_rows::rows_max, {}}));
+  }
+
+  /// Reads the first `limit` rows of a range, which `keyed::rows_with` makes.
+  template <class Row, std::size_t Fixed>
+  waiting<result<std::vector<Row>>> list(keyed::range_of<Row, Fixed> range,
+                                         std::size_t limit
+                                         = fetch_rows::rows_max) {
+    static_assert(Fixed >= keyed::description_of<Row>.owner_columns(),
+                  "the range must name the owner");
+    return all_rows_of<Row>(read(fetch_rows{std::move(range), limit, {}}));
+  }
+
   /// Like `read`, for many queries at once and with one barrier.
   template <class Query>
   waiting<std::vector<result<answer_of<Query>>>>
@@ -99,7 +117,7 @@ public:
       for (std::size_t i = 0; i < count; ++i) {
         auto& query = all[res.size() + i];
         query.answer = replies.reply(i);
-        send(std::move(query));
+        send_query(port_, work, std::move(query));
       }
       auto some = co_await replies.all();
       for (auto& x : some)
@@ -129,8 +147,7 @@ public:
     auto found = co_await read_all(std::move(parts));
     std::vector<answer_of<Query>> res(groups.size());
     for (std::size_t n = 0; n < found.size(); ++n) {
-      if (!found[n])
-        co_return found[n].error();
+      CO_TRY(found[n]);
       for (std::size_t k = 0; k < places[n].size(); ++k)
         res[places[n][k]] = std::move((*found[n])[k]);
     }
@@ -142,7 +159,7 @@ public:
   waiting<result<answer_of<Query>>> read_local(Query query) {
     const auto replies = expect<answer_of<Query>>();
     query.answer = replies.reply();
-    send(std::move(query));
+    send_query(port_, work, std::move(query));
     return replies.one();
   }
 
@@ -173,6 +190,17 @@ public:
   /// this node has applied them. A single command can still have failed.
   waiting<result<applied_list>>
   propose(data_owner owner, const std::vector<command::any>& commands);
+
+  /// Proposes one command, and returns its result.
+  /// Errors: the error of the proposal, or else that of the command.
+  waiting<result<command::applied>> apply(data_owner owner, command::any x);
+
+  /// The same for a command that has an `owner_of`, such as `table_put`.
+  template <class Command>
+  waiting<result<command::applied>> apply(Command x) {
+    const data_owner owner = owner_of(x);
+    return apply(owner, std::move(x));
+  }
 
   /// Submits the Raft proposals in `all` in limited batches (waves), one batch
   /// at a time. Each batch gets a new deadline.
@@ -209,7 +237,7 @@ public:
     event.answer = replies.reply();
     limit_write(event);
     port_.deliver_channel(std::make_shared<channel_delivery>(
-      channel_batch{std::move(event)}, 1, failure_to(replies)));
+      channel_batch{std::move(event)}, 1, failed_delivery_to(replies)));
     return replies.one();
   }
 
@@ -223,8 +251,8 @@ public:
     user_batch batch;
     batch.uid = std::move(uid);
     batch.events.emplace_back(std::move(event));
-    port_.deliver_user(std::make_shared<user_delivery>(std::move(batch), 1,
-                                                       failure_to(replies)));
+    port_.deliver_user(std::make_shared<user_delivery>(
+      std::move(batch), 1, failed_delivery_to(replies)));
     return replies.one();
   }
 
@@ -300,19 +328,6 @@ private:
     co_return co_await read_local(std::move(query));
   }
 
-  template <class Query>
-  void send(Query query) {
-    work.rows_read += call_work::rows_per_query;
-    if constexpr (std::is_same_v<Query, text_search>)
-      port_.search(std::move(query));
-    else if constexpr (std::is_same_v<Query, export_request>)
-      port_.export_user(std::move(query));
-    else if constexpr (std::is_same_v<Query, message_scan>)
-      port_.scan_messages(std::move(query));
-    else
-      port_.ask_applier(std::make_shared<look_up>(look_up{std::move(query)}));
-  }
-
   template <class Event>
   void limit_write(Event& x) {
     if constexpr (requires { x.deadline; }) {
@@ -321,23 +336,11 @@ private:
     }
   }
 
-  /// Passes a failed delivery on as the answer; a good one answers otherwise.
-  template <class T>
-  static auto failure_to(const pending_replies<T>& replies) {
-    return [to = replies.receiver()](auto&, errc e) {
-      if (e != errc::none)
-        to(e);
-    };
-  }
-
-  barrier_state& barriers();
   void add_unpassed(group_set& to, data_owner owner);
   void add_unpassed(group_set& to, const data_owners& owners);
   waiting<result<void>> pass_for_read(group_set groups);
   waiting<result<void>> pass_barrier(group_set groups, bool until_visible,
                                      clock::duration time);
-  void ask_for_barrier(const group_set& groups, bool until_visible,
-                       reply_ptr<void> answer) const;
 
   node_port& port_;
   std::shared_ptr<loop_gate> loop_;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/node_api/call_work.hpp"
 #include "messages/catalog/look_up.hpp"
 #include "messages/chat/search/message_scan.hpp"
 #include "messages/chat/search/search_port.hpp"
@@ -8,6 +9,8 @@
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -80,5 +83,19 @@ public:
 private:
   slot_map_ptr slots_;
 };
+
+/// Sends a query to the part of the node that handles it, and counts it.
+template <class Query>
+void send_query(node_port& port, call_work& work, Query query) {
+  work.rows_read += call_work::rows_per_query;
+  if constexpr (std::is_same_v<Query, text_search>)
+    port.search(std::move(query));
+  else if constexpr (std::is_same_v<Query, export_request>)
+    port.export_user(std::move(query));
+  else if constexpr (std::is_same_v<Query, message_scan>)
+    port.scan_messages(std::move(query));
+  else
+    port.ask_applier(std::make_shared<look_up>(look_up{std::move(query)}));
+}
 
 } // namespace jindou::actors

@@ -99,4 +99,14 @@ private:
   reply_slots slots_;
 };
 
+/// Passes a failed delivery on as the reply. After a good one, the receiver of
+/// the delivery replies.
+template <class T>
+auto failed_delivery_to(const pending_replies<T>& replies) {
+  return [to = replies.receiver()](auto&, errc e) {
+    if (e != errc::none)
+      to(e);
+  };
+}
+
 } // namespace jindou::actors
