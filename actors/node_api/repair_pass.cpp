@@ -83,12 +83,9 @@ waiting<result<void>> repair_pass::drop_checked(node_call& call,
   }
   if (drop.first > drop.last)
     co_return result<void>{};
-  const std::vector<command::any> one{drop};
-  auto done
-    = first_error(co_await call.propose(data_owner::group(group_), one));
-  if (done)
-    drop_from_ = drop.last + 1;
-  co_return done;
+  CO_TRY(co_await call.apply(data_owner::group(group_), drop));
+  drop_from_ = drop.last + 1;
+  co_return result<void>{};
 }
 
 waiting<result<void>> repair_pass::step(node_call& call) {

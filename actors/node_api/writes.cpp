@@ -32,19 +32,17 @@ waiting<result<void>> propose_for(node_call& call, const std::string& uid,
 }
 
 waiting<result<void>> put_control(node_call& call, command::any x) {
-  std::vector<command::any> one;
-  one.push_back(std::move(x));
   const auto owner = data_owner::cluster();
-  CO_TRY(first_error(co_await call.propose(owner, one)));
+  CO_TRY(co_await call.apply(owner, std::move(x)));
   call.note_change(owner);
   co_return co_await call.wait_until_visible();
 }
 
 waiting<result<void>> keep_note(node_call& call, std::string name,
                                 std::string value) {
-  std::vector<command::any> one;
-  one.emplace_back(command::control_put{name, std::move(value)});
-  co_return co_await propose_for(call, name, std::move(one));
+  command::control_put put{name, std::move(value)};
+  CO_TRY(co_await call.apply(data_owner::user(name), std::move(put)));
+  co_return result<void>{};
 }
 
 waiting<result<void>> note_read(node_call& call, const std::string& uid,

@@ -2,6 +2,7 @@
 
 #include "messages/basics/errc.hpp"
 
+#include <concepts>
 #include <new>
 #include <optional>
 #include <type_traits>
@@ -27,6 +28,13 @@ public:
   }
 
   result(E error) : error_(std::move(error)), has_value_(false) {
+    // nop
+  }
+
+  /// Takes an `errc` for an error type that has `E::from(errc)`.
+  template <std::same_as<errc> Code>
+    requires requires(Code x) { E::from(x); }
+  result(Code x) : result(E::from(x)) {
     // nop
   }
 
@@ -122,6 +130,13 @@ public:
   result() = default;
 
   result(E error) : error_(std::move(error)) {
+    // nop
+  }
+
+  /// Takes an `errc` for an error type that has `E::from(errc)`.
+  template <std::same_as<errc> Code>
+    requires requires(Code x) { E::from(x); }
+  result(Code x) : result(E::from(x)) {
     // nop
   }
 

@@ -20,8 +20,7 @@ waiting<result<void>> put_unread(node_call& call, channel_key group,
   proposal_list writes;
   for (std::size_t i = 0; i < all.size(); ++i) {
     const auto& [uid, read_to] = all[i];
-    if (!found[i])
-      co_return found[i].error();
+    CO_TRY(found[i]);
     const auto& chat = *found[i];
     const auto owner = data_owner::user(uid);
     writes.add(owner, command::conversation_put{
@@ -47,22 +46,20 @@ waiting<result<void>> announce(node_call& call,
     readers.push_back({std::move(x.uid), x.read_to});
   }
   CO_TRY(co_await put_unread(call, put.channel, std::move(readers)));
-  const std::vector<command::any> one{put};
-  const auto done
-    = first_error(co_await call.propose(data_owner::channel(put.channel), one));
+  const auto done = co_await call.apply(data_owner::channel(put.channel), put);
   // An erasure has deleted the rows.
-  co_return !done && done.error() == errc::group_erasing ? result<void>{}
-                                                         : done;
+  if (!done && done.error() == errc::group_erasing)
+    co_return result<void>{};
+  CO_TRY(done);
+  co_return result<void>{};
 }
 
 waiting<result<void>> announce_due_alerts(node_call& call, channel_key group) {
   using keyed::due_alert_row;
   constexpr auto most = command::announcements_put::items_max;
   for (std::string last;;) {
-    auto query = keyed::query_rows(
-      keyed::rows_with<due_alert_row>(group).after(last), most);
-    CO_TRY(found, co_await call.read(std::move(query)));
-    const auto rows = keyed::rows_as<due_alert_row>(std::move(found));
+    CO_TRY(rows, co_await call.list(
+                   keyed::rows_with<due_alert_row>(group).after(last), most));
     if (auto done = co_await announce(call, rows); !done || rows.size() < most)
       co_return done;
     last = rows.back().uid;

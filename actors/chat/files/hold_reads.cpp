@@ -105,8 +105,7 @@ waiting<result<std::vector<file_hold>>> hold_pages::next(node_call& call) {
   std::vector<file_hold> res;
   std::vector<fetch_holds> more;
   for (std::size_t i = 0; i < found.size(); ++i) {
-    if (!found[i])
-      co_return found[i].error();
+    CO_TRY(found[i]);
     if (found[i]->size() == holds_per_page)
       more.push_back(query_after(open_[i], *found[i]));
     std::ranges::move(*found[i], std::back_inserter(res));

@@ -88,8 +88,7 @@ waiting<result<void>> use_recount::check_requests(node_call& call) {
   const auto found = co_await call.read_all(std::move(queries));
   auto is_requested = false;
   for (const auto& x : found) {
-    if (!x)
-      co_return x.error();
+    CO_TRY(x);
     is_requested = is_requested || !x->empty();
   }
   stage_ = is_requested ? stage::holds : stage::ended;

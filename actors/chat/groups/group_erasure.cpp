@@ -54,12 +54,11 @@ waiting<result<group_erasure_status>> read_own_erasure(node_call& call,
                                                        std::string id) {
   using keyed::erased_group_row;
   const channel_key group{channel_type::group, id};
-  auto query = keyed::query_rows(keyed::row_with<erased_group_row>(group));
-  CO_TRY(rows, co_await call.read(std::move(query)));
+  CO_TRY(row, co_await call.find<erased_group_row>(group));
   group_erasure_status res;
-  if (rows.empty())
+  if (!row)
     co_return res;
-  res.last = keyed::take_row<erased_group_row>(rows.front());
+  res.last = *std::move(row);
   CO_TRY(jobs, co_await read_group_jobs(call, id, erasure_key(id)));
   for (auto& x : jobs)
     if (x.started == res.last.generation && !x.is_leftover())
@@ -113,8 +112,7 @@ waiting<result<std::size_t>> count_files_of_erased(node_call& call,
   for (const auto phase : pending_phases) {
     const auto all = co_await call.read_all(due_erased_holds(call, phase));
     for (const auto& found : all) {
-      if (!found)
-        co_return found.error();
+      CO_TRY(found);
       is_cut = is_cut || found->size() == fetched_holds_max;
       for (const auto& x : *found | std::views::filter(is_of_group))
         keys.insert(x.id.key);

@@ -46,9 +46,7 @@ waiting<result<void>> list_notes_for(node_call& call, channel_key ticket,
 waiting<result<std::vector<staff_row>>> read_staff(node_call& call,
                                                    channel_key ticket) {
   static_assert(staff_row::staff_max <= fetch_rows::rows_max);
-  auto query = keyed::query_rows(keyed::rows_with<staff_row>(ticket));
-  CO_TRY(found, co_await call.read(std::move(query)));
-  co_return keyed::rows_as<staff_row>(std::move(found));
+  co_return co_await call.list(keyed::rows_with<staff_row>(ticket));
 }
 
 /// A row with another time belongs to another call, which finishes it.

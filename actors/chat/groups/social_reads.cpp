@@ -15,18 +15,14 @@ read_member_facts(node_call& call, channel_key channel, std::string uid) {
 
 waiting<result<std::vector<keyed::role_row>>> read_roles(node_call& call,
                                                          channel_key group) {
-  auto query = keyed::query_rows(keyed::rows_with<keyed::role_row>(group));
-  CO_TRY(found, co_await call.read(std::move(query)));
-  co_return keyed::rows_as<keyed::role_row>(std::move(found));
+  co_return co_await call.list(keyed::rows_with<keyed::role_row>(group));
 }
 
 waiting<result<std::vector<keyed::observer_row>>>
 read_observers(node_call& call, channel_key group) {
   using keyed::observer_row;
   static_assert(observer_row::observers_max <= fetch_rows::rows_max);
-  auto query = keyed::query_rows(keyed::rows_with<observer_row>(group));
-  CO_TRY(found, co_await call.read(std::move(query)));
-  co_return keyed::rows_as<observer_row>(std::move(found));
+  co_return co_await call.list(keyed::rows_with<observer_row>(group));
 }
 
 waiting<result<std::vector<keyed::profile_row>>>

@@ -29,8 +29,7 @@ choose_successor(node_call& call, std::vector<successor_candidate> all) {
     }
     const auto users = co_await call.read_all(std::move(queries));
     for (std::size_t i = 0; i < some.size() && !choice.is_final(); ++i) {
-      if (!users[i])
-        co_return users[i].error();
+      CO_TRY(users[i]);
       choice.consider(some[i], *users[i]);
     }
   }
@@ -61,10 +60,9 @@ prepare_succession(node_call& call, channel_key channel,
                                         departure.left_of(std::move(members))));
   if (uid.empty())
     co_return result<void>{};
-  const std::vector<command::any> put{
-    keyed::put_row(keyed::successor_row{channel, uid})};
-  co_return first_error(
-    co_await call.propose(data_owner::channel(channel), put));
+  const auto put = keyed::put_row(keyed::successor_row{channel, uid});
+  CO_TRY(co_await call.apply(data_owner::channel(channel), put));
+  co_return result<void>{};
 }
 
 } // namespace jindou::actors

@@ -45,8 +45,7 @@ waiting<errc> bisect_all(node_call& call, const channel_key& channel,
       }
     auto read = co_await read_applied_all(call, ranges);
     for (std::size_t i = 0; i < read.size(); ++i) {
-      if (!read[i])
-        co_return read[i].error();
+      CO_TRY(read[i]);
       open[i]->take(*read[i]);
     }
   }

@@ -47,8 +47,7 @@ first_listed_reports(node_call& call, report_list_row after,
   auto found = co_await call.read_all(std::move(queries));
   std::vector<report_list_row> res;
   for (auto& x : found) {
-    if (!x)
-      co_return x.error();
+    CO_TRY(x);
     std::ranges::move(x->rows, std::back_inserter(res));
   }
   std::ranges::sort(res, {}, [](const report_list_row& x) {
@@ -131,8 +130,7 @@ waiting<result<std::vector<report>>> find_reports(node_call& call,
     co_return res;
   auto found = co_await call.read_all(std::move(queries));
   for (auto& x : found) {
-    if (!x)
-      co_return x.error();
+    CO_TRY(x);
     if (auto& stored = *x)
       res.push_back(report_from(*std::move(stored), with_evidence));
   }

@@ -43,8 +43,7 @@ waiting<result<void>> add_watched_chats(node_call& call, std::string uid,
     queries.push_back({call.group_of(owner), uid});
   const auto found = co_await call.read_all(std::move(queries));
   for (const auto& some : found) {
-    if (!some)
-      co_return some.error();
+    CO_TRY(some);
     to.insert(to.end(), some->begin(), some->end());
   }
   co_return result<void>{};
@@ -58,10 +57,9 @@ waiting<result<std::vector<channel_key>>> chats_to_purge(node_call& call,
   using keyed::left_chat_row;
   std::vector<channel_key> res{x.channel};
   CO_TRY(co_await add_watched_chats(call, x.target.id, res));
-  auto query = keyed::query_rows(keyed::rows_with<left_chat_row>(x.target.id),
-                                 left_chat_row::kept_max);
-  CO_TRY(left, co_await call.read(std::move(query)));
-  for (auto& row : keyed::rows_as<left_chat_row>(std::move(left)))
+  CO_TRY(left, co_await call.list(keyed::rows_with<left_chat_row>(x.target.id),
+                                  left_chat_row::kept_max));
+  for (auto& row : left)
     res.push_back(std::move(row.channel));
   channel_key after;
   for (std::size_t n = 0; n < purged_chats_max; n += purge_page_rows) {
@@ -101,8 +99,7 @@ public:
     const auto found = co_await read_applied_all(call_, ends);
     for (std::size_t i = 0; i < chats.size(); ++i) {
       const auto& end = found[i];
-      if (!end)
-        co_return end.error();
+      CO_TRY(end);
       if (end->messages.empty() || end->messages.back().time < since_)
         continue;
       CO_TRY(co_await search_chat(chats[i], end->last_own_seq()));
@@ -191,9 +188,9 @@ waiting<result<void>> clear_name_and_picture(node_call& call,
                                              channel_key user) {
   const auto owner = data_owner::channel(user);
   call.note_change(owner);
-  std::vector<command::any> one;
-  one.emplace_back(command::profile_put{user, {}, {"", ""}});
-  co_return first_error(co_await call.propose(owner, one));
+  command::profile_put cleared{user, {}, {"", ""}};
+  CO_TRY(co_await call.apply(owner, std::move(cleared)));
+  co_return result<void>{};
 }
 
 } // namespace
@@ -212,14 +209,13 @@ waiting<result<purged_user>> purge_user(node_call& call, metrics& stats,
     done = co_await finder.search(rest.first(count));
     rest = rest.subspan(count);
   }
-  if (!done || call.stale())
-    co_return done ? errc::unavailable : done.error();
+  CO_TRY(done);
+  if (call.stale())
+    co_return errc::unavailable;
   CO_TRY(deleted, co_await removal.run(call, stats));
   stats.add(counter::messages_purged, deleted);
-  if (done = co_await revoke_uploads(call, stats, x); !done)
-    co_return done.error();
-  if (done = co_await clear_name_and_picture(call, x.target); !done)
-    co_return done.error();
+  CO_TRY(co_await revoke_uploads(call, stats, x));
+  CO_TRY(co_await clear_name_and_picture(call, x.target));
   // If a whole budget has found nothing, another call would read the same.
   co_return purged_user{deleted,
                         budget.is_used() && (removal.size() > 0 || !is_first)};

@@ -60,12 +60,9 @@ read_first_presses(node_call& call, const keyed::card_row& of, std::string uid,
 waiting<result<std::optional<card_state>>>
 read_card_state(node_call& call, const keyed::card_row& of,
                 const stored_message& message) {
-  auto query
-    = keyed::query_rows(keyed::row_with<keyed::card_row>(of.channel, of.seq));
-  CO_TRY(rows, co_await call.read(std::move(query)));
-  if (const auto all = keyed::rows_as<keyed::card_row>(std::move(rows));
-      !all.empty())
-    co_return card_state::decode(all.front().state);
+  CO_TRY(row, co_await call.find<keyed::card_row>(of.channel, of.seq));
+  if (row)
+    co_return card_state::decode(row->state);
   const auto digests = digests_of_card(message.body);
   if (!digests)
     co_return std::optional<card_state>{};
@@ -145,11 +142,9 @@ waiting<result<press_row>> read_verdict(node_call& call, const press_query& x,
                                         message_seq own) {
   press_row res{x.channel, card_seq, x.press != 0 ? x.press : own};
   res.choice = x.choice;
-  auto query = keyed::query_rows(
-    keyed::row_with<press_row>(x.channel, card_seq, res.press));
-  CO_TRY(rows, co_await call.read(std::move(query)));
-  if (auto all = keyed::rows_as<press_row>(std::move(rows)); !all.empty())
-    co_return std::move(all.front());
+  CO_TRY(row, co_await call.find<press_row>(x.channel, card_seq, res.press));
+  if (row)
+    co_return *std::move(row);
   co_return co_await judge_earlier_press(call, x, card, std::move(res), own);
 }
 

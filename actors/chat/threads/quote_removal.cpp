@@ -33,8 +33,7 @@ waiting<result<void>> drop_quotes(node_call& call,
   const auto found = co_await read_applied_all(call, ranges);
   proposal_list all;
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    if (!found[i])
-      co_return found[i].error();
+    CO_TRY(found[i]);
     const auto& reply = found[i]->messages;
     all.add(rows[i].channel,
             quote_drop_of(rows[i], reply.empty() ? nullptr : &reply.front()));

@@ -52,9 +52,9 @@ commands_of_erasure(node_call& call, std::string uid, erasure_exceptions kept,
   std::vector<command::any> joining{command::user_drop{uid}};
   if (const auto& x = job; x && x->is_hiding())
     co_return joining;
-  if (const auto fits = co_await has_room_for_erasure(call, uid);
-      !fits || !*fits)
-    co_return fits ? errc::too_large : fits.error();
+  CO_TRY(fits, co_await has_room_for_erasure(call, uid));
+  if (!fits)
+    co_return errc::too_large;
   co_return start_of_erasure(uid, static_cast<std::uint64_t>(now_ms), kept);
 }
 
@@ -106,7 +106,8 @@ waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
   auto done = co_await propose_for(call, uid, std::move(commands));
   if (done)
     done = co_await close_erased_sessions(call, uid);
-  co_return done ? kept_ban : done.error();
+  CO_TRY(done);
+  co_return kept_ban;
 }
 
 waiting<result<std::vector<named_value>>>

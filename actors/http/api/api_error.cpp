@@ -59,6 +59,12 @@ http_answer in_manager_form(const api_error& x, error_form form,
 
 } // namespace
 
+api_error api_error::from(errc e) {
+  auto res = error_of(e);
+  res.unworded = e;
+  return res;
+}
+
 error_outcome error_outcome_of(const api_error& x, bool may_have_written) {
   const auto lasts = x.code == needs_upgrade_code || x.cause == "limit_reached";
   return error_outcome_of(

@@ -36,6 +36,12 @@ struct api_error {
   std::uint32_t word_line = 0;
   /// Whether the same request can succeed later, if `status` would mislead.
   std::optional<bool> is_temporary = {};
+  /// Has a value until the table of the route has replaced this error.
+  std::optional<errc> unworded = {};
+
+  /// Makes the error for an `errc` that a handler passes on with `CO_TRY`. It
+  /// begins as `error_of(e)`, so that it always has a status.
+  static api_error from(errc e);
 
   std::string_view cause_or_code() const {
     return cause.empty() ? code : cause;

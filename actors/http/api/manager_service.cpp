@@ -5,7 +5,6 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/chat/imports/api/move_gate.hpp"
-#include "actors/http/api/absent_routes.hpp"
 #include "actors/http/api/console/console_service.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/demo/demo_service.hpp"
@@ -18,11 +17,67 @@
 
 #include <exception>
 #include <memory>
+#include <string_view>
 #include <utility>
 
 namespace jindou::actors::http {
 
 namespace {
+
+constexpr std::string_view other_console
+  = "the web console is at /console/ on the monitor port, and has other calls: "
+    "scripts can use jindou-shell, /varz, /connz and /metrics";
+constexpr std::string_view no_plugins
+  = "there are no plugins: use the webhook msg.notify, or the built-in "
+    "/plugins/wk.plugin.search/usersearch";
+constexpr std::string_view no_tags
+  = "there are no tags: use /cluster/channels/{id}/{type}/subscribers";
+constexpr std::string_view no_old_streams
+  = "use /message/send with is_stream, then /message/event";
+constexpr std::string_view no_account_cache
+  = "use /user/systemuids_add and /user/systemuids_remove, at any node";
+
+/// A WuKongIM route that jindou deliberately does not offer. The entry also
+/// matches every path below `path`.
+struct absent_route {
+  std::string_view path;
+  std::string_view advice;
+};
+
+constexpr absent_route all_absent[]{
+  {"/cluster", other_console},
+  {"/manager", other_console},
+  {"/web", other_console},
+  {"/metrics/app", other_console},
+  {"/metrics/cluster", other_console},
+  {"/metrics/system", other_console},
+  {"/plugin", no_plugins},
+  {"/plugins", no_plugins},
+  {"/pluginconfig", no_plugins},
+  {"/user/update_plugin_no", no_plugins},
+  {"/tag", no_tags},
+  {"/tags", no_tags},
+  {"/stream", no_old_streams},
+  {"/streamv2", no_old_streams},
+  {"/streammessage", no_old_streams},
+  {"/event", no_old_streams},
+  {"/user/systemuids_add_to_cache", no_account_cache},
+  {"/user/systemuids_remove_from_cache", no_account_cache},
+  {"/conversation/syncMessages", "use /channel/messagesync"},
+  {"/stress", "use jindou-bench"},
+  {"/migrate", "use jindou-move"},
+  {"/docs", "use /docs/openapi.json"},
+};
+
+/// If `path` is a WuKongIM route that jindou deliberately omits, returns advice
+/// on what to use instead. Returns "" for any other path. Pure.
+std::string_view advice_for_absent(std::string_view path) {
+  for (const auto& x : all_absent)
+    if (path.starts_with(x.path)
+        && (path.size() == x.path.size() || path[x.path.size()] == '/'))
+      return x.advice;
+  return {};
+}
 
 /// The limit of WuKongIM v3, whose errors these calls have.
 constexpr std::size_t coded_body_bytes_max = 2 << 20;

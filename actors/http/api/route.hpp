@@ -45,6 +45,19 @@ struct any_handler {
   bool is_checked = false;
 };
 
+/// Returns the response for an `errc` that a handler has passed on.
+using failure_table = api_error (*)(const http_call&, errc);
+
+/// The table of a route that names no other: `error_of`, with the node's state.
+api_error node_failure(const http_call& call, errc e);
+
+/// The table with `message_error_of`.
+api_error message_failure(const http_call& call, errc e);
+
+/// Runs a handler. If that passes an `errc` on, `table` makes the error.
+waiting<api_result> run_handler(http_call& call, http_handler handler,
+                                failure_table table);
+
 /// Who may make a call on the ports of the manager API.
 enum class access : unsigned char {
   /// Callers with the manager token, on the API port.
@@ -87,6 +100,9 @@ struct route {
   /// The path and the handler in the client API.
   std::string_view user_path;
   any_handler user_handler;
+  /// The errors of `handler` and of `user_handler`.
+  failure_table table = node_failure;
+  failure_table user_table = node_failure;
 
   static constexpr route of(std::string_view method, std::string_view at,
                             any_handler by) {
@@ -134,6 +150,15 @@ struct route {
     return with(&route::user_handler, x);
   }
 
+  /// Sets the table of errors for the manager and for users.
+  constexpr route failures(failure_table x) const {
+    return with(&route::table, x).user_failures(x);
+  }
+
+  constexpr route user_failures(failure_table x) const {
+    return with(&route::user_table, x);
+  }
+
   /// Only a `plain_handler` can run without a caller.
   constexpr route open_to(access x) const {
     JINDOU_ASSERT(x == access::operation || handler.plain != nullptr);
@@ -164,12 +189,16 @@ struct route {
     return with(&route::runs_during_move, true);
   }
 
+  waiting<api_result> run(http_call& call) const {
+    return run_handler(call, handler.with_caller, table);
+  }
+
   /// Runs the handler for a user who may read `chat`, if the call names one.
   waiting<api_result>
   run_for_user(http_call& call, const std::optional<channel_key>& chat) const {
     call.attempt(users.value().action, call.caller.user().uid,
                  chat.value_or(channel_key{}));
-    return user_handler.with_caller(call);
+    return run_handler(call, user_handler.with_caller, user_table);
   }
 };
 

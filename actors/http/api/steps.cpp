@@ -15,6 +15,22 @@ api_error error_of(errc e, const node_functions& node) {
   return res;
 }
 
+api_error node_failure(const http_call& call, errc e) {
+  return error_of(e, call.options.node);
+}
+
+api_error message_failure(const http_call&, errc e) {
+  return message_error_of(e);
+}
+
+waiting<api_result> run_handler(http_call& call, http_handler handler,
+                                failure_table table) {
+  auto res = co_await handler(call);
+  if (const auto e = res ? std::nullopt : res.error().unworded)
+    co_return table(call, *e);
+  co_return res;
+}
+
 result<std::monostate, api_error> parse_nothing(std::string_view) {
   return std::monostate{};
 }

@@ -27,10 +27,6 @@ constexpr bool has_node_detail(errc e) {
 /// Like `error_of(e)`. If the node takes no writes, the detail says why.
 api_error error_of(errc e, const node_functions& node);
 
-inline api_error error_of(api_error x, const node_functions&) {
-  return x;
-}
-
 /// The parser of a call that takes nothing.
 result<std::monostate, api_error> parse_nothing(std::string_view query);
 
@@ -39,13 +35,12 @@ template <class Request, class Action, class Answer>
 waiting<api_result> run_steps(http_call& call,
                               result<Request, api_error> request, Action action,
                               Answer answer) {
-  if (!request)
-    co_return request.error();
+  CO_TRY(request);
   if (call.action > policy::action::read)
     CO_TRY(co_await need_right(call, call.action));
   auto outcome = co_await action(call, std::move(*request));
-  if (!outcome)
-    co_return error_of(outcome.error(), call.options.node);
+  CO_TRY(outcome);
+  // The change is stored, so the table of the route does not apply.
   if (call.has_changes())
     if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
       co_return error_of(everywhere.error(), call.options.node);
@@ -68,8 +63,7 @@ template <class Request, class Prepare, class Action>
 waiting<api_result> run_prepared(http_call& call,
                                  result<Request, api_error> request,
                                  Prepare prepare, Action action) {
-  if (!request)
-    co_return request.error();
+  CO_TRY(request);
   auto ready = co_await prepare(call, std::move(*request));
   co_return co_await run_steps(call, std::move(ready), action, nullptr);
 }

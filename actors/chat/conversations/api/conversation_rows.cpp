@@ -1,12 +1,13 @@
 #include "actors/chat/conversations/api/conversation_rows.hpp"
 
-#include "actors/chat/conversations/api/large_conversation.hpp"
+#include "actors/chat/conversations/api/conversation_list.hpp"
 #include "actors/chat/conversations/api/short_recents.hpp"
 #include "actors/chat/conversations/unread.hpp"
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/history/api/message_details.hpp"
 #include "actors/chat/reactions/api/shown_reactions.hpp"
 #include "actors/http/api/guards/login_uid_rule.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/node_api/access/read_access.hpp"
@@ -16,14 +17,48 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <functional>
 #include <ranges>
 #include <span>
+#include <string>
 #include <utility>
 
 namespace jindou::actors::http {
 
 namespace {
+
+/// Owns the arguments of `conversation_json`.
+struct large_conversation {
+  std::string uid;
+  conversation_view of;
+  history found;
+  recent_messages show;
+  shown_streams streams;
+};
+
+/// True if the HTTP thread would need more than about 4 ms for these messages.
+bool is_large_conversation(std::span<const stored_message> shown) {
+  constexpr std::size_t small_bytes_max = 1 << 20;
+  std::size_t bytes = 0;
+  for (const auto& x : shown)
+    bytes += x.body.payload.size();
+  return bytes > small_bytes_max;
+}
+
+/// Returns the JSON of `x`. It has room for further members, so that adding
+/// them does not copy it.
+waiting<result<std::string>> large_conversation_json(http_call& call,
+                                                     large_conversation x) {
+  constexpr std::size_t further_bytes = 32 << 10;
+  std::function<std::string()> work = [all = std::move(x)] {
+    auto res
+      = conversation_json(all.uid, all.of, all.found, all.show, all.streams);
+    res.reserve(res.size() + further_bytes);
+    return res;
+  };
+  co_return co_await render_aside(call, std::move(work));
+}
 
 /// Text of one answer: beyond it conversations show no messages.
 constexpr std::size_t messages_bytes_max = 64 << 20;

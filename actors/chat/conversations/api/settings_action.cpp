@@ -1,14 +1,20 @@
-#include "actors/chat/conversations/api/inbox_marks_change.hpp"
+#include "actors/chat/conversations/api/archived_chats.hpp"
 #include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social/social_requests.hpp"
 #include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/access/read_access.hpp"
+#include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/try.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -17,6 +23,59 @@
 namespace jindou::actors::http {
 
 namespace {
+
+/// Returns the message that ends the archive mark, or 0.
+waiting<result<message_seq>> end_of_archive(http_call& call,
+                                            const command::settings_put& x) {
+  using keyed::inbox_mark_row;
+  CO_TRY(row, co_await call.find<inbox_mark_row>(x.uid, x.channel));
+  std::vector<conversation_view> one{{x.channel}};
+  if (row)
+    one.front().archived_until = row->archived_until;
+  CO_TRY(co_await skip_system_lines(call, x.uid, one));
+  co_return one.front().archived_until;
+}
+
+/// Returns how many messages at the end the user has not seen. Deleted and
+/// hidden ones do not count, because the user's device does not know them.
+waiting<result<message_seq>>
+count_unseen(http_call& call, const settings_request& x, message_seq last) {
+  if (!x.seen || *x.seen >= last)
+    co_return message_seq{0};
+  CO_TRY(hidden, co_await hidden_up_to(call, x.put.channel));
+  const std::vector<conversation_view> one{{x.put.channel}};
+  CO_TRY(ends, co_await read_ends(call, one));
+  const auto& end = ends.front();
+  const auto seen = std::max(*x.seen, hidden);
+  co_return end.last_at == 0 || end.newest() <= seen
+    ? 0
+    : last - std::min(seen, last);
+}
+
+/// Returns the command for the archive and unread marks of a request, if one is
+/// needed. A change of `mute` needs one in an archived chat, or it would move
+/// the chat into the archive or out of it. Propose it before the settings.
+/// Errors: those of a read.
+waiting<result<std::optional<command::inbox_marks_put>>>
+inbox_marks_change_of(http_call& call, const settings_request& x) {
+  std::optional<command::inbox_marks_put> res;
+  if (!x.archived && !x.unread && !x.put.mute)
+    co_return res;
+  // This read comes first, so that the next one covers all lines up to it.
+  CO_TRY(view, co_await fetch_view(call, x.put.channel));
+  auto archived = x.archived;
+  if (!archived) {
+    CO_TRY(end, co_await end_of_archive(call, x.put));
+    if (end == 0 && !x.unread)
+      co_return res;
+    // The rule cannot know that only system lines have followed the mark.
+    if (view.last_seq < end)
+      archived = true;
+  }
+  CO_TRY(unseen, co_await count_unseen(call, x, view.last_seq));
+  res = {x.put.uid, x.put.channel, view.last_seq, archived, x.unread, unseen};
+  co_return res;
+}
 
 using keyed::settings_row;
 
@@ -42,10 +101,8 @@ json_response copy_mute(http_call& call, const command::settings_put& x) {
     if (!done)
       co_return done;
     auto later = call.next_call();
-    auto now = co_await read_settings(later, x.uid, channels);
-    if (!now)
-      co_return social_failure(call, now.error());
-    const auto wanted = (*now)[x.channel].mute;
+    CO_TRY(now, co_await read_settings(later, x.uid, channels));
+    const auto wanted = now[x.channel].mute;
     if (std::exchange(muted, wanted) == wanted)
       co_return done;
   }
@@ -54,10 +111,8 @@ json_response copy_mute(http_call& call, const command::settings_put& x) {
 
 waiting<result<std::vector<settings_row>>>
 read_settings_after(http_call& call, const std::string& uid, channel_key last) {
-  auto query = keyed::query_rows(
-    keyed::rows_with<settings_row>(uid).after(last), settings_at_once);
-  CO_TRY(found, co_await call.read(std::move(query)));
-  co_return keyed::rows_as<settings_row>(std::move(found));
+  co_return co_await call.list(keyed::rows_with<settings_row>(uid).after(last),
+                               settings_at_once);
 }
 
 /// Returns some of the channels for which the user has settings, but which the
@@ -109,21 +164,18 @@ waiting<result<void>> store_settings(http_call& call,
 
 waiting<result<void, api_error>> store_inbox_marks(http_call& call,
                                                    const settings_request& x) {
-  auto change = co_await inbox_marks_change_of(call, x);
-  if (!change)
-    co_return social_failure(call, change.error());
-  auto& put = *change;
+  CO_TRY(change, co_await inbox_marks_change_of(call, x));
+  auto& put = change;
   if (!put)
     co_return result<void, api_error>{};
-  std::vector<command::any> one;
-  one.emplace_back(*std::move(put));
-  const auto done = co_await propose_for(call, x.put.uid, std::move(one));
+  const auto done
+    = co_await call.apply(data_owner::user(x.put.uid), *std::move(put));
   if (done)
     co_return result<void, api_error>{};
   if (done.error() == errc::not_found)
     co_return api_error{404, "conversation_not_found",
                         "the chat is not in the user's list"};
-  co_return social_failure(call, done.error());
+  co_return done.error();
 }
 
 bool only_clears(const settings_request& x) {
@@ -178,14 +230,12 @@ json_response put_settings(http_call& call, settings_request x) {
 json_response put_own_settings(http_call& call, settings_request x) {
   const auto access = co_await need_read_access(call, x.put.uid, x.put.channel);
   if (!access && (access.error() != errc::not_subscribed || !only_clears(x)))
-    co_return social_failure(call, access.error());
+    co_return access.error();
   if (!access) {
     // A stranger must cause no write in the Raft group of the channel.
     std::vector<channel_key> one{x.put.channel};
-    const auto stored = co_await read_settings(call, x.put.uid, std::move(one));
-    if (!stored)
-      co_return social_failure(call, stored.error());
-    if (stored->empty())
+    CO_TRY(stored, co_await read_settings(call, x.put.uid, std::move(one)));
+    if (stored.empty())
       co_return ok_json();
   }
   co_return co_await put_settings(call, std::move(x));
@@ -195,15 +245,13 @@ json_response list_drafts(http_call& call, own_page_request request) {
   channel_key last{channel_type::person, {}};
   if (!request.after.empty())
     last.id = person_channel_id(request.uid, request.after);
-  auto page = co_await read_drafts(call, request.uid, std::move(last),
-                                   request.limit + 1);
-  if (!page)
-    co_return social_failure(call, page.error());
-  const auto more = page->size() > request.limit;
+  CO_TRY(page, co_await read_drafts(call, request.uid, std::move(last),
+                                    request.limit + 1));
+  const auto more = page.size() > request.limit;
   if (more)
-    page->pop_back();
+    page.pop_back();
   co_return json_object{}
-    .array("drafts", *page, draft_json)
+    .array("drafts", page, draft_json)
     .number("more", more ? 1 : 0)
     .end();
 }

@@ -1,17 +1,19 @@
+#include "actors/basics/recording/user_history.hpp"
 #include "actors/chat/files/api/call_addresses.hpp"
 #include "actors/chat/files/api/chat_files.hpp"
 #include "actors/chat/files/api/file_recovery.hpp"
 #include "actors/chat/files/api/file_requests.hpp"
-#include "actors/chat/files/api/upload_events.hpp"
 #include "actors/chat/files/api/upload_quota.hpp"
 #include "actors/chat/files/hold_writes.hpp"
 #include "actors/chat/groups/api/social/social_actions.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/guards/policy_check.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/access/read_access.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
@@ -19,6 +21,8 @@
 #include "messages/tables/feature_rows.hpp"
 
 #include <array>
+#include <cstdint>
+#include <string>
 #include <utility>
 
 // The endpoints that sign the addresses of files, and make and revoke their
@@ -27,6 +31,28 @@
 namespace jindou::actors::http {
 
 namespace {
+
+/// Adds a rejected upload or forward to the events of its user, for support.
+void note_rejected_upload(const http_call& call, const upload_request& x,
+                          const api_error& why) {
+  // The client API records all its rejections itself.
+  if (!call.caller.is_manager() || x.uid == well_known::system_uid)
+    return;
+  auto label = std::string{call.request.path} + ": ";
+  label.append(why.summary.empty() ? why.text : why.summary);
+  history_event event;
+  event.kind = history_kind::call_rejected;
+  event.cause = why.cause_or_code();
+  event.code = static_cast<std::uint16_t>(why.status);
+  event.uid = x.uid;
+  event.label = label;
+  // An erasure would not find both users of somebody else's chat.
+  if (!is_foreign_chat(x.channel)) {
+    event.target = x.channel.id;
+    event.channel_type = x.channel.type;
+  }
+  call.options.user_events->record(event);
+}
 
 using file_check = waiting<result<void, api_error>>;
 
@@ -90,29 +116,25 @@ waiting<result<std::string>> add_file(http_call& call,
   auto key = new_file_key(x.uid, x.channel, x.content_type, as_bytes(random));
   // Nothing ever deletes a file without a hold.
   const auto at = hold_place::in_chat(x.channel, as_managed_key(key));
-  std::vector<command::any> one;
-  one.emplace_back(
-    command::hold_put{at.id, x.size, user_hash_of(x.uid), x.is_tracked, true});
-  CO_TRY(first_error(co_await call.propose(at.owner, one)));
+  const command::hold_put put{at.id, x.size, user_hash_of(x.uid), x.is_tracked,
+                              true};
+  CO_TRY(co_await call.apply(at.owner, put));
   call.options.node.note_new_upload(at.id.key, x.size);
   co_return std::string{at.id.key};
 }
 
 prepared<upload_request> prepare_upload(http_call& call, upload_request x) {
-  if (auto ok = co_await check_earlier_key(call, x); !ok)
-    co_return social_failure(call, ok.error());
+  CO_TRY(co_await check_earlier_key(call, x));
   CO_TRY(co_await admit_upload(call, x));
   co_return x;
 }
 
 json_response sign_upload(http_call& call, upload_request x) {
-  const auto key = co_await add_file(call, x);
-  if (!key)
-    co_return social_failure(call, key.error());
-  note_upload_address(call, x, *key);
+  CO_TRY(key, co_await add_file(call, x));
+  note_upload_address(call, x, key);
   const auto by
     = acts_for_user(x.uid) ? uploader{x.uid, x.channel} : uploader{};
-  const auto put = upload_for(call, {*key, x.size, x.content_type, by});
+  const auto put = upload_for(call, {key, x.size, x.content_type, by});
   json_object headers;
   for (const auto& [name, value] : put.headers)
     headers.text(name, value);
@@ -120,7 +142,7 @@ json_response sign_upload(http_call& call, upload_request x) {
   call.options.counters->add(counter::file_upload_bytes,
                              x.key.empty() ? x.size : 0);
   co_return json_object{}
-    .text("key", *key)
+    .text("key", key)
     .text("url", put.url)
     .text("method", "PUT")
     .json("headers", headers.end())
@@ -136,16 +158,13 @@ json_response sign_links(http_call& call, link_request x) {
   keys.reserve(x.files.size());
   for (const auto& file : x.files)
     keys.push_back(file.key);
-  const auto known
-    = co_await files_of_channel(call, x.channel, std::move(keys));
-  if (!known)
-    co_return social_failure(call, known.error());
+  CO_TRY(known, co_await files_of_channel(call, x.channel, std::move(keys)));
   const auto signer = download_signer_for(call);
   std::vector<std::string> links;
   std::vector<std::string> rejected;
   for (const auto& file : x.files) {
-    const auto found = known->find(file.key);
-    if (found == known->end()) {
+    const auto found = known.find(file.key);
+    if (found == known.end()) {
       rejected.push_back(file.key);
       continue;
     }
@@ -174,10 +193,8 @@ waiting<result<std::optional<std::uint64_t>, api_error>>
 need_source_file(http_call& call, const file_forward_request& x) {
   CO_TRY(co_await need_file_access(call, x.uid, x.from));
   std::vector<std::string> keys{x.key};
-  const auto known = co_await files_of_channel(call, x.from, std::move(keys));
-  if (!known)
-    co_return social_failure(call, known.error());
-  if (!known->empty())
+  CO_TRY(known, co_await files_of_channel(call, x.from, std::move(keys)));
+  if (!known.empty())
     co_return std::optional<std::uint64_t>{};
   auto res = co_await find_unheld_file(call, x);
   if (res && !*res)
@@ -191,12 +208,10 @@ file_check forward_managed_file(http_call& call,
   std::vector<hold_copy> one;
   one.push_back({places_for_readers(x.from, x.key), to.id, user_hash_of(x.uid),
                  x.is_tracked});
-  const auto done = co_await copy_holds(call, to.owner, std::move(one));
-  if (!done)
-    co_return social_failure(call, done.error());
-  if (done->front() == errc::not_found)
+  CO_TRY(done, co_await copy_holds(call, to.owner, std::move(one)));
+  if (done.front() == errc::not_found)
     co_return no_source_file();
-  if (done->front() != errc::none)
+  if (done.front() != errc::none)
     co_return not_allowed("the file was removed from this channel");
   call.options.counters->add(counter::file_forwards);
   co_return result<void, api_error>{};
@@ -204,8 +219,7 @@ file_check forward_managed_file(http_call& call,
 
 file_check forward_unheld_file(http_call& call, const file_forward_request& x,
                                std::uint64_t size) {
-  if (auto done = co_await hold_recovered_file(call, x, size); !done)
-    co_return social_failure(call, done.error());
+  CO_TRY(co_await hold_recovered_file(call, x, size));
   call.options.counters->add(counter::file_forwards);
   co_return result<void, api_error>{};
 }
@@ -215,9 +229,7 @@ file_check forward_older_file(http_call& call, const file_forward_request& x) {
     co_return result<void, api_error>{};
   const auto put
     = keyed::put_row(keyed::forwarded_file_row{x.to, x.key, x.uid});
-  const std::vector<command::any> one{put};
-  if (auto done = first_error(co_await call.propose(owner_of(put), one)); !done)
-    co_return social_failure(call, done.error());
+  CO_TRY(co_await call.apply(put));
   call.options.counters->add(counter::file_forwards);
   co_return result<void, api_error>{};
 }
@@ -262,11 +274,9 @@ waiting<result<std::size_t>> revoke_file(http_call& call,
 json_response delete_file(http_call& call, file_delete_request x) {
   call.order = "delete the file " + x.key
                + (x.channel ? " from one channel" : " everywhere");
-  const auto changed = co_await revoke_file(call, x);
-  if (!changed)
-    co_return social_failure(call, changed.error());
-  call.options.counters->add(counter::file_holds_revoked, *changed);
-  co_return json_object{}.number("revoked", *changed).end();
+  CO_TRY(changed, co_await revoke_file(call, x));
+  call.options.counters->add(counter::file_holds_revoked, changed);
+  co_return json_object{}.number("revoked", changed).end();
 }
 
 http_answer describe_file_limits(const http_context& call) {
@@ -298,16 +308,21 @@ std::span<const route> file_routes() {
     route::write("/file/upload",
                  prepared_steps<parse_upload, prepare_upload, sign_upload>)
       .coded()
-      .for_users(policy::action::upload, upload_fields),
+      .for_users(policy::action::upload, upload_fields)
+      .failures(social_failure),
     route::write(
       "/file/forward",
       prepared_steps<parse_file_forward, prepare_forward, forward_file>)
       .coded()
-      .for_users(policy::action::upload, forward_fields),
+      .for_users(policy::action::upload, forward_fields)
+      .failures(social_failure),
     route::read("/file/link", steps<parse_link, sign_links>)
       .coded()
-      .for_users(policy::action::watch, link_fields),
-    route::write("/file/delete", steps<parse_file_delete, delete_file>).coded(),
+      .for_users(policy::action::watch, link_fields)
+      .failures(social_failure),
+    route::write("/file/delete", steps<parse_file_delete, delete_file>)
+      .coded()
+      .failures(social_failure),
   };
   return rows;
 }

@@ -83,14 +83,14 @@ waiting<result<void>> hold_recovered_file(http_call& call,
                                           const file_forward_request& x,
                                           std::uint64_t size) {
   const auto at = hold_place::in_chat(x.to, x.key);
-  std::vector<command::any> one;
-  one.emplace_back(command::hold_put{.id = at.id,
-                                     .size = size,
-                                     .added_by = user_hash_of(x.uid),
-                                     .is_tracked = false,
-                                     .is_upload = true});
+  const command::hold_put put{.id = at.id,
+                              .size = size,
+                              .added_by = user_hash_of(x.uid),
+                              .is_tracked = false,
+                              .is_upload = true};
   call.renew_deadline();
-  co_return first_error(co_await call.propose(at.owner, one));
+  CO_TRY(co_await call.apply(at.owner, put));
+  co_return result<void>{};
 }
 
 } // namespace jindou::actors::http

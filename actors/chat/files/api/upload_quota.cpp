@@ -39,9 +39,8 @@ unfinished_uploads* unfinished_uploads_of(const http_call& call) {
 
 waiting<result<void>> change_upload_count(http_call& call, std::string uid,
                                           command::any x) {
-  std::vector<command::any> one;
-  one.push_back(std::move(x));
-  co_return first_error(co_await call.propose(data_owner::user(uid), one));
+  CO_TRY(co_await call.apply(data_owner::user(uid), std::move(x)));
+  co_return result<void>{};
 }
 
 /// Returns true if it has refunded any bytes. The revocation comes first, and

@@ -109,12 +109,14 @@ constexpr route channel_rows[]{
   route::write("/channel/subscriber_add",
                steps<parse_subscriber_add, add_subscribers, addition_json>)
     .for_users(policy::action::add_members, member_change_fields)
-    .with_user_handler(steps<parse_group_add, add_to_group>),
+    .with_user_handler(steps<parse_group_add, add_to_group>)
+    .user_failures(social_failure),
   route::write("/channel/subscriber_remove",
                steps<parse_subscriber_remove, carry_out_with_lines, ok_json>)
     .for_users(policy::action::remove_members, member_change_fields)
     .with_user_handler(
-      prepared_steps<parse_group_remove, classify_removal, remove_from_group>),
+      prepared_steps<parse_group_remove, classify_removal, remove_from_group>)
+    .user_failures(social_failure),
   route::write("/channel/subscriber_remove_all",
                steps<parse_subscriber_remove_all, carry_out, ok_json>),
   route::read("/channel/subscribers",

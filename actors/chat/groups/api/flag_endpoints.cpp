@@ -78,14 +78,12 @@ waiting<result<std::uint32_t>> change_flags(http_call& call,
   auto done = co_await carry_out(call, std::move(order));
   if (done && is_user && (x.flags_on & flags::ban) != 0)
     done = co_await end_banned_sessions(call, channel.id);
-  if (!done)
-    co_return done.error();
+  CO_TRY(done);
   CO_TRY(view, co_await fetch_view(call, channel));
   result<std::uint32_t> kept = 0U;
   if (is_user)
     kept = co_await read_kept_bans(call, channel.id);
-  if (!kept)
-    co_return kept.error();
+  CO_TRY(kept);
   co_return view.flags | *kept;
 }
 
@@ -93,12 +91,10 @@ json_response put_flags(http_call& call, group_request x) {
   if (auto why
       = objection_to_flags(*call.options.config, x.channel, x.flags_on))
     co_return *std::move(why);
-  const auto after = co_await change_flags(call, x);
-  if (!after)
-    co_return error_of(after.error(), call.options.node);
+  CO_TRY(after, co_await change_flags(call, x));
   json_object res;
   for (const auto& one : changeable_flags)
-    res.number(one.name, (*after & one.bit) != 0 ? 1 : 0);
+    res.number(one.name, (after & one.bit) != 0 ? 1 : 0);
   co_return ok_with(res.end());
 }
 

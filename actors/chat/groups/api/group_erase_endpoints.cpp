@@ -60,12 +60,9 @@ json_response erase_group(http_call& call, std::string id) {
     co_return api_error{429, "resource_exhausted",
                         "too many groups are being erased. Retry in a few "
                         "seconds"};
-  if (!done)
-    co_return error_of(done.error(), call.options.node);
-  auto res = co_await group_erasure_json(call, std::move(id));
-  if (!res)
-    co_return error_of(res.error(), call.options.node);
-  co_return *std::move(res);
+  CO_TRY(done);
+  CO_TRY(res, co_await group_erasure_json(call, std::move(id)));
+  co_return std::move(res);
 }
 
 } // namespace

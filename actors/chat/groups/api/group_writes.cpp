@@ -149,8 +149,7 @@ waiting<result<group_state>> write_at_once(http_call& call,
   if (ok)
     ok = co_await write_lines(call, group, lines_of_plan(call, before, plan),
                               done);
-  if (!ok)
-    co_return ok.error();
+  CO_TRY(ok);
   auto after = plan.after;
   after.stored_version
     = keyed::group_version_row::next(before.stored_version, done->front().time);

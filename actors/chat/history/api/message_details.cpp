@@ -61,8 +61,9 @@ waiting<result<void>> add_senders(http_call& call, const channel_key& group,
   result<std::vector<std::string>> hidden = std::vector<std::string>{};
   if (may_hide)
     hidden = co_await mark_hidden_senders(call, group, messages, to);
-  if (!hidden || !call.is_public)
-    co_return hidden ? result<void>{} : hidden.error();
+  CO_TRY(hidden);
+  if (!call.is_public)
+    co_return result<void>{};
   std::vector<channel_key> senders;
   senders.reserve(messages.size());
   for (const auto& x : messages)
@@ -127,8 +128,7 @@ prepare_messages(http_call& call, const channel_key& channel,
                                 *members);
   if (done && long_bytes != 0)
     done = co_await shorten_payloads(call, messages, most, long_bytes);
-  if (!done)
-    co_return done.error();
+  CO_TRY(done);
   co_return members;
 }
 

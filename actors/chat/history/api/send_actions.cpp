@@ -81,8 +81,7 @@ find_first_attempt(http_call& call, channel_key channel,
   if (request.once)
     id = co_await find_id_by_number(call, std::move(channel),
                                     request.client_msg_no, std::move(is_same));
-  if (!id)
-    co_return error_of(id.error(), call.options.node);
+  CO_TRY(id);
   if (*id != 0)
     co_return *id;
   call.errors = error_form::coded;

@@ -35,8 +35,7 @@ note_all_stored(http_call& call, std::span<imported_history> wave) {
   auto stored = co_await read_applied_all(call, ranges);
   result<void, api_error> fits;
   for (std::size_t i = 0; fits && i < wave.size(); ++i) {
-    if (!stored[i])
-      co_return error_of(stored[i].error(), call.options.node);
+    CO_TRY(stored[i]);
     fits = wave[i].note_stored(*stored[i]);
   }
   co_return fits;
@@ -84,8 +83,7 @@ import_messages(http_call& call, std::vector<imported_history> all) {
       x.add_commands(one.channel, fresh);
   }
   call.adds_only_messages();
-  if (auto done = co_await put_readings(call, std::move(readings)); !done)
-    co_return error_of(done.error(), call.options.node);
+  CO_TRY(co_await put_readings(call, std::move(readings)));
   auto done = co_await call.propose_all(std::move(fresh));
   if (!done)
     co_return import_failure(call, done.error());

@@ -30,8 +30,7 @@ fetch_together(http_call& call, std::vector<Query> all) {
   std::vector<answer_of<Query>> out;
   out.reserve(found.size());
   for (auto& x : found) {
-    if (!x)
-      co_return x.error();
+    CO_TRY(x);
     out.push_back(*std::move(x));
   }
   co_return out;
@@ -80,8 +79,8 @@ waiting<errc> append_users(http_call& call, std::span<const expected_user> wave,
   }
   auto views = co_await fetch_together(call, std::move(devices));
   auto lists = co_await fetch_together(call, std::move(pages));
-  if (!views || !lists)
-    co_return views ? lists.error() : views.error();
+  CO_TRY(views);
+  CO_TRY(lists);
   for (std::size_t i = 0; i < lists->size(); ++i) {
     if ((*lists)[i].size() < stored_conversations_at_once)
       continue;

@@ -1,22 +1,69 @@
 #include "actors/chat/files/api/logo_links.hpp"
 #include "actors/chat/groups/api/social/social_actions.hpp"
 #include "actors/chat/groups/social_reads.hpp"
-#include "actors/chat/invites/api/invite_makers.hpp"
 #include "actors/chat/invites/api/invite_rules.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/node_api/access/policy_reads.hpp"
 #include "messages/basics/try.hpp"
+#include "messages/chat/invites/fetch_invites.hpp"
 #include "messages/policy/tenants.hpp"
 #include "messages/system/crypto.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
+#include <cstdint>
+#include <string>
 #include <utility>
+#include <vector>
 
 // The calls that make and use invitation links.
 
 namespace jindou::actors::http {
 
 namespace {
+
+/// Returns the count of the user's `lifted_bans_row`, and 0 for the back end.
+waiting<result<std::uint64_t>> read_lifted_bans(http_call& call,
+                                                std::string uid) {
+  using keyed::lifted_bans_row;
+  if (uid.empty())
+    co_return std::uint64_t{0};
+  const channel_key user{channel_type::person, std::move(uid)};
+  CO_TRY(row, co_await call.find<lifted_bans_row>(user));
+  co_return row ? row->count : 0;
+}
+
+/// True if the maker of a link is banned, or has been since.
+/// The ban comes first, so that one which ends between the reads has a count.
+waiting<result<bool>> is_ended_by_ban(http_call& call, keyed::invite_row link) {
+  using keyed::invite_bans_row;
+  if (link.maker.empty())
+    co_return false;
+  const auto ban = co_await rule_on_bans(call, link.maker);
+  if (ban == errc::banned)
+    co_return true;
+  if (ban != errc::none && ban != errc::send_banned)
+    co_return ban.error;
+  CO_TRY(lifted, co_await read_lifted_bans(call, link.maker));
+  if (lifted == 0)
+    co_return result<bool>{false};
+  CO_TRY(row, co_await call.find<invite_bans_row>(link.channel, link.secret));
+  co_return !row || row->lifted_bans != lifted;
+}
+
+/// Takes such links out of `from`, and returns them.
+waiting<result<std::vector<keyed::invite_row>>>
+take_banned_links(http_call& call, invite_view& from) {
+  std::vector<keyed::invite_row> res;
+  auto all = std::exchange(from.links, {});
+  for (auto& x : all) {
+    CO_TRY(has_ended, co_await is_ended_by_ban(call, x));
+    (has_ended ? res : from.links).push_back(std::move(x));
+  }
+  co_return res;
+}
 
 using keyed::invite_row;
 using keyed::join_request_row;
@@ -76,24 +123,18 @@ waiting<result<void>> store_invite(http_call& call, const invite_row& x,
 }
 
 json_response add_invite(http_call& call, new_invite x) {
-  const auto owner = co_await read_tenant_owner(call, x.channel);
-  if (!owner)
-    co_return social_failure(call, owner.error());
+  CO_TRY(owner, co_await read_tenant_owner(call, x.channel));
   const auto by = acting_user(call);
-  CO_TRY(tenant, tenant_of_invite(*call.options.config, x.channel, by, *owner));
+  CO_TRY(tenant, tenant_of_invite(*call.options.config, x.channel, by, owner));
   const invite_row link{
     x.channel, random_hex(invite_row::secret_bytes / 2),      by,
     tenant,    invite_time(call) + (x.lifetime_s * ms_per_s), x.needs_approval};
   fetch_invites query{x.channel, {}, invite_time(call)};
-  auto old = co_await call.read(std::move(query));
-  if (!old)
-    co_return social_failure(call, old.error());
-  const auto ended = co_await take_banned_links(call, *old);
-  if (!ended)
-    co_return social_failure(call, ended.error());
-  if (const auto* same = repeated_invite(*old, link))
+  CO_TRY(old, co_await call.read(std::move(query)));
+  CO_TRY(ended, co_await take_banned_links(call, old));
+  if (const auto* same = repeated_invite(old, link))
     co_return invite_json(*same);
-  if (const auto done = co_await store_invite(call, link, *ended); !done)
+  if (const auto done = co_await store_invite(call, link, ended); !done)
     co_return inviter_failure(call, done.error(),
                               "a group has at most 20 links. Revoke one first");
   co_return invite_json(link);
@@ -108,13 +149,10 @@ json_response remove_invite(http_call& call, command::invite_drop x) {
 /// A user who asks to join shows the own name, also in a closed service.
 json_response list_invites(http_call& call, channel_key group) {
   fetch_invites query{std::move(group), {}, invite_time(call)};
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return social_failure(call, found.error());
-  if (const auto ended = co_await take_banned_links(call, *found); !ended)
-    co_return social_failure(call, ended.error());
-  std::ranges::stable_sort(found->links, {}, &invite_row::expires_at);
-  auto& requests = found->requests;
+  CO_TRY(found, co_await call.read(std::move(query)));
+  CO_TRY(co_await take_banned_links(call, found));
+  std::ranges::stable_sort(found.links, {}, &invite_row::expires_at);
+  auto& requests = found.requests;
   const auto count = requests.size();
   std::ranges::stable_sort(requests, {}, &join_request_row::time);
   requests.resize(std::min(count, social_rows_max));
@@ -122,10 +160,8 @@ json_response list_invites(http_call& call, channel_key group) {
   users.reserve(requests.size());
   for (const auto& x : requests)
     users.push_back({channel_type::person, x.uid});
-  const auto profiles = co_await read_profiles(call, std::move(users));
-  if (!profiles)
-    co_return social_failure(call, profiles.error());
-  auto profile = profiles->begin();
+  CO_TRY(profiles, co_await read_profiles(call, std::move(users)));
+  auto profile = profiles.begin();
   const auto request_json = [&profile](const join_request_row& x) {
     return json_object{}
       .text("uid", x.uid)
@@ -134,7 +170,7 @@ json_response list_invites(http_call& call, channel_key group) {
       .end();
   };
   co_return json_object{}
-    .array("invites", found->links, invite_json)
+    .array("invites", found.links, invite_json)
     .array("requests", requests, request_json)
     .number("request_count", count)
     .end();
@@ -203,17 +239,13 @@ json_response preview_invite(http_call& call, invite_use x) {
   if (!found)
     co_return entry_failure(call, found.error());
   std::vector<channel_key> one{x.token.group};
-  const auto profiles = co_await read_profiles(call, std::move(one));
-  if (!profiles)
-    co_return social_failure(call, profiles.error());
-  const auto links = co_await read_logo_links(call, *profiles);
-  if (!links)
-    co_return social_failure(call, links.error());
+  CO_TRY(profiles, co_await read_profiles(call, std::move(one)));
+  CO_TRY(links, co_await read_logo_links(call, profiles));
   json_object res;
   add_entry_state(res, *found)
-    .text("name", profiles->front().name)
-    .text("logo", profiles->front().logo);
-  links->add_to(res, x.token.group);
+    .text("name", profiles.front().name)
+    .text("logo", profiles.front().logo);
+  links.add_to(res, x.token.group);
   co_return res.number("member_count", found->facts.member_count)
     .number("needs_approval", found->link.needs_approval ? 1 : 0)
     .number("expires_at", found->link.expires_at / ms_per_s)
@@ -233,9 +265,9 @@ waiting<result<void>> enter_group(http_call& call, const invite_use& x,
                                     std::move(join));
   }
   to.has_asked = true;
-  std::vector<command::any> one;
-  one.emplace_back(command::join_request_put{group, x.uid, secret});
-  co_return first_error(co_await call.propose(data_owner::channel(group), one));
+  command::join_request_put put{group, x.uid, secret};
+  CO_TRY(co_await call.apply(data_owner::channel(group), std::move(put)));
+  co_return result<void>{};
 }
 
 json_response join_by_invite(http_call& call, invite_use x) {
@@ -264,21 +296,24 @@ std::span<const route> invite_routes() {
   static constexpr route rows[]{
     route::write("/channel/invite_add", steps<parse_new_invite, add_invite>)
       .coded()
-      .for_users(invite, new_invite_fields),
+      .for_users(invite, new_invite_fields)
+      .failures(social_failure),
     route::write("/channel/invite_remove",
                  steps<parse_invite_drop, remove_invite>)
       .coded()
       .for_users(invite, old_invite_fields),
     route::read("/channel/invites", steps<read_named_channel, list_invites>)
       .coded()
-      .for_users(invite, channel_fields),
+      .for_users(invite, channel_fields)
+      .failures(social_failure),
     route::write("/channel/request_answer",
                  steps<parse_request_answer, answer_request>)
       .coded()
       .for_users(invite, request_answer_fields),
     route::read("/invite/preview", steps<parse_invite_preview, preview_invite>)
       .coded()
-      .for_users(policy::action::own_data, invite_use_fields),
+      .for_users(policy::action::own_data, invite_use_fields)
+      .failures(social_failure),
     route::write("/invite/join", steps<parse_invite_join, join_by_invite>)
       .coded()
       .for_users(policy::action::own_data, invite_use_fields),

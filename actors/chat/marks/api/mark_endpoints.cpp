@@ -57,20 +57,18 @@ json_response put_marks(http_call& call, marks_request request) {
       rejected.push_back(x.named);
     return x.channel.id.empty();
   });
-  const auto facts = co_await read_mark_facts(call, request);
-  if (!facts)
-    co_return social_failure(call, facts.error());
-  for (std::size_t i = 0; i < facts->size(); ++i)
-    if (!(*facts)[i].readable)
+  CO_TRY(facts, co_await read_mark_facts(call, request));
+  for (std::size_t i = 0; i < facts.size(); ++i)
+    if (!facts[i].readable)
       rejected.push_back(request.marks[i].named);
   if (!request.is_list && !rejected.empty())
     co_return not_accessible();
-  if (auto all = changes_of_marks(call, request.uid, request.marks, *facts,
+  if (auto all = changes_of_marks(call, request.uid, request.marks, facts,
                                   *call.options.counters);
       !all.empty()) {
     if (auto done = co_await store_marks(call, std::move(all)); !done) {
       call.options.counters->add(counter::mark_calls_failed);
-      co_return social_failure(call, done.error());
+      co_return done.error();
     }
   }
   co_return json_object{}
@@ -102,8 +100,7 @@ json_response list_receipts(http_call& call, channel_key channel) {
                          is_since_join(config)};
     found = co_await read_receipts(call, std::move(query));
   }
-  if (!found)
-    co_return social_failure(call, found.error());
+  CO_TRY(found);
   co_return json_object{}
     .array("receipts", found->receipts, receipt_json)
     .number("member_count", found->member_count)
@@ -122,11 +119,13 @@ std::span<const route> mark_routes() {
   static constexpr route rows[]{
     route::write("/message/readed", steps<parse_marks, put_marks>)
       .coded()
-      .for_users(policy::action::own_data, mark_fields),
+      .for_users(policy::action::own_data, mark_fields)
+      .failures(social_failure),
     route::read("/channel/receipts", steps<parse_receipts, list_receipts>)
       .coded()
       .with_reader()
-      .for_users(policy::action::read, channel_fields),
+      .for_users(policy::action::read, channel_fields)
+      .failures(social_failure),
   };
   return rows;
 }

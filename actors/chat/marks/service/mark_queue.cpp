@@ -26,10 +26,9 @@ struct open_groups {
 };
 
 waiting<void> propose_marks(node_call call, mark_batches::batch x) {
-  std::vector<command::any> one;
-  one.emplace_back(std::move(x.marks));
-  const auto outcome
-    = first_error(co_await call.propose(data_owner::group(x.group), one));
+  const auto applied
+    = co_await call.apply(data_owner::group(x.group), std::move(x.marks));
+  const auto outcome = applied ? result<void>{} : result<void>{applied.error()};
   for (const auto& done : x.callbacks)
     done(outcome);
 }

@@ -19,11 +19,10 @@ need_no_back_end_pin(http_call& call, channel_key channel,
   using keyed::pin_row;
   if (call.caller.is_manager() || channel.type != channel_type::person)
     co_return result<void, api_error>{};
-  auto query = keyed::query_rows(keyed::rows_with<pin_row>(channel));
-  auto found = co_await call.read(std::move(query));
+  const auto found = co_await call.list(keyed::rows_with<pin_row>(channel));
   if (!found)
     co_return message_error_of(found.error());
-  for (const auto& x : keyed::rows_as<pin_row>(*std::move(found)))
+  for (const auto& x : *found)
     if (x.uid.empty() && std::ranges::count(seqs, x.seq) != 0)
       co_return pinned_by_back_end();
   co_return result<void, api_error>{};

@@ -32,15 +32,13 @@ prepared<command::pin_put> find_pinned(http_call& call, command::pin_put x) {
   if (is_foreign_chat(x.channel))
     co_return not_accessible();
   const message_query wanted{.channel = x.channel, .ids = {x.message_id}};
-  const auto found = co_await find_visible(call, wanted);
-  if (!found || found->empty())
-    co_return message_error_of(found ? errc::not_found : found.error());
-  const auto hidden = co_await hidden_up_to(call, x.channel);
-  if (!hidden)
-    co_return message_error_of(hidden.error());
-  x.seq = found->front().seq;
+  CO_TRY(found, co_await find_visible(call, wanted));
+  if (found.empty())
+    co_return message_error_of(errc::not_found);
+  CO_TRY(hidden, co_await hidden_up_to(call, x.channel));
+  x.seq = found.front().seq;
   x.uid = acting_user(call);
-  x.hidden_to = *hidden;
+  x.hidden_to = hidden;
   if (call.caller.is_user() && !x.pinned)
     call.action = policy::action::unpin;
   co_return x;
@@ -64,12 +62,10 @@ json_response set_pin(http_call& call, command::pin_put x) {
     CO_TRY(co_await need_no_back_end_pin(call, x.channel, std::move(seqs)));
   }
   const auto owner = data_owner::channel(x.channel);
-  std::vector<command::any> one;
-  one.emplace_back(std::move(x));
-  const auto done = co_await call.propose(owner, one);
-  if (auto outcome = first_error(done); !outcome)
-    co_return pin_failure(call, outcome.error());
-  if (!done->front().duplicate)
+  const auto done = co_await call.apply(owner, std::move(x));
+  if (!done)
+    co_return pin_failure(call, done.error());
+  if (!done->duplicate)
     call.options.counters->add(counter::pins_changed);
   co_return ok_json();
 }
@@ -150,23 +146,18 @@ std::string pins_json(const pins_request& request, const visible_pins& all,
 json_response list_pins(http_call& call, pins_request request) {
   if (is_foreign_chat(request.channel))
     co_return not_accessible();
-  auto found = co_await read_visible_pins(call, request);
-  if (!found)
-    co_return message_error_of(found.error());
-  auto done = co_await hide_pinning_members(call, request.channel, found->rows);
+  CO_TRY(found, co_await read_visible_pins(call, request));
+  auto done = co_await hide_pinning_members(call, request.channel, found.rows);
   if (done && !request.login_uid.empty())
     done = co_await need_watch_access(call, request.login_uid, request.channel);
-  if (!done)
-    co_return message_error_of(done.error());
-  const auto is_large = is_large_for_user(call, found->messages);
-  std::function work{[asked = std::move(request), all = *std::move(found),
+  CO_TRY(done);
+  const auto is_large = is_large_for_user(call, found.messages);
+  std::function work{[asked = std::move(request), all = std::move(found),
                       peer = call.shows_peer({}), ids = call.ids()] {
     return pins_json(asked, all, peer, ids);
   }};
-  auto json = co_await render_by_size(call, is_large, std::move(work));
-  if (!json)
-    co_return message_error_of(json.error());
-  co_return *std::move(json);
+  CO_TRY(json, co_await render_by_size(call, is_large, std::move(work)));
+  co_return std::move(json);
 }
 
 } // namespace
@@ -181,11 +172,13 @@ std::span<const route> pin_routes() {
                  prepared_steps<parse_pin, find_pinned, set_pin>)
       .coded()
       .with_reader()
-      .for_users(policy::action::pin, pin_fields),
+      .for_users(policy::action::pin, pin_fields)
+      .failures(message_failure),
     route::read("/message/pins", steps<parse_pins, list_pins>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::watch, pin_list_fields),
+      .for_users(policy::action::watch, pin_list_fields)
+      .failures(message_failure),
   };
   return rows;
 }

@@ -32,15 +32,10 @@ prepared<found_poll> find_poll(http_call& call, feedback_target wanted,
                                std::string for_uid = {}) {
   CO_TRY(message,
          co_await find_feedback_target(call, wanted, std::move(for_uid)));
-  auto query = keyed::query_rows(
-    keyed::row_with<keyed::poll_row>(wanted.channel, message.seq));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return message_error_of(found.error());
-  if (found->empty())
+  CO_TRY(row, co_await call.find<keyed::poll_row>(wanted.channel, message.seq));
+  if (!row)
     co_return no_such_poll();
-  co_return found_poll{std::string{message.body.from_uid},
-                       keyed::take_row<keyed::poll_row>(found->front())};
+  co_return found_poll{std::string{message.body.from_uid}, std::move(*row)};
 }
 
 api_error poll_failure(const http_call& call, errc e) {
@@ -54,18 +49,16 @@ api_error poll_failure(const http_call& call, errc e) {
 template <class Command>
 json_response change_poll(http_call& call, Command x) {
   x.by_user = call.caller.is_user();
-  std::vector<command::any> one;
-  one.emplace_back(x);
-  const auto done = co_await call.propose(data_owner::channel(x.channel), one);
-  if (const auto outcome = first_error(done); !outcome)
-    co_return poll_failure(call, outcome.error());
+  const auto done = co_await call.apply(data_owner::channel(x.channel), x);
+  if (!done)
+    co_return poll_failure(call, done.error());
   std::vector<message_seq> seqs{x.seq};
-  const auto now = co_await read_polls(call, x.channel, std::move(seqs));
-  if (!now || now->empty())
-    co_return message_error_of(now ? errc::not_found : now.error());
+  CO_TRY(now, co_await read_polls(call, x.channel, std::move(seqs)));
+  if (now.empty())
+    co_return message_error_of(errc::not_found);
   co_return json_object{}
     .number("status", 200)
-    .json("poll", now->begin()->second)
+    .json("poll", now.begin()->second)
     .end();
 }
 
@@ -146,17 +139,20 @@ std::span<const route> poll_routes() {
       "/poll/vote",
       prepared_steps<parse_vote, check_vote, change_poll<command::vote_put>>)
       .coded()
-      .for_users(policy::action::react, vote_fields),
+      .for_users(policy::action::react, vote_fields)
+      .failures(message_failure),
     route::write("/poll/close",
                  prepared_steps<read_feedback_target, check_close,
                                 change_poll<command::poll_close>>)
       .coded()
       .with_reader()
-      .for_users(policy::action::react, close_fields),
+      .for_users(policy::action::react, close_fields)
+      .failures(message_failure),
     route::read("/poll/voters", steps<parse_feedback_list, list_voters>)
       .coded()
       .with_reader()
-      .for_users(policy::action::watch, feedback_list_fields),
+      .for_users(policy::action::watch, feedback_list_fields)
+      .failures(message_failure),
   };
   return rows;
 }

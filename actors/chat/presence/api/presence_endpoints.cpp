@@ -5,6 +5,7 @@
 #include "actors/chat/presence/service/watch_inlet.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 
 #include <chrono>
 #include <string>
@@ -41,9 +42,7 @@ current_presence(http_call& call, std::vector<std::string> uids) {
 
 json_response describe_presence(http_call& call,
                                 std::vector<std::string> uids) {
-  const auto states = co_await current_presence(call, uids);
-  if (!states)
-    co_return social_failure(call, states.error());
+  CO_TRY(states, co_await current_presence(call, uids));
   std::vector<presence_question> questions;
   questions.reserve(uids.size());
   for (const auto& uid : uids)
@@ -57,7 +56,7 @@ json_response describe_presence(http_call& call,
       co_return social_failure(call, facts[i].error);
     json_object user;
     watching::add_presence(
-      user, uids[i], watching::with_stored_time((*states)[i], facts[i], now));
+      user, uids[i], watching::with_stored_time(states[i], facts[i], now));
     users.push_back(
       user.number("hide_presence", facts[i].hidden ? 1 : 0).end());
   }
@@ -69,7 +68,8 @@ json_response describe_presence(http_call& call,
 std::span<const route> presence_routes() {
   static constexpr route rows[]{
     route::read("/user/presence", steps<parse_presence_uids, describe_presence>)
-      .coded(),
+      .coded()
+      .failures(social_failure),
   };
   return rows;
 }

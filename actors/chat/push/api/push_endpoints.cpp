@@ -76,8 +76,7 @@ json_response register_device(http_call& call, register_request request) {
   const auto written = co_await write_registration(call, x);
   if (!written && written.error() == errc::too_large)
     co_return co_await too_many_registrations(call, x.uid);
-  if (!written)
-    co_return error_of(written.error(), call.options.node);
+  CO_TRY(written);
   if (*written)
     call.options.counters->add(counter::push_registrations_written);
   // Any leader may push for the previous user, and reads without a barrier.

@@ -6,6 +6,7 @@
 #include "actors/http/api/guards/user_rule.hpp"
 #include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <cstddef>
@@ -37,12 +38,8 @@ waiting<result<std::string, api_error>>
 list_feedback(http_call& call, feedback_list_request request,
               keyed::range_of<Row, Fixed> all, const char* name,
               std::string (*json_of)(const Row&)) {
-  auto query = keyed::query_rows(std::move(all).after(request.after_uid),
-                                 request.limit + 1);
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return message_error_of(found.error());
-  auto rows = keyed::rows_as<Row>(*std::move(found));
+  CO_TRY(rows, co_await call.list(std::move(all).after(request.after_uid),
+                                  request.limit + 1));
   std::string next;
   if (rows.size() > request.limit) {
     rows.pop_back();
@@ -53,8 +50,7 @@ list_feedback(http_call& call, feedback_list_request request,
   if (const auto seen = co_await hidden_up_to(call, request.target.channel);
       !seen)
     done = seen.error();
-  if (!done)
-    co_return message_error_of(done.error());
+  CO_TRY(done);
   co_return json_object{}
     .array(name, rows, json_of)
     .text("next_uid", next)

@@ -57,16 +57,14 @@ json_response set_reaction(http_call& call, command::reaction_put x) {
     co_return *std::move(why);
   x.by_user = call.caller.is_user();
   const auto owner = data_owner::channel(x.channel);
-  std::vector<command::any> one;
-  one.emplace_back(std::move(x));
-  const auto done = co_await call.propose(owner, one);
-  if (auto outcome = first_error(done); !outcome)
-    co_return reaction_failure(call, outcome.error());
-  if (!done->front().duplicate)
+  const auto done = co_await call.apply(owner, std::move(x));
+  if (!done)
+    co_return reaction_failure(call, done.error());
+  if (!done->duplicate)
     call.options.counters->add(counter::reactions_changed);
   co_return json_object{}
     .number("status", 200)
-    .number("seq", done->front().changed)
+    .number("seq", done->changed)
     .end();
 }
 
@@ -86,29 +84,24 @@ std::string reaction_feed_json(const reaction_sync_request& request,
 json_response sync_reactions(http_call& call, reaction_sync_request request) {
   if (is_foreign_chat(request.channel))
     co_return not_accessible();
-  const auto hidden = co_await hidden_up_to(call, request.channel);
-  if (!hidden)
-    co_return message_error_of(hidden.error());
+  CO_TRY(hidden, co_await hidden_up_to(call, request.channel));
   fetch_reaction_feed query{
-    request.channel,  request.after, request.limit, *hidden, {},
+    request.channel,  request.after, request.limit, hidden, {},
     request.login_uid};
-  auto page = co_await call.read(std::move(query));
-  if (!page)
-    co_return message_error_of(page.error());
-  auto done = co_await omit_blocked(call, page->rows);
+  CO_TRY(page, co_await call.read(std::move(query)));
+  auto done = co_await omit_blocked(call, page.rows);
   if (done && !request.login_uid.empty())
     done = co_await need_watch_access(call, request.login_uid, request.channel);
-  if (!done)
-    co_return message_error_of(done.error());
+  CO_TRY(done);
   json_object res;
-  res.json("reactions", reaction_feed_json(request, page->rows));
-  if (!page->totals.empty())
-    res.array("counts", page->totals, listed_totals_json);
-  if (!page->polls.empty())
-    res.array("polls", page->polls, listed_poll_json);
-  co_return res.number("seq", page->passed)
-    .number("more", page->passed < page->latest ? 1 : 0)
-    .number("reset", request.after > page->latest ? 1 : 0)
+  res.json("reactions", reaction_feed_json(request, page.rows));
+  if (!page.totals.empty())
+    res.array("counts", page.totals, listed_totals_json);
+  if (!page.polls.empty())
+    res.array("polls", page.polls, listed_poll_json);
+  co_return res.number("seq", page.passed)
+    .number("more", page.passed < page.latest ? 1 : 0)
+    .number("reset", request.after > page.latest ? 1 : 0)
     .end();
 }
 
@@ -134,15 +127,18 @@ std::span<const route> reaction_routes() {
     route::write("/reaction/set",
                  prepared_steps<parse_reaction, find_reacted, set_reaction>)
       .coded()
-      .for_users(policy::action::react, reaction_fields),
+      .for_users(policy::action::react, reaction_fields)
+      .failures(message_failure),
     route::read("/reaction/sync", steps<parse_reaction_sync, sync_reactions>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::watch, reaction_feed_fields),
+      .for_users(policy::action::watch, reaction_feed_fields)
+      .failures(message_failure),
     route::read("/reaction/list", steps<parse_feedback_list, list_reactions>)
       .coded()
       .with_reader()
-      .for_users(policy::action::watch, feedback_list_fields),
+      .for_users(policy::action::watch, feedback_list_fields)
+      .failures(message_failure),
   };
   return rows;
 }

@@ -1,12 +1,16 @@
 #include "actors/chat/reminders/service/reminder_task.hpp"
 
-#include "actors/chat/reminders/service/last_check.hpp"
+#include "actors/chat/reminders/service/reminder_body.hpp"
 #include "actors/chat/reminders/service/rows/reminder_reads.hpp"
 #include "actors/chat/reminders/service/user_reminders.hpp"
+#include "actors/node_api/node_call.hpp"
+#include "actors/node_api/reads.hpp"
 #include "messages/basics/try.hpp"
+#include "messages/chat/search/search_payload.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
+#include <algorithm>
 #include <array>
 #include <functional>
 #include <utility>
@@ -14,6 +18,56 @@
 namespace jindou::actors::reminders {
 
 namespace {
+
+/// `now` is the history at `seq`, with deleted messages.
+void apply_change(unread_chat& to, message_seq seq, const history& now) {
+  using namespace device_push;
+  const auto x = std::ranges::find(
+    to.messages, seq, [](const unread_message& one) { return one.note.seq; });
+  if (!now.messages.empty() && !now.messages.front().deleted) {
+    // The text of a stream does not come from its payload.
+    if (const auto& body = now.messages.front().body;
+        !search::has_streams(body))
+      x->take_content(body.payload, {});
+    return;
+  }
+  const push_message gone{to.channel, seq, x->id};
+  to.skipped.emplace_back(
+    waiting_push{.message = std::make_shared<push_message>(gone),
+                 .first_seq = seq},
+    now.messages.empty() ? skip_cause::expired : skip_cause::recalled);
+  to.messages.erase(x);
+  --to.unread;
+}
+
+/// Applies the recalls and edits that have happened while `x` was being read,
+/// and removes the chats that are then empty. Nothing may wait between its end
+/// and the request.
+/// Shape: `call` is new, because a call passes each read barrier only once.
+/// One query covers all messages. Only those that have changed are read.
+waiting<result<void>> apply_last_changes(node_call call, reminder& x) {
+  fetch_readable query;
+  for (const auto& chat : x.chats)
+    for (const auto& one : chat.messages)
+      query.messages.push_back({chat.channel, one.note.seq});
+  const auto asked = query.messages;
+  CO_TRY(as_sent, co_await call.read(std::move(query)));
+  std::vector<history_range> changed;
+  for (std::size_t i = 0; i < asked.size(); ++i)
+    if (!as_sent[i]) {
+      changed.push_back({asked[i].channel, asked[i].seq, asked[i].seq, 1});
+      changed.back().with_deleted = true;
+    }
+  const auto pages = co_await read_applied_all(call, changed);
+  for (std::size_t i = 0; i < pages.size(); ++i) {
+    CO_TRY(pages[i]);
+    const auto chat
+      = std::ranges::find(x.chats, changed[i].channel, &unread_chat::channel);
+    apply_change(*chat, changed[i].first, *pages[i]);
+  }
+  std::erase_if(x.chats, [](const auto& one) { return one.messages.empty(); });
+  co_return result<void>{};
+}
 
 /// The maximum number of version conflicts for one change. The intake writes a
 /// row at most once in several seconds, so conflicts are rare.
@@ -84,10 +138,8 @@ waiting<task_outcome> reminder_task::run() {
 waiting<result<user_reminders>> reminder_task::load() {
   using keyed::reminder_row;
   auto call = services_.call();
-  auto query = keyed::query_rows(keyed::rows_with<reminder_row>(uid_));
-  CO_TRY(rows, co_await call.read(std::move(query)));
-  co_return user_reminders{uid_, keyed::rows_as<reminder_row>(std::move(rows)),
-                           services_.time()};
+  CO_TRY(rows, co_await call.list(keyed::rows_with<reminder_row>(uid_)));
+  co_return user_reminders{uid_, std::move(rows), services_.time()};
 }
 
 /// One command cannot repair all rows that a user can have.

@@ -98,23 +98,16 @@ waiting<result<void>> add_target_profile(node_call& call, const report& x,
 waiting<result<std::string>> read_creator(node_call& call, channel_key group) {
   using keyed::created_group_row;
   using keyed::group_creator_row;
-  auto query = keyed::query_rows(keyed::row_with<group_creator_row>(group));
-  auto rows = co_await call.read(std::move(query));
-  if (!rows)
-    co_return rows.error();
-  if (!rows->empty())
-    co_return keyed::take_row<group_creator_row>(rows->front()).uid;
+  CO_TRY(creator, co_await call.find<group_creator_row>(group));
+  if (creator)
+    co_return std::move(creator->uid);
   CO_TRY(roles, co_await read_roles(call, group));
   const auto owner = std::ranges::find(roles, keyed::member_role::owner,
                                        &keyed::role_row::role);
   if (owner == roles.end())
     co_return std::string{};
-  auto own
-    = keyed::query_rows(keyed::row_with<created_group_row>(owner->uid, group));
-  rows = co_await call.read(std::move(own));
-  if (!rows)
-    co_return rows.error();
-  co_return rows->empty() ? std::string{} : owner->uid;
+  CO_TRY(created, co_await call.find<created_group_row>(owner->uid, group));
+  co_return created ? owner->uid : std::string{};
 }
 
 } // namespace

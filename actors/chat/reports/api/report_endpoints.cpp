@@ -112,11 +112,8 @@ json_response show_report(http_call& call, std::string id) {
   const auto& token = call.caller.manager().token_name;
   const auto reader
     = token.empty() ? "a request without a token" : "token \"" + token + '"';
-  const auto found
-    = co_await read_report(call, call.options.config, id, reader);
-  if (!found)
-    co_return report_failure(call, found.error());
-  co_return report_json(*found, [&call](const std::string& key) {
+  CO_TRY(found, co_await read_report(call, call.options.config, id, reader));
+  co_return report_json(found, [&call](const std::string& key) {
     return file_store_of(call.options.config->files) == file_store::none
              ? std::string{}
              : download_signer_for(call).url_of(key);
@@ -153,8 +150,7 @@ json_response resolve_as_manager(http_call& call, report_resolution x) {
     = co_await resolve_reports(call, call.options.counters, std::move(x));
   if (!done && done.error() == errc::too_large)
     co_return invalid_request(std::string{no_room_for_note});
-  if (!done)
-    co_return report_failure(call, done.error());
+  CO_TRY(done);
   co_return resolved_reports_json(*done);
 }
 
@@ -165,13 +161,11 @@ std::string parse_reporter(json_fields& x) {
 json_response dismiss_as_manager(http_call& call, std::string reporter) {
   call.order = "dismiss the reports of " + reporter;
   call.order_names.push_back({channel_type::person, reporter});
-  const auto done
-    = co_await dismiss_reports_of(call, call.options.counters, reporter);
-  if (!done)
-    co_return error_of(done.error(), call.options.node);
+  CO_TRY(done,
+         co_await dismiss_reports_of(call, call.options.counters, reporter));
   co_return json_object{}
-    .number("dismissed", done->count)
-    .number("more", done->has_more ? 1 : 0)
+    .number("dismissed", done.count)
+    .number("more", done.has_more ? 1 : 0)
     .end();
 }
 
@@ -191,9 +185,12 @@ std::span<const route> report_routes() {
       .for_users(policy::action::own_chat_data, create_fields),
     route::read("/report/list", steps<parse_report_list, show_report_page>)
       .coded(),
-    route::read("/report/get", steps<parse_report_id, show_report>).coded(),
+    route::read("/report/get", steps<parse_report_id, show_report>)
+      .coded()
+      .failures(report_failure),
     route::write("/report/resolve", steps<parse_resolution, resolve_as_manager>)
-      .coded(),
+      .coded()
+      .failures(report_failure),
     route::write("/report/dismiss", steps<parse_reporter, dismiss_as_manager>)
       .coded(),
   };

@@ -22,13 +22,10 @@ namespace {
 /// it from writing evidence into the log.
 waiting<result<void>> need_daily_report(http_call& call, const report& x) {
   using keyed::daily_reports_row;
-  auto query
-    = keyed::query_rows(keyed::row_with<daily_reports_row>(x.reporter));
-  CO_TRY(found, co_await call.read(std::move(query)));
+  CO_TRY(row, co_await call.find<daily_reports_row>(x.reporter));
   const auto now = static_cast<std::uint64_t>(call.options.port->cluster_ms());
-  for (auto& row : keyed::rows_as<daily_reports_row>(std::move(found)))
-    if (!row.charge(x.reason, now))
-      co_return errc::too_large;
+  if (row && !row->charge(x.reason, now))
+    co_return errc::too_large;
   co_return result<void>{};
 }
 
@@ -51,12 +48,10 @@ waiting<result<void>> propose_filing(http_call& call, report& x) {
     ready = co_await hold_evidence(call, x, *x.evidence);
   if (!ready)
     co_return ready;
-  std::vector<command::any> one;
-  one.emplace_back(added_filing_of(x));
-  const auto done = co_await call.propose(data_owner::user(x.reporter), one);
-  if (done)
-    call.options.counters->add(counter::reports_filed, done->front().changed);
-  co_return first_error(done);
+  CO_TRY(done,
+         co_await call.apply(data_owner::user(x.reporter), added_filing_of(x)));
+  call.options.counters->add(counter::reports_filed, done.changed);
+  co_return result<void>{};
 }
 
 /// Errors: `errc::too_large` beyond the daily limit.

@@ -37,10 +37,9 @@ reporter_view::read(http_call& call, std::string uid, channel_key chat) {
   else if (co_await need_watch_access(call, uid, chat))
     res.hidden_to_ = 0;
   if (!has_two_ends(chat)) {
-    auto of_user
-      = keyed::query_rows(keyed::rows_with<membership_row>(chat, uid));
-    CO_TRY(rows, co_await call.read(std::move(of_user)));
-    res.ended_ = keyed::rows_as<membership_row>(std::move(rows));
+    CO_TRY(rows,
+           co_await call.list(keyed::rows_with<membership_row>(chat, uid)));
+    res.ended_ = std::move(rows);
     std::erase_if(res.ended_, [](const auto& x) { return !x.has_ended(); });
   }
   if (!res.hidden_to_ && res.ended_.empty())

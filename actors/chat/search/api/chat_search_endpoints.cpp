@@ -85,17 +85,12 @@ json_response search_chats(http_call& call, chat_search request) {
        last && n < chats_scanned_per_call && found.size() < request.limit;
        n += chats_scanned_at_once) {
     call.renew_deadline();
-    auto some = co_await read_chats_with(call, request.uid, request.labels,
-                                         *last, chats_scanned_at_once);
-    if (!some)
-      co_return error_of(some.error(), call.options.node);
+    CO_TRY(some, co_await read_chats_with(call, request.uid, request.labels,
+                                          *last, chats_scanned_at_once));
     last.reset();
-    if (some->size() == chats_scanned_at_once)
-      last = some->back().channel;
-    const auto done
-      = co_await add_found_chats(call, request, *std::move(some), found);
-    if (!done)
-      co_return error_of(done.error(), call.options.node);
+    if (some.size() == chats_scanned_at_once)
+      last = some.back().channel;
+    CO_TRY(co_await add_found_chats(call, request, std::move(some), found));
   }
   co_return found_chats_json(std::move(found), request.limit, std::move(last));
 }

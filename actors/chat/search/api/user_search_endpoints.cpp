@@ -113,8 +113,7 @@ public:
     call_.renew_deadline();
     auto found = co_await read_applied_all(call_, ranges);
     for (std::size_t i = 0; i < ranges.size(); ++i) {
-      if (!found[i])
-        co_return found[i].error();
+      CO_TRY(found[i]);
       for (const auto& x : found[i]->messages)
         CO_TRY(co_await add_one(ranges[i].channel, x));
     }

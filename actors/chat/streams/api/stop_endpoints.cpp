@@ -93,19 +93,17 @@ struct found_stream {
 prepared<found_stream> find_stopped(http_call& call, message_query wanted) {
   if (is_foreign_chat(wanted.channel))
     co_return not_accessible();
-  const auto found = co_await find_visible(call, wanted);
-  if (!found || found->empty())
-    co_return message_error_of(found ? errc::not_found : found.error());
-  if (auto why = objection_to_stop(call, found->front().body))
+  CO_TRY(found, co_await find_visible(call, wanted));
+  if (found.empty())
+    co_return message_error_of(errc::not_found);
+  if (auto why = objection_to_stop(call, found.front().body))
     co_return *std::move(why);
-  co_return found_stream{wanted.channel, found->front()};
+  co_return found_stream{wanted.channel, found.front()};
 }
 
 json_response stop_stream(http_call& call, found_stream x) {
-  const auto status = co_await stop_shown_stream(call, x.channel, x.message);
-  if (!status)
-    co_return message_error_of(status.error());
-  co_return json_object{}.text("stream_status", name_of(*status)).end();
+  CO_TRY(status, co_await stop_shown_stream(call, x.channel, x.message));
+  co_return json_object{}.text("stream_status", name_of(status)).end();
 }
 
 } // namespace
@@ -118,7 +116,8 @@ std::span<const route> stop_routes() {
                  prepared_steps<parse_stream_stop, find_stopped, stop_stream>)
       .coded()
       .with_reader()
-      .for_users(policy::action::stop_stream, fields),
+      .for_users(policy::action::stop_stream, fields)
+      .failures(message_failure),
   };
   return rows;
 }

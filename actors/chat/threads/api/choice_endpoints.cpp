@@ -3,6 +3,7 @@
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/threads/card.hpp"
 #include "messages/chat/threads/reply_claim.hpp"
 
@@ -59,13 +60,9 @@ json_response check_choice(http_call& call, choice_request request) {
   if (is_foreign_chat(request.press.channel))
     co_return not_accessible();
   request.press.since_join = is_since_join(*call.options.config);
-  const auto found = co_await check_press(call, request.press);
-  if (!found)
-    co_return message_error_of(found.error());
-  const auto epoch = co_await read_epoch(call);
-  if (!epoch)
-    co_return message_error_of(epoch.error());
-  co_return choice_json(request, found->value_or(checked_press{}), *epoch);
+  CO_TRY(found, co_await check_press(call, request.press));
+  CO_TRY(epoch, co_await read_epoch(call));
+  co_return choice_json(request, found.value_or(checked_press{}), epoch);
 }
 
 } // namespace
@@ -75,7 +72,8 @@ std::span<const route> choice_routes() {
     route::read("/message/choice", steps<parse_choice, check_choice>)
       .coded()
       .with_epoch()
-      .with_reader(),
+      .with_reader()
+      .failures(message_failure),
   };
   return rows;
 }

@@ -89,8 +89,7 @@ waiting<result<visible_thread>> read_thread(http_call& call,
   }
   if (done && !request.login_uid.empty())
     done = co_await need_watch_access(call, request.login_uid, query.channel);
-  if (!done)
-    co_return done.error();
+  CO_TRY(done);
   co_return res;
 }
 
@@ -118,18 +117,14 @@ std::string thread_json(const thread_request& request, const visible_thread& x,
 json_response list_thread(http_call& call, thread_request request) {
   if (is_foreign_chat(request.query.channel))
     co_return not_accessible();
-  auto found = co_await read_thread(call, request);
-  if (!found)
-    co_return message_error_of(found.error());
-  const auto is_large = is_large_for_user(call, found->messages);
+  CO_TRY(found, co_await read_thread(call, request));
+  const auto is_large = is_large_for_user(call, found.messages);
   const auto peer = call.shows_peer(request.peer_channel_id);
   std::function work{
-    [asked = std::move(request), all = *std::move(found), peer,
+    [asked = std::move(request), all = std::move(found), peer,
      ids = call.ids()] { return thread_json(asked, all, peer, ids); }};
-  auto json = co_await render_by_size(call, is_large, std::move(work));
-  if (!json)
-    co_return message_error_of(json.error());
-  co_return *std::move(json);
+  CO_TRY(json, co_await render_by_size(call, is_large, std::move(work)));
+  co_return std::move(json);
 }
 
 } // namespace
@@ -145,7 +140,8 @@ std::span<const route> thread_routes() {
     route::read("/message/thread", steps<parse_thread, list_thread>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::watch, fields),
+      .for_users(policy::action::watch, fields)
+      .failures(message_failure),
   };
   return rows;
 }

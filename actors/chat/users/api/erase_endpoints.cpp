@@ -122,16 +122,13 @@ waiting<api_result> erase_user(http_call& call, erasure_request request) {
     co_return api_error{429, "resource_exhausted",
                         std::to_string(running_erasures_max)
                           + " users are being erased. Retry when one is done"};
-  if (!done)
-    co_return error_of(done.error(), call.options.node);
+  CO_TRY(done);
   call.options.counters->add(counter::bans_kept, *done ? 1 : 0);
   // A back end that erases many users would start each only after another one.
   if (!co_await has_many_erasures(call))
     co_await wait_until_hidden(call, uid);
-  auto res = co_await report_erasure(call, uid, 202);
-  if (!res)
-    co_return error_of(res.error(), call.options.node);
-  co_return *std::move(res);
+  CO_TRY(res, co_await report_erasure(call, uid, 202));
+  co_return std::move(res);
 }
 
 } // namespace

@@ -61,18 +61,12 @@ waiting<result<void, api_error>> keep_back_end_extra(http_call& call,
                                                      command::profile_put& x) {
   if (x.by.empty() || !x.change.extra)
     co_return result<void, api_error>{};
-  auto query
-    = keyed::query_rows(keyed::row_with<keyed::back_end_extra_row>(x.channel));
-  const auto marks = co_await call.read(std::move(query));
-  if (!marks)
-    co_return social_failure(call, marks.error());
-  if (marks->empty())
+  CO_TRY(mark, co_await call.find<keyed::back_end_extra_row>(x.channel));
+  if (!mark)
     co_return result<void, api_error>{};
   std::vector<channel_key> one{x.channel};
-  const auto old = co_await read_profiles(call, std::move(one));
-  if (!old)
-    co_return social_failure(call, old.error());
-  if (!is_same_json(*x.change.extra, old->front().extra))
+  CO_TRY(old, co_await read_profiles(call, std::move(one)));
+  if (!is_same_json(*x.change.extra, old.front().extra))
     co_return not_allowed("the back end has set extra, so only the back end "
                           "may change it");
   x.change.extra.reset();
@@ -97,11 +91,9 @@ need_allowed_change(http_call& call, channel_key of,
   if (ban != errc::none && !muted)
     co_return social_failure(call, ban.error);
   std::vector<channel_key> one{of};
-  auto old = co_await read_profiles(call, std::move(one));
-  if (!old)
-    co_return social_failure(call, old.error());
-  old->front().channel = std::move(of); // A missing profile has none.
-  auto why = objection_to_change(old->front(), x, muted);
+  CO_TRY(old, co_await read_profiles(call, std::move(one)));
+  old.front().channel = std::move(of); // A missing profile has none.
+  auto why = objection_to_change(old.front(), x, muted);
   if (!why)
     co_return result<void, api_error>{};
   call.options.counters->add(counter::profiles_rejected);
@@ -133,52 +125,43 @@ json_response put_profile(http_call& call, command::profile_put x) {
   const auto logo = x.change.logo.value_or("");
   const auto held = co_await hold_logo(call, x.channel, logo);
   if (!held && held.error() != errc::not_found)
-    co_return social_failure(call, held.error());
+    co_return held.error();
   // Otherwise the logo can be any text, which gets no address.
   if (!held && has_strict_profiles(call))
     co_return api_error{404, "file_not_found",
                         "logo is not the key of a file that was uploaded to "
                         "this channel"};
-  if (auto done = co_await propose_with_line(call, std::move(x)); !done)
-    co_return social_failure(call, done.error());
+  CO_TRY(co_await propose_with_line(call, std::move(x)));
   co_return ok_json();
 }
 
 json_response list_members(http_call& call, members_request request) {
   call.catch_up_ahead();
-  auto members = co_await read_subscribers(call, request.channel, request.after,
-                                           request.limit + 1);
-  if (!members)
-    co_return social_failure(call, members.error());
-  const auto more = members->size() > request.limit;
+  CO_TRY(members, co_await read_subscribers(call, request.channel,
+                                            request.after, request.limit + 1));
+  const auto more = members.size() > request.limit;
   if (more)
-    members->pop_back();
+    members.pop_back();
   std::vector<channel_key> users;
   std::vector<fetch_member_facts> queries;
-  for (const auto& x : *members) {
+  for (const auto& x : members) {
     users.push_back({channel_type::person, x.uid});
     queries.push_back({request.channel, x.uid, {}});
   }
   queries.push_back({request.channel, acting_user(call), {}});
-  const auto facts = co_await call.read_each(std::move(queries));
-  if (!facts)
-    co_return social_failure(call, facts.error());
-  if (hides_members(call, facts->back()))
+  CO_TRY(facts, co_await call.read_each(std::move(queries)));
+  if (hides_members(call, facts.back()))
     co_return R"({"members":[],"more":0,"hidden":1})";
-  auto profiles = co_await read_profiles(call, std::move(users));
-  if (!profiles)
-    co_return social_failure(call, profiles.error());
-  hide_silenced(call, *facts, *profiles);
-  const auto links = co_await read_logo_links(call, *profiles);
-  if (!links)
-    co_return social_failure(call, links.error());
-  auto profile = profiles->begin();
-  auto place = facts->begin();
+  CO_TRY(profiles, co_await read_profiles(call, std::move(users)));
+  hide_silenced(call, facts, profiles);
+  CO_TRY(links, co_await read_logo_links(call, profiles));
+  auto profile = profiles.begin();
+  auto place = facts.begin();
   auto json_of = [&](const list_member& x) {
-    return member_json(x, *profile++, *place++, *links);
+    return member_json(x, *profile++, *place++, links);
   };
   co_return json_object{}
-    .array("members", *members, json_of)
+    .array("members", members, json_of)
     .number("more", more ? 1 : 0)
     .end();
 }

@@ -12,8 +12,7 @@ namespace {
 
 /// If this fails, the request continues, and the next one tries again.
 waiting<void> try_to_store(node_call& call, data_owner owner, command::any x) {
-  const std::vector<command::any> one{std::move(x)};
-  static_cast<void>(co_await call.propose(owner, one));
+  static_cast<void>(co_await call.apply(owner, std::move(x)));
   call.renew_deadline();
 }
 

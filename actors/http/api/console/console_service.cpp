@@ -180,8 +180,7 @@ private:
     // would count as an HTTP error of the node.
     if (x.method == "GET")
       return session ? describe(*session) : console_answer(204);
-    if (!session)
-      return session.error();
+    TRY(session);
     sessions_.remove(session->id);
     auto res = console_answer(204);
     res.header_lines += cookie_line(*x.browser, "", 0);

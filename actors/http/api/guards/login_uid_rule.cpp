@@ -100,7 +100,7 @@ waiting<api_result> run_checked_for_reader(const route& row, http_call& call) {
   if (row.writes)
     if (auto why = co_await objection_to_reader(row, call))
       co_return *std::move(why);
-  auto res = co_await row.handler.with_caller(call);
+  auto res = co_await row.run(call);
   if (!row.writes && (res || can_reveal(res.error(), call.request)))
     if (auto why = co_await objection_to_reader(row, call))
       co_return *std::move(why);
@@ -144,8 +144,7 @@ allowed_for_reader(http_call& call, std::string uid,
 }
 
 waiting<api_result> run_with_read_rule(const route& row, http_call& call) {
-  return row.names_reader ? run_checked_for_reader(row, call)
-                          : row.handler.with_caller(call);
+  return row.names_reader ? run_checked_for_reader(row, call) : row.run(call);
 }
 
 } // namespace jindou::actors::http

@@ -38,9 +38,7 @@ token_names(http_call& call, std::monostate) {
     co_return invalid_request(
       "tokens are managed with that of "
       "http.manager-token or http.manager-token-file only");
-  auto here = co_await call.catch_up(data_owner::cluster());
-  if (!here)
-    co_return error_of(here.error(), call.options.node);
+  CO_TRY(co_await call.catch_up(data_owner::cluster()));
   co_return call.options.tokens->names();
 }
 
@@ -72,9 +70,7 @@ change_token(http_call& call, const std::string& name, std::string token) {
   auto absent = token.empty() && !known;
   call.note_change(data_owner::cluster());
   auto work = absent ? call.wait_until_visible() : put_token(call, name, token);
-  auto done = co_await std::move(work);
-  if (!done)
-    co_return error_of(done.error(), call.options.node);
+  CO_TRY(co_await std::move(work));
   if (!adds)
     end_manager_sessions(call.options);
   if (absent)

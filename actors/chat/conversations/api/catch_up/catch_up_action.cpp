@@ -89,8 +89,7 @@ waiting<result<reset_reason>> check_in_store(http_call& call, catch_up& x,
   auto left = co_await std::move(reading_left);
   if (!why || *why != reset_reason::none)
     co_return why;
-  if (!left)
-    co_return left.error();
+  CO_TRY(left);
   x.left = std::move(left->channels);
   co_return left->complete ? reset_reason::none : reset_reason::too_old;
 }
@@ -127,8 +126,7 @@ waiting<result<void>> begin_page(http_call& call, catch_up& x,
   result<reset_reason> why = reset_reason::none;
   if (given)
     why = co_await take_cursor(call, x, *given, here.current);
-  if (!why)
-    co_return why.error();
+  CO_TRY(why);
   x.cursor.begin_round(here.applied);
   if (!given || *why != reset_reason::none)
     x.reset = *why;

@@ -55,8 +55,7 @@ waiting<result<void>> add_unread(http_call& call, const chat_page_request& by,
     const auto found = co_await read_applied_all(call, ranges);
     std::vector<ranked_chat> unread;
     for (std::size_t i = 0; i < some.size(); ++i) {
-      if (!found[i])
-        co_return found[i].error();
+      CO_TRY(found[i]);
       if (passes(by.filter,
                  reading_of(some[i].visible, *found[i], some[i].muted)))
         unread.push_back(std::move(some[i].chat));

@@ -33,8 +33,7 @@ waiting<result<cursor_keys>> need_cursor_keys(http_call& call, data_owner home,
   if (!key)
     co_return errc::unavailable;
   key->unsealed_max = std::move(reached);
-  const std::vector<command::any> put{key->put()};
-  const auto done = first_error(co_await call.propose(home, put));
+  const auto done = co_await call.apply(home, key->put());
   call.renew_deadline();
   if (done)
     res.push_back(*std::move(key));

@@ -33,8 +33,8 @@ waiting<result<log_evidence>> read_evidence(http_call& call, data_owner home,
     fetch_named_values{start_mark::prefix_of(node), call.group_of(home), {}});
   auto terms = co_await std::move(reading_terms);
   auto marks = co_await std::move(reading_marks);
-  if (!terms || !marks)
-    co_return terms ? marks.error() : terms.error();
+  CO_TRY(terms);
+  CO_TRY(marks);
   co_return log_evidence{*std::move(terms), *std::move(marks)};
 }
 

@@ -68,9 +68,7 @@ json_response remove_barred_member(http_call& call, const command::bar_put& x) {
   channel_order order{x.channel, event_type::subscriber_remove, {}, {}};
   order.commands.emplace_back(
     command::members_remove{x.channel, command::list::subscriber, {x.uid}});
-  if (const auto done = co_await carry_out_with_lines(call, std::move(order));
-      !done)
-    co_return social_failure(call, done.error());
+  CO_TRY(co_await carry_out_with_lines(call, std::move(order)));
   co_return ok_json();
 }
 
@@ -81,20 +79,16 @@ json_response put_bar(http_call& call, command::bar_put x) {
   call.note_change(owner);
   if (!x.barred)
     co_return co_await propose_change(call, owner, command_for_bar(call, x));
-  const auto target = co_await read_member_facts(call, x.channel, x.uid);
-  if (!target)
-    co_return social_failure(call, target.error());
-  CO_TRY(co_await need_barrable(call, x, *target));
+  CO_TRY(target, co_await read_member_facts(call, x.channel, x.uid));
+  CO_TRY(co_await need_barrable(call, x, target));
   const auto done
     = co_await propose_change(call, owner, command_for_bar(call, x),
                               "a group can bar at most 1000 users");
   if (!done)
     co_return done;
   // Somebody can have added the user before the bar. Now nobody can.
-  const auto now = co_await read_member_facts(call, x.channel, x.uid);
-  if (!now)
-    co_return social_failure(call, now.error());
-  if (!now->subscribed)
+  CO_TRY(now, co_await read_member_facts(call, x.channel, x.uid));
+  if (!now.subscribed)
     co_return done;
   co_return co_await remove_barred_member(call, x);
 }
@@ -102,8 +96,7 @@ json_response put_bar(http_call& call, command::bar_put x) {
 json_response list_bars(http_call& call, channel_key group) {
   fetch_sanctions query{std::move(group)};
   const auto all = co_await call.read(std::move(query));
-  if (!all)
-    co_return social_failure(call, all.error());
+  CO_TRY(all);
   const auto uids_with = [&all](policy::sanction kind, bool only_back_end) {
     std::vector<std::string_view> res;
     for (const auto& x : *all)
@@ -128,10 +121,12 @@ std::span<const route> bar_routes() {
   static constexpr route rows[]{
     route::write("/channel/bar", steps<parse_bar, put_bar>)
       .coded()
-      .for_users(policy::action::silence, bar_fields),
+      .for_users(policy::action::silence, bar_fields)
+      .failures(social_failure),
     route::read("/channel/bars", steps<parse_barring_group, list_bars>)
       .coded()
-      .for_users(policy::action::silence, channel_fields),
+      .for_users(policy::action::silence, channel_fields)
+      .failures(social_failure),
   };
   return rows;
 }

@@ -105,8 +105,7 @@ waiting<errc> add_notes_to(http_call& call, const std::string& uid,
   const auto work = call.work;
   const auto found = co_await call.read_each(queries);
   call.work = work;
-  if (!found)
-    co_return found.error();
+  CO_TRY(found);
   for (std::size_t i = 0; i < tickets.size(); ++i)
     if ((*found)[i].subscribed || (uid.empty() && call.caller.is_manager()))
       tickets[i]->notes_group = std::move(queries[i].channel.id);
@@ -131,8 +130,7 @@ waiting<errc> add_existence_to(http_call& call, channel_descriptions& all) {
     co_return errc::none;
   const auto found = co_await call.read_all(std::move(queries));
   for (std::size_t i = 0; i < users.size(); ++i) {
-    if (!found[i])
-      co_return found[i].error();
+    CO_TRY(found[i]);
     users[i]->user_exists = !found[i]->never_seen;
   }
   co_return errc::none;
@@ -151,8 +149,7 @@ waiting<errc> add_requests_to(http_call& call, channel_descriptions& all) {
     co_return errc::none;
   const auto found = co_await call.read_all(std::move(queries));
   for (std::size_t i = 0; i < groups.size(); ++i) {
-    if (!found[i])
-      co_return found[i].error();
+    CO_TRY(found[i]);
     groups[i]->join_requests = found[i]->requests.size();
   }
   co_return errc::none;
@@ -184,8 +181,7 @@ read_descriptions(http_call& call, const channels_request& request) {
       res[i].labels = std::move(labels[i]);
     facts = co_await call.read_each(std::move(queries));
   }
-  if (!facts)
-    co_return facts.error();
+  CO_TRY(facts);
   for (std::size_t i = 0; i < res.size(); ++i) {
     res[i].profile = std::move(profiles[i]);
     res[i].settings = settings[res[i].of.stored];
@@ -315,8 +311,7 @@ waiting<errc> drop_unreadable(http_call& call, const std::string& uid,
   result<std::vector<bool>> allowed = std::vector(foreign.size(), false);
   if (call.caller.is_manager())
     allowed = co_await allowed_for_reader(call, uid, foreign);
-  if (!allowed)
-    co_return allowed.error();
+  CO_TRY(allowed);
   for (std::size_t i = 0; i < foreign.size(); ++i)
     if (!(*allowed)[i])
       std::erase_if(all,
@@ -328,32 +323,28 @@ waiting<errc> drop_unreadable(http_call& call, const std::string& uid,
 
 json_response describe_channels(http_call& call, channels_request request) {
   call.catch_up_ahead();
-  auto all = co_await read_descriptions(call, request);
-  if (!all)
-    co_return social_failure(call, all.error());
-  if (auto e = co_await drop_unreadable(call, request.uid, *all);
+  CO_TRY(all, co_await read_descriptions(call, request));
+  if (auto e = co_await drop_unreadable(call, request.uid, all);
       e != errc::none)
     co_return social_failure(call, e);
   if (!request.uid.empty())
-    if (auto e = co_await add_rights_to(call, request.uid, *all);
+    if (auto e = co_await add_rights_to(call, request.uid, all);
         e != errc::none)
       co_return social_failure(call, e);
-  if (auto e = co_await add_notes_to(call, request.uid, *all); e != errc::none)
+  if (auto e = co_await add_notes_to(call, request.uid, all); e != errc::none)
     co_return social_failure(call, e);
-  if (auto e = co_await add_requests_to(call, *all); e != errc::none)
+  if (auto e = co_await add_requests_to(call, all); e != errc::none)
     co_return social_failure(call, e);
-  if (auto e = co_await add_existence_to(call, *all); e != errc::none)
+  if (auto e = co_await add_existence_to(call, all); e != errc::none)
     co_return social_failure(call, e);
   std::vector<keyed::profile_row> profiles;
-  for (const auto& x : *all)
+  for (const auto& x : all)
     profiles.push_back(x.profile);
-  const auto links = co_await read_logo_links(call, profiles);
-  if (!links)
-    co_return social_failure(call, links.error());
+  CO_TRY(links, co_await read_logo_links(call, profiles));
   const auto json_of = [&](const channel_description& x) {
-    return description_json(call, *links, x);
+    return description_json(call, links, x);
   };
-  co_return json_object{}.array("channels", *all, json_of).end();
+  co_return json_object{}.array("channels", all, json_of).end();
 }
 
 } // namespace jindou::actors::http

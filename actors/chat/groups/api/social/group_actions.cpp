@@ -102,11 +102,9 @@ json_response create_group(http_call& call, command::group_create x) {
   x.by = acting_user(call);
   if (call.caller.is_user() && !is_exempt(*call.options.config, x.by))
     x.groups_max = call.options.config->client_api.groups_per_user_max;
-  const auto facts = co_await read_member_facts(call, x.channel, x.owner);
-  if (!facts)
-    co_return social_failure(call, facts.error());
+  CO_TRY(facts, co_await read_member_facts(call, x.channel, x.owner));
   result<void> done = errc::request_reused;
-  if (!facts->user_group) {
+  if (!facts.user_group) {
     CO_TRY(co_await admit_creation(call, x));
     done
       = co_await change_group(call, x.channel, event_type::channel_create, x);
@@ -143,16 +141,14 @@ json_response put_role(http_call& call, command::role_put x) {
 json_response add_to_group(http_call& call, command::group_add x) {
   x.by = acting_user(call);
   command::any addition = x;
-  const auto skipped = co_await skip_barred(call, x.channel, {&addition, 1});
-  if (!skipped)
-    co_return social_failure(call, skipped.error());
+  CO_TRY(skipped, co_await skip_barred(call, x.channel, {&addition, 1}));
   x = std::get<command::group_add>(std::move(addition));
   CO_TRY(co_await need_reachable(call, x.uids));
   CO_TRY(co_await admit_invitation(call, x.channel, x.uids));
   const auto done
     = co_await change_group(call, x.channel, event_type::subscriber_add, x);
   if (done)
-    co_return addition_json(*skipped);
+    co_return addition_json(skipped);
   co_return social_failure(call, as_error_of_addition(done.error()),
                            full_group_text(call.access.facts.member));
 }
@@ -174,7 +170,7 @@ json_response remove_from_group(http_call& call, command::group_remove x) {
   if (done.error() == errc::group_erasing && call.caller.is_user()
       && has_tenants(*call.options.config))
     co_return social_failure(call, errc::not_subscribed);
-  co_return social_failure(call, done.error());
+  co_return done.error();
 }
 
 waiting<result<void>> carry_out_with_roles(http_call& call,

@@ -29,8 +29,7 @@ waiting<result<bool>> gets_line(http_call& call, channel_key group,
   if (call.access.chat != group
       || (call.access.facts.known & policy::fact::member) == 0)
     facts = co_await read_member_facts(call, group, {});
-  if (!facts)
-    co_return facts.error();
+  CO_TRY(facts);
   co_return facts->has_system_lines(options.group_lines_on)
     && !is_public_group(group, facts->flags)
     && facts->member_count <= line_members_max

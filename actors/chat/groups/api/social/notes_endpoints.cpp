@@ -5,6 +5,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <string>
 #include <utility>
@@ -41,26 +42,27 @@ json_response put_staff(http_call& call, command::staff_put x) {
     = co_await replace_staff(call, std::move(x.channel), std::move(x.uids));
   if (!done && done.error() == errc::not_allowed)
     co_return notes_id_taken();
-  if (!done)
-    co_return social_failure(call, done.error());
+  CO_TRY(done);
   co_return ok_json();
 }
 
 json_response list_staff(http_call& call, channel_key ticket) {
-  const auto all = co_await read_staff(call, std::move(ticket));
-  if (!all)
-    co_return social_failure(call, all.error());
+  CO_TRY(all, co_await read_staff(call, std::move(ticket)));
   const auto json_of
     = [](const keyed::staff_row& x) { return json_text(x.uid); };
-  co_return json_object{}.array("uids", *all, json_of).end();
+  co_return json_object{}.array("uids", all, json_of).end();
 }
 
 } // namespace
 
 std::span<const route> notes_routes() {
   static constexpr route rows[]{
-    route::write("/channel/notes_set", steps<parse_staff, put_staff>).coded(),
-    route::read("/channel/notes", steps<parse_ticket, list_staff>).coded(),
+    route::write("/channel/notes_set", steps<parse_staff, put_staff>)
+      .coded()
+      .failures(social_failure),
+    route::read("/channel/notes", steps<parse_ticket, list_staff>)
+      .coded()
+      .failures(social_failure),
   };
   return rows;
 }

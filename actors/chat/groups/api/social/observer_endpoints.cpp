@@ -9,6 +9,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -44,26 +45,21 @@ json_response add_observers(http_call& call, command::observers_add x) {
   order.commands.emplace_back(
     command::channel_put{x.channel, command::channel_flags::exists, true});
   order.commands.emplace_back(std::move(x));
-  const auto skipped
-    = co_await skip_barred(call, order.channel, order.commands);
-  if (!skipped)
-    co_return social_failure(call, skipped.error());
+  CO_TRY(skipped, co_await skip_barred(call, order.channel, order.commands));
   auto done = co_await open_unread(
     call, std::get<command::observers_add>(order.commands.back()));
-  if (!done)
-    co_return social_failure(call, done.error());
+  CO_TRY(done);
   if (done = co_await carry_out_with_lines(call, std::move(order)); !done)
     co_return social_failure(call, as_error_of_addition(done.error()),
                              "a group has at most 500 observers");
-  co_return addition_json(*skipped);
+  co_return addition_json(skipped);
 }
 
 json_response remove_observers(http_call& call, command::observers_remove x) {
   // The observers of an earlier attempt may not be gone on all nodes yet.
   call.note_change(data_owner::channel(x.channel));
   const auto all = co_await read_observers(call, x.channel);
-  if (!all)
-    co_return social_failure(call, all.error());
+  CO_TRY(all);
   // The second step would also delete the conversation of a member.
   std::erase_if(x.uids, [&all](const std::string& uid) {
     return !std::ranges::binary_search(*all, uid, {}, &observer_row::uid);
@@ -71,18 +67,15 @@ json_response remove_observers(http_call& call, command::observers_remove x) {
   channel_order order{x.channel, event_type::subscriber_remove, {}, {}};
   if (!x.uids.empty())
     order.commands.emplace_back(std::move(x));
-  if (const auto done = co_await carry_out(call, std::move(order)); !done)
-    co_return social_failure(call, done.error());
+  CO_TRY(co_await carry_out(call, std::move(order)));
   co_return ok_json();
 }
 
 /// The policy follows the read, so the list has nothing from after a removal.
 prepared<std::vector<observer_row>> find_observers(http_call& call,
                                                    channel_key group) {
-  auto all = co_await read_observers(call, group);
-  if (!all)
-    co_return social_failure(call, all.error());
-  co_return *std::move(all);
+  CO_TRY(all, co_await read_observers(call, group));
+  co_return std::move(all);
 }
 
 json_response list_observers(http_call&, std::vector<observer_row> all) {
@@ -97,16 +90,19 @@ std::span<const route> observer_routes() {
     route::write(
       "/channel/observer_add",
       steps<parse_observer_change<command::observers_add>, add_observers>)
-      .coded(),
+      .coded()
+      .failures(social_failure),
     route::write(
       "/channel/observer_remove",
       steps<parse_observer_change<command::observers_remove>, remove_observers>)
-      .coded(),
+      .coded()
+      .failures(social_failure),
     route::read(
       "/channel/observers",
       prepared_steps<parse_observed_group, find_observers, list_observers>)
       .coded()
-      .for_users(policy::action::list_observers, channel_fields),
+      .for_users(policy::action::list_observers, channel_fields)
+      .failures(social_failure),
   };
   return rows;
 }

@@ -70,7 +70,10 @@ json_response propose_change(http_call& call, data_owner owner, command::any x,
                              std::string_view limit = {});
 
 /// Returns `social_error_of`, and counts a limit that was reached.
-api_error social_failure(http_call& call, errc e, std::string_view limit = {});
+api_error social_failure(const http_call& call, errc e, std::string_view limit);
+
+/// The same as the table of a route.
+api_error social_failure(const http_call& call, errc e);
 
 /// Returns the client's uid, or "" for the manager.
 inline std::string acting_user(const http_call& call) {

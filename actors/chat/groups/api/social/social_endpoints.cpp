@@ -8,7 +8,12 @@
 
 namespace jindou::actors::http {
 
-api_error social_failure(http_call& call, errc e, std::string_view limit) {
+api_error social_failure(const http_call& call, errc e) {
+  return social_failure(call, e, {});
+}
+
+api_error social_failure(const http_call& call, errc e,
+                         std::string_view limit) {
   auto res = social_error_of(e, limit);
   if (res.code == "limit_reached")
     call.options.counters->add(counter::social_limits_reached);
@@ -19,9 +24,7 @@ api_error social_failure(http_call& call, errc e, std::string_view limit) {
 
 json_response propose_change(http_call& call, data_owner owner, command::any x,
                              std::string_view limit) {
-  std::vector<command::any> one;
-  one.push_back(std::move(x));
-  if (auto done = first_error(co_await call.propose(owner, one)); !done)
+  if (auto done = co_await call.apply(owner, std::move(x)); !done)
     co_return social_failure(call, done.error(), limit);
   co_return ok_json();
 }
@@ -46,27 +49,34 @@ std::span<const route> social_routes() {
     route::write("/channel/profile",
                  prepared_steps<parse_profile, admit_profile, put_profile>)
       .coded()
-      .for_users(policy::action::change_profile, profile_fields),
+      .for_users(policy::action::change_profile, profile_fields)
+      .failures(social_failure),
     route::read("/channel/get", steps<parse_channels, describe_channels>)
       .coded()
       .also_for_guests()
-      .for_users(policy::action::own_data, channel_list_fields),
+      .for_users(policy::action::own_data, channel_list_fields)
+      .failures(social_failure),
     route::read("/channel/members", steps<parse_members, list_members>)
       .coded()
-      .for_users(policy::action::read, member_page_fields),
+      .for_users(policy::action::read, member_page_fields)
+      .failures(social_failure),
     route::write("/channel/create", steps<parse_group_create, create_group>)
       .coded()
-      .for_users(policy::action::create_group, new_group_fields),
+      .for_users(policy::action::create_group, new_group_fields)
+      .failures(social_failure),
     route::write("/channel/role", steps<parse_role, put_role>)
       .coded()
-      .for_users(policy::action::set_roles, role_fields),
+      .for_users(policy::action::set_roles, role_fields)
+      .failures(social_failure),
     route::write("/conversation/settings", steps<parse_settings, put_settings>)
       .coded()
       .for_users(policy::action::own_chat_data, settings_fields)
-      .with_user_handler(steps<parse_settings, put_own_settings>),
+      .with_user_handler(steps<parse_settings, put_own_settings>)
+      .failures(social_failure),
     route::read("/conversation/drafts", steps<parse_own_page, list_drafts>)
       .coded()
-      .for_users(policy::action::own_data, own_page_fields),
+      .for_users(policy::action::own_data, own_page_fields)
+      .failures(social_failure),
   };
   return rows;
 }

@@ -168,15 +168,12 @@ json_response delete_messages(http_call& call, delete_request request) {
   }
   // A retry that finds nothing waits too, because the first call may not have.
   call.note_change(data_owner::channel(channel));
-  auto done = co_await call.propose_all(std::move(all));
-  if (!done)
-    co_return error_of(done.error(), call.options.node);
-  auto deleted = deleted_by(commands, *done);
+  CO_TRY(done, co_await call.propose_all(std::move(all)));
+  auto deleted = deleted_by(commands, done);
   call.options.counters->add(counter::messages_deleted, deleted.size());
   call.order += fmt::format(", {} deleted", deleted.size());
   co_await remove_quotes_of(call, channel);
-  if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
-    co_return error_of(everywhere.error(), call.options.node);
+  CO_TRY(co_await call.wait_until_visible());
   co_return deleted_json(deleted, call.ids());
 }
 

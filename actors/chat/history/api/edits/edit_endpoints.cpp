@@ -31,10 +31,8 @@ waiting<result<void, api_error>> admit_edit(http_call& call,
     co_return not_updatable();
   if (call.caller.is_manager())
     CO_TRY(check_pressers(request.payload));
-  auto epoch = co_await read_epoch(call);
-  if (!epoch)
-    co_return message_error_of(epoch.error());
-  if (*epoch != request.expected_epoch)
+  CO_TRY(epoch, co_await read_epoch(call));
+  if (epoch != request.expected_epoch)
     co_return api_error{409, "content_epoch_conflict",
                         "the store has another content epoch"};
   co_return result<void, api_error>{};
@@ -74,14 +72,14 @@ prepared<found_edit> find_edited(http_call& call, edit_request request) {
   if (call.dialect == api_dialect::demo)
     request.from_uid = call.caller.user().uid;
   const message_query wanted{.channel = request.channel, .ids = {request.id}};
-  auto found = co_await find_visible(call, wanted);
-  if (!found || found->empty())
-    co_return message_error_of(found ? errc::not_found : found.error());
-  if (auto why = objection_to_edit(request, found->front()))
+  CO_TRY(found, co_await find_visible(call, wanted));
+  if (found.empty())
+    co_return message_error_of(errc::not_found);
+  if (auto why = objection_to_edit(request, found.front()))
     co_return *std::move(why);
   if (call.caller.is_user())
-    CO_TRY(co_await check_user_edit(call, request, found->front()));
-  co_return found_edit{std::move(request), std::move(found->front())};
+    CO_TRY(co_await check_user_edit(call, request, found.front()));
+  co_return found_edit{std::move(request), std::move(found.front())};
 }
 
 /// Leaves the check of the version to the command. Only the command can know
@@ -124,8 +122,7 @@ json_response edit_message(http_call& call, found_edit x) {
       : message_error_of(done.error());
   if (!done->front().duplicate)
     call.options.counters->add(counter::messages_edited);
-  if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
-    co_return message_error_of(everywhere.error());
+  CO_TRY(co_await call.wait_until_visible());
   co_return edited_json(done->front());
 }
 
@@ -149,15 +146,18 @@ std::span<const route> edit_routes() {
       .coded()
       .with_epoch()
       .with_reader()
-      .for_users(policy::action::edit, edit_fields),
+      .for_users(policy::action::edit, edit_fields)
+      .failures(message_failure),
     route::read("/channel/messageupdates", steps<parse_feed, read_feed>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::watch, feed_fields),
+      .for_users(policy::action::watch, feed_fields)
+      .failures(message_failure),
     route::read("/message/extra/sync", steps<parse_extras, read_extras>)
       .coded()
       .with_epoch()
-      .for_users(policy::action::watch, extras_fields),
+      .for_users(policy::action::watch, extras_fields)
+      .failures(message_failure),
     route::write("/message/delete", steps<parse_delete, delete_messages>)
       .with_reader()
       .for_users(policy::action::recall, named_messages_fields),

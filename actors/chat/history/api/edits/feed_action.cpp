@@ -95,19 +95,13 @@ json_response read_extras(http_call& call, extras_request request) {
   if (is_command_channel(request.channel.id))
     co_return not_updatable();
   fetch_extras query{request.channel, request.after, request.limit, {}};
-  auto page = co_await call.read(std::move(query));
-  if (!page)
-    co_return message_error_of(page.error());
+  CO_TRY(page, co_await call.read(std::move(query)));
   if (!request.login_uid.empty()) {
-    const auto access
-      = co_await need_watch_access(call, request.login_uid, request.channel);
-    if (!access)
-      co_return message_error_of(access.error());
+    CO_TRY(
+      co_await need_watch_access(call, request.login_uid, request.channel));
   }
-  const auto hidden = co_await hidden_up_to(call, request.channel);
-  if (!hidden)
-    co_return message_error_of(hidden.error());
-  co_return extras_json(*page, *hidden, end_of_lifetimes(call));
+  CO_TRY(hidden, co_await hidden_up_to(call, request.channel));
+  co_return extras_json(page, hidden, end_of_lifetimes(call));
 }
 
 } // namespace jindou::actors::http

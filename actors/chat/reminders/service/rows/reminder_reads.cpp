@@ -42,8 +42,7 @@ public:
       done = co_await read_noted();
     if (done && !found_.empty())
       done = co_await check_messages();
-    if (!done)
-      co_return done.error();
+    CO_TRY(done);
     res_.unread = std::max<message_seq>(res_.unread, res_.messages.size());
     co_return std::move(res_);
   }

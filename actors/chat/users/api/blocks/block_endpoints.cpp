@@ -32,11 +32,9 @@ result<void, api_error> need_blocks(const http_call& call) {
 /// A deny list does not apply to a system account.
 waiting<result<void, api_error>> need_blockable(http_call& call,
                                                 const std::string& uid) {
-  const auto found
-    = co_await read_member_facts(call, system_accounts::kept_in(), uid);
-  if (!found)
-    co_return social_failure(call, found.error());
-  if (uid == well_known::system_uid || found->allowed)
+  CO_TRY(found,
+         co_await read_member_facts(call, system_accounts::kept_in(), uid));
+  if (uid == well_known::system_uid || found.allowed)
     co_return invalid_request("a system account cannot be blocked");
   co_return result<void, api_error>{};
 }
@@ -76,29 +74,23 @@ json_response list_blocks(http_call& call, own_page_request request) {
                       request.after,
                       request.limit + 1,
                       {}};
-  auto page = co_await call.read(std::move(query));
-  if (!page)
-    co_return social_failure(call, page.error());
-  const auto more = page->size() > request.limit;
+  CO_TRY(page, co_await call.read(std::move(query)));
+  const auto more = page.size() > request.limit;
   if (more)
-    page->pop_back();
+    page.pop_back();
   std::vector<wanted_profile> users;
-  for (const auto& x : *page)
+  for (const auto& x : page)
     users.push_back(
       {{channel_type::person, x.uid},
        {channel_type::person, person_channel_id(request.uid, x.uid)}});
-  const auto profiles = co_await read_visible_profiles(call, std::move(users));
-  if (!profiles)
-    co_return social_failure(call, profiles.error());
-  auto next = profiles->begin();
-  const auto links = co_await read_logo_links(call, *profiles);
-  if (!links)
-    co_return social_failure(call, links.error());
+  CO_TRY(profiles, co_await read_visible_profiles(call, std::move(users)));
+  auto next = profiles.begin();
+  CO_TRY(links, co_await read_logo_links(call, profiles));
   auto json_of = [&](const list_member& x) {
-    return blocked_user_json(x.uid, *next++, *links);
+    return blocked_user_json(x.uid, *next++, links);
   };
   co_return json_object{}
-    .array("blocks", *page, json_of)
+    .array("blocks", page, json_of)
     .number("more", more ? 1 : 0)
     .end();
 }
@@ -124,18 +116,14 @@ std::string blocked_group_json(const keyed::blocked_group_row& x) {
 json_response list_blocked_groups(http_call& call, own_page_request request) {
   using keyed::blocked_group_row;
   const channel_key last{channel_type::group, request.after};
-  auto query = keyed::query_rows(
-    keyed::rows_with<blocked_group_row>(request.uid).after(last),
-    request.limit + 1);
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return social_failure(call, found.error());
-  const auto more = found->size() > request.limit;
+  CO_TRY(found, co_await call.list(
+                  keyed::rows_with<blocked_group_row>(request.uid).after(last),
+                  request.limit + 1));
+  const auto more = found.size() > request.limit;
   if (more)
-    found->pop_back();
+    found.pop_back();
   co_return json_object{}
-    .array("groups", keyed::rows_as<blocked_group_row>(*std::move(found)),
-           blocked_group_json)
+    .array("groups", found, blocked_group_json)
     .number("more", more ? 1 : 0)
     .end();
 }
@@ -143,9 +131,8 @@ json_response list_blocked_groups(http_call& call, own_page_request request) {
 /// Returns a row with the defaults if the user has none.
 template <class Row>
 waiting<result<Row>> read_own_row(http_call& call, const std::string& uid) {
-  auto query = keyed::query_rows(keyed::row_with<Row>(uid));
-  CO_TRY(found, co_await call.read(std::move(query)));
-  co_return found.empty() ? Row{} : keyed::take_row<Row>(found.front());
+  CO_TRY(row, co_await call.find<Row>(uid));
+  co_return std::move(row).value_or(Row{});
 }
 
 waiting<result<void>> store_privacy(http_call& call, const privacy_request& x) {
@@ -165,20 +152,14 @@ waiting<result<void>> store_privacy(http_call& call, const privacy_request& x) {
 }
 
 json_response put_privacy(http_call& call, privacy_request x) {
-  const auto marks = co_await read_own_row<keyed::privacy_row>(call, x.uid);
-  if (!marks)
-    co_return social_failure(call, marks.error());
-  const auto rule
-    = co_await read_own_row<keyed::invitation_rule_row>(call, x.uid);
-  if (!rule)
-    co_return social_failure(call, rule.error());
-  if (const auto done = co_await store_privacy(call, x); !done)
-    co_return social_failure(call, done.error());
+  CO_TRY(marks, co_await read_own_row<keyed::privacy_row>(call, x.uid));
+  CO_TRY(rule, co_await read_own_row<keyed::invitation_rule_row>(call, x.uid));
+  CO_TRY(co_await store_privacy(call, x));
   co_return json_object{}
     .number("hide_read_marks",
-            x.hide_read_marks.value_or(marks->hide_read_marks) ? 1 : 0)
+            x.hide_read_marks.value_or(marks.hide_read_marks) ? 1 : 0)
     .number("only_contacts_add",
-            x.only_contacts_add.value_or(rule->only_contacts_add) ? 1 : 0)
+            x.only_contacts_add.value_or(rule.only_contacts_add) ? 1 : 0)
     .end();
 }
 
@@ -193,20 +174,24 @@ std::span<const route> block_routes() {
   static constexpr route rows[]{
     route::write("/user/block", steps<parse_block, put_block>)
       .coded()
-      .for_users(policy::action::own_data, block_fields),
+      .for_users(policy::action::own_data, block_fields)
+      .failures(social_failure),
     route::read("/user/blocks", steps<parse_own_page, list_blocks>)
       .coded()
-      .for_users(policy::action::own_data, own_page_fields),
+      .for_users(policy::action::own_data, own_page_fields)
+      .failures(social_failure),
     route::write("/user/block_group", steps<parse_group_block, put_group_block>)
       .coded()
       .for_users(policy::action::own_chat_data, group_block_fields),
     route::read("/user/blocked_groups",
                 steps<parse_own_page, list_blocked_groups>)
       .coded()
-      .for_users(policy::action::own_data, own_page_fields),
+      .for_users(policy::action::own_data, own_page_fields)
+      .failures(social_failure),
     route::write("/user/privacy", steps<parse_privacy, put_privacy>)
       .coded()
-      .for_users(policy::action::own_data, privacy_fields),
+      .for_users(policy::action::own_data, privacy_fields)
+      .failures(social_failure),
   };
   return rows;
 }

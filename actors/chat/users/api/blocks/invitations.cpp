@@ -27,11 +27,9 @@ invitation_check need_unblocked_group(http_call& call, const channel_key& group,
   for (const auto& uid : uids)
     queries.push_back(
       keyed::query_rows(keyed::row_with<keyed::blocked_group_row>(uid, group)));
-  const auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return social_failure(call, found.error());
+  CO_TRY(found, co_await call.read_each(std::move(queries)));
   for (std::size_t i = 0; i < uids.size(); ++i) {
-    if ((*found)[i].empty())
+    if (found[i].empty())
       continue;
     auto why = not_allowed(uids[i] + " has forbidden being added to the group");
     why.summary = "a new member has forbidden being added to the group";
@@ -58,9 +56,8 @@ waiting<result<void>> count_new_contacts(http_call& call,
   if (charge.peers.empty())
     co_return result<void>{};
   const auto exceeds_a_day = charge.peers.size() > charge.contacts_max;
-  std::vector<command::any> one;
-  one.emplace_back(std::move(charge));
-  const auto done = co_await propose_for(call, own, std::move(one));
+  const auto done
+    = co_await call.apply(data_owner::user(own), std::move(charge));
   if (!done && done.error() == errc::too_many_contacts && exceeds_a_day)
     co_return errc::too_large;
   co_return done;
@@ -113,16 +110,12 @@ find_guarded(http_call& call, const std::vector<std::string>& uids) {
 invitation_check need_consent(http_call& call, const channel_key& group,
                               const std::vector<std::string>& uids) {
   CO_TRY(co_await need_unblocked_group(call, group, uids));
-  const auto guarded = co_await find_guarded(call, uids);
-  if (!guarded)
-    co_return social_failure(call, guarded.error());
-  const auto strangers = co_await find_strangers(call, group, *guarded);
-  if (!strangers)
-    co_return social_failure(call, strangers.error());
-  if (strangers->empty())
+  CO_TRY(guarded, co_await find_guarded(call, uids));
+  CO_TRY(strangers, co_await find_strangers(call, group, guarded));
+  if (strangers.empty())
     co_return result<void, api_error>{};
   call.options.counters->add(counter::invitations_rejected);
-  auto why = not_allowed(strangers->front()
+  auto why = not_allowed(strangers.front()
                          + " can be added only by contacts, and has never "
                            "written to the user");
   why.summary = "a new member can be added only by contacts";
@@ -134,20 +127,17 @@ invitation_check charge_strangers(http_call& call, const channel_key& group,
   constexpr auto most = rate_limits::stranger_groups.amount;
   if (!call.options.config->moderation.on)
     co_return result<void, api_error>{};
-  auto strangers = co_await find_strangers(call, group, uids);
-  if (!strangers)
-    co_return social_failure(call, strangers.error());
-  if (strangers->empty())
+  CO_TRY(strangers, co_await find_strangers(call, group, uids));
+  if (strangers.empty())
     co_return result<void, api_error>{};
   const auto& own = call.caller.user().uid;
-  std::vector<command::any> one;
-  one.emplace_back(
-    command::invitations_charge{own, group, *std::move(strangers), most});
-  const auto counted = co_await propose_for(call, own, std::move(one));
+  command::invitations_charge charge{own, group, std::move(strangers), most};
+  const auto counted
+    = co_await call.apply(data_owner::user(own), std::move(charge));
   if (counted)
     co_return result<void, api_error>{};
   if (counted.error() != errc::too_many_contacts)
-    co_return social_failure(call, counted.error());
+    co_return counted.error();
   call.options.counters->add(counter::invitations_rejected);
   co_return daily_limit_reached(
     "a user can add somebody who has never written to that user to at most "
@@ -171,7 +161,7 @@ admit_invitation(http_call& call, channel_key group,
     co_return co_await charge_strangers(call, group, uids);
   const auto passes = counted.error() == errc::too_many_contacts;
   if (!passes && counted.error() != errc::too_large)
-    co_return social_failure(call, counted.error());
+    co_return counted.error();
   call.options.counters->add(counter::new_contacts_rejected);
   co_return daily_limit_reached("the user would have too many new contacts "
                                 "today (rates.new-contacts-per-day)",
