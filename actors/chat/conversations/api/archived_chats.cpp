@@ -1,6 +1,7 @@
 #include "actors/chat/conversations/api/archived_chats.hpp"
 
 #include "actors/node_api/reads.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/chat/conversations/line_run_row.hpp"
 #include "messages/chat/threads/card_digests.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -31,8 +32,9 @@ waiting<result<void>> skip_runs(node_call& call, std::string uid,
       std::min<std::size_t>(keyed::counted_runs_max,
                             last + 1 - chat->archived_until)));
   auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return is_down(found.error()) ? result<void>{} : found.error();
+  if (!found && is_down(found.error()))
+    co_return result<void>{};
+  CO_TRY(found);
   for (std::size_t i = 0; i < all.size(); ++i) {
     const auto runs = keyed::rows_as<press_run_row>(std::move((*found)[i]));
     const auto own = std::ranges::find(runs, sender_digest(uid),
@@ -61,8 +63,9 @@ waiting<result<void>> skip_system_lines(node_call& call, std::string uid,
   if (chats.empty())
     co_return result<void>{};
   auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return is_down(found.error()) ? result<void>{} : found.error();
+  if (!found && is_down(found.error()))
+    co_return result<void>{};
+  CO_TRY(found);
   std::vector<chat_with_run> with_runs;
   for (std::size_t i = 0; i < chats.size(); ++i)
     for (const auto& run : keyed::rows_as<line_run_row>(std::move((*found)[i])))

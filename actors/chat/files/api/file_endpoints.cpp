@@ -5,7 +5,7 @@
 #include "actors/chat/files/api/file_requests.hpp"
 #include "actors/chat/files/api/upload_quota.hpp"
 #include "actors/chat/files/hold_writes.hpp"
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/guards/policy_check.hpp"
 #include "actors/http/api/http_call.hpp"

@@ -4,7 +4,7 @@
 #include "actors/chat/files/hold_writes.hpp"
 #include "actors/chat/files/transfers/disk_files.hpp"
 #include "actors/chat/files/transfers/transfer_rules.hpp"
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/http/api/daily_limit.hpp"
 #include "messages/basics/try.hpp"
 #include "messages/chat/files/file_keys.hpp"

@@ -1,5 +1,5 @@
 #include "actors/chat/groups/api/group_request.hpp"
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "actors/chat/users/kept_bans.hpp"
 #include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"

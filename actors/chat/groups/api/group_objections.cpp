@@ -1,6 +1,6 @@
 #include "actors/chat/groups/api/group_objections.hpp"
 
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/notes_id.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/chat/groups/api/group_plan.hpp"
 
 #include "actors/chat/groups/api/group_objections.hpp"
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
 #include "messages/basics/channel_flags.hpp"

@@ -1,6 +1,7 @@
 #include "actors/chat/groups/api/group_request.hpp"
 
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
+#include "actors/chat/users/api/profile_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/chat/groups/group_rule_names.hpp"

@@ -2,7 +2,7 @@
 
 #include "actors/chat/conversations/api/unread_arrival.hpp"
 #include "actors/chat/conversations/due_alerts.hpp"
-#include "actors/chat/groups/api/social/line_writes.hpp"
+#include "actors/chat/groups/api/line_writes.hpp"
 #include "actors/chat/groups/notes.hpp"
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/node_api/writes.hpp"

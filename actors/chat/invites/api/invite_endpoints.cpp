@@ -1,5 +1,5 @@
 #include "actors/chat/files/api/logo_links.hpp"
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/invites/api/invite_rules.hpp"
 #include "actors/http/api/http_call.hpp"

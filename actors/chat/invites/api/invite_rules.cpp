@@ -1,7 +1,7 @@
 #include "actors/chat/invites/api/invite_rules.hpp"
 
 #include "actors/basics/json/base64url.hpp"
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/options.hpp"
 #include "messages/policy/tenants.hpp"

@@ -1,4 +1,4 @@
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/marks/api/mark_requests.hpp"
 #include "actors/chat/marks/service/mark_steps.hpp"

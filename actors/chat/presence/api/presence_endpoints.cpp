@@ -1,6 +1,6 @@
 // POST /user/presence: the state that watchers get, for the back end.
 
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/presence/service/presence_store.hpp"
 #include "actors/chat/presence/service/watch_inlet.hpp"
 #include "actors/http/api/json/json_text.hpp"

@@ -102,8 +102,9 @@ waiting<result<stream_origins>> read_origins(http_call& call,
   if (call.in_cluster()
       && !is_in_channel(noted, channel_meant(x, noted.from_uid))) {
     auto groups = groups_to_search(call, x);
-    if (auto here = co_await call.catch_up(groups); !here && needs_origin(x))
-      co_return here.error();
+    const auto here = co_await call.catch_up(groups);
+    if (needs_origin(x))
+      CO_TRY(here);
     all = co_await call.read(query);
   }
   if (all && !noted.channel.id.empty())

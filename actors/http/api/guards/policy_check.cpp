@@ -1,6 +1,6 @@
 #include "actors/http/api/guards/policy_check.hpp"
 
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "actors/http/api/steps.hpp"
 #include "actors/sessions/session_events.hpp"
 

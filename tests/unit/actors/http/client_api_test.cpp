@@ -1,5 +1,6 @@
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/users/api/profile_requests.hpp"
 #include "actors/http/api/client/call_budget.hpp"
 #include "actors/http/api/client/client_credentials.hpp"
 #include "actors/http/api/routes.hpp"

@@ -35,11 +35,11 @@ waiting<result<cursor_keys>> need_cursor_keys(http_call& call, data_owner home,
   key->unsealed_max = std::move(reached);
   const auto done = co_await call.apply(home, key->put());
   call.renew_deadline();
-  if (done)
-    res.push_back(*std::move(key));
-  else if (call.options.node.lacks()
-             .empty()) // A full disk must not stop reads.
-    co_return done.error();
+  // A full disk must not stop reads.
+  if (!done && !call.options.node.lacks().empty())
+    co_return res;
+  CO_TRY(done);
+  res.push_back(*std::move(key));
   co_return res;
 }
 

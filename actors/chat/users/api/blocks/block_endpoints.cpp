@@ -1,6 +1,6 @@
 #include "actors/basics/control_state/system_accounts.hpp"
 #include "actors/chat/files/api/logo_links.hpp"
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/reports/api/report_filing.hpp"
 #include "actors/chat/users/api/blocks/block_requests.hpp"

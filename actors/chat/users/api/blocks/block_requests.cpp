@@ -1,6 +1,6 @@
 #include "actors/chat/users/api/blocks/block_requests.hpp"
 
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 
 namespace jindou::actors::http {

@@ -1,6 +1,6 @@
 #include "actors/chat/users/api/blocks/invitations.hpp"
 
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/presence/service/presence_store.hpp"
 #include "actors/http/api/daily_limit.hpp"
 #include "actors/node_api/reads.hpp"
@@ -60,7 +60,8 @@ waiting<result<void>> count_new_contacts(http_call& call,
     = co_await call.apply(data_owner::user(own), std::move(charge));
   if (!done && done.error() == errc::too_many_contacts && exceeds_a_day)
     co_return errc::too_large;
-  co_return done;
+  CO_TRY(done);
+  co_return result<void>{};
 }
 
 /// Returns those of `uids` who have never written to the caller, and who are

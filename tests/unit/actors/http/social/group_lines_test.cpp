@@ -1,4 +1,4 @@
-#include "actors/chat/groups/api/social/group_lines.hpp"
+#include "actors/chat/groups/api/group_lines.hpp"
 
 #include <gtest/gtest.h>
 

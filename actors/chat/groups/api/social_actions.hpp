@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "actors/chat/users/api/blocks/block_requests.hpp"
 #include "actors/http/api/steps.hpp"
 #include "messages/chat/groups/social_rules.hpp"
@@ -9,14 +9,11 @@
 #include <string_view>
 #include <vector>
 
-/// The actions for profiles, user groups and conversation settings. Each
-/// returns the JSON of its response. The policy has allowed it.
+/// The actions for user groups. Each returns the JSON of its response. The
+/// policy has allowed it.
 namespace jindou::actors::http {
 
-/// The actions of /channel/profile, /channel/get and /channel/members.
-prepared<command::profile_put> admit_profile(http_call& call,
-                                             command::profile_put x);
-json_response put_profile(http_call& call, command::profile_put x);
+/// The actions of /channel/get and /channel/members.
 json_response describe_channels(http_call& call, channels_request request);
 json_response list_members(http_call& call, members_request request);
 
@@ -32,15 +29,6 @@ json_response remove_from_group(http_call& call, command::group_remove x);
 
 /// The action of /channel/delete for a client.
 json_response disband_group(http_call& call, command::group_disband x);
-
-/// The action of /conversation/settings.
-json_response put_settings(http_call& call, settings_request x);
-
-/// The same for a client. It needs no right to read a chat to clear settings.
-json_response put_own_settings(http_call& call, settings_request x);
-
-/// The action of /conversation/drafts.
-json_response list_drafts(http_call& call, own_page_request request);
 
 /// Applies `moderation.on` to a client's change of a profile.
 waiting<result<void, api_error>>

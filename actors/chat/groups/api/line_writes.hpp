@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/chat/groups/api/social/group_lines.hpp"
+#include "actors/chat/groups/api/group_lines.hpp"
 #include "actors/http/api/http_call.hpp"
 #include "messages/catalog/command.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/http/api/routes.hpp"
 
 #include <utility>

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-/// The requests and errors of the calls for profiles, user groups and
-/// conversation settings. A request that changes something is its command. The
-/// action fills in `by`, so that no field of a body can grant a right. Pure.
+/// The requests and errors of the calls for user groups. A request that changes
+/// something is its command. The action fills in `by`, so that no field of a
+/// body can grant a right. Pure.
 namespace jindou::actors::http {
 
 /// The maximum number of channels in /channel/get, and of members in one page.
@@ -21,12 +21,6 @@ channel_key read_named_channel(json_fields& x);
 
 /// Rejects a uid that cannot log in.
 void need_valid_uid(json_fields& x, std::string_view uid);
-
-/// Reads `name`, `logo` and `extra`.
-command::profile_change read_profile(json_fields& x);
-
-/// POST /channel/profile.
-command::profile_put parse_profile(json_fields& x);
 
 /// One channel of /channel/get.
 struct wanted_channel {
@@ -72,18 +66,6 @@ command::group_join parse_group_join(json_fields& x);
 
 /// POST /channel/delete of the client API.
 command::group_disband parse_group_disband(json_fields& x);
-
-/// POST /conversation/settings.
-struct settings_request {
-  command::settings_put put;
-  std::optional<bool> archived = {};
-  std::optional<bool> unread = {};
-  /// The newest message that the user has seen when archiving the chat.
-  std::optional<message_seq> seen = {};
-  message_seq draft_reply_seq = 0;
-};
-
-settings_request parse_settings(json_fields& x);
 
 /// Returns the error for a rejection of one of these commands, or a failure of
 /// the node. `limit` is the sentence for `errc::too_large`.

@@ -1,11 +1,13 @@
 #include "actors/chat/files/api/logo_links.hpp"
-#include "actors/chat/groups/api/social/line_writes.hpp"
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/line_writes.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/users/api/profile_requests.hpp"
 #include "actors/chat/users/api/profile_rules.hpp"
 #include "actors/http/api/guards/content_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
+#include "actors/http/api/routes.hpp"
 #include "actors/node_api/access/policy_reads.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/sessions/session_events.hpp"
@@ -164,6 +166,21 @@ json_response list_members(http_call& call, members_request request) {
     .array("members", members, json_of)
     .number("more", more ? 1 : 0)
     .end();
+}
+
+constexpr user_field profile_fields[]{{"channel_id"}, {"channel_type"},
+                                      {"name"},       {"logo"},
+                                      {"extra"},      {"hide_presence"}};
+
+std::span<const route> profile_routes() {
+  static constexpr route rows[]{
+    route::write("/channel/profile",
+                 prepared_steps<parse_profile, admit_profile, put_profile>)
+      .coded()
+      .for_users(policy::action::change_profile, profile_fields)
+      .failures(social_failure),
+  };
+  return rows;
 }
 
 } // namespace jindou::actors::http

@@ -1,4 +1,4 @@
-#include "actors/chat/groups/api/social/skipped_users.hpp"
+#include "actors/chat/groups/api/skipped_users.hpp"
 
 #include "actors/chat/groups/sanctions.hpp"
 

@@ -1,5 +1,5 @@
 #include "actors/chat/files/api/logo_links.hpp"
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/groups/label_reads.hpp"
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
@@ -326,17 +326,17 @@ json_response describe_channels(http_call& call, channels_request request) {
   CO_TRY(all, co_await read_descriptions(call, request));
   if (auto e = co_await drop_unreadable(call, request.uid, all);
       e != errc::none)
-    co_return social_failure(call, e);
+    co_return e;
   if (!request.uid.empty())
     if (auto e = co_await add_rights_to(call, request.uid, all);
         e != errc::none)
-      co_return social_failure(call, e);
+      co_return e;
   if (auto e = co_await add_notes_to(call, request.uid, all); e != errc::none)
-    co_return social_failure(call, e);
+    co_return e;
   if (auto e = co_await add_requests_to(call, all); e != errc::none)
-    co_return social_failure(call, e);
+    co_return e;
   if (auto e = co_await add_existence_to(call, all); e != errc::none)
-    co_return social_failure(call, e);
+    co_return e;
   std::vector<keyed::profile_row> profiles;
   for (const auto& x : all)
     profiles.push_back(x.profile);

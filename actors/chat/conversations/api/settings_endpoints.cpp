@@ -1,6 +1,7 @@
 #include "actors/chat/conversations/api/archived_chats.hpp"
-#include "actors/chat/groups/api/social/social_actions.hpp"
-#include "actors/chat/groups/api/social/social_requests.hpp"
+#include "actors/chat/conversations/api/settings_requests.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
+#include "actors/chat/groups/api/social_requests.hpp"
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
 #include "actors/http/api/http_call.hpp"
@@ -164,18 +165,16 @@ waiting<result<void>> store_settings(http_call& call,
 
 waiting<result<void, api_error>> store_inbox_marks(http_call& call,
                                                    const settings_request& x) {
-  CO_TRY(change, co_await inbox_marks_change_of(call, x));
-  auto& put = change;
+  CO_TRY(put, co_await inbox_marks_change_of(call, x));
   if (!put)
     co_return result<void, api_error>{};
   const auto done
     = co_await call.apply(data_owner::user(x.put.uid), *std::move(put));
-  if (done)
-    co_return result<void, api_error>{};
-  if (done.error() == errc::not_found)
+  if (!done && done.error() == errc::not_found)
     co_return api_error{404, "conversation_not_found",
                         "the chat is not in the user's list"};
-  co_return done.error();
+  CO_TRY(done);
+  co_return result<void, api_error>{};
 }
 
 bool only_clears(const settings_request& x) {
@@ -254,6 +253,26 @@ json_response list_drafts(http_call& call, own_page_request request) {
     .array("drafts", page, draft_json)
     .number("more", more ? 1 : 0)
     .end();
+}
+
+constexpr user_field settings_fields[]{
+  {"channel_id"},    {"channel_type"}, {"mute"},
+  {"stick"},         {"draft"},        {"archived"},
+  {"marked_unread"}, {"message_seq"},  {"draft_reply_seq"}};
+
+std::span<const route> settings_routes() {
+  static constexpr route rows[]{
+    route::write("/conversation/settings", steps<parse_settings, put_settings>)
+      .coded()
+      .for_users(policy::action::own_chat_data, settings_fields)
+      .with_user_handler(steps<parse_settings, put_own_settings>)
+      .failures(social_failure),
+    route::read("/conversation/drafts", steps<parse_own_page, list_drafts>)
+      .coded()
+      .for_users(policy::action::own_data, own_page_fields)
+      .failures(social_failure),
+  };
+  return rows;
 }
 
 } // namespace jindou::actors::http

@@ -1,5 +1,5 @@
 #include "actors/chat/groups/api/channel_requests.hpp"
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/chat/groups/notes.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"

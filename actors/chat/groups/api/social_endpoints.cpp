@@ -1,10 +1,10 @@
-#include "actors/chat/groups/api/social/social_actions.hpp"
+#include "actors/chat/groups/api/social_actions.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <utility>
 
-// The routes of this folder, and what its actions share.
+// The routes of user groups, and what their actions share.
 
 namespace jindou::actors::http {
 
@@ -29,9 +29,6 @@ json_response propose_change(http_call& call, data_owner owner, command::any x,
   co_return ok_json();
 }
 
-constexpr user_field profile_fields[]{{"channel_id"}, {"channel_type"},
-                                      {"name"},       {"logo"},
-                                      {"extra"},      {"hide_presence"}};
 constexpr user_field channel_list_fields[]{{"channels", 100}};
 constexpr user_field member_page_fields[]{
   {"channel_id"}, {"channel_type"}, {"after"}, {"limit", 100}};
@@ -39,18 +36,9 @@ constexpr user_field new_group_fields[]{
   {"request_id"}, {"subscribers", 500}, {"name"}, {"logo"}, {"extra"}};
 constexpr user_field role_fields[]{
   {"channel_id"}, {"channel_type"}, {"member_uid"}, {"role"}};
-constexpr user_field settings_fields[]{
-  {"channel_id"},    {"channel_type"}, {"mute"},
-  {"stick"},         {"draft"},        {"archived"},
-  {"marked_unread"}, {"message_seq"},  {"draft_reply_seq"}};
 
 std::span<const route> social_routes() {
   static constexpr route rows[]{
-    route::write("/channel/profile",
-                 prepared_steps<parse_profile, admit_profile, put_profile>)
-      .coded()
-      .for_users(policy::action::change_profile, profile_fields)
-      .failures(social_failure),
     route::read("/channel/get", steps<parse_channels, describe_channels>)
       .coded()
       .also_for_guests()
@@ -67,15 +55,6 @@ std::span<const route> social_routes() {
     route::write("/channel/role", steps<parse_role, put_role>)
       .coded()
       .for_users(policy::action::set_roles, role_fields)
-      .failures(social_failure),
-    route::write("/conversation/settings", steps<parse_settings, put_settings>)
-      .coded()
-      .for_users(policy::action::own_chat_data, settings_fields)
-      .with_user_handler(steps<parse_settings, put_own_settings>)
-      .failures(social_failure),
-    route::read("/conversation/drafts", steps<parse_own_page, list_drafts>)
-      .coded()
-      .for_users(policy::action::own_data, own_page_fields)
       .failures(social_failure),
   };
   return rows;

@@ -1,4 +1,4 @@
-#include "actors/chat/groups/api/social/line_writes.hpp"
+#include "actors/chat/groups/api/line_writes.hpp"
 
 #include "actors/chat/groups/social_reads.hpp"
 #include "actors/chat/history/api/outgoing.hpp"
