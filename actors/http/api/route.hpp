@@ -55,8 +55,8 @@ api_error node_failure(const http_call& call, errc e);
 api_error message_failure(const http_call& call, errc e);
 
 /// Runs a handler. If that passes an `errc` on, `table` makes the error.
-waiting<api_result> run_handler(http_call& call, http_handler handler,
-                                failure_table table);
+waiting<api_result> run_with_table(http_call& call, http_handler handler,
+                                   failure_table table);
 
 /// Who may make a call on the ports of the manager API.
 enum class access : unsigned char {
@@ -190,7 +190,7 @@ struct route {
   }
 
   waiting<api_result> run(http_call& call) const {
-    return run_handler(call, handler.with_caller, table);
+    return run_with_table(call, handler.with_caller, table);
   }
 
   /// Runs the handler for a user who may read `chat`, if the call names one.
@@ -198,7 +198,7 @@ struct route {
   run_for_user(http_call& call, const std::optional<channel_key>& chat) const {
     call.attempt(users.value().action, call.caller.user().uid,
                  chat.value_or(channel_key{}));
-    return run_handler(call, user_handler.with_caller, user_table);
+    return run_with_table(call, user_handler.with_caller, user_table);
   }
 };
 

@@ -23,8 +23,8 @@ api_error message_failure(const http_call&, errc e) {
   return message_error_of(e);
 }
 
-waiting<api_result> run_handler(http_call& call, http_handler handler,
-                                failure_table table) {
+waiting<api_result> run_with_table(http_call& call, http_handler handler,
+                                   failure_table table) {
   auto res = co_await handler(call);
   if (const auto e = res ? std::nullopt : res.error().unworded)
     co_return table(call, *e);
