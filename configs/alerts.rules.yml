@@ -9,7 +9,7 @@
 # after `or` then uses the last samples, so the rules work with intervals up to 90 s.
 #
 # The metrics after `unless` with "service" in their names leave out what one user can
-# cause. A node of release 0.7.0 lacks them, and the rule then works without them.
+# cause.
 #
 # Generated from actors/inspection/alerts/alerts.def by "make docs".
 groups:

@@ -1,5 +1,5 @@
 // The `overview` command, which lists the problems of all nodes. It asks the
-// members for `health`, so that those of release 0.2.0 respond too.
+// members for `health`.
 
 #include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/alerts/alert_table.hpp"

@@ -50,17 +50,14 @@ std::vector<node_id> selected_nodes(const node_parts& of,
 
 std::string relayed_line(const request& asked) {
   auto res = asked.command;
-  std::string options;
   for (const auto& [name, value] : asked.options)
     if (name != "node")
-      options += " --" + name + " " + relayed_word(value);
-  // Release 0.2.0 does not know `--`, so it is only sent where it is needed.
-  if (std::ranges::any_of(asked.arguments,
-                          [](const auto& x) { return x.starts_with("--"); }))
-    res += std::exchange(options, {}) + " --";
+      res += " --" + name + " " + relayed_word(value);
+  if (!asked.arguments.empty())
+    res += " --";
   for (const auto& x : asked.arguments)
     res += " " + relayed_word(x);
-  return res + options;
+  return res;
 }
 
 void gather(const node_parts& of, request part,

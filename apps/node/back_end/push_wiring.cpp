@@ -122,7 +122,6 @@ void push_offer::compare_key_file(const option_values& x) const {
                    : key.error().text);
 }
 
-/// Releases up to 0.4.0 do not have this entry, and ignore it.
 void push_offer::describe(member_profile& to) const {
   const auto own = std::ranges::find(to.options, "push.web-key-file",
                                      &member_profile::option::name);

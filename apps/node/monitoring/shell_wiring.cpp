@@ -166,29 +166,13 @@ result<void, start_error> read_shell_secret(const std::string& path,
   return secret.error();
 }
 
-/// A node works without this secret, because a read-only directory that was
-/// filled for an earlier release lacks it.
-result<void, start_error> read_moderate_secret(const option_values& x,
-                                               bool create, std::string& to) {
-  const auto path = secret_dir_of(x) + "/moderate.secret";
-  if (!create && to.empty() && access(path.c_str(), F_OK) != 0)
-    return {};
-  auto res = read_shell_secret(path, create, to);
-  if (res || !create)
-    return res;
-  spdlog::warn(
-    "[moderate-secret-missing] moderators cannot log in: {}. Provide "
-    "the file, and reload the node.",
-    res.error().text);
-  return {};
-}
-
 result<void, start_error> read_shell_secrets(const option_values& x,
                                              bool create,
                                              inspection::secrets& res) {
-  auto outcome = read_moderate_secret(x, create, res.moderate);
+  result<void, start_error> outcome;
   for (const auto& [name, to] :
-       {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
+       {std::pair{"moderate", &res.moderate}, std::pair{"look", &res.look},
+        std::pair{"operate", &res.operate}}) {
     const auto path = secret_dir_of(x) + "/" + name + ".secret";
     if (auto read = read_shell_secret(path, create, *to); !read)
       outcome = read;

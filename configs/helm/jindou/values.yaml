@@ -37,7 +37,7 @@ extraEnv: []
 
 secrets:
   # Name of a Secret with the keys manager.token, look.secret, operate.secret,
-  # webhook.secret and optionally moderate.secret. Empty generates them once.
+  # moderate.secret and webhook.secret. Empty generates them once.
   # Set it if your tool only runs `helm template`, as Argo CD does.
   existingSecret: ""
 

@@ -20,5 +20,5 @@ async def need_feature(call: Call, name: Feature) -> None:
     if name in call.nodes.features:
         return
     if (await call.read("/features", {})).get(name) != 1:
-        raise JindouError(NEEDS[name], "final", "needs_upgrade")
+        raise JindouError(NEEDS[name], "final", "needs_option")
     call.nodes.features.add(name)

@@ -18,6 +18,6 @@ export async function needFeature(call: Call, name: Feature): Promise<void> {
   const { features } = call.nodes;
   if (features.has(name)) return;
   if ((await call.read<Json>('/features', {}))[name] !== 1)
-    throw new JindouError(needs[name], 'final', 'needs_upgrade');
+    throw new JindouError(needs[name], 'final', 'needs_option');
   features.add(name);
 }

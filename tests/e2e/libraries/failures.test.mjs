@@ -45,7 +45,7 @@ for (const library of libraries) describe(library.name, () => {
     const id = await chat.send({ group, text: 'hi' });
     const card = { group, text: 'Refund?', buttons: [{ id: 'yes', label: 'Yes' }] };
     for (const call of [() => chat.send(card), () => chat.edit(id, card), () => chat.sendLine({ sender: 'ann', to: 'ben', text: 'Paid' })])
-      await assert.rejects(call, { code: 'needs_upgrade', outcome: 'final', message: /moderation.reserved-types/ });
+      await assert.rejects(call, { code: 'needs_option', outcome: 'final', message: /moderation.reserved-types/ });
     assert.equal(await stored(), 1);
   });
 

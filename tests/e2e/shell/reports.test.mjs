@@ -149,16 +149,11 @@ test('a moderator must confirm, and the operator can resolve too', async () => {
     [{ id: ids.group, target: 'team/2', actions: 'disband' }]);
 });
 
-test('a node works without the secret, gets it at a reload, and can hide evidence', async () => {
+test('a node reads a new secret at a reload, and can hide evidence', async () => {
   const file = join(node.dataFolder, 'moderate.secret');
   await node.stop();
-  rmSync(file);
-  mkdirSync(file);
   node.options.push('--inspection.payloads-on=false');
   await node.run();
-  await node.says(/\[moderate-secret-missing\]/);
-  assert.equal(await codeOf('version', 'look'), 0);
-  rmSync(file, { recursive: true });
   writeFileSync(file, `${'7'.repeat(32)}\n`, { mode: 0o600 });
   assert.equal(await codeOf('reports', 'moderate'), 4);
   node.child.kill('SIGHUP');

@@ -185,10 +185,7 @@ void add_stages(table& to, const std::vector<node_answer>& all) {
     const auto& rows = x.said.rows;
     if (x.said.end != outcome::ok
         || x.said.columns.size() != to.columns.size()) {
-      // A member of release 0.2.0 does not know the command.
-      const auto* state
-        = x.said.end == outcome::usage ? "unsupported" : "silent";
-      to.rows.push_back({node, "", "", "", "", state});
+      to.rows.push_back({node, "", "", "", "", "silent"});
       add_to_comma_list(silent, node);
     } else if (!rows.empty()) {
       auto at = to.rows.end();

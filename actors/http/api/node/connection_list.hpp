@@ -92,8 +92,7 @@ private:
 };
 
 /// The start of the line that asks another member for its connections. The
-/// query of `/connz` follows. Release 0.2.0 rejects the line as an unknown
-/// shell command.
+/// query of `/connz` follows.
 constexpr std::string_view connections_question = "/connz?";
 
 /// Returns this node's response to such a line.

@@ -113,7 +113,6 @@ JINDOU_BACKUP_KEY_FILE: /etc/jindou/backup/backup.key
 {{/* The variables that the scripts in files/ read, apart from POD_NAME. */}}
 {{- define "jindou.scriptVariables" -}}
 SECRETS_DIR: /etc/jindou/secrets
-MODERATE_SECRET_FILE: /etc/jindou/moderate-secret/moderate.secret
 REPLICA_COUNT: {{ int .Values.replicaCount | quote }}
 STOP_WAIT_SECONDS: {{ int .Values.stopWaitSeconds | quote }}
 READY_PODS_NAME: {{ printf "%s-ready.%s." (include "jindou.name" .) (include "jindou.domain" .) | quote }}

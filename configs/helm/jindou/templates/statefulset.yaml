@@ -142,7 +142,6 @@ spec:
             {{- end }}
             - {name: tmp, mountPath: /tmp}
             - {name: secrets, mountPath: /etc/jindou/secrets, readOnly: true}
-            - {name: moderate-secret, mountPath: /etc/jindou/moderate-secret, readOnly: true}
             - {name: peer-tls, mountPath: /etc/jindou/peer-tls, readOnly: true}
             {{- if .Values.clientTls.existingSecret }}
             - {name: client-tls, mountPath: /etc/jindou/client-tls, readOnly: true}
@@ -164,10 +163,7 @@ spec:
             {{- end }}
       volumes:
         - {name: tmp, emptyDir: {}}
-        {{- include "jindou.secretVolume" (list "secrets" (include "jindou.secretsName" .) "manager.token" "look.secret" "operate.secret" "webhook.secret") | nindent 8 }}
-        {{- include "jindou.secretVolume" (list "moderate-secret" (include "jindou.secretsName" .) "moderate.secret") | nindent 8 }}
-            # A Secret that was made for release 0.4.0 lacks this key.
-            optional: true
+        {{- include "jindou.secretVolume" (list "secrets" (include "jindou.secretsName" .) "manager.token" "look.secret" "operate.secret" "moderate.secret" "webhook.secret") | nindent 8 }}
         {{- include "jindou.secretVolume" (list "peer-tls" (include "jindou.peerTlsName" .) "tls.crt" "tls.key" "ca.crt") | nindent 8 }}
         {{- with .Values.clientTls.existingSecret }}
         {{- include "jindou.secretVolume" (list "client-tls" . "tls.crt" "tls.key") | nindent 8 }}
