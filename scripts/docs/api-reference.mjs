@@ -12,6 +12,8 @@
 //   several `examples`, each one has its own `x-example-response`.
 // - Code generators fail on `oneOf` with plain types. So such a schema describes
 //   one form, and `x-forms` lists all of them.
+// - `x-harmless-if-late` marks a call that takes a body, but only reads or adds
+//   messages. See late-writes.mjs.
 // - `x-webhooks` has the requests that the node sends, by the name of the event.
 // - `docs/folder/page.md`, with or without an anchor, and `POST /path` in
 //   backticks become links.

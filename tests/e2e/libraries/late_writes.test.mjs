@@ -1,6 +1,8 @@
 // After a write has succeeded, none of its earlier attempts can undo a later call.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { after, before, describe, it } from 'node:test';
+import { fileURLToPath } from 'node:url';
 
 import { all, libraries } from '../support/libraries.mjs';
 import { LossyProxy } from '../support/lossy_proxy.mjs';
@@ -20,6 +22,11 @@ before(async () => { node = await NodeProcess.start('--cluster.groups=4'); });
 after(() => {
   libraries.forEach((x) => x.close());
   return node.discard();
+});
+
+it("the libraries' lists of harmless calls follow openapi.json", () => {
+  const script = new URL('../../../scripts/docs/late-writes.mjs', import.meta.url);
+  execFileSync(process.execPath, [fileURLToPath(script), '--check']);
 });
 
 /** Each write, and the request whose response gets lost. `id` is a group of Ann, or a uid. */
