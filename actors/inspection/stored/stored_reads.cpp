@@ -73,13 +73,11 @@ std::optional<table> read_page_options(const request& asked, browse& to) {
 waiting<table> browse_table(shell_call& call, browse query, browsed_view view) {
   if (auto fault = read_page_options(call.asked, query))
     co_return *std::move(fault);
-  const auto found = co_await call.read(query);
-  if (!found)
-    co_return failed_read(found.error());
-  auto res = view(*found);
-  if (const auto& next = found->next; has_pages(query.what))
+  CO_TRY_READ(found, co_await call.read(query));
+  auto res = view(found);
+  if (const auto& next = found.next; has_pages(query.what))
     add_next_fact(res, next ? cursor_text(*next) : "");
-  co_return with_read_facts(std::move(res), *found, call.stale());
+  co_return with_read_facts(std::move(res), found, call.stale());
 }
 
 std::string cursor_text(const browse_cursor& x) {

@@ -24,6 +24,13 @@ table with_read_facts(table x, const browsed& found, bool stale);
 /// Returns the response for a read of the store that has failed.
 table failed_read(errc why);
 
+/// Like `CO_TRY(name, ...)`, but an error becomes the table of `failed_read`.
+#define CO_TRY_READ(name, ...)                                                 \
+  auto name##_or_error = __VA_ARGS__;                                          \
+  if (!name##_or_error)                                                        \
+    co_return failed_read(name##_or_error.error());                            \
+  auto& name = *name##_or_error
+
 /// Sets the page of `to` from `--after` and `--limit`.
 /// Errors: returns the response if the options are invalid.
 std::optional<table> read_page_options(const request& asked, browse& to);

@@ -1,6 +1,7 @@
 #include "apps/move/v2/old_messages.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/frame.hpp"
 
@@ -135,13 +136,10 @@ answer with_stream_fields(worker& by, const channel_key& channel,
   const auto is_missing = [&message] {
     return !message.contains("event_meta") && !has_plain_stream(message);
   };
-  result<void, refusal> done;
   if (has_stream_bit(message) && is_missing())
-    done = read_stream_fields(by, channel, 1, message);
-  if (done && !text_in(message, "stream_no").empty() && is_missing())
-    done = read_stream_fields(by, channel, 0, message);
-  if (!done)
-    return done.error();
+    TRY(read_stream_fields(by, channel, 1, message));
+  if (!text_in(message, "stream_no").empty() && is_missing())
+    TRY(read_stream_fields(by, channel, 0, message));
   return message;
 }
 

@@ -98,12 +98,10 @@ storage::result<void> read_move_facts(const configs::options& x,
     return store.error().context.ends_with(" is empty")
              ? storage::result<void>{}
              : store.error();
-  auto format = storage::schema::check((*store)->db());
-  auto has_data = (*store)->has_users_or_channels();
-  if (!format || !has_data)
-    return format ? has_data.error() : format.error();
-  to.has_released_format = *format <= storage::schema::first_level_version;
-  to.has_data = *has_data;
+  TRY(format, storage::schema::check((*store)->db()));
+  TRY(has_data, (*store)->has_users_or_channels());
+  to.has_released_format = format <= storage::schema::first_level_version;
+  to.has_data = has_data;
   auto control = (*store)->replicas().find(0);
   if (control == (*store)->replicas().end())
     return storage::damaged("group 0 is missing");

@@ -111,13 +111,11 @@ sort_conversations(shell_call& call, std::vector<browsed_conversation> all) {
 waiting<table> newest_conversations_page(shell_call& call, std::string uid,
                                          browsed found, std::string after) {
   auto unsorted = std::exchange(found.conversations, {});
-  const auto sorted = co_await sort_conversations(call, std::move(unsorted));
-  if (!sorted)
-    co_return failed_read(sorted.error());
+  CO_TRY_READ(sorted, co_await sort_conversations(call, std::move(unsorted)));
   std::vector<history_range> ranges;
-  auto i = after.empty() ? sorted->begin() : sorted->upper_bound(after);
+  auto i = after.empty() ? sorted.begin() : sorted.upper_bound(after);
   const auto limit = std::min(call.asked.limit, browsed_rows_max);
-  for (; i != sorted->end() && ranges.size() < limit; ++i) {
+  for (; i != sorted.end() && ranges.size() < limit; ++i) {
     after = i->first;
     found.conversations.push_back(i->second);
     ranges.push_back({.channel = i->second.view.channel, .limit = 1});
@@ -129,7 +127,7 @@ waiting<table> newest_conversations_page(shell_call& call, std::string uid,
     res.rows[n].push_back(last[n] && !last[n]->messages.empty()
                             ? unless_zero(last[n]->messages.back().time)
                             : "");
-  add_next_fact(res, i == sorted->end() ? "" : after);
+  add_next_fact(res, i == sorted.end() ? "" : after);
   co_return with_read_facts(std::move(res), found, call.stale());
 }
 
@@ -142,11 +140,9 @@ waiting<table> list_conversations(shell_call& call, std::string uid) {
   // `browse_table` rejects `--sort` and a malformed cursor.
   if (call.asked.sort.empty()
       && (after.empty() || is_newest_chats_cursor(after))) {
-    auto all = co_await browse_all_conversations(call, query);
-    if (!all)
-      co_return failed_read(all.error());
-    if (!all->next)
-      co_return co_await newest_conversations_page(call, uid, *std::move(all),
+    CO_TRY_READ(all, co_await browse_all_conversations(call, query));
+    if (!all.next)
+      co_return co_await newest_conversations_page(call, uid, std::move(all),
                                                    after);
   }
   const browsed_view view

@@ -46,16 +46,11 @@ waiting<result<bool>> is_uid_in_use(node_call& call, std::string uid) {
 /// Returns why the files of `uid` must stay, or "".
 waiting<result<std::string>>
 why_files_stay(node_call& call, const node_parts& of, std::string uid) {
-  const auto running
-    = co_await read_erasure_of(call, running_erasure_prefix, uid);
-  const auto done
-    = co_await read_erasure_of(call, finished_erasure_prefix, uid);
-  if (!running || !done)
-    co_return running ? done.error() : running.error();
-  if (!std::ranges::all_of(erasure_jobs_in(*running),
-                           &erasure_job::is_leftover))
+  CO_TRY(running, co_await read_erasure_of(call, running_erasure_prefix, uid));
+  CO_TRY(done, co_await read_erasure_of(call, finished_erasure_prefix, uid));
+  if (!std::ranges::all_of(erasure_jobs_in(running), &erasure_job::is_leftover))
     co_return std::string{"the erasure of this user is not done yet."};
-  if (done->empty())
+  if (done.empty())
     co_return std::string{"no erasure of this user is known. If it was long "
                           "ago, call /user/erase again."};
   CO_TRY(in_use, co_await is_uid_in_use(call, uid));
@@ -140,16 +135,13 @@ waiting<table> erase_page(shell_call& call, std::string uid, file_page page) {
   // This call tolerates no lag. It begins after the listing, so it sees the
   // hold of each listed upload.
   auto fresh = call.next_call();
-  auto held = co_await held_keys_among(fresh, files_prefix_of(uid), page.keys);
-  if (!held)
-    co_return failed_read(held.error());
-  const auto why = co_await why_files_stay(fresh, call.of, uid);
-  if (!why)
-    co_return failed_read(why.error());
-  if (!why->empty())
-    co_return ended(outcome::failed, "nothing was deleted: " + *why);
+  CO_TRY_READ(held,
+              co_await held_keys_among(fresh, files_prefix_of(uid), page.keys));
+  CO_TRY_READ(why, co_await why_files_stay(fresh, call.of, uid));
+  if (!why.empty())
+    co_return ended(outcome::failed, "nothing was deleted: " + why);
   std::function<erased_page()> work
-    = page_eraser{std::move(page), *std::move(held), call.of.remove_file,
+    = page_eraser{std::move(page), std::move(held), call.of.remove_file,
                   call.asked.deadline - erase_files_margin};
   const auto done = co_await compute_aside(call, std::move(work));
   call.of.stats->add(counter::files_deleted, done ? done->deleted : 0);

@@ -28,10 +28,8 @@ waiting<table> show_file_holds(shell_call& call) {
                     "with slashes between them, and its extension");
   hold_table holds{key, *call.of.config};
   for (hold_pages pages{key, true}; is_managed_key(key) && !pages.ended();) {
-    const auto some = co_await pages.next(call);
-    if (!some)
-      co_return failed_read(some.error());
-    for (const auto& x : *some)
+    CO_TRY_READ(some, co_await pages.next(call));
+    for (const auto& x : some)
       holds.add(x);
   }
   using lookup = result<stored_file, std::string>;
@@ -44,11 +42,9 @@ waiting<table> show_file_holds(shell_call& call) {
 }
 
 waiting<table> show_file_store(shell_call& call) {
-  const auto pause = co_await read_deletion_pause(call, call.of.config,
-                                                  call.of.files->copied_ms);
-  if (!pause)
-    co_return failed_read(pause.error());
-  auto res = file_store_table(*call.of.config, *call.of.files, *pause);
+  CO_TRY_READ(pause, co_await read_deletion_pause(call, call.of.config,
+                                                  call.of.files->copied_ms));
+  auto res = file_store_table(*call.of.config, *call.of.files, pause);
   add_stale_fact(res, call.stale());
   co_return res;
 }

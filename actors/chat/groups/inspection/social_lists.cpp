@@ -57,33 +57,29 @@ waiting<table> list_blocks(shell_call& call, std::string uid) {
   if (auto fault = read_page_options(call.asked, query))
     co_return *std::move(fault);
   query.limit = std::clamp<std::size_t>(query.limit, 1, browsed_rows_max);
-  const auto page = co_await read_blocks(call, uid, query);
-  if (!page)
-    co_return failed_read(page.error());
+  CO_TRY_READ(page, co_await read_blocks(call, uid, query));
   table res;
   res.facts = {{"uid", uid}};
   res.columns = {{"kind"}, {"uid"}, {"channel"}, {"since", kind::time}};
-  for (const auto& [key, since] : page->entries) {
+  for (const auto& [key, since] : page.entries) {
     if (key.type == 0)
       res.rows.push_back({"user", key.id, "", unless_zero(since)});
     else
       res.rows.push_back({"channel", "", spell(key), ""});
   }
   add_next_fact(res,
-                page->more ? cursor_text({0, page->entries.back().key}) : "");
+                page.more ? cursor_text({0, page.entries.back().key}) : "");
   res = with_read_facts(std::move(res), {}, call.stale());
   co_return co_await with_names(call, std::move(res));
 }
 
 waiting<table> list_roles(shell_call& call, channel_key channel) {
-  auto roles = co_await read_roles(call, channel);
-  if (!roles)
-    co_return failed_read(roles.error());
-  std::ranges::stable_sort(*roles, {}, &keyed::role_row::role);
+  CO_TRY_READ(roles, co_await read_roles(call, channel));
+  std::ranges::stable_sort(roles, {}, &keyed::role_row::role);
   table res;
   res.facts = {{"channel", spell(channel)}};
   res.columns = {{"uid"}};
-  for (const auto& x : *roles)
+  for (const auto& x : roles)
     res.rows.push_back({x.uid});
   add_stale_fact(res, call.stale());
   res = co_await with_names(call, std::move(res));
@@ -91,14 +87,12 @@ waiting<table> list_roles(shell_call& call, channel_key channel) {
 }
 
 waiting<table> list_observer_rows(shell_call& call, channel_key channel) {
-  const auto all = co_await read_observers(call, channel);
-  if (!all)
-    co_return failed_read(all.error());
+  CO_TRY_READ(all, co_await read_observers(call, channel));
   table res;
   res.facts = {{"channel", spell(channel)},
-               {"count", std::to_string(all->size()), kind::number}};
+               {"count", std::to_string(all.size()), kind::number}};
   res.columns = {{"uid"}, {"since", kind::time}, {"sessions", kind::number}};
-  for (const auto& x : *all)
+  for (const auto& x : all)
     res.rows.push_back({x.uid, unless_zero(x.joined_at_ms),
                         std::to_string(call.of.online.devices(x.uid).size())});
   add_stale_fact(res, call.stale());
@@ -110,21 +104,19 @@ waiting<table> list_staff_rows(shell_call& call, channel_key channel) {
   if (const auto id = ticket_of_notes(channel); !id.empty())
     channel.id.resize(id.size());
   const auto notes = notes_channel_of(channel);
-  const auto all = co_await read_staff(call, channel);
-  const auto readers
-    = co_await read_members(call, notes, command::list::subscriber);
-  if (!all || !readers)
-    co_return failed_read(all ? readers.error() : all.error());
+  CO_TRY_READ(all, co_await read_staff(call, channel));
+  CO_TRY_READ(readers,
+              co_await read_members(call, notes, command::list::subscriber));
   table res;
   res.facts = {{"channel", spell(channel)},
-               {"count", std::to_string(all->size()), kind::number}};
+               {"count", std::to_string(all.size()), kind::number}};
   res.columns = {{"uid"}, {"reads_notes"}, {"sessions", kind::number}};
-  for (const auto& x : *all)
+  for (const auto& x : all)
     res.rows.push_back(
       {x.uid,
-       yes_or_no(std::ranges::count(*readers, x.uid, &list_member::uid) != 0),
+       yes_or_no(std::ranges::count(readers, x.uid, &list_member::uid) != 0),
        std::to_string(call.of.online.devices(x.uid).size())});
-  if (readers->size() < all->size())
+  if (readers.size() < all.size())
     res.notes.emplace_back("Staff can read the notes only while they are "
                            "members or observers of the ticket.");
   add_stale_fact(res, call.stale());

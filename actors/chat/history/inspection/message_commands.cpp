@@ -58,21 +58,17 @@ read_named_message(shell_call& call, const channel_key& channel) {
   if (seq == 0 || seq > INT64_MAX)
     co_return ended(outcome::usage, "SEQ must be a sequence number from 1 on");
   const history_range range{channel, seq, seq, 1};
-  const auto x = co_await read_with_deleted(call, range);
-  if (!x)
-    co_return failed_read(x.error());
-  named_message res{state_table(channel, seq, *x)};
-  if (x->messages.empty())
+  CO_TRY_READ(x, co_await read_with_deleted(call, range));
+  named_message res{state_table(channel, seq, x)};
+  if (x.messages.empty())
     co_return res;
-  res.found = x->messages.front();
+  res.found = x.messages.front();
   if (res.found->deleted || !search::has_streams(res.found->body))
     co_return res;
   fetch_streams query{
     channel, {std::string{res.found->body.client_msg_no}}, {}, {seq}};
-  auto streams = co_await call.read(std::move(query));
-  if (!streams)
-    co_return failed_read(streams.error());
-  res.streamed.emplace(std::move(streams->front()));
+  CO_TRY_READ(streams, co_await call.read(std::move(query)));
+  res.streamed.emplace(std::move(streams.front()));
   co_return res;
 }
 

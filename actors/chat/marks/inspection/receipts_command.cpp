@@ -64,22 +64,16 @@ waiting<table> run_receipts(shell_call& call, const chat_question& x) {
   const auto& config = *call.of.config;
   const fetch_receipts query{
     x.channel, config.receipts.members_max, {}, is_since_join(config)};
-  auto found = co_await call.read(query);
-  if (!found)
-    co_return failed_read(found.error());
-  const auto seq = co_await read_ticked_seq(call, x);
-  if (!seq)
-    co_return failed_read(seq.error());
-  auto obstacle = co_await read_tick_obstacle(call, x, found->too_large);
-  if (!obstacle)
-    co_return failed_read(obstacle.error());
-  const auto has_not_sent = obstacle->empty() && !x.uid.empty() && *seq == 0;
-  auto res = table_of_chat(x, has_not_sent ? "no_message" : *obstacle);
-  res.facts.push_back({"seq", unless_zero(*seq), kind::number});
+  CO_TRY_READ(found, co_await call.read(query));
+  CO_TRY_READ(seq, co_await read_ticked_seq(call, x));
+  CO_TRY_READ(obstacle, co_await read_tick_obstacle(call, x, found.too_large));
+  const auto has_not_sent = obstacle.empty() && !x.uid.empty() && seq == 0;
+  auto res = table_of_chat(x, has_not_sent ? "no_message" : obstacle);
+  res.facts.push_back({"seq", unless_zero(seq), kind::number});
   res.facts.push_back(
-    {"members", std::to_string(found->member_count), kind::number});
-  std::erase_if(found->receipts, [&x](auto& one) { return one.uid == x.uid; });
-  const auto e = co_await add_receipt_rows(call, res, found->receipts, *seq);
+    {"members", std::to_string(found.member_count), kind::number});
+  std::erase_if(found.receipts, [&x](auto& one) { return one.uid == x.uid; });
+  const auto e = co_await add_receipt_rows(call, res, found.receipts, seq);
   if (e != errc::none)
     co_return failed_read(e);
   add_stale_fact(res, call.stale());

@@ -66,20 +66,16 @@ waiting<table> run_presence(shell_call& call, const chat_question& x) {
   browse query{browse::subject::members, x.channel};
   if (auto fault = read_page_options(call.asked, query))
     co_return *std::move(fault);
-  const auto page = co_await read_watched(call, query);
-  if (!page)
-    co_return failed_read(page.error());
+  CO_TRY_READ(page, co_await read_watched(call, query));
   const channel_key record{channel_type::person, x.uid};
-  const auto watcher = co_await read_member_facts(call, record, "");
-  if (!watcher)
-    co_return failed_read(watcher.error());
-  auto res = table_of_chat(x, watch_obstacle(*call.of.config, watcher->flags));
-  const auto e = co_await add_presence_rows(call, res, x, *page);
+  CO_TRY_READ(watcher, co_await read_member_facts(call, record, ""));
+  auto res = table_of_chat(x, watch_obstacle(*call.of.config, watcher.flags));
+  const auto e = co_await add_presence_rows(call, res, x, page);
   if (e != errc::none)
     co_return failed_read(e);
-  const auto& next = page->next;
+  const auto& next = page.next;
   add_next_fact(res, next ? cursor_text(*next) : "");
-  res = with_read_facts(std::move(res), *page, call.stale());
+  res = with_read_facts(std::move(res), page, call.stale());
   co_return co_await with_names(call, std::move(res));
 }
 

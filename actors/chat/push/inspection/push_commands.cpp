@@ -150,10 +150,8 @@ void explain_pushes(registry& all, const node_parts& of) {
     const auto task = [&first](shell_call& call) -> waiting<table> {
       const auto replies = call.expect<table>();
       first(call.asked, replies.reply());
-      auto res = co_await replies.one();
-      if (!res)
-        co_return failed_read(res.error());
-      auto explained = co_await with_announcement(call, *std::move(res));
+      CO_TRY_READ(res, co_await replies.one());
+      auto explained = co_await with_announcement(call, std::move(res));
       explained = co_await with_push(call, std::move(explained));
       co_return co_await with_reminder(call, std::move(explained));
     };

@@ -32,10 +32,8 @@ std::string chosen_options_of(const push_registration& x) {
 waiting<table> list_push_registrations(shell_call& call, std::string uid) {
   std::vector<std::string> uids{uid};
   const auto now = static_cast<std::uint64_t>(call.of.port->cluster_ms());
-  auto found = co_await read_registrations(call, std::move(uids), now);
-  if (!found)
-    co_return failed_read(found.error());
-  auto& all = found->front();
+  CO_TRY_READ(found, co_await read_registrations(call, std::move(uids), now));
+  auto& all = found.front();
   std::ranges::sort(all, std::greater{}, &push_registration::registered);
   table res;
   res.facts = {{"uid", uid}};

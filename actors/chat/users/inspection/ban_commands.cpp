@@ -94,8 +94,9 @@ waiting<result<bool>> lift_as_moderator(shell_call& call,
   result<std::uint32_t> kept = 0U;
   if (record.type == channel_type::person)
     kept = co_await read_kept_bans(call, record.id, what.flag);
-  if (!kept || call.stale())
-    co_return kept ? errc::unavailable : kept.error();
+  CO_TRY(kept);
+  if (call.stale())
+    co_return errc::unavailable;
   const auto marked = what.flag | command::channel_flags::marks_of(what.flag);
   if (*kept != 0 || (flags & marked) == what.flag)
     co_return errc::not_allowed;

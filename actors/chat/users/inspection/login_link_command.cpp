@@ -71,17 +71,15 @@ waiting<result<user_view, table>> read_link_user(shell_call& call,
   fetch_user query;
   query.uid = claims->uid;
   query.with_revocation = true;
-  auto view = co_await call.read(std::move(query));
-  if (!view)
-    co_return failed_read(view.error());
-  const auto erasure = co_await read_erasure_job(call, claims->uid);
-  if (!erasure || call.stale())
-    co_return failed_read(erasure ? errc::unavailable : erasure.error());
-  if (const auto wrong = jwt::check_user(*claims, *view))
+  CO_TRY_READ(view, co_await call.read(std::move(query)));
+  CO_TRY_READ(erasure, co_await read_erasure_job(call, claims->uid));
+  if (call.stale())
+    co_return failed_read(errc::unavailable);
+  if (const auto wrong = jwt::check_user(*claims, view))
     co_return login_link_rejected(*wrong);
-  if (*erasure && (*erasure)->is_hiding())
+  if (erasure && erasure->is_hiding())
     co_return ended(outcome::failed, "this user is being erased");
-  co_return *std::move(view);
+  co_return std::move(view);
 }
 
 /// Returns a name for a user who has none, and "" for any other. It differs
@@ -131,12 +129,10 @@ waiting<table> run_login_link(shell_call& call) {
       && device_policy::is_visitor(uid, config.auth.visitors_suffix))
     co_return ended(outcome::failed, "a uid that ends in auth.visitors-suffix "
                                      "is reserved for visitors");
-  const auto name = co_await read_missing_name(call, uid);
-  if (!name)
-    co_return failed_read(name.error());
+  CO_TRY_READ(name, co_await read_missing_name(call, uid));
   const auto& signer = *call.of.jwt;
   const auto token = signer.sign(
-    jwt::own_claims(config.jwt, uid, signer.now_ms() / 1'000, *name));
+    jwt::own_claims(config.jwt, uid, signer.now_ms() / 1'000, name));
   const auto claims = co_await verify_link_token(call, token);
   if (!claims)
     co_return login_link_rejected(claims.error());

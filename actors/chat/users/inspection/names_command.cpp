@@ -34,12 +34,10 @@ waiting<table> run_names(shell_call& call) {
   const auto end = node_call::clock::now() + name_search_time;
   for (auto is_partial = false;;) {
     query.limit = call.asked.limit - res.rows.size();
-    const auto page = co_await call.read(query);
-    if (!page)
-      co_return failed_read(page.error());
-    is_partial = is_partial || page->partial;
-    add_name_matches(res, *page);
-    const auto& next = page->next;
+    CO_TRY_READ(page, co_await call.read(query));
+    is_partial = is_partial || page.partial;
+    add_name_matches(res, page);
+    const auto& next = page.next;
     if (!next || res.rows.size() >= call.asked.limit
         || node_call::clock::now() >= end) {
       add_next_fact(res, next ? cursor_text(*next) : "");

@@ -22,11 +22,9 @@ int offsite_failure(int code, const std::string& text) {
 }
 
 storage::result<void> write_key_file(const std::string& path) {
-  const auto key = storage::offsite::new_age_key();
-  TRY(file,
-      key ? storage::plain_file::open(path, storage::plain_file::mode::create)
-          : key.error());
-  auto done = file.write(as_bytes(storage::offsite::key_file_text(*key)));
+  TRY(key, storage::offsite::new_age_key());
+  TRY(file, storage::plain_file::open(path, storage::plain_file::mode::create));
+  auto done = file.write(as_bytes(storage::offsite::key_file_text(key)));
   if (done)
     done = file.sync();
   if (std::error_code code; done)

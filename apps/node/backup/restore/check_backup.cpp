@@ -51,8 +51,7 @@ private:
                     const storage::chosen_moment& moment) {
     const auto done = restore(catalog, moment);
     line_.end();
-    if (!done)
-      return done.error();
+    TRY(done);
     say("{}", storage::reached_text(moment, *done));
     // Without a named history, the choice leaves out a span that has a
     // successor.

@@ -33,8 +33,7 @@ storage::result<std::string> list_lacking(const storage::fetched_history& from,
   for (; next && *next; next = log.next())
     for (const auto& run : (*next)->runs)
       add_lacking_entries(run, own, res.later);
-  if (!next)
-    return next.error();
+  TRY(next);
   res.read_until_ms = log.complete_ms();
   const auto* gap
     = of_base.entries() > own.entries()

@@ -85,8 +85,7 @@ applier_source::hidden_to(std::span<const channel_key> channels) {
     call.tolerate_lag({});
     const auto all = co_await wait_for(call.read_all(std::move(wave)));
     for (const auto& found : all) {
-      if (!found)
-        co_return found.error();
+      CO_TRY(found);
       res.push_back(found->hidden_to);
     }
   }
