@@ -2,7 +2,6 @@
 
 #include "actors/inspection/port/survey.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace jindou::actors::inspection {

@@ -1,8 +1,8 @@
 #include "apps/move/file/item_reader.hpp"
 
 #include "apps/move/file/item_fields.hpp"
-#include "apps/move/file/other_formats.hpp"
 #include "apps/move/file/stream_export.hpp"
+#include "apps/move/json_values.hpp"
 #include "messages/wire/json/json_reader.hpp"
 #include "messages/wire/json/json_text.hpp"
 
@@ -11,12 +11,42 @@
 
 #include <algorithm>
 #include <istream>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace jindou::moving {
 
 namespace {
+
+/// Names the format of a file by the beginning of its first object. Returns ""
+/// if it knows none.
+std::string_view other_format_of(const json& first) {
+  const auto has = [&first](const char* name) { return first.contains(name); };
+  if (has("data") || has("item"))
+    return {};
+  if (has("guild") || has("Contents"))
+    return "an export of Discord";
+  if (has("ts") || has("team_id") || has("is_general"))
+    return "an export of Slack";
+  if (text_in(first, "type") == "version")
+    return "an export of Mattermost";
+  if (has("about") || has("chats") || (has("type") && has("messages")))
+    return "an export of Telegram";
+  if (has("cid") || has("message"))
+    return "single objects of Stream's API, as in its export of version 2";
+  if (has("user") && has("messages"))
+    return "Stream's export of a user";
+  return {};
+}
+
+/// Returns the error for a file of this format.
+std::string other_format_text(std::string_view format) {
+  return fmt::format("the import does not read {}. See "
+                     "docs/back-end/messages.md#other-formats",
+                     format);
+}
 
 class item_builder final : public wire::json_listener {
 public:

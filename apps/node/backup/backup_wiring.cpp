@@ -2,7 +2,6 @@
 
 #include "actors/inspection/alerts/cluster/cluster_copy.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
-#include "apps/node/backup/erasure_check.hpp"
 #include "apps/node/backup/log/log_service.hpp"
 #include "apps/node/backup/offsite/offsite_wiring.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
@@ -10,14 +9,37 @@
 #include "apps/node/wiring/files/file_wiring.hpp"
 #include "apps/node/wiring/service_store.hpp"
 #include "messages/basics/try.hpp"
+#include "storage/chat/history/retention/erasure_horizon.hpp"
 #include "storage/start/copied_directory.hpp"
+#include "storage/store_health.hpp"
 
 #include <atomic>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
 #include <utility>
 
 namespace jindou::app {
 
 namespace {
+
+/// Returns the check for `backup_parts::is_erased`.
+std::function<bool(std::int64_t)>
+erasure_check(const std::string& data_dir,
+              std::shared_ptr<const storage::store_health> health) {
+  return [path = data_dir + "/store.db",
+          of = std::move(health)](std::int64_t began_ms) {
+    // A busy node always has some released rows.
+    if (of->erased_to_ms >= began_ms)
+      return true;
+    auto db = storage::connection::open({.path = path, .read_only = true});
+    if (!db)
+      return true; // A store that cannot be read must not delay its backup.
+    const auto released = storage::has_released_rows(*db, *of);
+    return !released || !*released;
+  };
+}
 
 result<std::uint64_t, start_error> look_for_copy(const std::string& data_dir) {
   TRY(db, open_for_service<storage::connection>(data_dir));

@@ -1,7 +1,7 @@
 // Tests the moderators' queue in the shell and in the web console. The tests share one node, and
 // run in order.
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
