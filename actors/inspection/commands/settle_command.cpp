@@ -21,9 +21,8 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// The positions of the pools and the outboxes. Each `note_` function notes
-/// them, and returns a function that names what has not passed them yet, or
-/// returns
+/// Each `note_` function notes the positions of a pool or the outboxes, and
+/// returns such a function. It names what has not passed them yet, or returns
 /// "". It reads only shared state, so a stuck actor cannot block it.
 using lag_finder = std::function<std::string()>;
 

@@ -2,6 +2,7 @@
 
 #include "actors/inspection/port/survey.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -49,14 +50,17 @@ std::vector<node_id> selected_nodes(const node_parts& of,
 
 std::string relayed_line(const request& asked) {
   auto res = asked.command;
+  std::string options;
   for (const auto& [name, value] : asked.options)
     if (name != "node")
-      res += " --" + name + " " + relayed_word(value);
-  if (!asked.arguments.empty())
-    res += " --";
+      options += " --" + name + " " + relayed_word(value);
+  // The audit log shows this line, so it has `--` only where that is needed.
+  if (std::ranges::any_of(asked.arguments,
+                          [](const auto& x) { return x.starts_with("--"); }))
+    res += std::exchange(options, {}) + " --";
   for (const auto& x : asked.arguments)
     res += " " + relayed_word(x);
-  return res;
+  return res + options;
 }
 
 void gather(const node_parts& of, request part,

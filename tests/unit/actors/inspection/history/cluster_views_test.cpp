@@ -134,7 +134,7 @@ TEST(node_scope_test, relays_arguments_unchanged) {
   x.arguments = {"user:a \"b\""};
   x.options = {{"for", "5s"}, {"node", "2"}};
   EXPECT_EQ(*words_of(relayed_line(x)),
-            (row_texts{"hold", "--for", "5s", "--", x.arguments[0]}));
+            (row_texts{"hold", x.arguments[0], "--for", "5s"}));
   x.arguments = {"--a"};
   EXPECT_EQ(relayed_line(x), "hold --for 5s -- --a");
 }
