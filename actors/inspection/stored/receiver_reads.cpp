@@ -18,9 +18,7 @@ waiting<bool> add_membership(node_call& call, const channel_key& channel,
   const fetch_reader_ranges query{uid, {channel}, true, {}};
   const auto ranges = co_await call.read(query);
   // It is read second, so that it includes a removal between the two reads.
-  const auto last_changes
-    = keyed::query_rows(keyed::row_with<channel_change_row>(channel));
-  const auto changes = co_await call.read(last_changes);
+  const auto changes = co_await call.find<channel_change_row>(channel);
   if (!ranges || !changes)
     co_return false;
   const auto& range = ranges->front();
@@ -29,8 +27,8 @@ waiting<bool> add_membership(node_call& call, const channel_key& channel,
   to.joined_after = range.joined_after;
   to.joined_at_ms = range.joined_at_ms;
   // Removals below feature level 3 have left no position, so 0 proves nothing.
-  for (const auto& x : keyed::rows_as<channel_change_row>(*changes))
-    to.no_removal_after = x.removal != 0 ? x.removal : x.members;
+  if (const auto& x = *changes)
+    to.no_removal_after = x->removal != 0 ? x->removal : x->members;
   co_return to.member || range.access == errc::not_subscribed;
 }
 
@@ -43,10 +41,8 @@ waiting<bool> add_positions(node_call& call, const channel_key& channel,
     is_command_channel(channel.id) ? command::conversation_kind::command
                                    : command::conversation_kind::chat,
     before, 1);
-  const auto query
-    = keyed::query_rows(keyed::row_with<receipt_row>(channel, uid));
-  const auto receipts = co_await call.read(query);
-  if (!chats || !receipts)
+  const auto receipt = co_await call.find<receipt_row>(channel, uid);
+  if (!chats || !receipt)
     co_return false;
   if (!chats->empty() && chats->front().channel == channel) {
     to.read_to = chats->front().read_to;
@@ -55,9 +51,9 @@ waiting<bool> add_positions(node_call& call, const channel_key& channel,
     if (is_for_listed_receivers(channel))
       to.member = to.fixed = true;
   }
-  for (const auto& x : keyed::rows_as<receipt_row>(*receipts)) {
-    to.read_to = std::max(to.read_to, x.read_seq);
-    to.delivered_to = x.delivered_seq;
+  if (const auto& x = *receipt) {
+    to.read_to = std::max(to.read_to, x->read_seq);
+    to.delivered_to = x->delivered_seq;
   }
   co_return true;
 }

@@ -38,9 +38,8 @@ read_erasure_of(node_call& call, std::string_view prefix,
 waiting<result<bool>> is_uid_in_use(node_call& call, std::string uid) {
   const browse query{browse::subject::user, {0, uid}};
   CO_TRY(user, co_await call.read(query));
-  auto rows = keyed::query_rows(keyed::row_with<keyed::upload_row>(uid));
-  CO_TRY(uploads, co_await call.read(std::move(rows)));
-  co_return !user.users.empty() || !uploads.empty();
+  CO_TRY(upload, co_await call.find<keyed::upload_row>(uid));
+  co_return !user.users.empty() || upload.has_value();
 }
 
 /// Returns why the files of `uid` must stay, or "".

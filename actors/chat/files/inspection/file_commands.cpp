@@ -222,14 +222,12 @@ waiting<table> with_upload_facts(shell_call& call, table x, std::string uid) {
   if (x.end != outcome::ok
       || file_store_of(call.of.config->files) == file_store::none)
     co_return x;
-  auto query = keyed::query_rows(keyed::row_with<upload_row>(uid));
-  auto rows = co_await call.read(std::move(query));
-  if (!rows) {
+  const auto row = co_await call.find<upload_row>(uid);
+  if (!row) {
     x.notes.emplace_back("The user's uploads cannot be read. See `raft`.");
     co_return x;
   }
-  const auto last
-    = rows->empty() ? upload_row{} : keyed::take_row<upload_row>(rows->front());
+  const auto last = row->value_or(upload_row{});
   for (auto& one :
        upload_facts(last, call.of.config->files, call.of.port->cluster_ms()))
     x.facts.push_back(std::move(one));

@@ -39,12 +39,11 @@ waiting<result<block_page>> read_blocks(shell_call& call, std::string uid,
     res.more = users.next.has_value();
   }
   const auto left = query.limit - res.entries.size();
-  auto range = keyed::query_rows(
-    keyed::rows_with<blocked_group_row>(uid).after(query.after.key), left + 1);
-  CO_TRY(groups, co_await call.read(std::move(range)));
+  auto range = keyed::rows_with<blocked_group_row>(uid).after(query.after.key);
+  CO_TRY(groups, co_await call.list(std::move(range), left + 1));
   res.more = res.more || groups.size() > left;
   groups.resize(std::min(groups.size(), left));
-  for (const auto& x : keyed::rows_as<blocked_group_row>(std::move(groups)))
+  for (const auto& x : groups)
     res.entries.push_back({x.channel});
   co_return res;
 }

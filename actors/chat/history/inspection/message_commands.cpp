@@ -122,10 +122,8 @@ stages_on_all_nodes(shell_call& call, const channel_key& channel,
 waiting<errc> add_pin_facts(shell_call& call, const channel_key& channel,
                             message_seq seq, table& to) {
   using keyed::pin_row;
-  auto query = keyed::query_rows(keyed::row_with<pin_row>(channel, seq));
-  CO_TRY(found, co_await call.read(std::move(query)));
-  const auto rows = keyed::rows_as<pin_row>(std::move(found));
-  const auto pin = rows.empty() ? pin_row{} : rows.front();
+  CO_TRY(found, co_await call.find<pin_row>(channel, seq));
+  const auto pin = found.value_or(pin_row{});
   to.facts.push_back({"pinned", unless_zero(pin.time), kind::time});
   to.facts.push_back({"pinned_by", pin.uid});
   co_return errc::none;
@@ -135,11 +133,9 @@ waiting<errc> add_pin_facts(shell_call& call, const channel_key& channel,
 waiting<errc> add_change_facts(shell_call& call, const channel_key& channel,
                                const stored_message& x, table& to) {
   using keyed::change_author_row;
-  auto query
-    = keyed::query_rows(keyed::rows_with<change_author_row>(channel, x.seq));
-  CO_TRY(found, co_await call.read(std::move(query)));
-  const auto by = keyed::author_of_change(
-    x, keyed::rows_as<change_author_row>(std::move(found)));
+  CO_TRY(authors, co_await call.list(
+                    keyed::rows_with<change_author_row>(channel, x.seq)));
+  const auto by = keyed::author_of_change(x, authors);
   to.facts.push_back(
     {"changed_by", std::string{keyed::name_of_changer(by.kind)}});
   to.facts.push_back({"operator_uid", by.uid});

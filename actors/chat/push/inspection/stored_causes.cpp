@@ -91,11 +91,10 @@ waiting<table> with_announcement(shell_call& call, table res) {
     res.notes.emplace_back("The user observes the group. It has "
                            "alert_observers, so the user is notified like a "
                            "member.");
-  auto rows = co_await call.read(
-    keyed::query_rows(keyed::row_with<alert_row>(x->channel, x->uid)));
-  if (!rows || rows->empty())
+  const auto found = co_await call.find<alert_row>(x->channel, x->uid);
+  if (!found || !*found)
     co_return res;
-  const auto row = keyed::take_row<alert_row>(rows->front());
+  const auto& row = **found;
   if (x->seq > row.last_seq)
     co_return res;
   const auto& [word, sentence] = causes.at(static_cast<std::size_t>(row.cause));

@@ -72,26 +72,22 @@ private:
                          x.removed ? "unset" : state, "", ""});
   }
 
-  waiting<errc> add_rows(fetch_rows query) {
-    CO_TRY(found, co_await call_.read(std::move(query)));
-    complete_ = found.size() < fetch_rows::rows_max;
-    for (const auto& x : keyed::rows_as<keyed::reaction_row>(std::move(found)))
-      add(x);
-    co_return errc::none;
-  }
-
   waiting<errc> add_of_message() {
     using keyed::reaction_row;
     const auto& channel = asked_.channel;
-    if (asked_.uid.empty())
-      co_return co_await add_rows(
-        keyed::query_rows(keyed::rows_with<reaction_row>(channel, asked_.seq)));
+    if (asked_.uid.empty()) {
+      CO_TRY(all, co_await call_.list(
+                    keyed::rows_with<reaction_row>(channel, asked_.seq)));
+      complete_ = all.size() < fetch_rows::rows_max;
+      for (const auto& x : all)
+        add(x);
+      co_return errc::none;
+    }
     for (const auto removed : {false, true}) {
-      const auto e
-        = co_await add_rows(keyed::query_rows(keyed::row_with<reaction_row>(
-          channel, asked_.seq, removed, asked_.uid)));
-      if (e != errc::none)
-        co_return e;
+      CO_TRY(own, co_await call_.find<reaction_row>(channel, asked_.seq,
+                                                    removed, asked_.uid));
+      if (own)
+        add(*own);
     }
     co_return errc::none;
   }
@@ -104,11 +100,9 @@ private:
     using keyed::reaction_feed_row;
     while (last > end && !asked_.uid.empty()) {
       const auto after = last - std::min(last - end, skipped_reactions_step);
-      CO_TRY(found,
-             co_await call_.read(keyed::query_rows(
-               keyed::rows_with<reaction_feed_row>(asked_.channel).after(after),
-               last - after)));
-      const auto rows = keyed::rows_as<reaction_feed_row>(std::move(found));
+      auto range
+        = keyed::rows_with<reaction_feed_row>(asked_.channel).after(after);
+      CO_TRY(rows, co_await call_.list(std::move(range), last - after));
       const auto own = std::find_if(rows.rbegin(), rows.rend(), [&](auto& x) {
         return x.number <= last && x.uid == asked_.uid;
       });

@@ -107,16 +107,14 @@ reminder_answer answer_in_row(const keyed::reminder_row& row, message_seq seq,
 /// The row outlives a restart, which the events do not.
 waiting<reminder_answer> stored_answer(shell_call& call, asked_message x) {
   using keyed::reminder_row;
-  auto rows = co_await call.read(
-    keyed::query_rows(keyed::row_with<reminder_row>(x.uid, x.channel)));
+  const auto found = co_await call.find<reminder_row>(x.uid, x.channel);
   fetch_push_facts query;
   query.questions.push_back({x.uid, x.channel});
   const auto facts = co_await call.read(std::move(query));
   const std::string cause{co_await cause_in_store(call, x, false)};
-  if (!rows || !facts || facts->front().error != errc::none)
+  if (!found || !facts || facts->front().error != errc::none)
     co_return reminder_answer{"unknown", "unavailable"};
-  const auto row = rows->empty() ? reminder_row{}
-                                 : keyed::take_row<reminder_row>(rows->front());
+  const auto row = found->value_or(reminder_row{});
   const reminders::chat_reminder chat{row};
   // A mention of all can be noted also in a large group.
   if (!cause.empty() && (cause != "large_group" || !chat.knows(x.seq)))
