@@ -90,7 +90,7 @@ export class Pod {
     const [path, version] = [`${this.folder}/${name}`, `..${process.hrtime.bigint()}`];
     const { data } = this.release.secrets.get(secret.secretName);
     makeFolder(`${path}/${version}`, fsGroup, 0o2755);
-    for (const x of secret.items.filter(({ key }) => !secret.optional || key in data)) {
+    for (const x of secret.items) {
       writeFileSync(`${path}/${version}/${x.path}`, Buffer.from(data[x.key], 'base64'));
       chmodSync(`${path}/${version}/${x.path}`, secret.defaultMode ?? 0o644);
       if (!existsSync(`${path}/${x.path}`))
