@@ -54,7 +54,7 @@ std::string relayed_line(const request& asked) {
   for (const auto& [name, value] : asked.options)
     if (name != "node")
       options += " --" + name + " " + relayed_word(value);
-  // Release 0.2.0 does not know `--`, so it is only sent where it is needed.
+  // The audit log shows this line, so it has `--` only where that is needed.
   if (std::ranges::any_of(asked.arguments,
                           [](const auto& x) { return x.starts_with("--"); }))
     res += std::exchange(options, {}) + " --";
