@@ -9,6 +9,8 @@
 //
 // `CO_TRY` is for coroutines. In the first form, an expression needs
 // parentheses if it has a comma in braces or between template arguments.
+// That form destroys the value at once. So keep a transaction or a lock in a
+// variable, and pass the variable.
 
 #define TRY(first, ...)                                                        \
   JINDOU_TRY##__VA_OPT__(_VALUE)(return, first __VA_OPT__(, ) __VA_ARGS__)

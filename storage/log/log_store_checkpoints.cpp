@@ -63,8 +63,7 @@ result<std::optional<checkpoint_state>> log_store::checkpoint_if_due() {
                       if (!done) done = inner_->db.checkpoint(*due));
   JINDOU_MUTANT_POINT("checkpoint-ignored",
                       return std::optional<checkpoint_state>{});
-  if (!done)
-    return done.error();
+  TRY(done);
   return std::optional{*done};
 }
 

@@ -6,10 +6,10 @@
 namespace jindou::storage {
 
 result<void> log_store::write_snapshot(const snapshot_write& x) {
-  auto done = inner_->snapshots.write(x, inner_->next);
-  if (done && x.first)
+  TRY(inner_->snapshots.write(x, inner_->next));
+  if (x.first)
     inner_->upgraded(x.level);
-  return done;
+  return {};
 }
 
 result<installed_replica>
@@ -22,8 +22,7 @@ log_store::install_snapshot(const snapshot_install& x) {
   context.was_blank
     = old != inner_->replicas.end() && old->second.runs.last() == 1;
   auto res = inner_->snapshots.install(x, context);
-  if (!res)
-    return res;
+  TRY(res);
   inner_->replicas.insert_or_assign(
     x.group,
     writable_replica{res->start.row.rep, tail_runs{res->start.cut.applied}});

@@ -1,5 +1,7 @@
 #include "storage/log/page_rows.hpp"
 
+#include "messages/basics/try.hpp"
+
 namespace jindou::storage {
 
 result<void> read_page_rows(reader& from, log_page_request& x) {
@@ -13,8 +15,7 @@ result<void> read_page_rows(reader& from, log_page_request& x) {
       = from.records({positions.data(), n}, n > 1 ? page_bytes_max : SIZE_MAX);
     if (!records && records.error().what == fault::full && n > 1)
       continue;
-    if (!records)
-      return records.error();
+    TRY(records);
     x.page.more = x.page.more || n < positions.size();
     x.keep_rows(n);
     for (std::size_t i = 0; i < n; ++i)

@@ -27,8 +27,8 @@ result<std::vector<quarantined_event>> quarantine_table::list(std::int64_t no) {
 result<void> quarantine_table::drop(std::int64_t no) {
   TRY(tx, transaction::begin(db_));
   statement gone{db_, "DELETE FROM quarantine WHERE ?1 IN (0, no)"};
-  auto done = db_.overwriting([&] { return gone.bind(no).run(); });
-  return done ? tx.commit() : done;
+  TRY(db_.overwriting([&] { return gone.bind(no).run(); }));
+  return tx.commit();
 }
 
 } // namespace jindou::storage

@@ -63,8 +63,8 @@ result<void> export_printer::print(const exported_row& x) {
 }
 
 result<void> export_printer::finish() {
-  auto done = hand_over();
-  return done ? printed_.get() : done;
+  TRY(hand_over());
+  return printed_.get();
 }
 
 result<void> export_printer::hand_over() {

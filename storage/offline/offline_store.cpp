@@ -60,13 +60,9 @@ offline_store::open(const std::string& dir, duplicate_window window,
 result<void> offline_store::read(duplicate_window window) {
   for (auto step : {read_identity, read_replicas, read_cuts, read_tails})
     TRY(step(db_, report_));
-  for (auto& x : report_.replicas) {
-    auto done = load(x, window);
-    if (!done)
-      done = bear("group " + std::to_string(x.row.group), done.error());
-    if (!done)
-      return done;
-  }
+  for (auto& x : report_.replicas)
+    if (const auto done = load(x, window); !done)
+      TRY(bear("group " + std::to_string(x.row.group), done.error()));
   return {};
 }
 
@@ -77,7 +73,8 @@ result<void> offline_store::salvage(replica_store& x) {
   auto last = tables_.last_channel(x.rep());
   x.mark().cut_no = UINT64_MAX;
   x.mark().next_chan = last ? *last + 1 : 1;
-  return last ? x.channels().load() : last.error();
+  TRY(last);
+  return x.channels().load();
 }
 
 result<void> offline_store::load(replica_start& x, duplicate_window window) {

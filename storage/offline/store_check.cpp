@@ -27,11 +27,8 @@ public:
     using self = store_checker;
     for (auto step :
          {&self::scan_log, &self::check_blocks, &self::check_channels}) {
-      auto done = (this->*step)();
-      if (!done)
-        done = store_.bear("pages", done.error());
-      if (!done)
-        return done.error();
+      if (const auto done = (this->*step)(); !done)
+        TRY(store_.bear("pages", done.error()));
     }
     for (auto pos : unnamed_)
       store_.found("the entry at position " + std::to_string(pos));

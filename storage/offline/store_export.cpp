@@ -70,7 +70,8 @@ public:
         at.given = at.last;
         return gone.error();
       }
-      TRY(*gone ? result<void>{} : read_one(in, x, at));
+      if (!*gone)
+        TRY(read_one(in, x, at));
     }
     find_kept(in, x, at);
     return {};

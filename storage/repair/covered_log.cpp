@@ -74,7 +74,8 @@ result<bool> covered_log::is_whole(position pos, const own_entry& x) {
 }
 
 result<bool> covered_log::is_released(position pos, byte_span rec) {
-  TRY(transaction::begin(db_, transaction::kind::read));
+  const auto held = transaction::begin(db_, transaction::kind::read);
+  TRY(held);
   return orphan_scan{db_, record::peek(rec).rep}.is_released(pos, rec);
 }
 

@@ -40,8 +40,7 @@ result<void> log_positions::load() {
       TRY(rebuild(no, last));
       found = block_at(no);
     }
-    if (!found)
-      return found.error();
+    TRY(found);
     firsts_.push_back((*found)->front());
     last = (**found)[entries_in(no) - 1];
   }

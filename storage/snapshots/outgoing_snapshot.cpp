@@ -161,12 +161,12 @@ result<snapshot_chunk> outgoing_snapshot::read(std::uint64_t cursor,
 result<raft::log_index> outgoing_snapshot::read_log(raft::log_index sent,
                                                     std::size_t bytes,
                                                     byte_vector& out) {
-  TRY(transaction::begin(*db_, transaction::kind::read));
+  const auto held = transaction::begin(*db_, transaction::kind::read);
+  TRY(held);
   // The rows of a replaced replica are being deleted.
   auto active = active_.bind(rep_).step();
   active_.reset();
-  if (!active)
-    return active.error();
+  TRY(active);
   if (!*active)
     return error{fault::gone, 0, 0, "the replica is no longer in use"};
   auto size = out.size() + bytes;

@@ -55,19 +55,18 @@ result<bool> rep_cleaner::step(const std::set<rep_t>& kept) {
     done = skip_corrupt_page(all);
   else if (!done)
     next_table_ = std::move(tables_before);
-  if (!done)
-    return done.error();
+  TRY(done);
   return true;
 }
 
 result<void> rep_cleaner::in_transaction(const unused_reps& all) {
   TRY(tx, transaction::begin(*db_));
   auto from = scan_start(all);
-  auto done = db_->overwriting([&] {
+  TRY(db_->overwriting([&] {
     return from ? delete_log_rows(all, *from)
                 : delete_state_rows(all.begin()->first);
-  });
-  return done ? tx.commit() : done;
+  }));
+  return tx.commit();
 }
 
 result<void> rep_cleaner::delete_log_rows(const unused_reps& all,
@@ -111,8 +110,9 @@ result<void> rep_cleaner::delete_state_rows(rep_t rep) {
     // A step changes only one table, so a corrupt page in the next table cannot
     // roll back these deletions.
     auto deleted = false;
-    if (auto done = rows.each([&] { deleted = true; }); !done || deleted)
-      return done;
+    TRY(rows.each([&] { deleted = true; }));
+    if (deleted)
+      return {};
   }
   if (stuck_.contains(rep))
     return {};

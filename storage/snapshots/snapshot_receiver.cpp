@@ -86,8 +86,7 @@ result<rep_t> drop_replica_row(connection& db, group_id group) {
   constexpr auto sqlite_constraint = 19;
   if (!done && (done.error().sqlite_code & 0xff) == sqlite_constraint)
     return damaged("several rows of the table replica are corrupt");
-  if (!done)
-    return done.error();
+  TRY(done);
   return rep;
 }
 
@@ -95,15 +94,13 @@ result<rep_t> drop_replica_row(connection& db, group_id group) {
 /// true rep of a row whose key was corrupt, so such reps are marked too.
 result<void> mark_old_reps(connection& db, rep_t old,
                            const install_context& context, state_change& out) {
-  auto marked = read_unused_reps(db);
-  auto reps
-    = reps_from(db, "SELECT rep FROM cut EXCEPT SELECT rep FROM replica");
-  if (!marked || !reps)
-    return marked ? reps.error() : marked.error();
+  TRY(marked, read_unused_reps(db));
+  TRY(reps,
+      reps_from(db, "SELECT rep FROM cut EXCEPT SELECT rep FROM replica"));
   if (old != 0)
-    reps->insert(old);
-  for (auto rep : *reps) {
-    if (marked->contains(rep))
+    reps.insert(old);
+  for (auto rep : reps) {
+    if (marked.contains(rep))
       continue;
     out.drops.push_back({table::cut, {number(rep)}});
     auto last = rep == old && context.was_blank ? 0 : context.next - 1;
@@ -117,18 +114,16 @@ result<void> mark_old_reps(connection& db, rep_t old,
 /// unknown. A read lists such a row again if a replica still needs it.
 result<std::vector<damaged_row>> obsolete_damage(connection& db) {
   start_report now;
-  auto done = read_identity(db, now);
-  auto used = reps_from(db, "SELECT rep FROM replica");
-  if (!done || !used)
-    return done ? used.error() : done.error();
+  TRY(read_identity(db, now));
+  TRY(used, reps_from(db, "SELECT rep FROM replica"));
   state_tables tables{db};
   std::erase_if(now.damaged, [&](const damaged_row& x) {
     if (x.in == table::ix)
-      return used->contains(static_cast<rep_t>(x.key >> 52));
+      return used.contains(static_cast<rep_t>(x.key >> 52));
     auto row = tables.record_at(static_cast<position>(x.key));
     return !row
            || (row->size() >= record::former_head_bytes
-               && used->contains(record::peek(*row).rep));
+               && used.contains(record::peek(*row).rep));
   });
   return std::move(now.damaged);
 }
@@ -152,14 +147,14 @@ result<void> snapshot_receiver::write_chunk(const snapshot_write& x,
   if (header.of.group != x.group || (!x.first && !incoming_.contains(x.group)))
     return damaged("a chunk belongs to no transfer of the group");
   TRY(tx, transaction::begin(*db_));
-  auto done = x.first ? begin(header.of, x.level, next) : result<void>{};
+  if (x.first)
+    TRY(begin(header.of, x.level, next));
   // The rows are inserted between others, so SQLite moves rows between pages.
-  if (done)
-    done = db_->overwriting([&] {
-      return incoming_.at(x.group).add(
-        header, x.bytes.span().subspan(chunk_header_bytes));
-    });
-  return done ? tx.commit() : done;
+  TRY(db_->overwriting([&] {
+    return incoming_.at(x.group).add(
+      header, x.bytes.span().subspan(chunk_header_bytes));
+  }));
+  return tx.commit();
 }
 
 result<void> snapshot_receiver::begin(const snapshot_identity& of,
@@ -180,20 +175,18 @@ result<void> snapshot_receiver::begin(const snapshot_identity& of,
 /// Takes the numbers in turn. A number that was just freed is not used again
 /// soon, because queued work may still name it.
 result<rep_t> snapshot_receiver::free_rep() {
-  auto last = db_->number(
-    "SELECT coalesce((SELECT value FROM store_meta WHERE name = 'last_rep'), "
-    "(SELECT count(*) FROM replica))");
-  auto used
-    = reps_from(*db_, "SELECT rep FROM replica UNION SELECT rep FROM cut");
-  auto marked = read_unused_reps(*db_);
-  if (!last)
-    return last.error();
-  if (!used || !marked)
-    return used ? marked.error() : used.error();
+  TRY(
+    last,
+    db_->number(
+      "SELECT coalesce((SELECT value FROM store_meta WHERE name = 'last_rep'), "
+      "(SELECT count(*) FROM replica))"));
+  TRY(used,
+      reps_from(*db_, "SELECT rep FROM replica UNION SELECT rep FROM cut"));
+  TRY(marked, read_unused_reps(*db_));
   for (std::uint64_t i = 0; i < rep_max; ++i) {
     auto rep = static_cast<rep_t>(
-      ((static_cast<std::uint64_t>(*last) + i) % rep_max) + 1);
-    if (!used->contains(rep) && !marked->contains(rep))
+      ((static_cast<std::uint64_t>(last) + i) % rep_max) + 1);
+    if (!used.contains(rep) && !marked.contains(rep))
       return rep;
   }
   return error{fault::full, 0, 0, "no replica number is free"};
@@ -209,7 +202,8 @@ snapshot_receiver::install(const snapshot_install& x,
     return damaged("the snapshot is incomplete");
   TRY(tx, transaction::begin(*db_));
   auto res = replace(from.mapped(), x, context);
-  TRY(res ? tx.commit() : result<void>{});
+  if (res)
+    TRY(tx.commit());
   return res;
 }
 

@@ -29,7 +29,8 @@ result<cut_row> source_checkpoint(connection& db, group_id group) {
 
 result<std::unique_ptr<outgoing_snapshot>>
 take_snapshot(connection& db, group_id group, const std::string& spool_dir) {
-  TRY(transaction::begin(db, transaction::kind::read));
+  const auto held = transaction::begin(db, transaction::kind::read);
+  TRY(held);
   TRY(checkpoint, source_checkpoint(db, group));
   auto res
     = std::make_unique<outgoing_snapshot>(db, group, checkpoint, spool_dir);

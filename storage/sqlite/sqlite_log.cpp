@@ -39,7 +39,8 @@ int write_again(sqlite3_file* log) {
 result<void> connection::write_log_again() {
   // Hold the write lock, so that no other connection appends to the write-ahead
   // log or restarts it during the rewrite.
-  TRY(transaction::begin(*this));
+  const auto alone = transaction::begin(*this);
+  TRY(alone);
   sqlite3_file* log = nullptr;
   auto rc = sqlite3_file_control(native(), "main", SQLITE_FCNTL_JOURNAL_POINTER,
                                  static_cast<void*>(&log));

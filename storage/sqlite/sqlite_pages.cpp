@@ -93,8 +93,7 @@ result<std::vector<page_number>> root_pages(connection& db) {
   auto row = all.step();
   for (; row && *row; row = all.step())
     res.push_back(static_cast<page_number>(all.integer(0)));
-  if (!row)
-    return row.error();
+  TRY(row);
   return res;
 }
 

@@ -46,8 +46,7 @@ result<transaction> transaction::begin(connection& db, kind k) {
     if (done.error().what == fault::locked)
       done = start();
   }
-  if (!done)
-    return done.error();
+  TRY(done);
   return transaction{&db, k};
 }
 
@@ -72,10 +71,9 @@ result<void> transaction::commit() {
   auto& x = *db_->inner_;
   if (kind_ == kind::flush && !x.keeps_read_lock())
     TRY(x.step(x.read_lock, "PRAGMA schema_version"));
-  auto done = x.step(x.commit, "COMMIT", kind_ == kind::flush);
-  if (done)
-    db_ = nullptr;
-  return done;
+  TRY(x.step(x.commit, "COMMIT", kind_ == kind::flush));
+  db_ = nullptr;
+  return {};
 }
 
 } // namespace jindou::storage

@@ -22,33 +22,32 @@ namespace {
 /// not deleted yet.
 result<void> erase_rest(connection& db) {
   start_report known;
-  auto done = read_identity(db, known);
+  TRY(read_identity(db, known));
   damage_list damage{known.damaged, {}};
   eraser rest{db, &damage};
   row_writer rows{db};
-  for (rest.begin(); done && rest.busy();) {
-    auto tx = transaction::begin(db);
-    auto next = tx ? rest.step(8 << 20) : tx.error();
-    done = next ? rows.write(next->change) : next.error();
-    if (done)
-      done = tx->commit();
+  for (rest.begin(); rest.busy();) {
+    TRY(tx, transaction::begin(db));
+    TRY(next, rest.step(8 << 20));
+    TRY(rows.write(next.change));
+    TRY(tx.commit());
   }
-  return done;
+  return {};
 }
 
 /// Writes a compacted copy of the store `from` to the file `to`. It first
 /// empties the write-ahead log, because SQLite must never apply the old log to
 /// the new file.
 result<void> write_compacted(const std::string& from, const std::string& to) {
-  auto db = connection::open({.path = from});
-  TRY(ours, db ? schema::check(*db) : result<std::int64_t>{db.error()});
+  TRY(db, connection::open({.path = from}));
+  TRY(ours, schema::check(db));
   if (ours >= schema::shape_of(table::erasure).since)
-    TRY(erase_rest(*db));
-  TRY(emptied, db->checkpoint(checkpoint_mode::truncate));
+    TRY(erase_rest(db));
+  TRY(emptied, db.checkpoint(checkpoint_mode::truncate));
   if (emptied.log_frames > 0)
     return error{fault::locked, 0, 0, "another program is reading " + from};
-  TRY(db->run("PRAGMA page_size=" + std::to_string(small_page_bytes)));
-  return statement{*db, "VACUUM INTO ?"}.bind(std::string_view{to}).run();
+  TRY(db.run("PRAGMA page_size=" + std::to_string(small_page_bytes)));
+  return statement{db, "VACUUM INTO ?"}.bind(std::string_view{to}).run();
 }
 
 result<std::uint64_t> make_draft(const std::string& path,
@@ -81,10 +80,8 @@ result<shrunk_store> shrink(const std::string& data_dir) {
   if (done && std::rename(draft.c_str(), path.c_str()) != 0)
     done = system_error(errno, "rename " + draft);
   static_cast<void>(folder.remove_drafts()); // A start tries again.
-  if (done)
-    done = sync_folder(data_dir);
-  if (!done)
-    return done.error();
+  TRY(done);
+  TRY(sync_folder(data_dir));
   return shrunk_store{static_cast<std::uint64_t>(old.st_size), *size};
 }
 

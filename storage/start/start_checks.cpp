@@ -14,8 +14,9 @@ namespace jindou::storage {
 
 result<void> check_identity(connection& db, const store_options& x,
                             start_report& found) {
-  if (auto done = read_identity(db, found); !done || x.any_owner)
-    return done;
+  TRY(read_identity(db, found));
+  if (x.any_owner)
+    return {};
   if (x.config->node.id != found.node_id)
     return error{fault::foreign, 0, 0,
                  "the store belongs to node " + std::to_string(found.node_id)
@@ -70,8 +71,7 @@ result<void> preview_start(store_options x, const std::string& existing) {
   if (!db && (!folder.has_store() || db.error().context.ends_with(" is empty")))
     return x.sign.empty() ? result<void>{}
                           : store_gone(folder.store_path(), x.sign);
-  if (!db)
-    return db.error();
+  TRY(db);
   start_report found;
   TRY(check_identity(*db, x, found));
   for (auto read : {read_member_list, read_replicas, read_cuts, read_tails})

@@ -109,12 +109,9 @@ result<void> count_tombstones(connection& db, tombstone_positions all) {
     tombstones_by_channel channels;
     for (auto& [chan_no, found] : positions)
       channels[chan_no].positions = std::move(found);
-    auto done = match_journal(tables, rep, channels);
+    TRY(match_journal(tables, rep, channels));
     for (auto& [chan_no, found] : channels)
-      if (done)
-        done = count_in_channel(db, tables, rep, chan_no, std::move(found));
-    if (!done)
-      return done;
+      TRY(count_in_channel(db, tables, rep, chan_no, std::move(found)));
   }
   return {};
 }

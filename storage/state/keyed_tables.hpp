@@ -77,7 +77,7 @@ public:
       res = true;
       return false;
     }));
-    return result<bool>{res};
+    return res;
   }
 
   /// Returns the first `limit` rows of a range. `As` can name a base of `Row`.
@@ -108,7 +108,8 @@ private:
       res.push_back(convert(row));
       return res.size() < limit;
     };
-    TRY(limit == 0 ? result<void>{} : scan(x, add));
+    if (limit != 0)
+      TRY(scan(x, add));
     return res;
   }
 };

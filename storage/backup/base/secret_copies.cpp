@@ -104,12 +104,12 @@ result<void> save_secrets(const std::string& data_dir,
   for (const auto& name : names)
     list += name.string() + '\n';
   // The list comes first, so that `drop_secrets` finds every copied file.
-  auto done = write_atomically(fs::path{backup_dir} / secret_list_name, list);
-  for (auto i = names.begin(); done && i != names.end(); ++i) {
-    auto text = read_small_file(data_dir / *i);
-    done = text ? write_atomically(backup_dir / *i, *text) : text.error();
+  TRY(write_atomically(fs::path{backup_dir} / secret_list_name, list));
+  for (const auto& name : names) {
+    TRY(text, read_small_file(data_dir / name));
+    TRY(write_atomically(backup_dir / name, text));
   }
-  return done;
+  return {};
 }
 
 std::vector<std::string>
@@ -127,8 +127,7 @@ result<std::vector<std::string>> restore_secrets(const std::string& backup_dir,
     auto text = read_small_file(backup_dir / name);
     if (!text && text.error().what == fault::not_found)
       continue;
-    if (!text)
-      return text.error();
+    TRY(text);
     auto target = data_dir / name;
     if (std::error_code ignored; !fs::exists(target, ignored)) {
       TRY(write_atomically(target, *text));

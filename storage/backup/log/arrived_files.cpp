@@ -68,8 +68,7 @@ stage_file(const std::string& files_dir, const std::string& key,
     return std::optional<staged_file>{
       {{key, (*sum)->bytes, (*sum)->crc}, std::move(path)}};
   ::unlink(path.c_str());
-  if (!sum)
-    return sum.error();
+  TRY(sum);
   return std::optional<staged_file>{};
 }
 

@@ -106,7 +106,8 @@ result<void> log_keeper::write(work& x) {
   const auto now_ms = x.asked.now_ms;
   const auto newest = newest_indexes(x.applied, x.runs);
   const auto is_resumed = !writer_ || !writer_->is_in_place();
-  TRY(is_resumed ? resume(now_ms) : result<void>{});
+  if (is_resumed)
+    TRY(resume(now_ms));
   if (!writer_)
     return begin_history(newest, x.asked);
   auto runs
@@ -115,10 +116,10 @@ result<void> log_keeper::write(work& x) {
   const auto is_clock_back
     = now_ms + clock_step_back_ms_max < writer_->last_ms();
   if (!is_whole || is_clock_back) {
-    auto done = end_at_gap(is_clock_back ? "the clock was set back"
-                                         : "the store lacks the next entries",
-                           x.asked);
-    return done ? begin_history(newest, x.asked) : done;
+    TRY(end_at_gap(is_clock_back ? "the clock was set back"
+                                 : "the store lacks the next entries",
+                   x.asked));
+    return begin_history(newest, x.asked);
   }
   // A member's groups catch up one by one, so only their arrival is one moment.
   return append(x, is_resumed && parts_.is_single_node ? dated_back(*runs)

@@ -97,19 +97,17 @@ result<bool> has_user_data(connection& db) {
   statement tables{db,
                    "SELECT 1 WHERE EXISTS (SELECT 1 FROM channel) OR EXISTS "
                    "(SELECT 1 FROM user) OR EXISTS (SELECT 1 FROM device)"};
-  auto done = tables.each([&res] { res = true; });
+  TRY(tables.each([&res] { res = true; }));
   statement entries{db, "SELECT rec FROM log ORDER BY pos DESC LIMIT ?"};
-  if (done && !res)
-    done = entries.bind(log_rows_per_search_step).each([&] {
+  if (!res)
+    TRY(entries.bind(log_rows_per_search_step).each([&] {
       using namespace command;
       const auto head = record::read(entries.blob(0));
       res = res
             || (head && head->kind == record::kind::command
                 && is_one_of<append_message, channel_put, members_add, user_put,
                              device_put>(op{head->op}));
-    });
-  if (!done)
-    return done.error();
+    }));
   return res;
 }
 

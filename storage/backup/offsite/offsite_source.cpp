@@ -75,20 +75,18 @@ public:
     for (const auto& segment : span_.segments)
       total_ += segment.first().segment < x.head().segment ? 0 : segment.bytes;
     auto piece = x.pieces.begin();
-    TRY(manifest, base_download{}.run(
-                    from_, x, [&](base_file file, std::string_view content) {
-                      const auto done = append_to_file(
-                        path_of(file, dirs_.base_dir), content);
-                      return done ? advance((*piece++)->bytes) : done;
-                    }));
+    const auto store
+      = [&](base_file file, std::string_view content) -> result<void> {
+      TRY(append_to_file(path_of(file, dirs_.base_dir), content));
+      return advance((*piece++)->bytes);
+    };
+    TRY(manifest, base_download{}.run(from_, x, store));
     total_ += manifest.files.bytes;
-    const auto done = each_listed_file(
+    TRY(each_listed_file(
       dirs_.base_dir, manifest.files, [this](const listed_file& y) {
         return fetch_file(y, copy_files_path(dirs_.base_dir));
-      });
-    return done ? append_to_file(copy_manifest_path(dirs_.base_dir),
-                                 render(manifest))
-                : done;
+      }));
+    return append_to_file(copy_manifest_path(dirs_.base_dir), render(manifest));
   }
 
   /// The log after `until_ms` only tells the operator of later erasures.
@@ -122,8 +120,8 @@ private:
   }
 
   result<void> fetch_file(const listed_file& x, const std::string& folder) {
-    const auto done = files_.add(x, folder);
-    return done ? advance(x.sum.bytes) : done;
+    TRY(files_.add(x, folder));
+    return advance(x.sum.bytes);
   }
 
   result<void> fetch_segment(const span_segment& x) {
@@ -227,8 +225,7 @@ public:
       else
         done = read;
     });
-    if (!done)
-      return done.error();
+    TRY(done);
     return res;
   }
 
@@ -245,8 +242,8 @@ public:
     if (span == spans_.end())
       return failure(fault::not_found, "no history has that name");
     span_download download{from_, *span, until_ms, work_dir, progress};
-    const auto base = fetch_newest_base(download, *span, until_ms);
-    TRY(base ? download.fetch_log(*base) : base.error());
+    TRY(base, fetch_newest_base(download, *span, until_ms));
+    TRY(download.fetch_log(base));
     return with_settings(download.dirs(), *span, work_dir);
   }
 

@@ -47,8 +47,7 @@ public:
       source, draft, [](byte_span, std::uint64_t) { return result<void>{}; });
     if (!copied || copied->unreadable || copied->sum != x.sum)
       ::unlink(draft.c_str());
-    if (!copied)
-      return copied.error();
+    TRY(copied);
     // Wrong permissions are no corruption, and the operator can correct them.
     if (const auto& why = copied->unreadable;
         why && why->what == fault::readonly)
@@ -143,10 +142,11 @@ result<void> restore_held_file(const held_file& x, saved_copies& from,
   const auto size = size_of_file(path);
   const auto is_lost
     = copy || x.is_lacking(size ? std::optional{*size} : std::nullopt);
-  for (; copy; copy = from.find(x.key, x.size, copy->rank + 1))
-    if (const auto done = to.add(copy->path, {x.key, copy->sum});
-        !done || *done)
-      return done ? result<void>{} : done.error();
+  for (; copy; copy = from.find(x.key, x.size, copy->rank + 1)) {
+    TRY(added, to.add(copy->path, {x.key, copy->sum}));
+    if (added)
+      return {};
+  }
   if (is_lost)
     ++to.counts.corrupt;
   else if (size)
@@ -183,15 +183,15 @@ result<restored_files> restore_files(const std::string& backup_dir,
   std::uint64_t bytes = 0;
   std::uint64_t better = 0;
   auto res = restore_offered_files(files_dir, [&](const file_taker& take) {
-    return each_listed_file(backup_dir, all, [&](const listed_file& x) {
-      bytes += x.sum.bytes;
-      if (is_better_than_backup(files_dir + '/' + x.key, x, holds))
-        ++better;
-      else if (auto done = take(copy_files_path(backup_dir) + '/' + x.key, x);
-               !done)
-        return result<void>{done.error()};
-      return progress(bytes, all.bytes) ? result<void>{} : cancelled_work();
-    });
+    return each_listed_file(
+      backup_dir, all, [&](const listed_file& x) -> result<void> {
+        bytes += x.sum.bytes;
+        if (is_better_than_backup(files_dir + '/' + x.key, x, holds))
+          ++better;
+        else
+          TRY(take(copy_files_path(backup_dir) + '/' + x.key, x));
+        return progress(bytes, all.bytes) ? result<void>{} : cancelled_work();
+      });
   });
   if (res)
     res->kept += better;
@@ -204,8 +204,7 @@ result<restored_files> restore_held_files(saved_copies& from, live_holds& holds,
   // No lock keeps a second run away.
   incoming_files incoming{files_dir, random_name(), &holds};
   for (auto held = holds.after("");; held = holds.after((*held)->key)) {
-    if (!held)
-      return held.error();
+    TRY(held);
     if (!*held)
       return incoming.finish();
     const auto path = files_dir + '/' + (*held)->key;

@@ -69,10 +69,10 @@ result<byte_vector> group_spool::take_bytes(group_id group) {
   if (from.first_file == from.end_file)
     return std::exchange(from.buffer, {});
   const auto path = path_of(group, from.first_file++);
-  auto file = plain_file::open(path, plain_file::mode::read);
-  TRY(size, file ? file->size() : file.error());
+  TRY(file, plain_file::open(path, plain_file::mode::read));
+  TRY(size, file.size());
   byte_vector res(size);
-  TRY(file->read(res));
+  TRY(file.read(res));
   if (::unlink(path.c_str()) != 0)
     return system_error(errno, "remove " + path);
   return res;
@@ -81,18 +81,17 @@ result<byte_vector> group_spool::take_bytes(group_id group) {
 result<void> group_spool::take_some(group_id group, const visitor& visit) {
   TRY(all, take_bytes(group));
   bytes_ -= all.size();
-  result<void> done;
-  for (le_reader from{all}; done && from.left() != 0;) {
+  for (le_reader from{all}; from.left() != 0;) {
     const auto size = from.number<std::uint32_t>();
     const auto content = from.take(size == 0 ? spooled_digest_bytes : size);
     if (!from.good())
       return error{fault::io, 0, 0, "a temporary file of the restore is short"};
     le_reader fields{content};
-    done = size != 0 ? visit.entry(content)
-                     : visit.digest({group, fields.number<std::uint64_t>(),
-                                     fields.number<std::uint64_t>()});
+    TRY(size != 0 ? visit.entry(content)
+                  : visit.digest({group, fields.number<std::uint64_t>(),
+                                  fields.number<std::uint64_t>()}));
   }
-  return done;
+  return {};
 }
 
 } // namespace jindou::storage::backup_log

@@ -32,18 +32,16 @@ result<void> replay_groups(group_spool& from, replayed_store& to,
   const group_spool::visitor visit{
     .entry = [&to](byte_span rec) { return to.add(rec); },
     .digest = [&to](const state_digest& x) { return to.expect(x); }};
-  result<void> done;
-  for (group_id group = 0; done && group < to.groups(); ++group) {
-    done = to.begin_group(group);
-    while (done && from.has(group)) {
-      done = from.take_some(group, visit);
-      if (done && !progress(total - from.bytes(), total))
+  for (group_id group = 0; group < to.groups(); ++group) {
+    TRY(to.begin_group(group));
+    while (from.has(group)) {
+      TRY(from.take_some(group, visit));
+      if (!progress(total - from.bytes(), total))
         return cancelled_work();
     }
-    if (done)
-      done = to.end_group(keeps_tail);
+    TRY(to.end_group(keeps_tail));
   }
-  return done;
+  return {};
 }
 
 } // namespace
@@ -68,8 +66,8 @@ result<replay_report> replay(const std::string& dir, const copy_manifest& base,
     return next.error();
   // A log that ends before the base can lack entries that were acknowledged.
   const auto keeps_tail = res.read_until_ms < base.made;
-  const auto done = replay_groups(sorted, *store, keeps_tail, progress);
-  TRY(counts, done ? store->finish() : done.error());
+  TRY(replay_groups(sorted, *store, keeps_tail, progress));
+  TRY(counts, store->finish());
   res.counts = counts;
   return res;
 }

@@ -48,12 +48,13 @@ public:
     if (all.count == 0)
       return {};
     std::uint64_t bytes = 0;
-    return each_listed_file(from_.base_dir, all, [&](const listed_file& x) {
-      const auto done = offer(copy_files_path(from_.base_dir), x, take);
-      return !done || progress_(bytes += x.sum.bytes, all.bytes)
-               ? done
-               : cancelled_work();
-    });
+    return each_listed_file(
+      from_.base_dir, all, [&](const listed_file& x) -> result<void> {
+        TRY(offer(copy_files_path(from_.base_dir), x, take));
+        if (!progress_(bytes += x.sum.bytes, all.bytes))
+          return cancelled_work();
+        return {};
+      });
   }
 
   /// The replay has already reported the corruption that matters.
@@ -77,8 +78,7 @@ public:
     replayed_files res{copied};
     res.counts.corrupt = unused_failures_;
     for (auto x = holds_.after(""); !x || *x; x = holds_.after((*x)->key)) {
-      if (!x)
-        return x.error();
+      TRY(x);
       const auto& held = **x;
       const auto size = size_of_file(files_dir + '/' + held.key);
       if (!size && awaited_.contains(held.key)) {
@@ -135,10 +135,11 @@ result<replayed_files> restore_replayed_files(const replayed_backup& from,
                                               const std::string& files_dir,
                                               const progress_fun& progress) {
   needed_files all{from, progress};
-  TRY(copied, restore_offered_files(files_dir, [&all](const file_taker& take) {
-        const auto done = all.offer_base(take);
-        return done ? all.offer_log(take) : done;
-      }));
+  const auto offer = [&all](const file_taker& take) -> result<void> {
+    TRY(all.offer_base(take));
+    return all.offer_log(take);
+  };
+  TRY(copied, restore_offered_files(files_dir, offer));
   return all.count_lacking(files_dir, copied);
 }
 

@@ -162,15 +162,13 @@ result<void> replayed_store::add_to_slice(std::size_t bytes) {
 result<void> replayed_store::end_slice() {
   slice_bytes_ = 0;
   auto& x = *current_;
-  auto done = write_entries(x);
-  if (done)
-    done = apply_ready(x);
-  if (done
-      && (x.unsaved_entries >= replay_unsaved_entries_max
-          || x.unsaved_bytes >= replay_unsaved_bytes_max
-          || x.state->open_rows() >= replay_unsaved_rows_max))
-    done = save_state(x);
-  return done ? compare_digests(x) : done;
+  TRY(write_entries(x));
+  TRY(apply_ready(x));
+  if (x.unsaved_entries >= replay_unsaved_entries_max
+      || x.unsaved_bytes >= replay_unsaved_bytes_max
+      || x.state->open_rows() >= replay_unsaved_rows_max)
+    TRY(save_state(x));
+  return compare_digests(x);
 }
 
 /// The log store migrates the store when it writes a level entry.

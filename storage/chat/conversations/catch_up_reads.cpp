@@ -90,8 +90,8 @@ result<void> add_revised(state& of, message_change x, extras_page& to) {
     TRY(extra,
         extra_of_stream(of, *in,
                         {x.channel, x.change, x.message.seq, x.message.time}));
-    if (auto& streamed = extra) {
-      to.extras.push_back(*std::move(streamed));
+    if (extra) {
+      to.extras.push_back(*std::move(extra));
       return {};
     }
   }
@@ -117,9 +117,9 @@ result<void> add_finished_streams(const fetch_extras& what, state& of,
       break;
     }
     TRY(extra, extra_of_stream(of, *found, all[i]));
-    if (auto& x = extra; x && x->stream) {
-      bytes += x->message.record.size() + x->stream->text.size();
-      to.extras.push_back(*std::move(x));
+    if (extra && extra->stream) {
+      bytes += extra->message.record.size() + extra->stream->text.size();
+      to.extras.push_back(*std::move(extra));
     }
   }
   return {};

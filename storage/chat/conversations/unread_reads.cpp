@@ -22,17 +22,17 @@ result<void> add_end(state& in, channel& of, const std::string& uid,
   const auto hidden = to.facts.hidden_to
     = std::max<message_seq>(of.head.first_seq - 1, of.row.hidden_to);
   const auto last = of.head.last_seq;
-  auto newest = readable_seqs{in, of, nullptr}.newest(hidden, last);
+  TRY(newest, readable_seqs{in, of, nullptr}.newest(hidden, last));
   // A lifetime costs the read of a record, so only those that decide get it.
   const auto decided = x.deleted_at != 0 && !x.is_hidden_by_join
                          ? x.deleted_at
                          : std::max(x.read_to, x.deleted_at);
-  if (newest && lifetimes != nullptr)
-    newest = readable_seqs{in, of, lifetimes}.newest(std::max(hidden, decided),
-                                                     *newest);
-  if (!newest)
-    return newest.error();
-  to.facts.newest = *newest > hidden ? *newest : 0;
+  if (lifetimes != nullptr) {
+    TRY(alive, readable_seqs{in, of, lifetimes}.newest(
+                 std::max(hidden, decided), newest));
+    newest = alive;
+  }
+  to.facts.newest = newest > hidden ? newest : 0;
   TRY(no_line, x.archived_until == 0
                  ? last
                  : line_runs{in, of.row, sender_digest(uid)}.skip_back(last));
@@ -50,10 +50,11 @@ result<void> add_read_messages(state& in, channel& of, const std::string& uid,
   const auto newest = to.facts.newest;
   if (most.unread == 0)
     return {};
-  if (depth != attention_depth::unread && own.kept.empty())
-    if (const auto last = line_runs{in, of.row}.skip_back(newest);
-        !last || *last == newest)
-      return last ? result<void>{} : last.error();
+  if (depth != attention_depth::unread && own.kept.empty()) {
+    TRY(last, line_runs{in, of.row}.skip_back(newest));
+    if (last == newest)
+      return {};
+  }
   TRY(count,
       readable_seqs{in, of, nullptr}.count_unread(most.read_to, newest, own));
   to.facts.quiet = most.unread - count;
@@ -85,10 +86,10 @@ result<attended_chat> attended_chat_of(state& in, const std::string& uid,
     TRY(joined, reads_after(in, key, uid, place.observer));
     policy::hide_up_to_join(res.view, joined);
   }
-  auto done = add_end(in, of, uid, rules.lifetimes, res);
-  if (const auto most = res.now(); done && (most.unread != 0 || most.is_marked))
-    done = add_read_messages(in, of, uid, depth, res);
-  return done ? result<attended_chat>{std::move(res)} : done.error();
+  TRY(add_end(in, of, uid, rules.lifetimes, res));
+  if (const auto most = res.now(); most.unread != 0 || most.is_marked)
+    TRY(add_read_messages(in, of, uid, depth, res));
+  return res;
 }
 
 } // namespace jindou::storage

@@ -118,8 +118,9 @@ result<void> file_holds::add_use(const user& by, const std::string& key) {
 result<void> file_holds::drop_use(const keyed::file_use_row& x) {
   state_.rows().drop<keyed::file_use_row>(x.holder.kind, x.holder.id, x.seq,
                                           x.key);
-  if (auto unheld = drop_unheld_use(x); !unheld || *unheld)
-    return unheld ? result<void>{} : unheld.error();
+  TRY(unheld, drop_unheld_use(x));
+  if (unheld)
+    return {};
   TRY(old, find({x.key, x.holder}));
   // The sweeper deletes a revoked hold before its uses end.
   if (!old || old->revoked != keyed::revocation::none)

@@ -50,7 +50,7 @@ result<std::vector<file_hold>> view_of(const fetch_holds& what, state& of) {
   const auto limit = std::clamp<std::size_t>(what.limit, 1, fetched_holds_max);
   const auto& from = what.from;
   std::vector<file_hold> res;
-  auto done = of.rows().scan(
+  TRY(of.rows().scan(
     rows_with<file_hold_row>().from(from.key, from.holder.kind, from.holder.id),
     [&](row_values& values) {
       auto x = keyed::take_row<file_hold_row>(values);
@@ -58,11 +58,9 @@ result<std::vector<file_hold>> view_of(const fetch_holds& what, state& of) {
         return false;
       res.push_back({std::move(x), what.group});
       return res.size() < limit;
-    });
-  if (done && what.with_chats)
-    done = add_chats(res, of);
-  if (!done)
-    return done.error();
+    }));
+  if (what.with_chats)
+    TRY(add_chats(res, of));
   return res;
 }
 
@@ -84,8 +82,8 @@ result<std::vector<file_hold>> view_of(const fetch_due_holds& what, state& of) {
   for (const auto& id : ids) {
     TRY(found, of.rows().find<keyed::file_hold_row>(id.key, id.holder.kind,
                                                     id.holder.id));
-    if (auto& row = found)
-      res.push_back({*std::move(row), what.group});
+    if (found)
+      res.push_back({*std::move(found), what.group});
   }
   return res;
 }

@@ -81,8 +81,9 @@ result<void> add_group_version(state& in, const channel_key& group,
   const auto version = stored_version_of(
     in, ticket.empty() ? group : channel_key{group.type, std::string{ticket}});
   const auto is_due = in.rows().has<keyed::due_alert_row>(group);
-  if (!version || !is_due)
-    return version ? is_due.error() : version.error();
+  // Both reads come first, so that one attempt finds the missing pages of both.
+  TRY(version);
+  TRY(is_due);
   to.stored_version = *version;
   to.has_due_alerts = *is_due;
   return {};
@@ -100,14 +101,12 @@ result<group_state> view_of(const fetch_group& what, state& of) {
   TRY(facts, member_facts_of(of, group, {}));
   TRY(found, of.channels().find(group.type, group.id));
   group_state res{facts};
-  auto done = add_group_description(of, group, res);
-  done = done ? add_group_version(of, group, res) : done;
-  if (const auto* stored = found) {
-    done = done ? add_group_members(of, what, stored->row.chan_no, res) : done;
-    done = done ? add_short_lists(of, stored->row, res) : done;
+  TRY(add_group_description(of, group, res));
+  TRY(add_group_version(of, group, res));
+  if (found != nullptr) {
+    TRY(add_group_members(of, what, found->row.chan_no, res));
+    TRY(add_short_lists(of, found->row, res));
   }
-  if (!done)
-    return done.error();
   return res;
 }
 

@@ -57,8 +57,8 @@ bool has_deny_list(const channel_row& x) {
 result<bool> has_bars(state& in, const channel_key& group) {
   if (in.mark().feature_level < tenth_feature_level)
     return false;
-  auto res = in.rows().has<keyed::barred_row>(group);
-  if (!res || *res || !has_sanction_tables(in))
+  TRY(res, in.rows().has<keyed::barred_row>(group));
+  if (res || !has_sanction_tables(in))
     return res;
   return in.rows().has<keyed::kept_bar_row>(group);
 }
@@ -91,8 +91,8 @@ result<std::vector<std::string>> barred_and_silenced(state& in,
   auto bars = in.rows().list(rows_with<keyed::barred_row>(group.key));
   auto denied = members_after(in.rows(), group.chan_no, command::list::deny, "",
                               command::group_silence::silenced_max);
-  if (!bars || !denied)
-    return bars ? denied.error() : bars.error();
+  TRY(bars);
+  TRY(denied);
   std::vector<std::string> res;
   for (auto& x : *bars)
     res.push_back(std::move(x.uid));
@@ -135,8 +135,8 @@ result<bool> is_silenced_by_back_end(state& in, const channel_key& group,
 
 result<bool> has_removal(state& in, const channel_key& group,
                          const std::string& uid) {
-  auto res = in.rows().has<keyed::removed_member_row>(group, uid);
-  if (!res || *res || in.mark().feature_level < fifth_feature_level)
+  TRY(res, in.rows().has<keyed::removed_member_row>(group, uid));
+  if (res || in.mark().feature_level < fifth_feature_level)
     return res;
   return in.rows().has<keyed::kept_removal_row>(group, erasure_key(uid));
 }
@@ -155,17 +155,14 @@ result<bool> has_unnamed_removal(state& in, const channel_key& group,
 result<maybe_sanction> exclusion_of(state& in, const channel_key& group,
                                     const std::string& uid, std::uint64_t now) {
   using keyed::join_request_row;
-  auto removed = has_removal(in, group, uid);
-  if (removed && !*removed)
-    removed = has_unnamed_removal(in, group, uid);
-  if (!removed)
-    return removed.error();
+  TRY(named, has_removal(in, group, uid));
+  TRY(removed, named ? true : has_unnamed_removal(in, group, uid));
   const auto asked = in.rows().find<join_request_row>(group, uid);
   const auto kept = kept_row_of<keyed::kept_exclusion_row>(in, group, uid);
-  if (!asked || !kept)
-    return asked ? kept.error() : asked.error();
+  TRY(asked);
+  TRY(kept);
   const auto& old = *kept;
-  if (*removed || (old && !old->declined))
+  if (removed || (old && !old->declined))
     return maybe_sanction{{policy::sanction::removal}};
   const auto& request = *asked;
   if ((request && request->declined && !request->has_expired(now))
@@ -190,11 +187,10 @@ sanctions_among(state& in, const channel_key& group,
   const auto row = found->row;
   TRY(bars, has_bars(in, group));
   for (const auto& uid : uids) {
-    auto done = bars ? add_bar(in, row, uid, res) : result<void>{};
-    if (done && has_deny_list(row))
-      done = add_silence(in, row, uid, res);
-    if (!done)
-      return done.error();
+    if (bars)
+      TRY(add_bar(in, row, uid, res));
+    if (has_deny_list(row))
+      TRY(add_silence(in, row, uid, res));
   }
   return res;
 }

@@ -64,8 +64,8 @@ result<person_view> lists_and_role(state& in, const channel_row& of,
   using command::list;
   const auto denied = is_on_list(in, of, list::deny, uid);
   const auto allowed = is_on_list(in, of, list::allow, uid);
-  if (!denied || !allowed)
-    return denied ? allowed.error() : denied.error();
+  TRY(denied);
+  TRY(allowed);
   person_view res{*denied, *allowed,
                   of.counts[static_cast<std::size_t>(list::allow)] != 0};
   if (of.key.type != channel_type::group)
@@ -79,10 +79,10 @@ result<person_view> lists_and_role(state& in, const channel_row& of,
 
 result<bool> has_roles(state& in, const channel_key& channel) {
   if (channel.type != channel_type::group)
-    return false;
-  auto by_user = in.rows().has<keyed::user_group_row>(channel);
-  if (!by_user || *by_user || in.mark().feature_level < sixth_feature_level)
+    TRY(by_user, in.rows().has<keyed::user_group_row>(channel));
+  if (by_user || in.mark().feature_level < sixth_feature_level)
     return by_user;
+  return by_user;
   return in.rows().has<keyed::group_rules_row>(channel);
 }
 
@@ -122,7 +122,7 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
 result<person_view> view_of(const fetch_person& what, state& of) {
   TRY(found, of.channels().find(what.type, what.owner));
   if (found == nullptr)
-    return result<person_view>{person_view{}};
+    return person_view{};
   return lists_and_role(of, found->row, what.sender);
 }
 
@@ -209,11 +209,11 @@ result<std::vector<successor_candidate>> view_of(const fetch_successors& what,
 result<void> add_last_claims(state& in, const channel_key& user,
                              user_view& to) {
   TRY(found, in.rows().find<keyed::profile_row>(user));
-  if (auto& row = found) {
-    to.shows_claimed_name = row->name == row->claimed_name;
-    to.claimed_name = std::move(row->claimed_name);
-    to.claimed_logo = std::move(row->claimed_logo);
-    to.claimed_at_s = row->claimed_at_s;
+  if (found) {
+    to.shows_claimed_name = found->name == found->claimed_name;
+    to.claimed_name = std::move(found->claimed_name);
+    to.claimed_logo = std::move(found->claimed_logo);
+    to.claimed_at_s = found->claimed_at_s;
   }
   return {};
 }

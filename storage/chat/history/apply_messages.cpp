@@ -110,10 +110,10 @@ result<void> note_lifetime(state& in, raft::log_index index, channel& to,
     return {};
   to.row.flags |= has_lifetimes;
   in.channels().touch(to);
-  const auto first = control_value(in.rows(), first_lifetime_name);
-  if (first && !*first)
+  TRY(first, control_value(in.rows(), first_lifetime_name));
+  if (!first)
     put_control(in.rows(), first_lifetime_name, std::to_string(index));
-  return first ? result<void>{} : first.error();
+  return {};
 }
 
 /// Stores the mentions, the thread and the files of the channel's last message,
@@ -250,9 +250,9 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
                                message_seq seq) {
   if (seq < to.head.first_seq || seq > to.head.last_seq)
     return false; // of another channel with the same hash
-  if (const auto last = last_erasure_of(state_, to.row);
-      !last || seq <= last->to_seq)
-    return last ? result<bool>{false} : last.error();
+  TRY(last, last_erasure_of(state_, to.row));
+  if (seq <= last.to_seq)
+    return false;
   TRY(expired, expired_seqs{state_.rows(), to.row}.contains(seq));
   TRY(revised, state_.rows().find<revision_row>(to.row.chan_no, seq));
   // Whether its row is still there differs from node to node.

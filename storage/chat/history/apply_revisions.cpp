@@ -74,10 +74,10 @@ result<void> note_change_author(state& in, const channel_key& channel,
     return {};
   }
   // Only an edit can have come before, and its row has no uid.
-  const auto found = rows.has<change_author_row>(channel, seq, std::string{});
-  if (found && *found)
+  TRY(found, rows.has<change_author_row>(channel, seq, std::string{}));
+  if (found)
     rows.drop<change_author_row>(channel, seq, std::string{});
-  return found ? result<void>{} : found.error();
+  return {};
 }
 
 command::change_author author_of_deletion(const command::messages_delete& x,
@@ -164,9 +164,8 @@ result<void> revision_rules::repeat_edit(const command::message_edit& x,
 result<void> revision_rules::edit(channel& in, const command::message_edit& x,
                                   const command::append_message& body) {
   const auto by_user = (body.flags & command::append_flags::of_back_end) == 0;
-  if (const auto e = objection_to_user_change(in.row);
-      by_user && e != errc::none)
-    return refuse(e);
+  if (by_user)
+    REFUSE_IF(objection_to_user_change(in.row));
   TRY(old, state_.rows().find<revision_row>(in.row.chan_no, x.seq));
   auto version = old ? old->version : 0;
   if (version != x.expected_version)
@@ -195,17 +194,14 @@ result<void> revision_rules::on(const command::messages_delete& x) {
   TRY(found, state_.channels().find(x.channel.type, x.channel.id));
   if (found == nullptr)
     return refuse(errc::not_found);
-  if (const auto e = objection_to_user_change(found->row);
-      x.by_user && e != errc::none)
-    return refuse(e);
+  if (x.by_user)
+    REFUSE_IF(objection_to_user_change(found->row));
   res_.chan_no = found->row.chan_no;
   for (std::size_t i = 0; i < x.messages.size(); ++i) {
-    auto done = delete_message(*found, x.messages[i], i);
-    if (done && (res_.changed >> i & 1U) != 0)
-      done = note_change_author(state_, x.channel, x.messages[i].seq,
-                                author_of_deletion(x, i));
-    if (!done)
-      return done;
+    TRY(delete_message(*found, x.messages[i], i));
+    if ((res_.changed >> i & 1U) != 0)
+      TRY(note_change_author(state_, x.channel, x.messages[i].seq,
+                             author_of_deletion(x, i)));
   }
   return {};
 }

@@ -1,5 +1,6 @@
 #include "storage/chat/history/message_lifetimes.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/chat/history/revision_reads.hpp"
 #include "storage/sqlite/sqlite_cached_reads.hpp"
 
@@ -81,8 +82,7 @@ result<bool> message_lifetimes::has_ended(state& in, channel& of,
     auto end = read_end(in, of, seq);
     if (!end && !exhausted_ && cached_reads::has_missed())
       return false; // The other messages may lack pages too.
-    if (!end)
-      return end.error();
+    TRY(end);
     known |= lifetime_bit(seq - 1);
     if (*end != 0 && *end < UINT64_MAX / lifetimes_per_block) {
       auto x = *end * lifetimes_per_block + (seq - 1) % lifetimes_per_block;

@@ -21,8 +21,8 @@ result<bool> still_receives(const fetch_retries::message& x, state& in) {
       || (found->row.flags & command::channel_flags::disband) != 0)
     return false;
   TRY(observer, find_observer(in, found->row, x.uid));
-  if (const auto& row = observer)
-    return x.seq > row->after_seq;
+  if (observer)
+    return x.seq > observer->after_seq;
   if (auto reads = takes_part(in, x.channel, found, x.uid); !reads || !*reads)
     return reads;
   TRY(joined, joined_after(in, x.channel, x.uid));

@@ -90,8 +90,8 @@ result<std::optional<byte_vector>> current_record(state& in, channel& of,
   if (seq <= of.row.hidden_to || seq < of.head.first_seq)
     return maybe_record{};
   TRY(revised, in.rows().find<revision_row>(of.row.chan_no, seq));
-  if (auto& row = revised)
-    return maybe_record{std::move(row->record)};
+  if (revised)
+    return maybe_record{std::move(revised->record)};
   TRY(expired, expired_seqs{in.rows(), of.row}.contains(seq));
   if (expired)
     return maybe_record{};
@@ -178,18 +178,16 @@ result<revision_page> view_of(const fetch_revisions& what, state& of) {
   if (!what.channel.id.empty()) {
     TRY(found, of.channels().find(what.channel.type, what.channel.id));
     if (found == nullptr)
-      return result<revision_page>{res};
+      return res;
     range.by = revision_range::order::change_in_channel;
     range.chan_no = found->row.chan_no;
     res.hidden_to = found->row.hidden_to;
   }
   if (what.after >= res.latest || range.limit == 0)
     return res;
-  auto done = add_changes(of, range, res);
-  if (done && what.channel.id.empty())
-    done = add_authors(of, res);
-  if (!done)
-    return done.error();
+  TRY(add_changes(of, range, res));
+  if (what.channel.id.empty())
+    TRY(add_authors(of, res));
   return res;
 }
 

@@ -77,7 +77,8 @@ result<void> applying::move_in(const command::append_message& x) {
       || x.imported_seq != to.row.moved_to + 1)
     return refuse(errc::not_allowed);
   const auto keeps_all = state_.mark().feature_level >= tenth_feature_level;
-  TRY(keeps_all ? note_kept_unread(state_, to, x) : done{});
+  if (keeps_all)
+    TRY(note_kept_unread(state_, to, x));
   store(to, x, hashes_of(x, &to));
   to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);

@@ -29,8 +29,8 @@ result<message_seq> imported_read_to(state& in, const channel_row& of,
     return message_seq{0};
   for (const auto name : {uid, std::string_view{}}) {
     TRY(found, in.rows().find<keyed::imported_reading_row>(of.key, name));
-    if (const auto& row = found)
-      return message_seq{row->counts_as_read ? of.moved_to : 0};
+    if (found)
+      return message_seq{found->counts_as_read ? of.moved_to : 0};
   }
   return message_seq{0};
 }

@@ -90,21 +90,19 @@ result<void> join_rules::on(const command::invite_put& x) {
 result<void> join_rules::on(const command::invite_drop& x) {
   REFUSE_IF(objection_to_inviter(state_, x.channel, x.by));
   auto& rows = state_.rows();
-  const auto exists = rows.has<invite_row>(x.channel, x.secret);
-  auto requests = rows.list(rows_with<join_request_row>(x.channel));
-  if (!exists || !requests)
-    return exists ? requests.error() : exists.error();
-  res_.changed = *exists ? 1 : 0;
-  if (*exists)
+  TRY(exists, rows.has<invite_row>(x.channel, x.secret));
+  TRY(requests, rows.list(rows_with<join_request_row>(x.channel)));
+  res_.changed = exists ? 1 : 0;
+  if (exists)
     rows.drop<invite_row>(x.channel, x.secret);
-  std::erase_if(*requests, [&x](const join_request_row& one) {
+  std::erase_if(requests, [&x](const join_request_row& one) {
     return one.declined || one.secret != x.secret;
   });
-  for (const auto& one : *requests) {
+  for (const auto& one : requests) {
     rows.drop<join_request_row>(x.channel, one.uid);
     marks_.observer(chat_change::kind::profile, x.channel, one.uid);
   }
-  return requests->empty() ? result<void>{} : notify_administrators(x.channel);
+  return requests.empty() ? result<void>{} : notify_administrators(x.channel);
 }
 
 result<void> join_rules::on(const command::invite_join& x) {
@@ -122,14 +120,12 @@ result<void> join_rules::on(const command::join_request_put& x) {
   if (const auto e = objection_to_link(now, x.uid, x.secret, true);
       e != errc::none || now.facts.subscribed || !now.requests.empty())
     return refuse(e);
-  auto done = make_room_for_request(state_, x.channel, head_.time);
-  if (done)
-    done = table_rules{state_, head_, res_}.on(
-      keyed::put_row(join_request_row{x.channel, x.uid, x.secret}));
-  if (!done || res_.error != errc::none)
-    return done;
-  if (done = notify_administrators(x.channel); !done)
-    return done;
+  TRY(make_room_for_request(state_, x.channel, head_.time));
+  TRY((table_rules{state_, head_, res_}.on(
+    keyed::put_row(join_request_row{x.channel, x.uid, x.secret}))));
+  if (res_.error != errc::none)
+    return {};
+  TRY(notify_administrators(x.channel));
   return social_.add_event(
     {.channel = x.channel, .kind = "join_requested", .operator_uid = x.uid},
     {x.uid});
@@ -144,9 +140,8 @@ result<void> join_rules::on(const command::join_request_end& x) {
   const auto is_done = x.approved ? now.facts.subscribed : now.is_barred;
   if (now.requests.empty())
     return refuse(is_done ? errc::none : errc::not_found);
-  if (const auto e = may_enter(now.facts, now.is_barred);
-      x.approved && e != errc::none)
-    return refuse(e);
+  if (x.approved)
+    REFUSE_IF(may_enter(now.facts, now.is_barred));
   TRY(notify_administrators(x.channel));
   if (x.approved)
     return admit(x.channel, x.uid, x.by);

@@ -53,8 +53,8 @@ result<void> add_applicant(state& in, const fetch_invites& what,
     return {};
   const auto found = exclusion_of(in, what.channel, what.uid, what.now);
   auto asked = in.rows().find<join_request_row>(what.channel, what.uid);
-  if (!found || !asked)
-    return found ? asked.error() : found.error();
+  TRY(found);
+  TRY(asked);
   const auto& exclusion = *found;
   to.is_barred = exclusion && prevents(*exclusion, policy::occasion::own_entry);
   if (auto& row = *asked; row && !row->declined && !row->has_expired(what.now))

@@ -57,8 +57,8 @@ result<receipt> since_join(state& in, const channel_key& key, receipt x) {
   x.joined_after = joined;
   if (in.mark().feature_level >= eighth_feature_level && !has_two_ends(key)) {
     TRY(promotion, in.rows().find<keyed::promotion_row>(key, x.uid));
-    if (const auto& row = promotion)
-      x.joined_after = std::max(x.joined_after, row->after_seq);
+    if (promotion)
+      x.joined_after = std::max(x.joined_after, promotion->after_seq);
   }
   for (auto* seq : {&x.read_seq, &x.delivered_seq})
     if (*seq <= x.joined_after)
@@ -219,12 +219,10 @@ result<receipt_list> view_of(const fetch_receipts& what, state& of) {
   TRY(members, readers_of(of, what.channel, found));
   receipt_list res{{}, members.size()};
   for (const auto& uid : members) {
-    auto one = receipt_of(of, what.channel, uid);
-    if (one && what.since_join)
-      one = since_join(of, what.channel, *std::move(one));
-    if (!one)
-      return one.error();
-    res.receipts.push_back(*std::move(one));
+    TRY(one, receipt_of(of, what.channel, uid));
+    TRY(shown, what.since_join ? since_join(of, what.channel, std::move(one))
+                               : std::move(one));
+    res.receipts.push_back(std::move(shown));
   }
   return res;
 }

@@ -43,8 +43,7 @@ jindou::result<std::vector<mark_facts>> marks_of(const fetch_mark_facts& what,
     all.each(what.chats, [&](const auto& x) -> jindou::result<mark_facts> {
       if (previous_uid == nullptr || *previous_uid != x.uid || !hides)
         hides = hides_read_marks(all, x.uid);
-      if (!hides)
-        return hides.error();
+      TRY(hides);
       previous_uid = &x.uid;
       auto one = read_marked_chat<mark_facts>(
         all, x.uid, x.channel, [&](state& in, const auto& row) {

@@ -147,8 +147,8 @@ result<listed_polls> view_of(const fetch_polls& what, state& of) {
   for (const auto& x : places) {
     // The erasure of a chat deletes the two rows one after the other.
     TRY(found, of.rows().find<poll_row>(x.channel, x.seq));
-    if (auto& poll = found)
-      res.polls.push_back(*std::move(poll));
+    if (found)
+      res.polls.push_back(*std::move(found));
     res.full_at = places.size() == limit ? x.position : 0;
   }
   return res;

@@ -30,10 +30,10 @@ result<void> add_registrations(const push_question& x, state& of,
 result<void> add_receiver_facts(const push_question& x, state& of,
                                 push_facts& to) {
   TRY(chat, of.rows().find<conversation_row>(x.uid, x.channel));
-  if (const auto& row = chat) {
-    to.read_to = std::max(row->read_to, row->deleted_at);
-    to.deleted_to = row->deleted_at;
-    to.marked_ms = static_cast<std::int64_t>(row->updated);
+  if (chat) {
+    to.read_to = std::max(chat->read_to, chat->deleted_at);
+    to.deleted_to = chat->deleted_at;
+    to.marked_ms = static_cast<std::int64_t>(chat->updated);
   }
   TRY(muted, has_muted(of, x.uid, x.channel));
   to.muted = muted;

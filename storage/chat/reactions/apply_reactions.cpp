@@ -138,8 +138,8 @@ result<void> reaction_rules::count(const reaction& x, int more) {
 /// and its number.
 result<void> reaction_rules::note_without_user(const reaction& change) {
   TRY(earlier, find(change.channel, change.seq, {}));
-  if (const auto& x = earlier)
-    drop_reaction(state_.rows(), *x);
+  if (earlier)
+    drop_reaction(state_.rows(), *earlier);
   put_reaction(state_.rows(), {.channel = change.channel,
                                .seq = change.seq,
                                .removed = true,
@@ -156,13 +156,14 @@ result<void> reaction_rules::tally(const maybe_reaction& old, const reaction& x,
   if (!x.removed)
     state_.rows().put(x);
   if (!is_tallied) {
-    auto done = totals.begin();
-    return done ? note_without_user(x) : done;
+    TRY(totals.begin());
+    return note_without_user(x);
   }
-  auto done = x.removed ? result<void>{} : totals.add(x.emoji, 1);
-  if (done && old && !old->removed)
-    done = totals.add(old->emoji, -1);
-  return done ? note_without_user(x) : done;
+  if (!x.removed)
+    TRY(totals.add(x.emoji, 1));
+  if (old && !old->removed)
+    TRY(totals.add(old->emoji, -1));
+  return note_without_user(x);
 }
 
 /// Stores `x` with the next reaction number.
@@ -170,10 +171,10 @@ result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
   const reaction_tally totals{state_, x.channel, x.seq};
   const auto more
     = static_cast<int>(!x.removed) - static_cast<int>(old && !old->removed);
-  const auto users = users_of(x);
-  TRY(tallied, users ? totals.is_tallied() : users.error());
+  TRY(users, users_of(x));
+  TRY(tallied, totals.is_tallied());
   const auto overflows
-    = more > 0 && *users >= keyed::reaction_count_row::listed_max;
+    = more > 0 && users >= keyed::reaction_count_row::listed_max;
   if (overflows && !totals.is_possible())
     return refuse(errc::too_large);
   TRY(number, take_reaction_number(state_, head_.index, x.channel));
@@ -211,8 +212,9 @@ result<void> reaction_rules::remove(const reaction& x) {
     return {};
   reaction_tally totals{state_, x.channel, x.seq};
   TRY(tallied, totals.is_tallied());
-  auto done = tallied ? totals.add(x.emoji, -1) : result<void>{};
-  return done ? count(x, -1) : done;
+  if (tallied)
+    TRY(totals.add(x.emoji, -1));
+  return count(x, -1);
 }
 
 result<void> reaction_rules::on(const command::reaction_drop& x) {
@@ -256,8 +258,8 @@ result<void> add_mentions(state& in, channel& of, message_seq seq,
 
 result<void> replace_mentions(state& in, channel& of, message_seq seq,
                               const command::append_message& x) {
-  auto done = drop_mentions(in.rows(), of.row.key, seq, seq);
-  return done ? add_mentions(in, of, seq, x) : done;
+  TRY(drop_mentions(in.rows(), of.row.key, seq, seq));
+  return add_mentions(in, of, seq, x);
 }
 
 // -- the end of messages ------------------------------------------------------

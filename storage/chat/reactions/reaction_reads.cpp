@@ -134,8 +134,8 @@ public:
                              auto add) {
     const auto numbers = reaction_state_of(state_, channel_);
     const auto found = state_.channels().find(channel_.type, channel_.id);
-    if (!numbers || !found)
-      return numbers ? found.error() : numbers.error();
+    TRY(numbers);
+    TRY(found);
     page.passed = page.latest = numbers->number;
     if (*found == nullptr || after == page.latest)
       return page;
@@ -150,8 +150,9 @@ public:
         page.passed = x.number - 1;
         break;
       }
-      const auto shown = readable.contains(x.seq);
-      TRY(add_if(shown, x, add));
+      TRY(shown, readable.contains(x.seq));
+      if (shown)
+        TRY(add(x));
     }
     return std::move(page);
   }
@@ -160,10 +161,9 @@ public:
   result<void> add_change(const keyed::reaction_feed_row& x) {
     if (is_poll(x))
       return add_found(page.polls, x.seq);
-    auto done = add_found(page.rows, x.seq, x.removed, x.uid);
-    if (!done || !x.uid.empty())
-      return done;
-    TRY(add_stored_totals(x.seq));
+    TRY(add_found(page.rows, x.seq, x.removed, x.uid));
+    if (x.uid.empty())
+      TRY(add_stored_totals(x.seq));
     return {};
   }
 
@@ -191,13 +191,6 @@ public:
   std::size_t counted_rows = 0;
 
 private:
-  static result<void> add_if(const result<bool>& shown,
-                             const keyed::reaction_feed_row& x, auto& add) {
-    if (!shown)
-      return shown.error();
-    return *shown ? add(x) : result<void>{};
-  }
-
   static bool is_poll(const keyed::reaction_feed_row& x) {
     return x.uid.empty() && !x.removed;
   }
@@ -205,17 +198,17 @@ private:
   template <class Row>
   result<void> add_found(std::vector<Row>& to, const auto&... key) {
     TRY(found, state_.rows().find<Row>(channel_, key...));
-    if (auto& row = found)
-      to.push_back(*std::move(row));
+    if (found)
+      to.push_back(*std::move(found));
     return {};
   }
 
   /// Returns false if the message is not tallied.
   result<bool> add_stored_totals(message_seq seq) {
     const reaction_tally tally{state_, channel_, seq};
-    auto tallied = tally.is_tallied();
-    if (!tallied || !*tallied)
-      return tallied;
+    TRY(tallied, tally.is_tallied());
+    if (!tallied)
+      return false;
     TRY(totals, tally.totals(reader_));
     page.totals.push_back(std::move(totals));
     return true;

@@ -36,7 +36,8 @@ result<void> reaction_tally::begin() {
   rows.drop<keyed::reaction_row>(channel_, seq_, true);
   for (const auto& x : all) {
     rows.drop<keyed::reaction_feed_row>(channel_, x.number);
-    TRY(x.removed ? result<void>{} : add(x.emoji, 1));
+    if (!x.removed)
+      TRY(add(x.emoji, 1));
   }
   return {};
 }
@@ -84,7 +85,8 @@ reaction_tally::totals(const std::string& reader) const {
                       count.value_or(keyed::reaction_count_row{}).users};
   for (auto& x : top)
     res.top.push_back({std::move(x.emoji), ~x.rank});
-  TRY(reader.empty() ? result<void>{} : mark_own(reader, res));
+  if (!reader.empty())
+    TRY(mark_own(reader, res));
   return res;
 }
 

@@ -8,10 +8,11 @@
 namespace jindou::storage {
 
 result<void> reminder_rules::on(const command::reminders_put& x) {
-  for (const auto& row : x.rows)
-    if (auto done = check(row, x.ignores_versions);
-        !done || res_.error != errc::none)
-      return done;
+  for (const auto& row : x.rows) {
+    TRY(check(row, x.ignores_versions));
+    if (res_.error != errc::none)
+      return {};
+  }
   for (const auto& row : x.rows)
     TRY(replace(row));
   mark_rules{state_, head_, res_}.trim_if_due();
@@ -20,10 +21,8 @@ result<void> reminder_rules::on(const command::reminders_put& x) {
 
 result<void> reminder_rules::check(const keyed::reminder_row& x,
                                    bool any_version) {
-  const auto why = keyed::check_limits(
-    keyed::description_of<keyed::reminder_row>, keyed::values_of(x));
-  if (why != errc::none)
-    return refuse(why);
+  REFUSE_IF(keyed::check_limits(keyed::description_of<keyed::reminder_row>,
+                                keyed::values_of(x)));
   TRY(old, state_.rows().find<keyed::reminder_row>(x.uid, x.channel));
   if (!any_version && x.version != (old ? old->version : 0))
     return refuse(errc::version_conflict);
@@ -36,9 +35,9 @@ result<void> reminder_rules::check_new(const keyed::reminder_row& x) {
   if (erased)
     return refuse(errc::not_allowed);
   std::size_t count = 0;
-  auto done = state_.rows().scan(rows_with<keyed::reminder_row>(x.uid),
-                                 [&](row_values&) { return ++count < most; });
-  return done && count == most ? refuse(errc::too_large) : done;
+  TRY(state_.rows().scan(rows_with<keyed::reminder_row>(x.uid),
+                         [&](row_values&) { return ++count < most; }));
+  return count == most ? refuse(errc::too_large) : result<void>{};
 }
 
 result<void> reminder_rules::replace(keyed::reminder_row x) {

@@ -82,8 +82,9 @@ result<void> report_rules::on(const command::report_put& x) {
   if (old && old->state == report_state::open)
     return {};
   TRY(keeps, old ? keeps_evidence(x) : result<bool>{false});
-  if (const auto admitted = charge(x); !admitted || !*admitted)
-    return admitted ? refuse(errc::too_large) : admitted.error();
+  TRY(admitted, charge(x));
+  if (!admitted)
+    return refuse(errc::too_large);
   if (old)
     unlist(*old);
   if (keeps)
@@ -107,9 +108,11 @@ result<void> report_rules::on(const command::report_file& x) {
   const auto is_open = old && old->state == report_state::open;
   if (is_open && !is_new)
     return {};
-  if (const auto admitted = charge(x.report); !admitted || !*admitted)
-    return admitted ? refuse(errc::too_large) : admitted.error();
-  TRY(is_new ? evidence.add(x) : result<void>{});
+  TRY(admitted, charge(x.report));
+  if (!admitted)
+    return refuse(errc::too_large);
+  if (is_new)
+    TRY(evidence.add(x));
   return is_open ? result<void>{} : open(x.report, old);
 }
 
@@ -140,9 +143,9 @@ result<void> report_rules::on(const command::report_erase& x) {
     rows.put(keyed::kept_subject_row{x.id, x.uid});
     return {};
   }
-  const auto erased = evidence.erase(x.uid);
-  res_.changed = erased && *erased ? 1 : 0;
-  return erased ? result<void>{} : erased.error();
+  TRY(erased, evidence.erase(x.uid));
+  res_.changed = erased ? 1 : 0;
+  return {};
 }
 
 /// It uses `time`, because `log_time` would stay on one day for long after a

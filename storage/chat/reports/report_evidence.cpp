@@ -55,7 +55,8 @@ result<std::uint64_t> stored_evidence::expire(std::uint64_t time) {
   const auto kept = std::ranges::find_if(all, [time](const auto& x) {
     return x.second + keyed::report_row::kept_ms_max > time;
   });
-  TRY(kept == all.end() ? erase_kept_subjects() : result<void>{});
+  if (kept == all.end())
+    TRY(erase_kept_subjects());
   for (auto x = all.begin(); x != kept; ++x)
     rows_.drop<report_copy_row>(id_, x->first);
   for (auto place = static_cast<unsigned>(report_place::name);

@@ -33,12 +33,10 @@ public:
   }
 
   result<message_scan_page> run() && {
-    auto first = db_.number("SELECT coalesce(min(pos), 1) FROM log");
-    auto last = last_log_position(db_);
-    if (!first || !last)
-      return first ? last.error() : first.error();
-    first_ = static_cast<position>(*first);
-    end_ = *last + 1;
+    TRY(first, db_.number("SELECT coalesce(min(pos), 1) FROM log"));
+    TRY(last, last_log_position(db_));
+    first_ = static_cast<position>(first);
+    end_ = last + 1;
     at_.below = std::min(at_.below, end_);
     if (wanted_.id != 0 && at_ == message_scan_cursor{})
       TRY(try_time_of_id());
@@ -169,8 +167,8 @@ private:
                   id_generator::milliseconds_of(wanted_.id))));
     // The rows after `middle` come first, because they are more likely.
     const auto before = middle - std::min(middle, id_distance_max);
-    auto done = find_id_in(middle, middle + id_distance_max);
-    return done ? find_id_in(before, middle) : done;
+    TRY(find_id_in(middle, middle + id_distance_max));
+    return find_id_in(before, middle);
   }
 
   result<void> find_id_in(position first, position end) {

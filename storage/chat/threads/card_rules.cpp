@@ -74,8 +74,8 @@ result<maybe_card> earlier_card(state& in, const channel& of, message_seq seq,
   for (const auto& x : digests->buttons) {
     TRY(row, in.rows().find<first_press_row>(of.row.key, seq, std::string{},
                                              x.choice));
-    if (const auto& first = row)
-      res.note_valid(x.choice, first->press);
+    if (row)
+      res.note_valid(x.choice, row->press);
   }
   return maybe_card{std::move(res)};
 }
@@ -102,8 +102,8 @@ result<std::vector<card_clue>> find_clues(keyed_tables& rows,
   std::vector<card_clue> res;
   for (const auto clue : all) {
     TRY(row, rows.find<card_clue_row>(card.channel, card.seq, clue));
-    if (const auto& x = row)
-      res.push_back({clue, x->offer, x->text});
+    if (row)
+      res.push_back({clue, row->offer, row->text});
   }
   return res;
 }
@@ -157,8 +157,8 @@ result<press_judgement> judge_press(state& in, channel& of,
 /// Stores `x`, unless its user has pressed that button after `ended_to`.
 result<void> note_first_press(keyed_tables& rows, const first_press_row& x,
                               message_seq ended_to) {
-  TRY(found, rows.find<first_press_row>(x.channel, x.seq, x.uid, x.choice));
-  if (const auto& earlier = found; !earlier || earlier->press <= ended_to)
+  TRY(earlier, rows.find<first_press_row>(x.channel, x.seq, x.uid, x.choice));
+  if (!earlier || earlier->press <= ended_to)
     rows.put(x);
   return {};
 }
@@ -275,16 +275,15 @@ result<void> edit_card(state& in, channel& of, const message_version& edit,
   const auto seq = edit.seq;
   const auto now = digests_at_level(in, x);
   const auto last = of.head.last_seq;
-  auto before = stored_card(in, of, seq);
-  if (before && !*before) {
+  TRY(before, stored_card(in, of, seq));
+  if (!before) {
     if (!now)
       return {};
     TRY(rec, current_record(in, of, seq));
-    before = earlier_card(in, of, seq, rec.value_or(byte_vector{}), last);
+    TRY(earlier, earlier_card(in, of, seq, rec.value_or(byte_vector{}), last));
+    before = std::move(earlier);
   }
-  if (!before)
-    return before.error();
-  auto old = before->value_or(card_state{.judged_after = last});
+  auto old = before.value_or(card_state{.judged_after = last});
   TRY(terms, load_terms(in, of, seq, old));
   TRY(keep_clues(in.rows(), {of.row.key, seq}, old));
   auto card = old;
@@ -305,12 +304,11 @@ result<void> add_press(state& in, channel& of, const command::append_message& x,
   if (!judges_presses(in))
     return add_press_of_level_7(in, of, x, parent);
   const auto seq = of.head.last_seq;
-  auto found = stored_card(in, of, x.reply.parent_seq);
-  if (found && !*found)
-    found = earlier_card(in, of, x.reply.parent_seq, parent, seq - 1);
-  if (!found)
-    return found.error();
-  auto& card = *found;
+  TRY(card, stored_card(in, of, x.reply.parent_seq));
+  if (!card) {
+    TRY(earlier, earlier_card(in, of, x.reply.parent_seq, parent, seq - 1));
+    card = std::move(earlier);
+  }
   if (!card)
     return {};
   if ((x.details.flags & command::detail_flags::history_since_join) != 0)

@@ -36,20 +36,18 @@ result<card_terms_row> load_terms(state& in, channel& of, message_seq seq,
     return res;
   TRY(stored, in.rows().find<card_terms_row>(of.row.key, seq));
   if (stored)
-    return result<card_terms_row>{*std::move(stored)};
-  const auto rec = current_record(in, of, seq);
-  const auto revision = in.rows().find<revision_row>(of.row.chan_no, seq);
-  if (!rec || !revision)
-    return rec ? revision.error() : rec.error();
-  const auto& bytes = *rec;
+    return *std::move(stored);
+  TRY(bytes, current_record(in, of, seq));
+  TRY(revision, in.rows().find<revision_row>(of.row.chan_no, seq));
   const auto message = bytes ? intact_message(*bytes) : std::nullopt;
   if (const auto now
       = message ? digests_at_level(in, *message) : std::nullopt) {
     card.payload = now->payload;
     res.pressers = encode_pressers(message->payload);
   }
-  if (const auto& x = *revision)
-    store_edit_of_card(in, of, {seq, x->version, x->updated}, card);
+  if (revision)
+    store_edit_of_card(in, of, {seq, revision->version, revision->updated},
+                       card);
   res.ended_version = card.version;
   in.rows().put(res);
   return res;

@@ -83,8 +83,9 @@ result<void> add_stale_quotes(state& in, const stale_quotes_row& x,
 result<void> quote_rules::on(const command::quote_put& x) {
   if (x.parent_seq >= x.seq)
     return refuse(errc::invalid_argument);
-  if (const auto has = has_message(state_, x.channel, x.seq); !has || !*has)
-    return has ? result<void>{} : has.error();
+  TRY(has, has_message(state_, x.channel, x.seq));
+  if (!has)
+    return {};
   TRY(has_parent, has_message(state_, x.channel, x.parent_seq));
   state_.rows().put(quote_row{x.channel, x.parent_seq, x.seq, x.parent_id});
   if (!has_parent)
@@ -105,12 +106,15 @@ result<void> quote_rules::on(const command::quote_drop& x) {
 
 result<void> quote_rules::drop_noted(channel& of, const quote_row& row,
                                      const command::quote_drop& x) {
-  if (const auto left = has_left(state_, of, x.parent_seq); !left || !*left)
-    return left ? result<void>{} : left.error();
+  TRY(left, has_left(state_, of, x.parent_seq));
+  if (!left)
+    return {};
   TRY(gone, is_gone_parent(state_, of, {x.parent_seq, row.parent_id}));
-  if (gone && !x.message.empty())
-    if (auto done = replace(of, x); !done || res_.error != errc::none)
-      return done;
+  if (gone && !x.message.empty()) {
+    TRY(replace(of, x));
+    if (res_.error != errc::none)
+      return {};
+  }
   return forget(of, row);
 }
 
@@ -120,8 +124,9 @@ result<void> quote_rules::replace(channel& of, const command::quote_drop& x) {
   if (!body || x.message[0] != std::byte{record::format}
       || x.entry >= head_.index)
     return refuse(errc::invalid_argument);
-  if (const auto left = has_left(state_, of, x.seq); !left || *left)
-    return left ? result<void>{} : left.error();
+  TRY(left, has_left(state_, of, x.seq));
+  if (left)
+    return {};
   TRY(old, state_.rows().find<revision_row>(of.row.chan_no, x.seq));
   auto next = std::move(old).value_or(revision_row{
     .seq = x.seq, .entry = x.entry, .id = body->message_id, .record = {}});
@@ -165,9 +170,9 @@ result<void> quote_rules::on_stored(const command::append_message& x) {
   if (!removes_quotes(state_) || !may_reply(x.payload))
     return {};
   TRY(found, state_.channels().find(res_.chan_no));
-  if (auto done = note_quotes(*found, res_.seq, x);
-      !done || res_.removed_quotes == 0)
-    return done;
+  TRY(note_quotes(*found, res_.seq, x));
+  if (res_.removed_quotes == 0)
+    return {};
   return store(
     *found,
     {.seq = res_.seq, .entry = head_.index, .id = x.message_id, .record = {}},
@@ -224,8 +229,9 @@ result<void> note_stale_quotes(const leaving_messages& x) {
   if (x.stage != message_stage::purge)
     return note_first_stale(x.in, channel, {x.first, x.last});
   auto& rows = x.in.rows();
-  if (const auto any = rows.has<quote_row>(channel); !any || !*any)
-    return any ? result<void>{} : any.error();
+  TRY(any, rows.has<quote_row>(channel));
+  if (!any)
+    return {};
   rows.drop<quote_row>(channel);
   rows.drop<stale_quotes_row>(channel);
   return {};

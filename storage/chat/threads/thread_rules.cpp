@@ -37,8 +37,8 @@ result<void> leave_thread(keyed_tables& rows, const keyed::reply_root_row& x) {
   if (!listed)
     return {};
   rows.drop<keyed::thread_reply_row>(x.channel, x.root, x.seq);
-  TRY(found, rows.find<keyed::thread_row>(x.channel, x.root));
-  if (auto& thread = found; thread && thread->replies > 1) {
+  TRY(thread, rows.find<keyed::thread_row>(x.channel, x.root));
+  if (thread && thread->replies > 1) {
     --thread->replies;
     rows.put(*thread);
   } else {
@@ -61,16 +61,17 @@ result<void> add_to_thread(state& in, channel& of,
   if (x.reply.choice != 0)
     TRY(add_press(in, of, x, *parent));
   TRY(root, thread_root_of(in, key, x.reply.parent_seq));
-  auto done = join_thread(in.rows(), {key, seq, root}, x.expire != 0);
-  return done ? add_feature_mark(in, key) : done;
+  TRY(join_thread(in.rows(), {key, seq, root}, x.expire != 0));
+  return add_feature_mark(in, key);
 }
 
 result<void> drop_message_rows(table_tag<keyed::thread_reply_row>,
                                const leaving_messages& x) {
   auto& rows = x.in.rows();
   const auto& channel = x.of.row.key;
-  if (const auto any = has_replies(x.in, channel); !any || !*any)
-    return any ? result<void>{} : any.error();
+  TRY(any, has_replies(x.in, channel));
+  if (!any)
+    return {};
   if (x.stage == message_stage::purge) {
     rows.drop<keyed::thread_reply_row>(channel);
     rows.drop<keyed::thread_row>(channel);

@@ -48,10 +48,10 @@ result<void> social_rules::on(const command::labels_put& x) {
     return refuse(errc::unsupported);
   if (x.labels == old)
     return {};
-  if (auto done = table_rules{state_, head_, res_}.on(
-        keyed::put_row(group_labels_row{x.channel, x.labels}));
-      !done || res_.error != errc::none)
-    return done;
+  TRY((table_rules{state_, head_, res_}.on(
+    keyed::put_row(group_labels_row{x.channel, x.labels}))));
+  if (res_.error != errc::none)
+    return {};
   TRY(found, state_.channels().find(x.channel.type, x.channel.id));
   auto& flags = found->row.flags;
   flags |= command::channel_flags::labelled;
@@ -132,14 +132,15 @@ result<void> social_rules::on(const command::draft_put& change) {
   if (row == none && found && !found->draft.empty())
     mark_deletion(state_, head_.index);
   table_rules tables{state_, head_, res_};
-  auto done = row == none
-                ? tables.on(keyed::drop_rows<settings_row>(x.uid, x.channel))
-                : tables.on(keyed::put_row(row));
+  const auto done
+    = row == none ? tables.on(keyed::drop_rows<settings_row>(x.uid, x.channel))
+                  : tables.on(keyed::put_row(row));
   if (res_.changed != 0 && row.mute != found.value_or(none).mute)
     pending_changes{state_, head_}.muted(x.channel, x.uid);
-  if (done && res_.error == errc::none)
-    done = store_draft_reply(change);
-  return done && res_.changed != 0 ? marks_.settings(x.uid, x.channel) : done;
+  TRY(done);
+  if (res_.error == errc::none)
+    TRY(store_draft_reply(change));
+  return res_.changed != 0 ? marks_.settings(x.uid, x.channel) : result<void>{};
 }
 
 } // namespace jindou::storage

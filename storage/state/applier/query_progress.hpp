@@ -2,6 +2,7 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/result.hpp"
+#include "messages/basics/try.hpp"
 
 #include <any>
 #include <cstddef>
@@ -137,8 +138,7 @@ jindou::result<std::vector<T>> values_of(std::vector<jindou::result<T>> all) {
   std::vector<T> res;
   res.reserve(all.size());
   for (auto& x : all) {
-    if (!x)
-      return x.error();
+    TRY(x);
     res.push_back(*std::move(x));
   }
   return res;

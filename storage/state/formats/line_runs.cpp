@@ -20,15 +20,14 @@ template <class Run>
 result<message_seq> count_in_runs(const result<std::vector<Run>>& runs,
                                   expired_seqs& expired, message_seq after,
                                   message_seq last) {
-  if (!runs)
-    return runs.error();
+  TRY(runs);
   message_seq res = 0;
   for (const auto& x : *runs) {
     if (x.first > last)
       break;
-    const auto to = expired.kept_to(std::min(x.last, last));
-    TRY(from, to ? expired.kept_to(std::max(x.first - 1, after)) : to);
-    res += *to - std::min(from, *to);
+    TRY(to, expired.kept_to(std::min(x.last, last)));
+    TRY(from, expired.kept_to(std::max(x.first - 1, after)));
+    res += to - std::min(from, to);
   }
   return res;
 }
@@ -67,8 +66,8 @@ result<void> line_runs::add(message_seq seq, const command::append_message& x) {
 result<void> line_runs::add_press(message_seq seq, std::uint64_t card_sender) {
   TRY(before, in_.rows().find<press_run_row>(of_.key, seq - 1));
   press_run_row run{of_.key, seq, seq, card_sender};
-  if (const auto& x = before; x && x->card_sender == card_sender) {
-    run.first = x->first;
+  if (before && before->card_sender == card_sender) {
+    run.first = before->first;
     in_.rows().drop<press_run_row>(of_.key, seq - 1);
   }
   in_.rows().put(run);
@@ -105,23 +104,24 @@ result<void> line_runs::extend(message_seq seq) {
 result<message_seq> line_runs::count(message_seq after, message_seq last) {
   if (after >= last)
     return message_seq{0};
-  if (const auto any = can_exist(); !any || !*any)
-    return any ? result<message_seq>{message_seq{0}} : any.error();
+  TRY(any, can_exist());
+  if (!any)
+    return message_seq{0};
   expired_seqs expired{in_.rows(), of_};
-  auto all = count_in_runs(
-    in_.rows().list(rows_with<line_run_row>(of_.key).after(after),
-                    counted_runs_max),
-    expired, after, last);
-  if (!all || *all == 0)
+  TRY(all, count_in_runs(
+             in_.rows().list(rows_with<line_run_row>(of_.key).after(after),
+                             counted_runs_max),
+             expired, after, last));
+  if (all == 0)
     return all;
-  const auto unread
-    = count_in_runs(presses_for_reader(after), expired, after, last);
-  return unread ? *all - std::min(*all, *unread) : unread;
+  TRY(unread, count_in_runs(presses_for_reader(after), expired, after, last));
+  return all - std::min(all, unread);
 }
 
 result<message_seq> line_runs::skip_back(message_seq seq) {
-  if (const auto any = can_exist(); !any || !*any)
-    return any ? result<message_seq>{seq} : any.error();
+  TRY(any, can_exist());
+  if (!any)
+    return seq;
   TRY(next, in_.rows().list(rows_with<line_run_row>(of_.key).from(seq), 1));
   if (next.empty() || next.front().first > seq)
     return seq;

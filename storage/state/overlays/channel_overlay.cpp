@@ -64,8 +64,7 @@ result<channel*> channel_overlay::find(chan_t chan_no) {
 /// Adds the channel in `row` to the cache, after reading its head (its last
 /// sequence number and newest index block). Returns null if there is no row.
 result<channel*> channel_overlay::take(result<std::optional<channel_row>> row) {
-  if (!row)
-    return row.error();
+  TRY(row);
   if (!*row)
     return nullptr;
   // The cache has this channel number under another key, so a row is corrupt.

@@ -39,8 +39,7 @@ channel_overlay::stored_sender(chan_t chan_no, std::string_view uid) {
   if (found == row_cache::outcome::visited)
     return known;
   auto res = shared_.tables->last_of(mark_.rep, chan_no, uid);
-  if (!res)
-    return res;
+  TRY(res);
   std::vector<row_values> rows;
   if (const auto& x = *res)
     rows.push_back({key[0], key[1], number(x->seq), number(x->exact ? 1 : 0)});

@@ -291,8 +291,7 @@ keyed_overlay::read_revisions(const revision_range& x) {
   auto wider = x;
   wider.limit += static_cast<std::uint64_t>(std::distance(first, last));
   auto res = stored_->revisions(mark_.rep, wider);
-  if (!res)
-    return res;
+  TRY(res);
   std::erase_if(*res, [&](const revision_key& key) {
     return changes.contains(row_values{number(key.chan_no), number(key.seq)});
   });

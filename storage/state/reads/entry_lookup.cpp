@@ -57,8 +57,7 @@ result<entry_places> locate_entries(replica_store& of, raft::log_index first,
       // Return the entries found so far. The caller gets the error when it asks
       // for the remaining entries.
       break;
-    if (!block)
-      return block.error();
+    TRY(block);
     for (auto i = place_in_block(index); i < block->size() && index <= last;
          ++i, ++index)
       res.positions.push_back(block->at(i));

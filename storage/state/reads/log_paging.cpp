@@ -196,8 +196,8 @@ result<void> name_group(state& of, log_page_request& x, std::size_t& next) {
     if (key != revised.end() && key->entry == row.index) {
       TRY(size, name_revised(of, *key, group, x));
       bytes += size;
-    } else if (auto done = name_row(of, row, x); !done) {
-      return done;
+    } else {
+      TRY(name_row(of, row, x));
     }
     at.had_messages = true;
   }

@@ -1,5 +1,6 @@
 #include "storage/state/reads/name_sources.hpp"
 
+#include "messages/basics/try.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/chat/presence/last_seen_row.hpp"
 #include "messages/chat/users/profile_row.hpp"
@@ -20,9 +21,9 @@ result<void> add_uids_of(keyed_tables& in, first_names& to) {
 } // namespace
 
 result<void> add_uids(state& in, first_names& to) {
-  auto done = add_uids_of<user_row>(in.rows(), to);
-  if (!done || in.mark().feature_level < third_feature_level)
-    return done;
+  TRY(add_uids_of<user_row>(in.rows(), to));
+  if (in.mark().feature_level < third_feature_level)
+    return {};
   return add_uids_of<keyed::last_seen_row>(in.rows(), to);
 }
 

@@ -37,8 +37,7 @@ result<change_list> next_pending(const fetch_repairs& what, state& in,
   auto res = in.rows().list(
     rows_with<pending_change_row>().after(what.after.number, what.after.uid),
     fetch_repairs::rows_max);
-  if (!res)
-    return res;
+  TRY(res);
   std::erase_if(*res, [&](const auto& x) { return x.position > what.up_to; });
   to.more = res->size() == fetch_repairs::rows_max;
   if (!res->empty())
@@ -115,8 +114,7 @@ result<change_list> next_channels(state& in, repair_page& to) {
 template <class Row>
 result<change_list> mute_checks_of(const result<std::vector<Row>>& rows,
                                    repair_cursor& at) {
-  if (!rows)
-    return rows.error();
+  TRY(rows);
   change_list res;
   for (const auto& x : *rows)
     res.push_back({pending_change_row::sweep_position, x.uid, x.channel,
@@ -183,11 +181,11 @@ public:
     // A later call can have created the conversation on purpose.
     if (!old || old->created >= x_.time)
       return {};
-    const auto stays = should_list();
-    if (stays && !*stays)
+    TRY(stays, should_list());
+    if (!stays)
       to.push_back(
         {user_, {command::conversations_drop{x_.channel, {x_.uid}}}});
-    return stays ? result<void>{} : stays.error();
+    return {};
   }
 
 private:
@@ -222,13 +220,13 @@ private:
   result<bool> was_never_removed(bool has_join_row) const {
     TRY(removal, oldest_cursor_of(*find_(user_), x_.uid));
     if (removal != 0 || has_join_row)
-      return result<bool>{removal == 0};
+      return removal == 0;
     // The first members of a channel have no such row at any level.
     auto& rows = find_(channel_)->rows();
     const auto imported = rows.has<moved_row>(chan_no_);
     const auto changes = rows.find<keyed::channel_change_row>(x_.channel);
-    if (!imported || !changes)
-      return imported ? changes.error() : imported.error();
+    TRY(imported);
+    TRY(changes);
     return !*imported
            && changes->value_or(keyed::channel_change_row{}).members != 0;
   }
@@ -238,8 +236,7 @@ private:
     TRY(observer,
         find_(channel_)->rows().find<keyed::observer_row>(x_.channel, x_.uid));
     TRY(gained, start_in_notes(*find_(channel_), x_.channel, x_.uid));
-    const auto& row = observer;
-    return std::max(row ? row->after_seq : join.after_seq, gained);
+    return std::max(observer ? observer->after_seq : join.after_seq, gained);
   }
 
   result<void> open_conversation(std::vector<repair>& to) {
@@ -253,10 +250,11 @@ private:
     }
     TRY(join,
         find_(channel_)->rows().find<keyed::join_row>(x_.channel, x_.uid));
-    if (x_.position == pending_change_row::sweep_position)
-      if (const auto lost = was_never_removed(join.has_value());
-          !lost || !*lost)
-        return lost ? result<void>{} : lost.error();
+    if (x_.position == pending_change_row::sweep_position) {
+      TRY(lost, was_never_removed(join.has_value()));
+      if (!lost)
+        return {};
+    }
     TRY(start, first_position(join.value_or(keyed::join_row{})));
     put.read_to = start;
     const command::pending_put again{x_.channel, x_.uid,
@@ -318,8 +316,8 @@ result<void> add_due_alert(const pending_change_row& x,
   if (x.channel.type != channel_type::group
       || in.mark().feature_level < ninth_feature_level)
     return {};
-  TRY(found, in.rows().find<keyed::due_alert_row>(x.channel, x.uid));
-  if (auto& row = found; row && row->position == x.position) {
+  TRY(row, in.rows().find<keyed::due_alert_row>(x.channel, x.uid));
+  if (row && row->position == x.position) {
     to.due_alerts.push_back(*std::move(row));
     const command::pending_put again{x.channel, x.uid, pending_check::unlisted};
     to.repairs.push_back({data_owner::user(x.uid), {again}});
@@ -340,11 +338,9 @@ result<repair_page> find_repairs(const fetch_repairs& what, state& own,
       res.skipped = true;
       continue;
     }
-    auto done = check.add_repair(res.repairs);
-    done = done ? add_repair_of_notes(x, find, res.repairs) : done;
-    done = done ? add_due_alert(x, find, res) : done;
-    if (!done)
-      return done.error();
+    TRY(check.add_repair(res.repairs));
+    TRY(add_repair_of_notes(x, find, res.repairs));
+    TRY(add_due_alert(x, find, res));
   }
   return res;
 }

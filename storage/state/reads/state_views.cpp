@@ -115,8 +115,9 @@ result<void> add_places(state& of, channel& in, read_rows& to) {
 /// Returns the time of the latest revocation that applies to the user, or 0.
 result<std::int64_t> revocation_time(keyed_tables& in, std::string_view uid) {
   std::int64_t res = 0;
-  if (const auto any = in.may_have_controls(revocation_prefix); !any || !*any)
-    return any ? result<std::int64_t>{res} : any.error();
+  TRY(any, in.may_have_controls(revocation_prefix));
+  if (!any)
+    return res;
   for (const auto& prefix :
        {revocations_of(uid), std::string{revocations_of_all}}) {
     TRY(first, in.list(rows_with<control_row>().from(prefix), 1));
@@ -160,8 +161,9 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
   if (what.device_flag >= 0 && what.device_flag <= 255) {
     auto flag = static_cast<std::uint8_t>(what.device_flag);
     TRY(device, mine.rows().find<device_row>(what.uid, flag));
-    if (auto& x = device)
-      res.asked_device = user_view::device{x->level, std::move(x->token)};
+    if (device)
+      res.asked_device
+        = user_view::device{device->level, std::move(device->token)};
   }
   TRY(add_jwt_facts(what, mine, res));
   if (!what.with_tokens || !res.exists)

@@ -78,9 +78,9 @@ result<void> table_rules::on(const command::table_put& x) {
   if (!row || row->size() != in->column_count)
     return refuse(errc::invalid_argument);
   REFUSE_IF(keyed::check_limits(*in, *row));
-  if (const auto fits = can_be_dropped_later(state_, *in, *row);
-      !fits || !*fits)
-    return fits ? refuse(errc::not_found) : fits.error();
+  TRY(fits, can_be_dropped_later(state_, *in, *row));
+  if (!fits)
+    return refuse(errc::not_found);
   TRY(old, state_.rows().values(rows_like(*in, *row, in->key_columns), 1));
   if (old.empty())
     return add(*in, *std::move(row));

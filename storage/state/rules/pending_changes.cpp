@@ -184,11 +184,9 @@ void pending_changes::muted(const channel_key& channel,
 /// A new group has nothing to check.
 result<void> pending_changes::request_sweep() {
   auto& rows = state_.rows();
-  const auto settings = rows.has<keyed::settings_row>();
-  const auto copies = rows.has<keyed::muted_row>();
-  if (!settings || !copies)
-    return settings ? copies.error() : settings.error();
-  if (*settings || *copies || state_.mark().next_chan > 1)
+  TRY(settings, rows.has<keyed::settings_row>());
+  TRY(copies, rows.has<keyed::muted_row>());
+  if (settings || copies || state_.mark().next_chan > 1)
     rows.put(pending_change_row{pending_change_row::sweep_position});
   return {};
 }
@@ -198,11 +196,9 @@ result<void> pending_changes::request_sweep() {
 result<void> pending_changes::request_sweep_of_notes() {
   constexpr auto position = pending_change_row::sweep_position;
   auto& rows = state_.rows();
-  const auto has_staff = rows.has<keyed::staff_row>();
-  const auto is_due = rows.has<pending_change_row>(position);
-  if (!has_staff || !is_due)
-    return has_staff ? is_due.error() : has_staff.error();
-  if (*has_staff && !*is_due)
+  TRY(has_staff, rows.has<keyed::staff_row>());
+  TRY(is_due, rows.has<pending_change_row>(position));
+  if (has_staff && !is_due)
     rows.put(pending_change_row{.position = position,
                                 .check = pending_check::unlisted});
   return {};

@@ -105,14 +105,14 @@ private:
         res = visit(f, {held->key, &*held});
       return res;
     };
-    const auto done = each_stored_key(
+    TRY(each_stored_key(
       plan_.from,
       [&](const std::string& key) {
         const auto res = visit_held_up_to(&key);
         return !res || visited_ == key ? res : visit(f, {key});
       },
-      [this](const error& x) { note_lack(x); });
-    return done ? visit_held_up_to(nullptr) : done;
+      [this](const error& x) { note_lack(x); }));
+    return visit_held_up_to(nullptr);
   }
 
   /// Without the holds, the backup is partial. So the earlier one stays.
@@ -230,11 +230,12 @@ private:
       return true;
     TRY(target, make_target(key));
     TRY(copied,
-        copy_summed(source, target, [this](byte_span some, std::uint64_t) {
-          copied_bytes_ += in_whole_blocks(some.size());
-          auto done = report();
-          return done ? pace(some.size()) : done;
-        }));
+        copy_summed(source, target,
+                    [this](byte_span some, std::uint64_t) -> result<void> {
+                      copied_bytes_ += in_whole_blocks(some.size());
+                      TRY(report());
+                      return pace(some.size());
+                    }));
     if (const auto& why = copied.unreadable)
       note_unreadable(*why);
     else if (!known || copied.sum == *known)

@@ -77,21 +77,18 @@ result<std::uint64_t> size_of_file(const std::string& path) {
 result<file_sum> read_summed(const std::string& path, const chunk_fun& each) {
   // Opening a named pipe would block.
   TRY(size_of_file(path));
-  auto file = plain_file::open(path, plain_file::mode::read);
-  if (!file)
-    return file.error();
+  TRY(file, plain_file::open(path, plain_file::mode::read));
   file_sum res;
   // NOLINTNEXTLINE(*-member-init): clearing it costs more than a small file
   std::array<std::byte, 65'536> chunk;
   for (;;) {
-    auto n = file->read(chunk);
-    if (!n)
-      return n.error();
-    if (*n == 0)
+    TRY(n, file.read(chunk));
+    if (n == 0)
       return res;
-    const auto some = byte_span{chunk}.first(*n);
-    res = {res.bytes + *n, record::crc32c(some, res.crc)};
-    TRY(each ? each(some, res.bytes) : result<void>{});
+    const auto some = byte_span{chunk}.first(n);
+    res = {res.bytes + n, record::crc32c(some, res.crc)};
+    if (each)
+      TRY(each(some, res.bytes));
   }
 }
 
@@ -108,8 +105,7 @@ result<copied_file> copy_summed(const std::string& from, const std::string& to,
   if (sum)
     return copied_file{*sum};
   ::unlink(to.c_str());
-  if (!written)
-    return written.error();
+  TRY(written);
   return copied_file{{}, sum.error()};
 }
 

@@ -54,7 +54,8 @@ result<void> file_list_writer::add(const listed_file& x) {
 }
 
 result<listed_files> file_list_writer::finish() {
-  TRY(unwritten_.empty() ? result<void>{} : flush());
+  if (!unwritten_.empty())
+    TRY(flush());
   return totals_;
 }
 
@@ -74,8 +75,7 @@ result<void> verify_file_list(const std::string& backup_dir,
   const auto sum = read_summed(copy_file_list_path(backup_dir), {});
   if (!sum && sum.error().what == fault::not_found)
     return corrupt_file_list(backup_dir, " is missing");
-  if (!sum)
-    return sum.error();
+  TRY(sum);
   if (sum->crc != wanted.list_crc)
     return corrupt_file_list(backup_dir, " differs from what backup.txt says");
   return {};

@@ -26,8 +26,9 @@ result<std::string> text_of_note(const history_note& x) {
   auto file = plain_file::open(path_of_note(x), plain_file::mode::read);
   if (!file && file.error().what == fault::not_found)
     return std::string{};
+  TRY(file);
   std::array<std::byte, 64> bytes{};
-  TRY(size, file ? file->read(bytes) : file.error());
+  TRY(size, file->read(bytes));
   return std::string{as_text(std::span{bytes}.first(size))};
 }
 

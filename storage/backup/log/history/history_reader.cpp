@@ -33,8 +33,7 @@ result<std::optional<batch>> history_reader::next() {
         break;
     }
     auto res = open_->next();
-    if (!res)
-      return res;
+    TRY(res);
     if (*res) {
       complete_ms_ = std::max(complete_ms_, (*res)->time_ms);
       ends_at_gap_ = (*res)->end == batch_end::gap;

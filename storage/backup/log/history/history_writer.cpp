@@ -62,8 +62,7 @@ result<void> history_writer::read_last_segment() {
   if (!reader && reader.error().what == fault::not_found
       && ::unlink(folder_.segment_path(all.back()).c_str()) == 0)
     return read_last_segment(); // A crash has interrupted its creation.
-  if (!reader)
-    return reader.error();
+  TRY(reader);
   header_ = reader->header();
   if (header_.number != all.back() || header_.history != folder_.id())
     return error{fault::corrupt, 0, 0, "its last segment has a wrong name"};

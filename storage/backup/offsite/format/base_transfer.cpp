@@ -88,10 +88,11 @@ result<copy_manifest> base_download::run(archive& from, const stored_base& base,
     previous_ = content_hash(content);
     sums_.add(file, content);
     ++pieces_;
-    TRY(step ? step() : result<void>{});
+    if (step)
+      TRY(step());
   }
-  const auto text = from.get_after(base.object->name, previous_);
-  auto res = text ? parse_manifest(*text) : text.error();
+  TRY(text, from.get_after(base.object->name, previous_));
+  auto res = parse_manifest(text);
   if (res && !sums_.matches(*res))
     return failure(fault::corrupt,
                    "the base " + base.object->name + " has a wrong checksum");

@@ -67,11 +67,9 @@ result<restorable_span> facts_reader::read(archive& from,
   if (const auto i = known_.find(last.name); i != known_.end())
     return i->second;
   restorable_span res;
-  auto done = read_part_facts(from, first, res);
-  if (done && &first != &last)
-    done = read_part_facts(from, last, res);
-  if (!done)
-    return done.error();
+  TRY(read_part_facts(from, first, res));
+  if (&first != &last)
+    TRY(read_part_facts(from, last, res));
   return known_[last.name] = std::move(res);
 }
 

@@ -128,15 +128,15 @@ result<void> user_files::remove(const file_ids& these) const {
   if (these.empty())
     return {};
   std::vector<std::string> names;
-  auto done = each_piece([&](const piece& x) {
+  TRY(each_piece([&](const piece& x) {
     if (these.contains(x.id))
       names.emplace_back(x.name);
-  });
+  }));
   // A file stops being complete before it loses its other pieces.
   std::ranges::sort(names);
-  for (auto i = names.begin(); done && i != names.end(); ++i)
-    done = archive_.remove(*i);
-  return done;
+  for (const auto& name : names)
+    TRY(archive_.remove(name));
+  return {};
 }
 
 void report_missing_files(std::size_t count) {

@@ -1,5 +1,6 @@
 #include "storage/backup/offsite/stores/folder_mount.hpp"
 
+#include "messages/basics/try.hpp"
 #include "storage/backup/offsite/format/object_names.hpp"
 #include "storage/backup/offsite/stores/local_files.hpp"
 
@@ -50,8 +51,7 @@ bool is_mount_missing(const folder_place& before, const folder_place& now) {
 result<folder_place> check_mount(const std::string& folder,
                                  const std::string& data_dir) {
   auto res = place_of_folder(folder, data_dir);
-  if (!res)
-    return res;
+  TRY(res);
   static std::mutex note_mutex;
   const std::lock_guard lock{note_mutex};
   const auto path = data_dir + "/offsite-folder";

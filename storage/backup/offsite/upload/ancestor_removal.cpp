@@ -9,8 +9,8 @@ namespace jindou::storage::offsite {
 namespace {
 
 result<bool> has_all_files(archive& in, const stored_base& base) {
-  const auto text = in.get(base.object->name);
-  TRY(manifest, text ? parse_manifest(text->content) : text.error());
+  TRY(text, in.get(base.object->name));
+  TRY(manifest, parse_manifest(text.content));
   if (manifest.files.missing.lost != 0)
     return false;
   const user_files files{in, base.object->run.data_uuid};

@@ -200,17 +200,16 @@ result<void> chain_keeper::upload_files_of(const stored_base& base,
   for (const auto& key : x.files_waiting)
     known.insert(files.id_of(key));
   std::size_t missing = 0;
-  auto done = each_file_of_base(
+  TRY(each_file_of_base(
     archive_, base.pieces, [&](const listed_file& y) -> result<void> {
       if (known.contains(files.id_of(y.key)))
         return {};
       TRY(found, files.upload(y.key, &y.sum, x.file_folders));
       missing += found ? 0 : 1;
       return found ? step() : result<void>{};
-    });
-  if (done)
-    report_missing_files(missing);
-  return done;
+    }));
+  report_missing_files(missing);
+  return {};
 }
 
 bool chain_keeper::may_delete(const maintenance_facts& x) const {
@@ -266,26 +265,24 @@ result<void> chain_keeper::join_parts(const maintenance_facts& x) {
 result<void> chain_keeper::join(const object_refs& parts) {
   const auto whole = joined_part(parts);
   opened_object sum;
-  auto done = each_piece_of_log(archive_, parts, whole.to,
-                                [&sum](const opened_object& x) {
-                                  if (sum.content.empty())
-                                    sum.previous = x.previous;
-                                  sum.content += x.content;
-                                  return result<void>{};
-                                });
+  const auto done = each_piece_of_log(archive_, parts, whole.to,
+                                      [&sum](const opened_object& x) {
+                                        if (sum.content.empty())
+                                          sum.previous = x.previous;
+                                        sum.content += x.content;
+                                        return result<void>{};
+                                      });
   if (!done && done.error().what == fault::corrupt)
     state_.loss = text_of(done.error());
   const auto name = archive_.new_name(own_.run, whole);
-  if (done)
-    done = archive_.put(name, sum.previous, sum.content);
-  if (!done)
-    return done;
+  TRY(done);
+  TRY(archive_.put(name, sum.previous, sum.content));
   // No later round may take an unproved object for the parts.
   const auto read = archive_.get(name);
   if (read)
     return {};
-  done = archive_.remove(name);
-  return done ? read.error() : done;
+  TRY(archive_.remove(name));
+  return read.error();
 }
 
 } // namespace jindou::storage::offsite

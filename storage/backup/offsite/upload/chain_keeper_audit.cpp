@@ -91,8 +91,9 @@ result<void> chain_keeper::read_back(const maintenance_facts& x) {
     storage::log().info(
       "[offsite-verified] the node has read the whole off-site copy "
       "back");
-  if (!damaged || damaged->empty())
-    return damaged ? result<void>{} : damaged.error();
+  TRY(damaged);
+  if (damaged->empty())
+    return {};
   has_changed_ = true;
   if (damaged->starts_with(history_root)) {
     state_.damage = "the object " + *damaged + " is damaged";

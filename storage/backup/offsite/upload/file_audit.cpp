@@ -27,22 +27,19 @@ object_refs parts_with_files(const offsite_span& span, const log_tip& tip) {
 
 result<void> file_audit::run(archive& in, const scope& x) {
   const user_files files{in, x.span.data_uuid()};
-  auto done = list(files, x);
+  TRY(list(files, x));
   std::set<std::string_view> sources;
   for (const auto& base : x.span.bases)
-    if (done && base.is_checked)
-      done = compare(files, x, *sources.insert(base.object->name).first,
-                     base.head().segment, [&](const auto& each) {
-                       return each_file_of_base(in, base.pieces, each);
-                     });
+    if (base.is_checked)
+      TRY(compare(files, x, *sources.insert(base.object->name).first,
+                  base.head().segment, [&](const auto& each) {
+                    return each_file_of_base(in, base.pieces, each);
+                  }));
   for (const auto* part : parts_with_files(x.span, x.tip))
-    if (done)
-      done = compare(files, x, *sources.insert(part->name).first,
-                     part->as<log_part>()->segment, [&](const auto& each) {
-                       return each_file_of_part(in, *part, each);
-                     });
-  if (!done)
-    return done;
+    TRY(compare(files, x, *sources.insert(part->name).first,
+                part->as<log_part>()->segment, [&](const auto& each) {
+                  return each_file_of_part(in, *part, each);
+                }));
   std::erase_if(named_,
                 [&](const auto& one) { return !sources.contains(one.first); });
   damaged_ = {};
@@ -91,8 +88,7 @@ result<void> file_audit::compare(const user_files& files, const scope& x,
     // A file that was deleted before its upload is no loss.
     losses_ += static_cast<unsigned>(!found || *found
                                      || stored_before_.contains(file.id));
-    if (!found)
-      return found.error();
+    TRY(found);
     damaged_.erase(file.id);
     if (!*found) {
       gone_[file.id] = stored_.contains(file.id) ? stored_[file.id] : 0;

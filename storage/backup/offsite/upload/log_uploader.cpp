@@ -117,8 +117,8 @@ log_progress log_uploader::end_of_history() const {
 
 result<void> log_uploader::open(std::uint64_t number) {
   const auto path = folder_.segment_path(number);
-  auto bytes = plain_file::open(path, plain_file::mode::read);
-  TRY(batches, bytes ? local_log::segment_reader::open(path) : bytes.error());
+  TRY(bytes, plain_file::open(path, plain_file::mode::read));
+  TRY(batches, local_log::segment_reader::open(path));
   const auto& header = batches.header();
   if (header.number != number || header.history != folder_.id()
       || (!last_indexes_.empty() && header.after != last_indexes_))
@@ -128,7 +128,7 @@ result<void> log_uploader::open(std::uint64_t number) {
            .segment = number,
            .after = tip_.end,
            .until_ms = next_.until_ms == 0 ? header.begun_ms : next_.until_ms};
-  open_.emplace(open_segment{std::move(batches), *std::move(bytes)});
+  open_.emplace(open_segment{std::move(batches), std::move(bytes)});
   return {};
 }
 
@@ -137,9 +137,11 @@ result<void> log_uploader::find_part(const archive& in,
   while (next_.segment <= durable.segment) {
     const auto is_complete = next_.segment < durable.segment;
     const auto limit = is_complete ? UINT64_MAX : durable.bytes;
-    if (open_)
-      if (auto done = read_up_to(in, limit, is_complete); !done || part_)
-        return done;
+    if (open_) {
+      TRY(read_up_to(in, limit, is_complete));
+      if (part_)
+        return {};
+    }
     if (!is_complete)
       break;
     open_.reset();

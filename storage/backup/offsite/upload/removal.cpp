@@ -62,10 +62,10 @@ result<void> remove_unnamed_files(archive& in, const deletion& plan) {
 } // namespace
 
 result<void> carry_out(archive& in, const deletion& plan) {
-  auto done = remove_each(in, plan.heads);
-  if (done && plan.has_files)
-    done = remove_unnamed_files(in, plan);
-  return done ? remove_each(in, plan.others) : done;
+  TRY(remove_each(in, plan.heads));
+  if (plan.has_files)
+    TRY(remove_unnamed_files(in, plan));
+  return remove_each(in, plan.others);
 }
 
 } // namespace jindou::storage::offsite

@@ -112,10 +112,8 @@ result<void> social_rules::on(const command::removal_keep& x) {
 result<void> social_rules::on(const command::group_silence& x) {
   TRY(by, member_facts_of(state_, x.channel, x.by));
   TRY(target, member_facts_of(state_, x.channel, x.uid));
-  const auto e = x.by.empty() ? may_back_end_manage(by)
-                              : may_silence(by, target, x.silenced);
-  if (e != errc::none)
-    return refuse(e);
+  REFUSE_IF(x.by.empty() ? may_back_end_manage(by)
+                         : may_silence(by, target, x.silenced));
   // The back end makes the entry of an administrator its own.
   if (x.by.empty() && x.silenced && target.denied
       && (by.takes_roles || marks_back_end_silences(state_, by))
@@ -140,20 +138,16 @@ result<void> social_rules::store_silence(const command::group_silence& x,
                                          const member_facts& group) {
   constexpr auto deny = command::list::deny;
   begin_roles(x.channel, group);
-  auto done
-    = x.silenced
+  TRY(x.silenced
         ? lists_.on(command::members_add{x.channel, deny, false, {x.uid}})
-        : lists_.on(command::members_remove{x.channel, deny, {x.uid}});
-  if (!done)
-    return done;
+        : lists_.on(command::members_remove{x.channel, deny, {x.uid}}));
   if (x.silenced)
     pending_changes{state_, head_}.silenced(x.channel, x.uid);
   if (x.silenced && !x.by.empty() && !group.user_group)
     state_.rows().put(keyed::silence_by_user_row{x.channel, x.uid});
   if (x.silenced && x.by.empty() && marks_back_end_silences(state_, group))
     state_.rows().put(keyed::back_end_silence_row{x.channel, x.uid});
-  if (done = marks_.members(x.channel); !done)
-    return done;
+  TRY(marks_.members(x.channel));
   return add_event({.channel = x.channel,
                     .kind = x.silenced ? "silenced" : "silence_ended",
                     .operator_uid = x.by},
@@ -224,8 +218,9 @@ result<void> social_rules::store_flags(const channel_key& of,
   res_.changed = 1;
   state_.channels().touch(*found);
   lists_.channel_changed(of);
-  if (auto done = marks_.profile(of); !done || of.type != channel_type::group)
-    return done;
+  TRY(marks_.profile(of));
+  if (of.type != channel_type::group)
+    return {};
   return add_event(
     {.channel = of, .kind = "settings_changed", .operator_uid = by}, {});
 }
@@ -262,12 +257,12 @@ result<std::string> social_rules::take_successor(const channel_key& of,
   using maybe_row = std::optional<keyed::successor_row>;
   TRY(found, has_group_controls() ? rows.find<keyed::successor_row>(of)
                                   : result<maybe_row>{maybe_row{}});
-  if (const auto& chosen = found) {
+  if (found) {
     rows.drop<keyed::successor_row>(of);
     TRY(stays,
-        rows.has<member_row>(chan_no, command::list::subscriber, chosen->uid));
+        rows.has<member_row>(chan_no, command::list::subscriber, found->uid));
     if (stays)
-      return chosen->uid;
+      return found->uid;
   }
   TRY(all, successors_of(state_, of, chan_no, 1));
   return all.empty() ? std::string{} : all.front().uid;

@@ -57,8 +57,8 @@ result<void> group_put_rules::on(const command::group_put& x) {
   const auto steps = command::steps_of(x);
   REFUSE_IF(check(x, steps));
   deferred_alerts alerts{x.alerts_again};
-  const auto done = apply_steps(steps, alerts);
-  return done ? store_due_alerts(x, alerts) : done;
+  TRY(apply_steps(steps, alerts));
+  return store_due_alerts(x, alerts);
 }
 
 /// The version does not cover the id of the notes, which is another channel.
@@ -105,12 +105,10 @@ result<void> group_put_rules::apply_steps(std::span<const command::any> steps,
 /// Returns the last message from before a member or an observer has joined.
 result<message_seq> group_put_rules::first_position(const channel_key& group,
                                                     const std::string& uid) {
-  const auto observer = state_.rows().find<keyed::observer_row>(group, uid);
-  const auto member = state_.rows().find<keyed::join_row>(group, uid);
-  if (!observer || !member)
-    return observer ? member.error() : observer.error();
-  const auto& row = *observer;
-  return row ? row->after_seq : member->value_or(keyed::join_row{}).after_seq;
+  TRY(observer, state_.rows().find<keyed::observer_row>(group, uid));
+  TRY(member, state_.rows().find<keyed::join_row>(group, uid));
+  return observer ? observer->after_seq
+                  : member.value_or(keyed::join_row{}).after_seq;
 }
 
 /// It also sets the number of the channel, which some steps leave out.
@@ -139,20 +137,15 @@ result<void> group_put_rules::on(const command::announcements_put& x) {
     return {};
   announcements news{state_, head_, *found};
   for (const auto& [uid, position] : x.items) {
-    const auto due = state_.rows().find<due_alert_row>(x.channel, uid);
-    const auto place = place_of_reader(state_, found->row, uid);
-    if (!due)
-      return due.error();
-    if (!place)
-      return place.error();
-    const auto& row = *due;
-    if (!row || row->position != position)
+    TRY(due, state_.rows().find<due_alert_row>(x.channel, uid));
+    TRY(place, place_of_reader(state_, found->row, uid));
+    if (!due || due->position != position)
       continue;
     state_.rows().drop<due_alert_row>(x.channel, uid);
     ++res_.changed;
-    if (!place->subscribed && !place->observer)
+    if (!place.subscribed && !place.observer)
       continue;
-    TRY(news.add(uid, row->cause));
+    TRY(news.add(uid, due->cause));
     // A device takes a lower read position only with the whole conversation.
     marks_.observer(chat_change::kind::listing, x.channel, uid);
   }

@@ -144,10 +144,9 @@ result<void> notes_rules::prepare_erasure(const channel_key& erased) {
   if (const auto id = ticket_of_notes(erased, flags); !id.empty()) {
     const channel_key ticket{erased.type, std::string{id}};
     state_.rows().drop<staff_row>(ticket);
-    auto done = follow_lists(ticket, erased);
-    done = done ? raise_version(state_, head_, ticket) : done;
-    return done ? set_flag(ticket, command::channel_flags::has_notes, false)
-                : done;
+    TRY(follow_lists(ticket, erased));
+    TRY(raise_version(state_, head_, ticket));
+    return set_flag(ticket, command::channel_flags::has_notes, false);
   }
   if ((flags & command::channel_flags::has_notes) == 0)
     return {};
@@ -175,9 +174,9 @@ result<void> notes_rules::on(const command::staff_put& x) {
     if (found == nullptr || ticket.type != channel_type::group
         || is_command_channel(ticket.id))
       return refuse(errc::not_found);
-    if (auto done = create(ticket, notes_channel_of(ticket));
-        !done || res_.error != errc::none)
-      return done;
+    TRY(create(ticket, notes_channel_of(ticket)));
+    if (res_.error != errc::none)
+      return {};
   }
   return replace_staff(ticket, std::move(uids));
 }
@@ -197,8 +196,8 @@ result<void> notes_rules::create(const channel_key& ticket,
   row.created = row.updated = head_.time;
   state_.channels().touch(*found);
   report({notes});
-  const auto done = set_flag(ticket, flags::has_notes, true);
-  return done ? copy_description(ticket, notes) : done;
+  TRY(set_flag(ticket, flags::has_notes, true));
+  return copy_description(ticket, notes);
 }
 
 result<void> notes_rules::replace_staff(const channel_key& ticket,
@@ -286,12 +285,9 @@ result<void> notes_rules::move_subscriber(channel& notes,
   constexpr auto list = command::list::subscriber;
   auto& rows = state_.rows();
   const auto& key = notes.row.key;
-  const auto member = rows.find<member_row>(notes.row.chan_no, list, uid);
-  const auto is_staff = rows.has<staff_row>(ticket, uid);
-  if (!member || !is_staff)
-    return member ? is_staff.error() : member.error();
+  TRY(old, rows.find<member_row>(notes.row.chan_no, list, uid));
+  TRY(is_staff, rows.has<staff_row>(ticket, uid));
   membership_periods periods{state_, notes, list, head_.time};
-  const auto& old = *member;
   TRY(old ? periods.end(*old) : periods.begin({key, list, false, {}}, uid));
   if (joins) {
     rows.put(member_row{{uid, head_.time}, notes.row.chan_no, list});
@@ -299,7 +295,7 @@ result<void> notes_rules::move_subscriber(channel& notes,
     rows.drop<member_row>(notes.row.chan_no, list, uid);
     marks_.observer(chat_change::kind::removal, key, uid);
   }
-  if (*is_staff)
+  if (is_staff)
     rows.put(staff_row{ticket, uid, notes.head.last_seq, head_.time});
   marks_.observer(chat_change::kind::profile, ticket, uid);
   return lists_.pending_.notes_changed(key, uid, joins);
@@ -311,23 +307,20 @@ result<void> notes_rules::move_subscriber(channel& notes,
 result<void> notes_rules::copy_description(const channel_key& ticket,
                                            const channel_key& notes) {
   using keyed::group_labels_row;
-  const auto profile = state_.rows().find<keyed::profile_row>(ticket);
-  const auto labels = labels_of(state_.rows(), ticket);
-  if (!profile || !labels)
-    return profile ? labels.error() : profile.error();
-  const auto from = profile->value_or(keyed::profile_row{});
+  TRY(profile, state_.rows().find<keyed::profile_row>(ticket));
+  TRY(labels, labels_of(state_.rows(), ticket));
+  const auto from = profile.value_or(keyed::profile_row{});
   command::applied copied;
   table_rules tables{state_, head_, copied};
-  auto done = tables.on(keyed::put_row(keyed::profile_row{
-    notes, name_of_notes(ticket, from.name), {}, from.extra}));
-  if (done)
-    done = labels->empty()
-             ? tables.on(keyed::drop_rows<group_labels_row>(notes))
-             : tables.on(keyed::put_row(group_labels_row{notes, *labels}));
-  if (!done || copied.changed == 0)
-    return done;
-  done = set_flag(notes, command::channel_flags::labelled, !labels->empty());
-  return done ? marks_.profile(notes) : done;
+  TRY(tables.on(keyed::put_row(keyed::profile_row{
+    notes, name_of_notes(ticket, from.name), {}, from.extra})));
+  TRY(labels.empty()
+        ? tables.on(keyed::drop_rows<group_labels_row>(notes))
+        : tables.on(keyed::put_row(group_labels_row{notes, labels})));
+  if (copied.changed == 0)
+    return {};
+  TRY(set_flag(notes, command::channel_flags::labelled, !labels.empty()));
+  return marks_.profile(notes);
 }
 
 result<std::uint32_t> notes_rules::flags_of(const channel_key& x) {

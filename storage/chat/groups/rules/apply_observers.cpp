@@ -64,13 +64,11 @@ result<bool> observer_rules::add(channel& to, const std::string& uid) {
   constexpr auto list = command::list::subscriber;
   auto& rows = state_.rows();
   const auto& key = to.row.key;
-  const auto member = rows.find<member_row>(to.row.chan_no, list, uid);
-  const auto join = rows.find<keyed::join_row>(key, uid);
-  if (!member || !join)
-    return member ? join.error() : member.error();
+  TRY(member, rows.find<member_row>(to.row.chan_no, list, uid));
+  TRY(join, rows.find<keyed::join_row>(key, uid));
   keyed::join_row start{key, uid, to.head.last_seq, head_.time};
-  if (const auto& old = *member) {
-    start = join->value_or(keyed::join_row{key, uid, 0, old->since});
+  if (member) {
+    start = join.value_or(keyed::join_row{key, uid, 0, member->since});
     rows.drop<member_row>(to.row.chan_no, list, uid);
     --to.row.counts[static_cast<std::size_t>(list)];
   } else {
@@ -82,13 +80,13 @@ result<bool> observer_rules::add(channel& to, const std::string& uid) {
     if (alerts_observers(to.row))
       TRY(announce(news, uid, keyed::announced_by::new_observer));
   }
-  if (join->has_value())
+  if (join)
     rows.drop<keyed::join_row>(key, uid);
   rows.put(keyed::observer_row{key, uid, start.after_seq, start.joined_at_ms,
                                head_.index});
   to.row.flags |= command::channel_flags::observed;
   ++res_.changed;
-  return member->has_value();
+  return member.has_value();
 }
 
 result<void> observer_rules::on(const command::observers_remove& x) {

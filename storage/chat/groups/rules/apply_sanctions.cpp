@@ -20,8 +20,9 @@ result<void> sanction_rules::prepare(const command::any& x) {
   const auto* group = group_changed_by(x);
   if (group == nullptr || state_.mark().feature_level < eleventh_feature_level)
     return {};
-  if (const auto adds = adds_barred_user(*group, x); !adds || *adds)
-    return adds ? refuse(errc::version_conflict) : adds.error();
+  TRY(adds, adds_barred_user(*group, x));
+  if (adds)
+    return refuse(errc::version_conflict);
   return drop_ended_links(state_, *group, head_.time);
 }
 
@@ -47,14 +48,10 @@ result<bool> sanction_rules::adds_barred_user(const channel_key& group,
 // -- bars ---------------------------------------------------------------------
 
 result<void> sanction_rules::on(const command::bar_put& x) {
-  const auto by = member_facts_of(state_, x.channel, x.by);
-  const auto target = member_facts_of(state_, x.channel, x.uid);
-  if (!by)
-    return by.error();
-  if (!target)
-    return target.error();
+  TRY(by, member_facts_of(state_, x.channel, x.by));
+  TRY(target, member_facts_of(state_, x.channel, x.uid));
   TRY(old, bar_of(state_, x.channel, x.uid));
-  if (const auto e = may_bar(x, *by, *target, old);
+  if (const auto e = may_bar(x, by, target, old);
       e != errc::none || (!x.barred && !old))
     return refuse(e);
   auto& rows = state_.rows();
@@ -62,10 +59,10 @@ result<void> sanction_rules::on(const command::bar_put& x) {
     rows.drop<keyed::barred_row>(x.channel, x.uid);
     rows.drop<keyed::back_end_bar_row>(x.channel, x.uid);
   } else {
-    if (auto done = table_rules{state_, head_, res_}.on(
-          keyed::put_row(keyed::barred_row{x.channel, x.uid}));
-        !done || res_.error != errc::none)
-      return done;
+    TRY((table_rules{state_, head_, res_}.on(
+      keyed::put_row(keyed::barred_row{x.channel, x.uid}))));
+    if (res_.error != errc::none)
+      return {};
     if (x.by.empty() || (old && old->by_back_end))
       rows.put(keyed::back_end_bar_row{x.channel, x.uid});
   }
@@ -78,9 +75,8 @@ result<void> sanction_rules::on(const command::bar_put& x) {
 
 /// A repeat finds none of the deleted rows, and so leaves the kept ones alone.
 result<void> sanction_rules::on(const command::sanctions_keep& x) {
-  auto done = keep_bar(x);
-  if (done = done ? keep_exclusion(x) : done; !done)
-    return done;
+  TRY(keep_bar(x));
+  TRY(keep_exclusion(x));
   auto& rows = state_.rows();
   rows.drop<keyed::barred_row>(x.channel, x.uid);
   rows.drop<keyed::back_end_bar_row>(x.channel, x.uid);
@@ -101,13 +97,11 @@ result<void> sanction_rules::keep_bar(const command::sanctions_keep& x) {
 
 result<bool>
 sanction_rules::was_member_at_erasure(const command::sanctions_keep& x) {
-  const auto facts = member_facts_of(state_, x.channel, x.uid);
-  const auto all
-    = state_.rows().list(rows_with<keyed::membership_row>(x.channel, x.uid));
-  if (!facts || !all)
-    return facts ? all.error() : facts.error();
-  return facts->subscribed || facts->observer
-         || (!all->empty() && all->back().left_at_ms >= x.before);
+  TRY(facts, member_facts_of(state_, x.channel, x.uid));
+  TRY(all,
+      state_.rows().list(rows_with<keyed::membership_row>(x.channel, x.uid)));
+  return facts.subscribed || facts.observer
+         || (!all.empty() && all.back().left_at_ms >= x.before);
 }
 
 result<void> sanction_rules::keep_exclusion(const command::sanctions_keep& x) {
@@ -120,18 +114,17 @@ result<void> sanction_rules::keep_exclusion(const command::sanctions_keep& x) {
     rows.drop<kept_exclusion_row>(x.channel, hash);
     return {};
   }
-  const auto named = rows.has<keyed::removed_member_row>(x.channel, x.uid);
-  const auto unnamed = has_unnamed_removal(state_, x.channel, x.uid);
-  if (!named || !unnamed)
-    return named ? unnamed.error() : named.error();
+  TRY(named, rows.has<keyed::removed_member_row>(x.channel, x.uid));
+  TRY(unnamed, has_unnamed_removal(state_, x.channel, x.uid));
   // The erasure succeeds even if the group has too many of these rows.
   command::applied kept;
-  if (*named)
-    if (auto done = table_rules{state_, head_, kept}.on(
-          keyed::put_row(keyed::kept_removal_row{x.channel, hash}));
-        !done || kept.error == errc::none)
-      return done;
-  if (*named || *unnamed)
+  if (named) {
+    TRY((table_rules{state_, head_, kept}.on(
+      keyed::put_row(keyed::kept_removal_row{x.channel, hash}))));
+    if (kept.error == errc::none)
+      return {};
+  }
+  if (named || unnamed)
     return put_kept(kept_exclusion_row{x.channel, hash, head_.time});
   TRY(request, rows.find<keyed::join_request_row>(x.channel, x.uid));
   return request && request->declined && !request->has_expired(head_.time)

@@ -52,14 +52,12 @@ result<errc> check_no_observer(state& in, const channel_key& group,
 
 result<void> social_rules::on(const command::group_create& x) {
   REFUSE_IF(check_creation(x));
-  auto done = lists_.on(
-    command::channel_put{x.channel, command::channel_flags::exists, true});
-  if (!done || res_.error != errc::none)
-    return done;
-  done = lists_.on(
-    command::members_add{x.channel, command::list::subscriber, false, x.uids});
-  if (!done)
-    return done;
+  TRY(lists_.on(
+    command::channel_put{x.channel, command::channel_flags::exists, true}));
+  if (res_.error != errc::none)
+    return {};
+  TRY(lists_.on(
+    command::members_add{x.channel, command::list::subscriber, false, x.uids}));
   state_.rows().put(keyed::user_group_row{x.channel, head_.time});
   state_.rows().put(role_row{x.channel, x.owner, member_role::owner});
   if (state_.mark().feature_level >= fifth_feature_level)
@@ -152,10 +150,9 @@ result<void> social_rules::on(const command::group_remove& x) {
   // A user could otherwise leave just before the removal, and come back.
   for (const auto& uid : x.uids)
     note_move(state_, x.channel, uid, false);
-  if (auto done
-      = note_removed(x.channel, x.by, facts.is_open() ? x.uids : gone);
-      !done || gone.empty())
-    return done;
+  TRY(note_removed(x.channel, x.by, facts.is_open() ? x.uids : gone));
+  if (gone.empty())
+    return {};
   TRY(lists_.on(
     command::members_remove{x.channel, command::list::subscriber, gone}));
   return add_event(

@@ -20,13 +20,12 @@ result<void> note_watcher_message(state& in, const channel_row& group,
       || in.mark().feature_level < eleventh_feature_level)
     return {};
   const std::string uid{sender};
-  auto is_found = in.rows().has<watcher_chat_row>(uid, group.key);
-  if (is_found && !*is_found)
-    is_found = in.rows().has<member_row>(group.chan_no,
-                                         command::list::subscriber, uid);
-  if (!is_found)
-    return is_found.error();
-  if (!*is_found)
+  TRY(is_noted, in.rows().has<watcher_chat_row>(uid, group.key));
+  if (is_noted)
+    return {};
+  TRY(is_member,
+      in.rows().has<member_row>(group.chan_no, command::list::subscriber, uid));
+  if (!is_member)
     in.rows().put(watcher_chat_row{uid, group.key});
   return {};
 }

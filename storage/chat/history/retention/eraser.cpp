@@ -65,20 +65,18 @@ result<erasure_step> eraser::step(std::size_t bytes) {
   erasure_step res;
   res.change.what = state_change::kind::note;
   res.change.erases = true;
-  TRY(transaction::begin(db_, transaction::kind::read));
+  const auto held = transaction::begin(db_, transaction::kind::read);
+  TRY(held);
   if (loading_) {
     TRY(load());
-    return result<erasure_step>{res};
+    return res;
   }
-  result<void> done;
   if (!events_.empty())
     clear_events(bytes, res);
   else if (!with_orphans_.empty())
-    done = find_orphans(bytes, res);
+    TRY(find_orphans(bytes, res));
   else
-    done = erase_rows(bytes, res);
-  if (!done)
-    return done.error();
+    TRY(erase_rows(bytes, res));
   return res;
 }
 
@@ -118,8 +116,8 @@ result<void> eraser::erase_rows(std::size_t bytes, erasure_step& out) {
       out.change.drops.push_back({table::erasure, {keys_.back()}});
       out.bytes += erasure_drop_bytes;
       keys_.pop_back();
-    } else if (auto done = erase(take_first(), out); !done) {
-      return done;
+    } else {
+      TRY(erase(take_first(), out));
     }
   }
   return {};
@@ -142,10 +140,11 @@ result<void> eraser::load() {
         left_[pos / chunk].set(pos % chunk);
   });
   loading_ = keys_.size() == before + erasure_rows_per_load;
-  if (!done || loading_ || keys_.empty())
-    return done;
-  done = read_trims();
-  return done ? read_quarantine() : done;
+  TRY(done);
+  if (loading_ || keys_.empty())
+    return {};
+  TRY(read_trims());
+  return read_quarantine();
 }
 
 result<void> eraser::read_quarantine() {

@@ -1,5 +1,7 @@
 #include "storage/chat/history/retention/group_retention.hpp"
 
+#include "messages/basics/try.hpp"
+
 #include <algorithm>
 
 namespace jindou::storage {
@@ -88,8 +90,7 @@ result<retention_step> group_retention::step(stored_history& in,
     removal_.go_on(in, res);
   else if (turn_ == 3 && expiry_.busy())
     expiry_.go_on(in, by.now, away_ ? 0 : trimmed_, res);
-  if (!in.outcome())
-    return in.outcome().error();
+  TRY(in.outcome());
   return res;
 }
 

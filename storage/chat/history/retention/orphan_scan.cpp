@@ -59,8 +59,7 @@ result<std::size_t> orphan_scan::scan(std::size_t bytes,
     return done && trimmed && cost < bytes;
   };
   TRY(next, scan_log_rows(db_, next_, last_, visit));
-  if (!done)
-    return done.error();
+  TRY(done);
   next_ = trimmed ? next : last_ + 1;
   return cost;
 }

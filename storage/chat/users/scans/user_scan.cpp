@@ -67,7 +67,8 @@ result<raft::log_index> scanned_store::saved_index(group_id group) {
 
 result<bool> scanned_store::has_compacted(group_id group,
                                           raft::log_index index) {
-  TRY(tables.hold());
+  const auto held = tables.hold();
+  TRY(held);
   TRY(saved_index(group));
   const auto& mark = history.checkpoint();
   if (mark.feature_level >= ninth_feature_level)
@@ -86,7 +87,8 @@ bool is_chat_of(const channel_key& x, std::string_view uid) {
 }
 
 result<void> user_scan::step(const std::function<void()>& work) {
-  TRY(held, store_.tables.hold());
+  const auto held = store_.tables.hold();
+  TRY(held);
   TRY(store_.saved_index(group_));
   // The rows that the scan must find can be in the new replica's row journal.
   if (const auto i = store_.compacted.find(group_);

@@ -22,8 +22,7 @@ result<chat_news> with_news_of_channel(state& of, const std::string& uid,
                                        const channel_key& chat,
                                        std::uint64_t after, chat_news others) {
   auto res = channel_news_of(of, chat, after);
-  if (!res)
-    return res;
+  TRY(res);
   TRY(receipts, has_new_receipts(of, chat, after));
   res->receipts = receipts;
   // A former member can have kept the conversation.
@@ -34,9 +33,9 @@ result<chat_news> with_news_of_channel(state& of, const std::string& uid,
     res->profile = others.profile;
   if (!res->any())
     return res;
-  const auto version = extra_version_of(of, chat);
-  TRY(generation, version ? generation_of(of, chat) : version);
-  res->extra_version = *version;
+  TRY(version, extra_version_of(of, chat));
+  TRY(generation, generation_of(of, chat));
+  res->extra_version = version;
   res->generation = generation;
   return res;
 }
@@ -62,8 +61,8 @@ jindou::result<chat_news> news_of_chat(const fetch_chat_news& what,
     profile = read(data_owner::channel(peer), [&](state& of, auto after) {
       return has_new_profile(of, peer, what.uid, after);
     });
-  if (!conversation || !profile)
-    return conversation ? profile.error() : conversation.error();
+  TRY(conversation);
+  TRY(profile);
   return read(data_owner::channel(chat), [&](state& of, auto after) {
     return with_news_of_channel(
       of, what.uid, chat, after,

@@ -33,12 +33,12 @@ result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
   const auto is_public = is_public_group(channel, found->row.flags);
   if (!by.with_joins || of.mark().feature_level < third_feature_level)
     return reader_range{.is_public = is_public};
-  if (const auto& x = observer)
-    return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms,
-                        is_public};
+  if (observer)
+    return reader_range{errc::none, 0, observer->after_seq,
+                        observer->joined_at_ms, is_public};
   TRY(join, of.rows().find<keyed::join_row>(found->row.key, by.uid));
-  if (const auto& x = join)
-    return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms,
+  if (join)
+    return reader_range{errc::none, 0, join->after_seq, join->joined_at_ms,
                         is_public};
   return reader_range{errc::none, 0, 0, member->since, is_public};
 }
